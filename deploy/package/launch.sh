@@ -58,7 +58,7 @@ archive_classes() (
 find_memory_limit() {
   local proc=${1:-/proc} mount=${2:-/sys/fs/cgroup} word controllers path group file=memory.max bytes= total_kb=0
   memory_limit=0
-  for word in ${VEDETTE_JVM_OPTS:-}; do
+  for word in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${VEDETTE_JVM_OPTS:-}; do
     case $word in
       -XX:MaxRAM=*) memory_limit=${word#*=} ;;
       -Xmx* | -XX:MaxHeapSize=* | -XX:MaxRAMPercentage=*) memory_limit=0 && return ;;
@@ -95,7 +95,11 @@ size_heap() {
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
     "$java_home/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xlog:disable -cp "$class_path" \
       io.vedette.node.process.HeapOptions "$memory_limit" "$@" <<<"$input"
-  ) || say "cannot compute the heap size; using the JVM's default"
+  ) || {
+    # A JVM that cannot start explains that on its standard output.
+    say "cannot compute the heap size; using the JVM's default${options:+: $options}"
+    return
+  }
   # shellcheck disable=SC2206
   jvm+=($options)
 }

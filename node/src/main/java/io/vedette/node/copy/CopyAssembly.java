@@ -125,8 +125,6 @@ public final class CopyAssembly {
     add(new LostWritesSubsystem(copy, descriptor, replication, aof));
     recovery = add(new RecoverySubsystem(copy, descriptor, environment.host(), adapters.loader()));
     LoadingState loading = recovery.loading();
-    DebugSubsystem debug =
-        add(new DebugSubsystem(copy, descriptor, replication, loading, saves, appendOnly));
 
     // Memory, messages and shutdown.
     ProcessInfo process = environment.process();
@@ -134,6 +132,8 @@ public final class CopyAssembly {
     MaxMemoryEnforcer memory =
         add(new MemorySubsystem(copy, share, process, replication, appendOnly, scriptPaused))
             .limit();
+    DebugSubsystem debug =
+        add(new DebugSubsystem(copy, descriptor, replication, loading, saves, appendOnly, memory));
     PubSub pubSub = add(new PubSubSubsystem(copy)).pubSub();
     add(new TrackingSubsystem(copy, descriptor));
     ShutdownSubsystem shutdown =
@@ -216,6 +216,9 @@ public final class CopyAssembly {
     // Dependencies on subsystems that were created later.
     confirm.connect(replication, appendOnly, aof::confirms);
     replicationSubsystem.connect(scriptScheduler, saves, aof);
+    replication.setSnapshotMemory(memory);
+    replication.setFileReloader(
+        () -> recovery.loadFiles(files -> replication.restore(files.history(), files.epoch())));
 
     // The cluster subsystems that need the command path.
     if (membership != null) {

@@ -128,6 +128,9 @@ public final class ServingState implements CopyState, Subsystem {
         && !mayAcknowledge()) {
       return "MASTERDOWN This master has no lease, so its data may be stale.";
     }
+    if (replication.isDataReleased()) {
+      return "LOADING This replica has no data until its full resync completes.";
+    }
     return replication.refusesStaleReads()
         ? "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'."
         : null;

@@ -44,6 +44,12 @@ public interface WriteStream {
    */
   void holdStream(boolean now);
 
+  /**
+   * Whether this replica has freed its data for a full resync that has not completed. It then
+   * serves no reads and does not write its files, which still hold the old data.
+   */
+  boolean isDataReleased();
+
   /** Returns the log that holds the stream. */
   ReplicationLog log();
 

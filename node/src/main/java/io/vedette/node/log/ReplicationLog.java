@@ -72,6 +72,10 @@ public final class ReplicationLog {
   private Chunk head;
   private Chunk tail;
   private final ArrayDeque<byte[]> spare = new ArrayDeque<>(MAX_SPARE_CHUNKS);
+
+  /** The number of arrays that the chunks use. */
+  private long usedArrays;
+
   private boolean keepsBacklog = true;
 
   /** The database that is currently selected in the stream. */
@@ -305,6 +309,7 @@ public final class ReplicationLog {
   }
 
   private byte[] array() {
+    usedArrays++;
     byte[] free = spare.pollLast();
     return free != null ? free : new byte[CHUNK_BYTES];
   }
@@ -321,6 +326,9 @@ public final class ReplicationLog {
   }
 
   private void drop(Chunk chunk) {
+    if (chunk.pages == null && !chunk.sharesArray && chunk.bytes != NO_ROOM) {
+      usedArrays--;
+    }
     if (!chunk.mayBeReused || chunk.bytes == NO_ROOM) {
       return;
     }
@@ -365,11 +373,7 @@ public final class ReplicationLog {
 
   /** Returns the memory in use, in bytes. Large values are accounted for elsewhere. */
   public long memoryBytes() {
-    long chunks = spare.size();
-    for (Chunk chunk = head; chunk != null; chunk = chunk.next) {
-      chunks += chunk.pages != null || chunk.sharesArray || chunk.bytes == NO_ROOM ? 0 : 1;
-    }
-    return chunks * CHUNK_BYTES;
+    return (usedArrays + spare.size()) * CHUNK_BYTES;
   }
 
   /**

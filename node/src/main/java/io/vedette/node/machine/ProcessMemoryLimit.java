@@ -25,7 +25,8 @@ public final class ProcessMemoryLimit {
   /** Well below the default failure detection time. */
   private static final int MAX_STALL_MS = 100;
 
-  private static final String ANONYMOUS = "RssAnon:";
+  /** Less shared memory than this cannot be the heap. */
+  private static final long MIN_SHARED_HEAP_BYTES = 2L << 20;
 
   /**
    * A measurement of the process's memory.
@@ -102,24 +103,37 @@ public final class ProcessMemoryLimit {
     return limitBytes - RESERVED_BYTES - now.heapBytes - now.otherBytes;
   }
 
-  /** ZGC's heap is shared memory, so it is not part of the anonymous memory. */
   private static Footprint measure() {
     Runtime heap = Runtime.getRuntime();
     long heapBytes = heap.totalMemory();
-    return new Footprint(heapBytes, heapBytes - heap.freeMemory(), anonymousBytes());
+    return new Footprint(
+        heapBytes, heapBytes - heap.freeMemory(), bytesOutsideHeap(readStatus(), heapBytes));
   }
 
-  private static long anonymousBytes() {
-    try (FileInputStream file = new FileInputStream("/proc/self/status")) {
-      String status = new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
-      int at = status.indexOf(ANONYMOUS);
-      if (at < 0) {
-        return 0;
-      }
-      String kilobytes = status.substring(at + ANONYMOUS.length(), status.indexOf("kB", at));
-      return Long.parseLong(kilobytes.strip()) << 10;
-    } catch (IOException _) {
+  /**
+   * Returns the anonymous memory outside the heap. Mapped files do not count, because the kernel
+   * can evict them. ZGC's heap is shared memory, but that of any other collector is anonymous.
+   */
+  static long bytesOutsideHeap(String status, long heapBytes) {
+    long anonymousBytes = fieldBytes(status, "RssAnon:");
+    boolean isHeapShared = fieldBytes(status, "RssShmem:") >= MIN_SHARED_HEAP_BYTES;
+    return isHeapShared ? anonymousBytes : Math.max(0, anonymousBytes - heapBytes);
+  }
+
+  private static long fieldBytes(String status, String name) {
+    int at = status.indexOf(name);
+    if (at < 0) {
       return 0;
+    }
+    String kilobytes = status.substring(at + name.length(), status.indexOf("kB", at));
+    return Long.parseLong(kilobytes.strip()) << 10;
+  }
+
+  private static String readStatus() {
+    try (FileInputStream file = new FileInputStream("/proc/self/status")) {
+      return new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
+    } catch (IOException _) {
+      return "";
     }
   }
 }

@@ -40,6 +40,15 @@ class ProcessMemoryLimitTest {
   }
 
   @Test
+  void neitherTheHeapOfAnyCollectorNorMappedFilesCountAsOtherMemory() {
+    String zgc = "RssAnon:\t  102400 kB\nRssFile:\t  51200 kB\nRssShmem:\t  307200 kB\n";
+    String g1 = "RssAnon:\t  409600 kB\nRssFile:\t  51200 kB\nRssShmem:\t  0 kB\n";
+    assertThat(ProcessMemoryLimit.bytesOutsideHeap(zgc, 300 * MIB)).isEqualTo(100 * MIB);
+    assertThat(ProcessMemoryLimit.bytesOutsideHeap(g1, 300 * MIB)).isEqualTo(100 * MIB);
+    assertThat(ProcessMemoryLimit.bytesOutsideHeap("", 300 * MIB)).isZero();
+  }
+
+  @Test
   void aWriterStallsUntilGarbageIsCollected() {
     willMeasure(mib(290, 290, 200), mib(290, 285, 200), mib(290, 200, 200));
     limit.checkHeap();

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,13 @@ class HeapSizeTest {
         .endsWith("maxmemory 800mb");
   }
 
+  @Test
+  void theOutputOfAFailedJvmIsNotUsedAsOptions() throws Exception {
+    write("bin/java", "#!/bin/sh\necho Error occurred during initialization of VM; exit 1");
+    String sizing = "chmod +x bin/java; java_home=.; size_heap --maxmemory 1gb";
+    assertThat(shell(sizing + "; echo \"options: [${jvm[*]}]\"")).endsWith("options: []");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "0::/, memory.max, 536870912, '', 536870912",
@@ -52,6 +60,8 @@ class HeapSizeTest {
     "4:memory:/, memory/memory.limit_in_bytes, 9223372036854771712, '', 0",
     "0::/, memory.max, 536870912, VEDETTE_CGROUP=shared, 0",
     "0::/, memory.max, 536870912, VEDETTE_JVM_OPTS=-Xmx100m, 0",
+    "0::/, memory.max, 536870912, JAVA_TOOL_OPTIONS=-XX:MaxRAMPercentage=50, 0",
+    "0::/, memory.max, 536870912, JDK_JAVA_OPTIONS=-Xmx100m, 0",
     "0::/, memory.max, 536870912, VEDETTE_JVM_OPTS=-XX:MaxRAM=1g, 1g"
   })
   void theLimitIsThatOfTheOwnCgroup(
@@ -85,7 +95,10 @@ class HeapSizeTest {
     builder.environment().put("java_home", System.getProperty("java.home"));
     builder.environment().put("class_path", System.getProperty("java.class.path"));
     builder.environment().put("VEDETTE_CGROUP", "shared");
-    builder.environment().remove("VEDETTE_JVM_OPTS");
+    builder
+        .environment()
+        .keySet()
+        .removeAll(List.of("VEDETTE_JVM_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
     Process shell = builder.directory(directory.toFile()).redirectErrorStream(true).start();
     String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(shell.waitFor()).as(output).isZero();

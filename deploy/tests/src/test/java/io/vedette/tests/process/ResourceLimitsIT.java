@@ -52,6 +52,34 @@ class ResourceLimitsIT {
   }
 
   @Test
+  void aFullReplicaResyncsAndRefusesASnapshotThatCannotFit() throws IOException {
+    Launcher small = Launcher.ofCheckout().withJvmOptions("-Xmx96m");
+    String[] directives = {"--save", "", "--enable-debug-command", "yes"};
+    try (TestServer master = TestServer.startIn(TestDirectory.of("large-master"), directives);
+        TestServer replica =
+            TestServer.startIn(small, TestDirectory.of("full-replica"), directives);
+        RespClient toMaster = master.connect();
+        RespClient toReplica = replica.connect()) {
+      fill(toMaster, "new:", 600);
+      fill(toReplica, "old:", 480);
+      assertThat(toReplica.call("DEBUG", "RELOAD").text()).startsWith("ERR not enough memory");
+      Servers.follow(replica.address(), master.address());
+      assertThat(toReplica.call("DBSIZE")).isEqualTo(new Reply.Number(600));
+
+      toReplica.call("REPLICAOF", "NO", "ONE");
+      fill(toMaster, "more:", 1400);
+      toReplica.call("REPLICAOF", "127.0.0.1", Integer.toString(master.address().port()));
+      replica.awaitLog("the master's data does not fit");
+      assertThat(toReplica.call("DBSIZE")).isEqualTo(new Reply.Number(600));
+    }
+  }
+
+  private static void fill(RespClient client, String prefix, int keys) throws IOException {
+    assertThat(client.call("DEBUG", "POPULATE", "" + keys, prefix, "" + VALUE_BYTES).text())
+        .isEqualTo("OK");
+  }
+
+  @Test
   void aServerUsesEpollIfTheKernelRefusesItsRings() throws IOException {
     assumeTrue(Transport.IO_URING.isAvailable());
     Launcher launcher = Launcher.ofCheckout().behind("python3", "-c", REFUSE_LARGE_RINGS);

@@ -6,6 +6,7 @@ import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.Fence;
+import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Published;
@@ -138,6 +139,7 @@ public final class ControlSubsystem implements Subsystem {
     ProxyHandlers.register(copy.commands(), control, replication, waits, clock);
     confirm.enableProxyNotifications();
     replicationSubsystem.onSynced(control::onSynced);
+    replication.onDataReleased(control::onDataReleased);
   }
 
   @Override
@@ -213,7 +215,11 @@ public final class ControlSubsystem implements Subsystem {
       case Fence fence -> {
         // It is repeated.
         if (!fence.handover() || slots.mayHandOver()) {
-          outbox.send(fence.from(), control.onFence(fence));
+          FenceAck ack = control.onFence(fence);
+          // A copy that has released its data reloads its files first, and answers a later fence.
+          if (!copy.state().isLoading()) {
+            outbox.send(fence.from(), ack);
+          }
           sealed.run();
         }
       }

@@ -245,6 +245,12 @@ public final class CopyRoleController {
     caughtUp = true;
   }
 
+  /** Called when this replica has freed its data for a full resync; it counts as restarted. */
+  public void onDataReleased() {
+    intact = false;
+    caughtUp = false;
+  }
+
   /** Whether this copy has been the master, or has synced with one, since it joined the shard. */
   public boolean hasSynced() {
     return intact;

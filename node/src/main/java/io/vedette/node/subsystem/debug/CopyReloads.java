@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.debug;
 import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.node.subsystem.recovery.CopyRecovery;
@@ -25,6 +26,7 @@ final class CopyReloads implements DebugCommands.Reloads {
   private final CopyDescriptor place;
   private final RdbSaver saves;
   private final Durability disk;
+  private final SnapshotMemory memory;
   private final Reload reload;
   private final WriteStream stream;
   private final ConfigSet config;
@@ -35,11 +37,13 @@ final class CopyReloads implements DebugCommands.Reloads {
       CopyDescriptor place,
       WriteStream stream,
       RdbSaver saves,
-      Durability disk) {
+      Durability disk,
+      SnapshotMemory memory) {
     this.copy = copy;
     this.place = place;
     this.saves = saves;
     this.disk = disk;
+    this.memory = memory;
     this.reload = reload;
     this.stream = stream;
     this.config = copy.settings().config();
@@ -52,6 +56,9 @@ final class CopyReloads implements DebugCommands.Reloads {
     }
     if (appendOnly && !disk.isEnabled()) {
       return "ERR there is no append only file to load because appendonly is no";
+    }
+    if (!memory.reserve(0).fitsBeside(copy.keyspace().memoryBytes())) {
+      return "ERR not enough memory to load the files beside the current data; restart instead";
     }
     return null;
   }

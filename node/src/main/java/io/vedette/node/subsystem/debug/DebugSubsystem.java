@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.debug;
 import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.subsystem.recovery.LoadingState;
@@ -27,7 +28,8 @@ public final class DebugSubsystem implements Subsystem {
       WriteStream stream,
       LoadingState loading,
       RdbSaver saves,
-      Durability disk) {
+      Durability disk,
+      SnapshotMemory memory) {
     this.reload = new Reload(loading, saves, disk);
     copy.commands()
         .registerLazily(
@@ -36,7 +38,7 @@ public final class DebugSubsystem implements Subsystem {
                 DebugCommands.register(
                     all,
                     DebugSubsystem::sleep,
-                    new CopyReloads(copy, reload, place, stream, saves, disk),
+                    new CopyReloads(copy, reload, place, stream, saves, disk, memory),
                     LOG::warn,
                     Types::value,
                     entry -> DumpCommands.bytes(entry, Types::value)));

@@ -5,6 +5,7 @@ import io.vedette.node.engine.EvictionHook;
 import io.vedette.node.engine.PartialWriteError;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -24,7 +25,7 @@ import java.util.concurrent.Executor;
  * as long as the eviction tenacity allows, and continues between later commands. Confined to the
  * shard's thread.
  */
-public final class MaxMemoryEnforcer implements EvictionHook {
+public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
@@ -65,6 +66,7 @@ public final class MaxMemoryEnforcer implements EvictionHook {
 
   private long reportedDataBytes;
   private long reportedLogBytes;
+  private long snapshotBytes;
 
   private long peakBytes;
   private boolean full;
@@ -135,6 +137,15 @@ public final class MaxMemoryEnforcer implements EvictionHook {
     } catch (OutOfMemoryError e) {
       full = true;
     }
+  }
+
+  @Override
+  public Room reserve(long bytes) {
+    share.changed(bytes - snapshotBytes, 0);
+    snapshotBytes = bytes;
+    updateShare();
+    return new Room(
+        share.freeBytes() + bytes, reportedDataBytes + reportedLogBytes, share.headroomBytes());
   }
 
   /** Returns whether commands that need memory must be refused. */

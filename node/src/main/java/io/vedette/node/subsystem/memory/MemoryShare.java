@@ -48,6 +48,16 @@ public final class MemoryShare {
     return liveBytes.get() > maxLiveBytes || processLimit.isNear();
   }
 
+  /** Returns how much more data the process can hold; negative if it holds too much. */
+  long freeBytes() {
+    return maxLiveBytes - liveBytes.get();
+  }
+
+  /** Returns how much of {@link #freeBytes} a replica should free by releasing its old data. */
+  long headroomBytes() {
+    return processLimit.isNear() ? maxLiveBytes : maxLiveBytes / 9;
+  }
+
   /** Adds a copy. */
   public void joined() {
     copies.incrementAndGet();

@@ -13,6 +13,7 @@ import io.vedette.runtime.config.Directive;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,7 @@ public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingS
   private final CopyDescriptor descriptor;
   private final CopyHost host;
   private final LoadingState loading;
+  private Consumer<RecoveredState> onLoaded;
   private long begunMs;
   private long droppedFlushedMs;
 
@@ -64,12 +66,25 @@ public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingS
 
   @Override
   public void begin() {
+    droppedFlushedMs = copy.clock().monotonicMs();
+    if (!loadFiles(recovered -> begins(Optional.of(recovered), copy.subsystems()))) {
+      begins(Optional.empty(), copy.subsystems());
+    }
+  }
+
+  /**
+   * Starts to replace the copy's data with that of its files. The process stops if they cannot be
+   * loaded.
+   *
+   * @return false if the copy has no files
+   */
+  public boolean loadFiles(Consumer<RecoveredState> then) {
+    Optional<LoadRequest> files =
+        CopyRecovery.files(descriptor.directory(), copy.settings().config(), descriptor.isMember());
     begunMs = copy.clock().monotonicMs();
-    droppedFlushedMs = begunMs;
-    CopyRecovery.files(descriptor.directory(), copy.settings().config(), descriptor.isMember())
-        .ifPresentOrElse(
-            files -> loading.begin(files, this, copy.clock().wallMs()),
-            () -> begins(Optional.empty(), copy.subsystems()));
+    onLoaded = then;
+    files.ifPresent(request -> loading.begin(request, this, copy.clock().wallMs()));
+    return files.isPresent();
   }
 
   private void begins(Optional<RecoveredState> data, List<Subsystem> parts) {
@@ -87,7 +102,7 @@ public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingS
         tookMs / 1000,
         String.format(Locale.ROOT, "%03d", tookMs % 1000),
         recovered.entries());
-    begins(Optional.of(recovered), copy.subsystems());
+    onLoaded.accept(recovered);
   }
 
   @Override

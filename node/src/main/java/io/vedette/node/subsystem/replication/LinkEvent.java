@@ -19,8 +19,9 @@ public sealed interface LinkEvent {
   /** There is a connection; the master is told apart from clients by this session. */
   record Connected(int linkNumber, Session master) implements LinkEvent {}
 
-  /** So many bytes of a snapshot have come. */
-  record Receiving(int linkNumber, long totalBytes) implements LinkEvent {}
+  /** A part of a snapshot has been loaded; {@code totalBytes} counts all parts so far. */
+  record Receiving(int linkNumber, long totalBytes, SnapshotSize size, Origin origin)
+      implements LinkEvent {}
 
   /** A whole snapshot was read; the data are the receiver's from now on. */
   record Loaded(int linkNumber, SnapshotIdentity identity, Keyspace data, Origin origin)

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * then the replication stream. Does no I/O: it consumes bytes and calls the {@link Listener}.
  *
  * <p>A snapshot is loaded next to the current data, so a master that fails during the transfer does
- * not leave the replica empty.
+ * not leave the replica empty. The listener learns its size and decides whether both fit.
  */
 public final class MasterInput {
   /** Receives what is parsed from the master's input. */
@@ -26,8 +26,8 @@ public final class MasterInput {
     /** A snapshot will come. */
     void onFullResync();
 
-    /** So many bytes of the snapshot have come. */
-    void receiving(long totalBytes);
+    /** Reports the snapshot's received bytes and the memory that it needs. */
+    void receiving(long totalBytes, SnapshotSize size, LinkEvent.Origin origin);
 
     /** A snapshot has been loaded; the stream follows. */
     void loaded(SnapshotIdentity identity, Keyspace data, LinkEvent.Origin origin);
@@ -54,6 +54,12 @@ public final class MasterInput {
   private MasterHandshake.Effect.ExpectSnapshot expected;
   private SnapshotTarget target;
   private SnapshotReceiver snapshot;
+
+  /** The memory of the snapshot's complete keys, and the received bytes when it last changed. */
+  private long storedBytes;
+
+  private long storedAtBytes;
+
   private CommandBatch receiving;
   private boolean streaming;
   private boolean failed;
@@ -145,17 +151,29 @@ public final class MasterInput {
       fail("Failed to load the snapshot from the master: " + e.getMessage());
       return end;
     }
-    listener.receiving(snapshot.receivedBytes());
+    listener.receiving(snapshot.receivedBytes(), measureSnapshot(), origin());
     if (snapshot.isComplete()) {
       SnapshotIdentity identity =
           new SnapshotIdentity(
               expected.replicationId(), expected.offsetBytes(), target.loader().streamDatabase());
       snapshot = null;
       streaming = true;
-      listener.loaded(identity, target.keyspace(), origin());
+      Keyspace data = target.keyspace();
       target = null;
+      listener.loaded(identity, data, origin());
     }
     return at + taken;
+  }
+
+  private SnapshotSize measureSnapshot() {
+    long nowBytes = target.keyspace().memoryBytes();
+    if (nowBytes != storedBytes) {
+      storedBytes = nowBytes;
+      storedAtBytes = snapshot.receivedBytes();
+    }
+    // Only Vedette reports its upstream. Redis's memory figure includes its buffers.
+    long announcedBytes = handshake.upstream().isEmpty() ? 0 : target.loader().writerMemoryBytes();
+    return new SnapshotSize(storedBytes, snapshot.receivedBytes() - storedAtBytes, announcedBytes);
   }
 
   private void onStream(byte[] bytes, int offset, int length) {
@@ -185,11 +203,14 @@ public final class MasterInput {
     listener.failed(reason);
   }
 
-  /** Takes nothing more, and lets go of what was being loaded. */
+  /** Ignores further input, and frees a partly loaded snapshot. */
   void abandon() {
     failed = true;
     snapshot = null;
-    target = null;
+    if (target != null) {
+      target.keyspace().reset();
+      target = null;
+    }
     if (receiving != null) {
       receiving.clear(0);
       receiving = null;

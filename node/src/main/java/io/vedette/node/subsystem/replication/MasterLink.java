@@ -142,6 +142,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   public Behavior<Message> onMessage(Message message) {
     if (message instanceof Stop) {
       over = true;
+      input.abandon();
       disconnect();
       return Behaviors.stopped();
     }
@@ -265,8 +266,8 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
     }
 
     @Override
-    public void receiving(long totalBytes) {
-      tell(new LinkEvent.Receiving(target.number(), totalBytes));
+    public void receiving(long totalBytes, SnapshotSize size, LinkEvent.Origin origin) {
+      tell(new LinkEvent.Receiving(target.number(), totalBytes, size, origin));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.psync.MasterEpoch;
@@ -21,6 +22,9 @@ import io.vedette.store.snapshot.SnapshotIdentity;
  * any --end--> (master)
  * </pre>
  *
+ * <p>A snapshot is loaded beside the old data while both fit. Otherwise the old data is {@linkplain
+ * Replication#isDataReleased released}.
+ *
  * <p>Links are numbered, and events from all but the newest are ignored. The next link requests the
  * ignored data again, from the offset reached. Confined to the shard's thread.
  */
@@ -37,6 +41,11 @@ final class ReplicaRole {
 
   private static final long QUICK_RETRY_MS = 50;
   private static final long RETRY_MS = 1000;
+
+  /** The delay after a snapshot that is too large. It doubles, because each costs the master. */
+  private static final long MIN_BACKOFF_MS = 5_000;
+
+  private static final long MAX_BACKOFF_MS = 160_000;
 
   private final Replication replication;
   private final Keyspace keyspace;
@@ -70,6 +79,8 @@ final class ReplicaRole {
   /** Why links were lost since then. */
   private final LinkErrorLogFilter errorLogFilter = new LinkErrorLogFilter();
 
+  private SnapshotMemory memory = SnapshotMemory.UNLIMITED;
+  private long backoffMs = MIN_BACKOFF_MS;
   private long retryAtMs = NEVER;
   private long nextAckMs;
   private long eachUntilMs;
@@ -88,6 +99,10 @@ final class ReplicaRole {
     this.history = replication.history();
   }
 
+  void setMemory(SnapshotMemory limit) {
+    memory = limit;
+  }
+
   /** The view of the master; null at a master. */
   MasterView master() {
     return master;
@@ -101,6 +116,12 @@ final class ReplicaRole {
   /** Marks the local data as valid for a partial resync, regardless of which master wrote it. */
   void markHistoryValid() {
     hasHistory = true;
+  }
+
+  /** Called when the data and the log's position have been read from files. */
+  void onRestored() {
+    hasHistory = true;
+    applier.restart(Math.max(0, log.selectedDatabase()));
   }
 
   boolean alreadyFollows(Endpoint endpoint) {
@@ -118,6 +139,7 @@ final class ReplicaRole {
     log.keepBacklog();
     linkCut = false;
     tries = 0;
+    backoffMs = MIN_BACKOFF_MS;
     errorLogFilter.forget();
     master = new MasterView(endpoint, nowMs);
     connect();
@@ -161,6 +183,7 @@ final class ReplicaRole {
     stopCatchingUp();
     applier.dropUnfinished();
     applier.from(null);
+    memory.reserve(0);
     master.cut();
     replication.port().disconnectFromMaster();
   }
@@ -211,15 +234,13 @@ final class ReplicaRole {
       case LinkEvent.Stream stream -> applyStream(stream, nowMs);
       case LinkEvent.Connected connected -> session = connected.master();
       case LinkEvent.Changed changed -> master.changed(changed.link(), nowMs);
-      case LinkEvent.Receiving receiving -> {
-        replication.receivedFromMaster(receiving.totalBytes() - master.receivedSnapshotBytes());
-        master.receivedSnapshot(receiving.totalBytes(), nowMs);
-      }
+      case LinkEvent.Receiving receiving -> receiving(receiving, nowMs);
       case LinkEvent.Loaded loaded -> loaded(loaded, nowMs);
       case LinkEvent.Continued continued -> continued(continued, nowMs);
       case LinkEvent.Lost lost -> {
         applier.dropUnfinished();
         applier.from(null);
+        memory.reserve(0);
         if (errorLogFilter.isNews(lost.reason(), nowMs)) {
           replication
               .port()
@@ -331,11 +352,42 @@ final class ReplicaRole {
     acknowledge(nowMs);
   }
 
+  private void receiving(LinkEvent.Receiving part, long nowMs) {
+    replication.receivedFromMaster(part.totalBytes() - master.receivedSnapshotBytes());
+    master.receivedSnapshot(part.totalBytes(), nowMs);
+    SnapshotSize size = part.size();
+    SnapshotMemory.Room room = memory.reserve(size.loadedBytes());
+    if (!room.fitsAlone(size.minBytes())) {
+      rejectSnapshot(room, nowMs);
+    } else if (room.needsRelease(size.expectedBytes()) && !replication.isDataReleased()) {
+      replication.releaseData(part.origin().sharedBytes());
+      hasHistory = false;
+    }
+  }
+
+  private void rejectSnapshot(SnapshotMemory.Room room, long nowMs) {
+    disconnect();
+    linkCut = false;
+    replication
+        .port()
+        .logWarning(
+            "Full resync from "
+                + master.endpoint()
+                + " failed: the master's data does not fit in the "
+                + (Math.max(0, room.freeBytes() + room.ownBytes()) >> 20)
+                + " MB available to this replica. Restart it with a higher maxmemory or memory"
+                + " limit. Retrying in "
+                + backoffMs / 1000
+                + " s");
+    retryAtMs = nowMs + backoffMs;
+    backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
+    replication.failover().linkLost();
+  }
+
   private void loaded(LinkEvent.Loaded loaded, long nowMs) {
-    replication.notifyLeavingHistory(loaded.origin().sharedBytes());
-    replication.replicas().closeAll();
-    replication.waitAofTracker().disk().historyReplaced();
+    replication.leaveHistory(loaded.origin().sharedBytes());
     keyspace.adopt(loaded.data());
+    memory.reserve(0);
     SnapshotIdentity identity = loaded.identity();
     history.adopt(identity.replicationId());
     log.restart(identity.offsetBytes());
@@ -361,6 +413,7 @@ final class ReplicaRole {
     hasHistory = true;
     catchUp(origin.epoch());
     tries = 0;
+    backoffMs = MIN_BACKOFF_MS;
     errorLogFilter.forget();
     master.upstream(origin.upstream());
     master.changed(MasterView.Link.CONNECTED, nowMs);

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ReplicatedCommandExecutor;
+import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
@@ -68,6 +69,9 @@ public final class Replication implements WriteStream {
    */
   private boolean restored;
 
+  private boolean isDataReleased;
+  private Runnable releaseListener = () -> {};
+  private Runnable fileReloader = () -> {};
   private Optional<MasterView> expected = Optional.empty();
   private LongConsumer inputListener = bytes -> {};
   private Runnable acknowledgementListener = () -> {};
@@ -214,8 +218,32 @@ public final class Replication implements WriteStream {
     leavingListener = sharedBytes;
   }
 
-  void notifyLeavingHistory(long sharedBytes) {
+  /** Prepares for the replacement of the data, the log and the history. */
+  void leaveHistory(long sharedBytes) {
     leavingListener.accept(sharedBytes);
+    replicas.closeAll();
+    waitAofTracker.disk().historyReplaced();
+    isDataReleased = false;
+  }
+
+  /** Sets the memory that limits a full resync. */
+  public void setSnapshotMemory(SnapshotMemory memory) {
+    replicaRole.setMemory(memory);
+  }
+
+  /** Adds a listener that is called when the data has been {@linkplain #isDataReleased released}. */
+  public void onDataReleased(Runnable listener) {
+    Runnable earlier = releaseListener;
+    releaseListener =
+        () -> {
+          earlier.run();
+          listener.run();
+        };
+  }
+
+  /** Sets the action that loads the copy's files, if any, and then calls {@link #restore}. */
+  public void setFileReloader(Runnable reloader) {
+    fileReloader = reloader;
   }
 
   void receivedFromMaster(long bytes) {
@@ -233,6 +261,7 @@ public final class Replication implements WriteStream {
     epoch = inEpoch;
     history.epoch(Math.max(history.epoch(), inEpoch));
     replicaRole.markHistoryValid();
+    isDataReleased = false;
     if (unchanged) {
       return;
     }
@@ -295,19 +324,20 @@ public final class Replication implements WriteStream {
   }
 
   /**
-   * Adopts the history of data restored from an earlier process. The data must not change until the
-   * copy takes a role.
+   * Adopts the history of data restored from files. The data must not change until the copy takes a
+   * role.
    */
   public void restore(RecoveredState.History from, long dataEpoch) {
     replicas.closeAll();
     keyspace.expiryPolicy(ExpiryPolicy.HIDE);
     restored = true;
+    isDataReleased = false;
     history.epoch(dataEpoch);
     if (from.isKnown()) {
       history.restore(from.id(), from.secondId(), from.secondOffset());
       log.restart(from.offsetBytes());
       log.setSelectedDatabase(from.database());
-      replicaRole.markHistoryValid();
+      replicaRole.onRestored();
     }
   }
 
@@ -366,24 +396,45 @@ public final class Replication implements WriteStream {
    * do a full resync.
    */
   public void discardData() {
-    notifyLeavingHistory(ReplicationHistory.UNKNOWN);
+    leaveHistory(ReplicationHistory.UNKNOWN);
     replicaRole.forget();
-    replicas.closeAll();
-    waitAofTracker.disk().historyReplaced();
-    keyspace.reset();
-    history.adopt(ReplicationHistory.newId(random));
-    history.epoch(0);
-    log.restart(0);
+    clear();
     epoch = 0;
     restored = false;
     port.logInfo("This copy was removed from its shard; deleted all local data");
   }
 
+  /** Frees the data and the log for a snapshot that does not fit beside them. */
+  void releaseData(long sharedBytes) {
+    port.logInfo(
+        "Releasing " + keyspace.size() + " keys: the master's snapshot does not fit beside them");
+    leaveHistory(sharedBytes);
+    clear();
+    isDataReleased = true;
+    releaseListener.run();
+  }
+
+  private void clear() {
+    keyspace.reset();
+    history.adopt(ReplicationHistory.newId(random));
+    history.epoch(0);
+    log.restart(0);
+  }
+
+  @Override
+  public boolean isDataReleased() {
+    return isDataReleased;
+  }
+
   /**
    * Disconnects from the master, if any, and does not reconnect until {@link #follow} is called.
+   * Released data is reloaded from the files, because a failover may need the writes in them.
    */
   public void cutLink() {
     replicaRole.disconnect();
+    if (isDataReleased) {
+      fileReloader.run();
+    }
   }
 
   @Override

@@ -68,4 +68,9 @@ public interface ReplicationPort {
 
   /** Something worth a line in the log. */
   void logInfo(String text);
+
+  /** Logs a problem that an operator must resolve. */
+  default void logWarning(String text) {
+    logInfo(text);
+  }
 }

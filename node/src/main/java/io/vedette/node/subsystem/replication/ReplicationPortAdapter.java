@@ -168,4 +168,9 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   public void logInfo(String text) {
     LOG.info("{}", text);
   }
+
+  @Override
+  public void logWarning(String text) {
+    LOG.warn("{}", text);
+  }
 }

@@ -151,7 +151,9 @@ public final class ReplicationSubsystem implements Subsystem {
    * the copy starts.
    */
   public void connect(ScriptScheduler scriptScheduler, RdbSaver saves, AofSubsystem aof) {
-    snapshots.holdWhile(scriptScheduler::isPaused);
+    snapshots.holdWhile(() -> scriptScheduler.isPaused() || replication.isDataReleased());
+    // A running save would keep the old data in memory.
+    replication.onDataReleased(() -> saves.abort("a full resync needs the memory"));
     replication.waitAofTracker().disk(aof.appendOnly());
     if (descriptor.isMember()) {
       replication.persistence().attach(saves);

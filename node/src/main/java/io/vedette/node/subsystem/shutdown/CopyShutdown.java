@@ -86,8 +86,8 @@ public final class CopyShutdown {
     request = wanted;
     done = whenDone;
     attempt++;
-    if (loading.isInProgress()) {
-      // There is nothing yet that is not on disk already.
+    if (loading.isInProgress() || replication.isDataReleased()) {
+      // Memory holds nothing that the files lack.
       ready();
       return;
     }

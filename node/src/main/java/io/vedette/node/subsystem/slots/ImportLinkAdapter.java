@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.slots;
 import akka.actor.typed.DispatcherSelector;
 import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.subsystem.replication.LinkEvent;
 import io.vedette.node.subsystem.replication.MasterConnector;
 import io.vedette.node.subsystem.replication.MasterLink;
@@ -27,6 +28,7 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
 
   private final ShardCopyContext copy;
   private final Replication replication;
+  private final SnapshotMemory memory;
   private final MasterLink.Sockets sockets;
   private final Optional<MasterConnector> connector;
   private final SlotMigrationState moving;
@@ -41,6 +43,7 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   ImportLinkAdapter(
       ShardCopyContext copy,
       Replication replication,
+      SnapshotMemory memory,
       MasterLink.Sockets sockets,
       Optional<MasterConnector> connector,
       SlotMigrationState moving,
@@ -48,6 +51,7 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
       Runnable gotOn) {
     this.copy = copy;
     this.replication = replication;
+    this.memory = memory;
     this.sockets = sockets;
     this.connector = connector;
     this.moving = moving;
@@ -96,6 +100,7 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
     if (link != null) {
       link.tell(new MasterLink.Stop());
       link = null;
+      memory.reserve(0);
     }
   }
 
@@ -124,6 +129,11 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   @Override
   public boolean lacksMemory() {
     return copy.state().lacksMemory();
+  }
+
+  @Override
+  public boolean reserveMemory(long bytes) {
+    return memory.reserve(bytes).fitsBeside(bytes);
   }
 
   @Override

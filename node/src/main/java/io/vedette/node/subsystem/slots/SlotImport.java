@@ -58,6 +58,7 @@ final class SlotImport {
      */
     void connect(int number, SlotMove move, Endpoint master, String historyId, long nextByte);
 
+    /** Closes the link and frees the memory reserved for its snapshot. */
     void disconnect();
 
     /** Sends a heartbeat, which a master expects from every reader of its stream. */
@@ -68,6 +69,9 @@ final class SlotImport {
 
     /** Whether there is no memory for more keys. */
     boolean lacksMemory();
+
+    /** Sets the memory of the snapshot being loaded, and returns whether that much is free. */
+    boolean reserveMemory(long bytes);
 
     /** Whether this shard's own replicas have to catch up first, lest they be cut off. */
     boolean areReplicasBehind();
@@ -81,6 +85,7 @@ final class SlotImport {
   private static final int SLICE_NS = 1_000_000;
   private static final int KEYS_AT_ONCE = 64;
   private static final long RETRY_MS = 100;
+  private static final long MEMORY_RETRY_MS = 10_000;
   private static final long ALIVE_MS = 1_000;
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -115,6 +120,9 @@ final class SlotImport {
 
   /** No more keys are taken until there is memory for them. */
   private boolean paused;
+
+  /** Whether the last snapshot did not fit in memory. */
+  private boolean isTooLarge;
 
   /** No more keys are taken until replicas have more of those before. */
   private boolean waits;
@@ -262,10 +270,30 @@ final class SlotImport {
       case LinkEvent.Lost lost -> {
         surroundings.logInfo(
             "Link to " + master + " for slots " + move.slots() + " down: " + lost.reason());
+        surroundings.reserveMemory(0);
         retryAtMs = nowMs + RETRY_MS;
       }
-      case LinkEvent.Connected _, LinkEvent.Receiving _ -> {}
+      case LinkEvent.Receiving part -> {
+        if (!surroundings.reserveMemory(part.size().loadedBytes())) {
+          rejectSnapshot(nowMs);
+        }
+      }
+      case LinkEvent.Connected _ -> {}
     }
+  }
+
+  private void rejectSnapshot(long nowMs) {
+    link++;
+    surroundings.disconnect();
+    isTooLarge = true;
+    retryAtMs = nowMs + MEMORY_RETRY_MS;
+    surroundings.logInfo(
+        "Cannot copy slots "
+            + move.slots()
+            + ": their keys do not fit in this node's free memory. Raise maxmemory or move fewer"
+            + " slots. Retrying in "
+            + MEMORY_RETRY_MS / 1000
+            + " s");
   }
 
   /** The other side does not know any more where we were. */
@@ -281,6 +309,9 @@ final class SlotImport {
   }
 
   private void onLoaded(LinkEvent.Loaded snapshot, long nowMs) {
+    // From now on each key counts as the copy's own when it is taken.
+    surroundings.reserveMemory(0);
+    isTooLarge = false;
     loaded = snapshot.data();
     loaded.expiryPolicy(ExpiryPolicy.KEEP);
     historyId = snapshot.identity().replicationId();
@@ -475,6 +506,6 @@ final class SlotImport {
         taken,
         expected,
         reachedOffset,
-        paused ? "not enough memory for more keys; check maxmemory" : diskTrouble);
+        paused || isTooLarge ? "not enough memory for more keys; check maxmemory" : diskTrouble);
   }
 }

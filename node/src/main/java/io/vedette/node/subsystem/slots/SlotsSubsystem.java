@@ -65,6 +65,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   private final SlotOwnership own;
   private final HiddenKeys hidden;
+  private final MaxMemoryEnforcer memory;
   private final SlotWeightSampler weightSampler;
   private final ImportDurability durability;
 
@@ -103,6 +104,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     this.replication = replication;
     this.own = new SlotOwnership(copy, migrationState, pubSub, commandPath::onSlotsLeft);
     this.hidden = new HiddenKeys(copy, migrationState, replication, commandPath::isScriptPaused);
+    this.memory = memory;
     this.weightSampler = new SlotWeightSampler(copy, recorder, memory);
     this.durability = new ImportDurability(copy, migrationState, replication);
     replication.setExportedSlots(migrationState::leaving);
@@ -248,7 +250,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
         move,
         master,
         new ImportLinkAdapter(
-            copy, replication, sockets, connector, migrationState, () -> arriving, this::answer),
+            copy, replication, memory, sockets, connector, migrationState, () -> arriving, this::answer),
         new UnownedKeyCleaner(copy, replication, commandPath::isScriptPaused),
         new ImportedKeys(copy, replication),
         copy.commands(),

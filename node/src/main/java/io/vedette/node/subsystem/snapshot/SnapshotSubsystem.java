@@ -23,6 +23,7 @@ public final class SnapshotSubsystem implements Subsystem {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final ShardCopyContext copy;
+  private final WriteStream stream;
   private final SaveSettings own = new SaveSettings();
   private final FileSnapshots snapshots;
   private final RdbSaver saver;
@@ -39,6 +40,7 @@ public final class SnapshotSubsystem implements Subsystem {
       KeyspaceSnapshots source,
       Optional<SnapshotPorts> files) {
     this.copy = copy;
+    this.stream = stream;
     own.directory = descriptor.directory();
     this.snapshots =
         new FileSnapshots(
@@ -103,7 +105,7 @@ public final class SnapshotSubsystem implements Subsystem {
   @Override
   public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.PERSISTENCE) {
-      out.flag("loading", copy.state().isLoading()).count("async_loading", 0);
+      out.flag("loading", copy.state().isLoading() || stream.isDataReleased()).count("async_loading", 0);
       SnapshotInfo.report(out, snapshots, saver, copy.clock().monotonicMs());
     }
   }

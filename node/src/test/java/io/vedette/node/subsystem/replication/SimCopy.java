@@ -292,8 +292,8 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
     }
 
     @Override
-    public void receiving(long totalBytes) {
-      event(new LinkEvent.Receiving(number, totalBytes));
+    public void receiving(long totalBytes, SnapshotSize size, LinkEvent.Origin origin) {
+      event(new LinkEvent.Receiving(number, totalBytes, size, origin));
     }
 
     @Override

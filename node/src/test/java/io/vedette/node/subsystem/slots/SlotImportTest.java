@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.control.message.SlotMoveProgress.Stage;
 import io.vedette.node.engine.ShardRig.Connection;
 import io.vedette.node.subsystem.replication.LinkEvent;
+import io.vedette.node.subsystem.replication.SnapshotSize;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RequestParser;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 class SlotImportTest {
   private static final String HISTORY = "a".repeat(40);
+  private static final long FREE_BYTES = 1000;
 
   private final MigratingKeysRig rig = new MigratingKeysRig();
   private final Connection client = rig.shard.connect();
@@ -64,6 +66,11 @@ class SlotImportTest {
         @Override
         public boolean lacksMemory() {
           return false;
+        }
+
+        @Override
+        public boolean reserveMemory(long bytes) {
+          return bytes <= FREE_BYTES;
         }
 
         @Override
@@ -128,6 +135,23 @@ class SlotImportTest {
       text.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
     }
     return text.toString();
+  }
+
+  @Test
+  void aSnapshotThatDoesNotFitIsAbandonedAndRetriedLater() {
+    copying.onFlushed();
+    rig.passMs(30);
+    long nowMs = rig.shard.nowMs;
+    copying.tick(nowMs);
+    asked.clear();
+    copying.onLink(new LinkEvent.Receiving(link, 1, new SnapshotSize(900, 100, 5000), null), nowMs);
+    assertThat(asked).isEmpty();
+    copying.onLink(new LinkEvent.Receiving(link, 2, new SnapshotSize(900, 101, 5000), null), nowMs);
+    copying.tick(nowMs + 9_000);
+    assertThat(asked).containsExactly("disconnect");
+    assertThat(copying.progress(true, "").toString()).contains("not enough memory");
+    copying.tick(nowMs + 10_000);
+    assertThat(asked).containsExactly("disconnect", "connect -1");
   }
 
   @Test

@@ -29,6 +29,8 @@ public final class SnapshotLoader implements RdbVisitor {
   /** Type, lengths, and a few bytes of key and value. */
   private static final int SHORTEST_USUAL_ENTRY_BYTES = 8;
 
+  private static final String USED_MEMORY = "used-mem";
+
   /** Auxiliary fields that describe the file or its writer and hold no data. */
   private static final Set<String> DESCRIPTIVE_FIELDS =
       Set.of(
@@ -36,7 +38,7 @@ public final class SnapshotLoader implements RdbVisitor {
           "valkey-ver",
           "redis-bits",
           "ctime",
-          "used-mem",
+          USED_MEMORY,
           "aof-base",
           "aof-preamble",
           "repl-id",
@@ -48,6 +50,7 @@ public final class SnapshotLoader implements RdbVisitor {
   private Database database;
   private BulkLoad entries;
   private int streamDatabase;
+  private long writerMemoryBytes;
 
   /** The size of the selected database if no key of the RDB has replaced another. */
   private long expectedKeys;
@@ -75,6 +78,8 @@ public final class SnapshotLoader implements RdbVisitor {
   public void aux(String name, String value) {
     if (name.equals("repl-stream-db") && value.matches("\\d{1,9}")) {
       streamDatabase = Integer.parseInt(value);
+    } else if (name.equals(USED_MEMORY) && value.matches("\\d{1,18}")) {
+      writerMemoryBytes = Long.parseLong(value);
     } else if (name.equals(RdbFormat.SCRIPT)) {
       addScript(value.getBytes(StandardCharsets.ISO_8859_1));
     } else if (name.equals(TransactionRecords.FIELD)) {
@@ -194,6 +199,11 @@ public final class SnapshotLoader implements RdbVisitor {
 
   private static long expiry(long expireAtMs) {
     return expireAtMs == RdbFormat.NO_EXPIRY ? Database.NO_EXPIRY : expireAtMs;
+  }
+
+  /** Returns the memory that the RDB's writer used; 0 if the RDB has not reported it. */
+  public long writerMemoryBytes() {
+    return writerMemoryBytes;
   }
 
   /** The database that the stream after this snapshot has selected. */

@@ -8,6 +8,7 @@ import io.vedette.node.subsystem.replication.MasterInput;
 import io.vedette.node.subsystem.replication.MasterLink;
 import io.vedette.node.subsystem.replication.MasterTarget;
 import io.vedette.node.subsystem.replication.MasterView;
+import io.vedette.node.subsystem.replication.SnapshotSize;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.keyspace.Keyspace;
@@ -133,8 +134,8 @@ final class SimMasterLink
   }
 
   @Override
-  public void receiving(long totalBytes) {
-    report(new LinkEvent.Receiving(number, totalBytes));
+  public void receiving(long totalBytes, SnapshotSize size, LinkEvent.Origin origin) {
+    report(new LinkEvent.Receiving(number, totalBytes, size, origin));
   }
 
   @Override

@@ -21,7 +21,8 @@ import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.node.subsystem.keyspace.ValueDirectives;
 import io.vedette.node.subsystem.memory.MemoryShare;
-import io.vedette.node.subsystem.memory.MemorySubsystem;
+import io.vedette.node.subsystem.memory.MemoryShareAccess;
+import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -55,6 +56,7 @@ public final class SimNode extends SimProcess {
   private final Map<String, SimCopy> copies = new TreeMap<>();
   private final Map<String, Report> reports = new HashMap<>();
   private ConfigSet config;
+  private long heapBytes = Runtime.getRuntime().maxMemory();
   private MemoryShare memory;
   private HeartbeatResponders outbox;
   private Topology topology;
@@ -77,6 +79,15 @@ public final class SimNode extends SimProcess {
     return memory;
   }
 
+  /** Sets the heap size that the node assumes from its next start. */
+  void limitHeap(long bytes) {
+    heapBytes = bytes;
+  }
+
+  Replication replication(String shard) {
+    return copies.get(shard).parts().replication();
+  }
+
   /** Draws the duration of one fsync. */
   long fsyncUs() {
     return scheduler.random().nextInt(100, layout.maxDiskLatencyUs());
@@ -94,7 +105,7 @@ public final class SimNode extends SimProcess {
     copies.clear();
     reports.clear();
     topology = Topology.none();
-    memory = MemorySubsystem.ofGuest();
+    memory = MemoryShareAccess.ofHeap(heapBytes);
     outbox = new HeartbeatResponders(this::sendToSentinel);
     config = new ConfigSet(DIRECTIVES);
     try {

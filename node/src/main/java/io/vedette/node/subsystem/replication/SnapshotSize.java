@@ -1,0 +1,28 @@
+package io.vedette.node.subsystem.replication;
+
+/**
+ * What is known about the memory that a partly received snapshot needs.
+ *
+ * @param storedBytes the memory of its complete keys
+ * @param pendingBytes the received bytes of a value that is not complete yet
+ * @param announcedBytes the memory of the master's whole dataset; 0 if it is not known
+ */
+public record SnapshotSize(long storedBytes, long pendingBytes, long announcedBytes) {
+  /** A collection of short elements takes several times its serialized size. */
+  private static final int EXPANSION = 4;
+
+  /** Returns the memory that it takes now. */
+  public long loadedBytes() {
+    return storedBytes + pendingBytes;
+  }
+
+  /** Returns a low estimate of the final size. The master's tables may be half empty. */
+  long minBytes() {
+    return Math.max(loadedBytes(), announcedBytes / 2);
+  }
+
+  /** Returns a high estimate of the size for which there must be room. */
+  long expectedBytes() {
+    return Math.max(storedBytes + EXPANSION * pendingBytes, announcedBytes);
+  }
+}
