@@ -32,6 +32,8 @@ public interface SnapshotMemory {
     }
   }
 
-  /** Sets the memory that the snapshot takes so far, or 0 if there is none, and returns its room. */
+  /**
+   * Sets the memory that the snapshot takes so far, or 0 if there is none, and returns its room.
+   */
   Room reserve(long bytes);
 }

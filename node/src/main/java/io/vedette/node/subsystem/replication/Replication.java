@@ -231,7 +231,9 @@ public final class Replication implements WriteStream {
     replicaRole.setMemory(memory);
   }
 
-  /** Adds a listener that is called when the data has been {@linkplain #isDataReleased released}. */
+  /**
+   * Adds a listener that is called when the data has been {@linkplain #isDataReleased released}.
+   */
   public void onDataReleased(Runnable listener) {
     Runnable earlier = releaseListener;
     releaseListener =

@@ -25,7 +25,8 @@ public final class FileSnapshots {
   /** The walk pauses at this many, so that the rest is left to writes. */
   static final long MAX_WALKED_BYTES = 8L << 20;
 
-  static final int DRAFT_BYTES = 256 * 1024;
+  /** In a heap below 128 MB, ZGC gives an array of 256 KiB or more its own page of 2 MB. */
+  static final int DRAFT_BYTES = 255 * 1024;
 
   /** Drafts kept for use again: what is usually on its way. */
   private static final int MAX_FREE_DRAFTS = 16;

@@ -105,7 +105,8 @@ public final class SnapshotSubsystem implements Subsystem {
   @Override
   public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.PERSISTENCE) {
-      out.flag("loading", copy.state().isLoading() || stream.isDataReleased()).count("async_loading", 0);
+      out.flag("loading", copy.state().isLoading() || stream.isDataReleased())
+          .count("async_loading", 0);
       SnapshotInfo.report(out, snapshots, saver, copy.clock().monotonicMs());
     }
   }

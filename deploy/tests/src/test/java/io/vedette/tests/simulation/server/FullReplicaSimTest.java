@@ -37,7 +37,8 @@ class FullReplicaSimTest {
   @Test
   void theOldDataStaysWhileBothFit() {
     prepareFullResync("no", 20);
-    await(() -> resyncing.replication(shard().name()).master().orElseThrow().isUp() || isReleased());
+    await(
+        () -> resyncing.replication(shard().name()).master().orElseThrow().isUp() || isReleased());
     assertThat(isReleased()).as("seed %d", SEED).isFalse();
     assertThat(call(master, "INFO stats")).contains("sync_partial_err:1");
   }
