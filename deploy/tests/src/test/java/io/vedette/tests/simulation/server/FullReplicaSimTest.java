@@ -27,7 +27,10 @@ class FullReplicaSimTest {
   private static final int VALUE_BYTES = 60_000;
 
   private final Scheduler scheduler = new Scheduler(SEED);
-  private final SimNetwork network = new SimNetwork(scheduler, 200);
+
+  /** Its latency hardly varies, so a snapshot arrives in several parts. */
+  private final SimNetwork network = new SimNetwork(scheduler, 55);
+
   private final SimClients clients = new SimClients(network);
   private SimCluster cluster;
   private SimNode master;
@@ -65,7 +68,6 @@ class FullReplicaSimTest {
   void aReplicaReloadsItsFilesForAFailover() {
     prepareFullResync("yes", 120);
     await(this::isReleased);
-    network.block(master, resyncing);
     // Leaves time to overwrite the files, which the replica must not do.
     scheduler.runFor(2_000);
     master.kill();
@@ -84,7 +86,7 @@ class FullReplicaSimTest {
             ("appendonly "
                     + appendOnly
                     + " appendfsync always save  repl-backlog-size 16kb"
-                    + " protected-mode no lost-writes-max-bytes 0")
+                    + " protected-mode no lost-writes-max-bytes 0 rdbcompression no")
                 .split(" "));
     cluster = new SimCluster(network, new SimClusterLayout(3, 1, directives, 500));
     cluster.nodes().forEach(node -> node.limitHeap(HEAP_BYTES));
@@ -110,6 +112,7 @@ class FullReplicaSimTest {
     scheduler.runFor(1_000);
     network.heal();
     network.block(master, lagging);
+    resyncing.replication(shard().name()).onDataReleased(() -> network.block(master, resyncing));
   }
 
   private void cutOff(SimNode replica) {
