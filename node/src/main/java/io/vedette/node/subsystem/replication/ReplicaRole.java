@@ -326,11 +326,12 @@ final class ReplicaRole {
 
   private void fsyncAndAcknowledge(long nowMs) {
     Durability disk = replication.waitAofTracker().disk();
-    // A file that is being replaced cannot be synced yet, but its successor will cover the offset.
-    fsyncAskedAt = disk.isEnabled() ? log.offset() : NOT_ASKED;
-    if (disk.canSync()) {
+    if (disk.isEnabled()) {
+      // A file that cannot be synced now will cover the offset once it is repaired or replaced.
+      fsyncAskedAt = log.offset();
       disk.requestSync(fsyncAskedAt);
-    } else {
+    }
+    if (!disk.canSync()) {
       // The master learns at least which offset was applied.
       acknowledge(nowMs);
     }

@@ -114,6 +114,7 @@ class WaitAofTest {
     getAckFsync(following);
     rig.replication.waitAofTracker().diskChanged(rig.nowMs);
     long asked = rig.log.offset();
+    assertThat(disk.wanted).isEqualTo(asked);
     rig.asked.clear();
     disk.isReplacing = false;
     disk.durable = asked;
