@@ -150,7 +150,10 @@ public final class CommandPreconditions {
     if (diskRefusal != null && (writes || spec.name().equals(PING))) {
       return diskRefusal;
     }
-    if (writes || session.proxy() != null && runsScript(spec, executed) && !spec.has(CommandFlag.READONLY)) {
+    if (writes
+        || session.proxy() != null
+            && runsScript(spec, executed)
+            && !spec.has(CommandFlag.READONLY)) {
       // A proxy can resend only a request that was refused as a whole, so such a refusal must come
       // before a script starts. Any other refusal reaches the script at its first write.
       String refusal = copy.writeRefusal(session);

@@ -144,7 +144,8 @@ public final class PeerQueries {
     boolean isAnswer = in.readBoolean();
     String text = in.readString();
     if (id < 0 && id >= -polled.size()) {
-      pollListener.accept(polled.get((int) (-1 - id)), isAnswer ? Optional.of(text) : Optional.empty());
+      pollListener.accept(
+          polled.get((int) (-1 - id)), isAnswer ? Optional.of(text) : Optional.empty());
       return;
     }
     CompletableFuture<String> asked = open.remove(id);
