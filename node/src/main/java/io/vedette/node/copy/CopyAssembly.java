@@ -216,9 +216,7 @@ public final class CopyAssembly {
     // Dependencies on subsystems that were created later.
     confirm.connect(replication, appendOnly, aof::confirms);
     replicationSubsystem.connect(scriptScheduler, saves, aof);
-    replication.setSnapshotMemory(memory);
-    replication.setFileReloader(
-        () -> recovery.loadFiles(files -> replication.restore(files.history(), files.epoch())));
+    replication.limitFullResyncs(memory, recovery);
 
     // The cluster subsystems that need the command path.
     if (membership != null) {

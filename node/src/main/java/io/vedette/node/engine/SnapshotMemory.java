@@ -6,7 +6,7 @@ package io.vedette.node.engine;
 @FunctionalInterface
 public interface SnapshotMemory {
   /** Has room for any snapshot. */
-  SnapshotMemory UNLIMITED = _ -> new Room(Long.MAX_VALUE, 0, 0);
+  SnapshotMemory UNLIMITED = _ -> new Room(Long.MAX_VALUE, 0, 0, 0, false);
 
   /**
    * The memory that the process has for a snapshot.
@@ -14,8 +14,20 @@ public interface SnapshotMemory {
    * @param freeBytes what the data, logs and other snapshots of all its copies leave free
    * @param ownBytes the data and the log of this copy
    * @param headroomBytes what should stay free for garbage and for clients' writes
+   * @param otherSnapshotBytes the memory that other copies have reserved for their snapshots
+   * @param isNearLimit whether the process, including its garbage, is near its memory limit
    */
-  record Room(long freeBytes, long ownBytes, long headroomBytes) {
+  record Room(
+      long freeBytes,
+      long ownBytes,
+      long headroomBytes,
+      long otherSnapshotBytes,
+      boolean isNearLimit) {
+    /** Returns the room that there would be if no other copy were loading a snapshot. */
+    public Room withoutOtherSnapshots() {
+      return new Room(freeBytes + otherSnapshotBytes, ownBytes, headroomBytes, 0, isNearLimit);
+    }
+
     /** Returns whether a snapshot of this size fits beside the copy's data. */
     public boolean fitsBeside(long bytes) {
       return bytes <= freeBytes;

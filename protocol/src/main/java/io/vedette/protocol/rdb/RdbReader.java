@@ -105,6 +105,11 @@ public final class RdbReader {
     return complete;
   }
 
+  /** Returns whether some elements of a collection have been read and more are expected. */
+  public boolean isInsideCollection() {
+    return unfinished != null;
+  }
+
   /** Bytes of the RDB read so far. */
   public long consumedBytes() {
     return consumedBytes;

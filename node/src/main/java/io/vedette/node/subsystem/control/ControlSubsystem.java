@@ -217,7 +217,7 @@ public final class ControlSubsystem implements Subsystem {
         if (!fence.handover() || slots.mayHandOver()) {
           FenceAck ack = control.onFence(fence);
           // A copy that has released its data reloads its files first, and answers a later fence.
-          if (!copy.state().isLoading()) {
+          if (!replication.isReloadPending()) {
             outbox.send(fence.from(), ack);
           }
           sealed.run();

@@ -141,11 +141,10 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   @Override
   public Room reserve(long bytes) {
-    share.changed(bytes - snapshotBytes, 0);
-    snapshotBytes = bytes;
     updateShare();
-    return new Room(
-        share.freeBytes() + bytes, reportedDataBytes + reportedLogBytes, share.headroomBytes());
+    Room room = share.reserve(snapshotBytes, bytes, reportedDataBytes + reportedLogBytes);
+    snapshotBytes = bytes;
+    return room;
   }
 
   /** Returns whether commands that need memory must be refused. */

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.memory;
 
+import io.vedette.node.engine.SnapshotMemory.Room;
 import io.vedette.node.machine.ProcessMemoryLimit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,6 +21,7 @@ public final class MemoryShare {
   private final LongConsumer dataChanges;
   private final AtomicInteger copies = new AtomicInteger();
   private final AtomicLong liveBytes = new AtomicLong();
+  private long snapshotBytes;
 
   /**
    * Creates the shares of one process.
@@ -48,14 +50,18 @@ public final class MemoryShare {
     return liveBytes.get() > maxLiveBytes || processLimit.isNear();
   }
 
-  /** Returns how much more data the process can hold; negative if it holds too much. */
-  long freeBytes() {
-    return maxLiveBytes - liveBytes.get();
-  }
-
-  /** Returns how much of {@link #freeBytes} a replica should free by releasing its old data. */
-  long headroomBytes() {
-    return processLimit.isNear() ? maxLiveBytes : maxLiveBytes / 9;
+  /**
+   * Changes a copy's reservation for a snapshot. The lock ensures that a copy never mistakes
+   * another copy's reservation for data.
+   *
+   * @param ownBytes the copy's data and log
+   */
+  synchronized Room reserve(long previousBytes, long bytes, long ownBytes) {
+    changed(bytes - previousBytes, 0);
+    snapshotBytes += bytes - previousBytes;
+    long freeBytes = maxLiveBytes - liveBytes.get() + bytes;
+    return new Room(
+        freeBytes, ownBytes, maxLiveBytes / 9, snapshotBytes - bytes, processLimit.isNear());
   }
 
   /** Adds a copy. */

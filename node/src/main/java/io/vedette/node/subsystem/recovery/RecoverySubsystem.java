@@ -4,6 +4,7 @@ import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.CopyHost;
 import io.vedette.node.engine.CopyStartup;
 import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ReloadableFiles;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
@@ -21,7 +22,8 @@ import org.slf4j.LoggerFactory;
  * Loads a shard copy's data files at startup, if there are any, and then starts the other
  * subsystems. While the copy serves, it periodically logs the totals of dropped data.
  */
-public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingState.Listener {
+public final class RecoverySubsystem
+    implements Subsystem, CopyStartup, ReloadableFiles, LoadingState.Listener {
   /** Microseconds; for trying how clients and sentinels bear a long load. */
   static final Directive<Integer> KEY_LOAD_DELAY =
       Directive.integer("key-load-delay", 0, 0, Integer.MAX_VALUE).unlisted();
@@ -72,15 +74,19 @@ public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingS
     }
   }
 
-  /**
-   * Starts to replace the copy's data with that of its files. The process stops if they cannot be
-   * loaded.
-   *
-   * @return false if the copy has no files
-   */
+  @Override
+  public boolean hasFiles() {
+    return findFiles().isPresent();
+  }
+
+  private Optional<LoadRequest> findFiles() {
+    return CopyRecovery.files(
+        descriptor.directory(), copy.settings().config(), descriptor.isMember());
+  }
+
+  @Override
   public boolean loadFiles(Consumer<RecoveredState> then) {
-    Optional<LoadRequest> files =
-        CopyRecovery.files(descriptor.directory(), copy.settings().config(), descriptor.isMember());
+    Optional<LoadRequest> files = findFiles();
     begunMs = copy.clock().monotonicMs();
     onLoaded = then;
     files.ifPresent(request -> loading.begin(request, this, copy.clock().wallMs()));

@@ -173,7 +173,11 @@ public final class MasterInput {
     }
     // Only Vedette reports its upstream. Redis's memory figure includes its buffers.
     long announcedBytes = handshake.upstream().isEmpty() ? 0 : target.loader().writerMemoryBytes();
-    return new SnapshotSize(storedBytes, snapshot.receivedBytes() - storedAtBytes, announcedBytes);
+    return new SnapshotSize(
+        storedBytes,
+        snapshot.receivedBytes() - storedAtBytes,
+        announcedBytes,
+        snapshot.isInsideCollection());
   }
 
   private void onStream(byte[] bytes, int offset, int length) {

@@ -47,8 +47,15 @@ final class ReplicaRole {
 
   private static final long MAX_BACKOFF_MS = 160_000;
 
+  /** How long a resync pauses for the heap to shrink before it releases the old data. */
+  private static final long MAX_NEAR_LIMIT_MS = 3_000;
+
+  /** How often a resync gives way to those of other copies. The limit rules out a livelock. */
+  private static final int MAX_POSTPONEMENTS = 8;
+
   private final Replication replication;
   private final Keyspace keyspace;
+  private final ReleasedData released;
   private final StreamApplier applier;
   private final ReplicationLog log;
   private final ReplicationHistory history;
@@ -81,6 +88,15 @@ final class ReplicaRole {
 
   private SnapshotMemory memory = SnapshotMemory.UNLIMITED;
   private long backoffMs = MIN_BACKOFF_MS;
+  private int postponements;
+
+  /** Whether the next link waits until no other copy is loading a snapshot. */
+  private boolean isPostponed;
+
+  /** The last part of a snapshot that is paused near the memory limit; otherwise null. */
+  private LinkEvent.Receiving stalledPart;
+
+  private long stalledSinceMs;
   private long retryAtMs = NEVER;
   private long nextAckMs;
   private long eachUntilMs;
@@ -91,9 +107,11 @@ final class ReplicaRole {
   /** The last report that was sent on this link. */
   private PersistenceReport reported;
 
-  ReplicaRole(Replication replication, Keyspace keyspace, StreamApplier applier) {
+  ReplicaRole(
+      Replication replication, Keyspace keyspace, ReleasedData released, StreamApplier applier) {
     this.replication = replication;
     this.keyspace = keyspace;
+    this.released = released;
     this.applier = applier;
     this.log = replication.log();
     this.history = replication.history();
@@ -140,6 +158,7 @@ final class ReplicaRole {
     linkCut = false;
     tries = 0;
     backoffMs = MIN_BACKOFF_MS;
+    postponements = 0;
     errorLogFilter.forget();
     master = new MasterView(endpoint, nowMs);
     connect();
@@ -152,6 +171,12 @@ final class ReplicaRole {
   }
 
   private void connect() {
+    released.cancelReload();
+    if (released.isLoading()) {
+      // The reloaded data would replace whatever the link has received by then.
+      retryAtMs = 0;
+      return;
+    }
     paused = false;
     retryAtMs = NEVER;
     eachUntilMs = 0;
@@ -183,7 +208,8 @@ final class ReplicaRole {
     stopCatchingUp();
     applier.dropUnfinished();
     applier.from(null);
-    memory.reserve(0);
+    isPostponed = false;
+    forgetSnapshot();
     master.cut();
     replication.port().disconnectFromMaster();
   }
@@ -199,9 +225,16 @@ final class ReplicaRole {
    * up, the stream is left to the sockets, and at last to the master's limit for replicas that lag.
    */
   void tick(long nowMs) {
+    if (stalledPart != null) {
+      checkMemory(stalledPart, nowMs);
+      return;
+    }
     pause();
     if (nowMs >= retryAtMs) {
-      connect();
+      isPostponed = isPostponed && memory.reserve(0).otherSnapshotBytes() > 0;
+      if (!isPostponed) {
+        connect();
+      }
     } else if (master.isUp() && !reportIfChanged(nowMs) && nowMs >= nextAckMs) {
       acknowledge(nowMs);
     }
@@ -216,7 +249,9 @@ final class ReplicaRole {
   }
 
   private void pause() {
-    if (master != null && paused != (held || replication.waitAofTracker().disk().holdsWrites())) {
+    if (master != null
+        && paused
+            != (held || stalledPart != null || replication.waitAofTracker().disk().holdsWrites())) {
       paused = !paused;
       replication.port().readFromMaster(!paused);
     }
@@ -240,7 +275,7 @@ final class ReplicaRole {
       case LinkEvent.Lost lost -> {
         applier.dropUnfinished();
         applier.from(null);
-        memory.reserve(0);
+        forgetSnapshot();
         if (errorLogFilter.isNews(lost.reason(), nowMs)) {
           replication
               .port()
@@ -356,14 +391,59 @@ final class ReplicaRole {
   private void receiving(LinkEvent.Receiving part, long nowMs) {
     replication.receivedFromMaster(part.totalBytes() - master.receivedSnapshotBytes());
     master.receivedSnapshot(part.totalBytes(), nowMs);
-    SnapshotSize size = part.size();
-    SnapshotMemory.Room room = memory.reserve(size.loadedBytes());
-    if (!room.fitsAlone(size.minBytes())) {
-      rejectSnapshot(room, nowMs);
-    } else if (room.needsRelease(size.expectedBytes()) && !replication.isDataReleased()) {
-      replication.releaseData(part.origin().sharedBytes());
-      hasHistory = false;
+    checkMemory(part, nowMs);
+  }
+
+  private void checkMemory(LinkEvent.Receiving part, long nowMs) {
+    SnapshotMemory.Room room = memory.reserve(part.size().loadedBytes());
+    if (stalledPart == null) {
+      stalledSinceMs = nowMs;
     }
+    stalledPart = null;
+    boolean mayWait = postponements < MAX_POSTPONEMENTS;
+    switch (SnapshotFit.of(part.size(), room, released.isReleased(), mayWait)) {
+      case FITS -> {}
+      case NEAR_LIMIT -> {
+        if (nowMs - stalledSinceMs < MAX_NEAR_LIMIT_MS) {
+          stalledPart = part;
+        } else {
+          releaseData(part, room);
+        }
+      }
+      case NEEDS_RELEASE -> releaseData(part, room);
+      case TOO_LARGE -> rejectSnapshot(room, nowMs);
+      case BLOCKED_BY_OTHERS -> postponeResync(nowMs);
+    }
+    pause();
+  }
+
+  private void releaseData(LinkEvent.Receiving part, SnapshotMemory.Room room) {
+    // Data that has outgrown the limit must not wait for more memory than its release frees.
+    long reloadBytes = Math.min(keyspace.memoryBytes(), room.freeBytes() + room.ownBytes());
+    replication.releaseData(part.origin().sharedBytes(), reloadBytes);
+    hasHistory = false;
+  }
+
+  private void forgetSnapshot() {
+    stalledPart = null;
+    if (!released.isLoading()) {
+      memory.reserve(0);
+    }
+  }
+
+  private void postponeResync(long nowMs) {
+    disconnect();
+    linkCut = false;
+    isPostponed = true;
+    postponements++;
+    replication
+        .port()
+        .logInfo(
+            "Full resync from "
+                + master.endpoint()
+                + " postponed until this node's other shard copies have loaded their snapshots");
+    retryAtMs = nowMs + RETRY_MS;
+    replication.failover().linkLost();
   }
 
   private void rejectSnapshot(SnapshotMemory.Room room, long nowMs) {
@@ -380,6 +460,7 @@ final class ReplicaRole {
                 + " limit. Retrying in "
                 + backoffMs / 1000
                 + " s");
+    released.reload();
     retryAtMs = nowMs + backoffMs;
     backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
     replication.failover().linkLost();
@@ -388,7 +469,8 @@ final class ReplicaRole {
   private void loaded(LinkEvent.Loaded loaded, long nowMs) {
     replication.leaveHistory(loaded.origin().sharedBytes());
     keyspace.adopt(loaded.data());
-    memory.reserve(0);
+    forgetSnapshot();
+    pause();
     SnapshotIdentity identity = loaded.identity();
     history.adopt(identity.replicationId());
     log.restart(identity.offsetBytes());
@@ -415,6 +497,7 @@ final class ReplicaRole {
     catchUp(origin.epoch());
     tries = 0;
     backoffMs = MIN_BACKOFF_MS;
+    postponements = 0;
     errorLogFilter.forget();
     master.upstream(origin.upstream());
     master.changed(MasterView.Link.CONNECTED, nowMs);

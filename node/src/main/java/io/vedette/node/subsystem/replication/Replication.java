@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ReloadableFiles;
 import io.vedette.node.engine.ReplicatedCommandExecutor;
 import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.engine.WriteStream;
@@ -49,6 +50,7 @@ public final class Replication implements WriteStream {
   private final ReplicationLog log;
   private final ReplicationHistory history;
   private final ConnectedReplicas replicas;
+  private final ReleasedData released;
   private final ReplicaRole replicaRole;
   private final WaitTracker waits = WaitTracker.untilAcknowledged(this);
   private final ReplicaRequests requests = new ReplicaRequests(this);
@@ -69,9 +71,7 @@ public final class Replication implements WriteStream {
    */
   private boolean restored;
 
-  private boolean isDataReleased;
   private Runnable releaseListener = () -> {};
-  private Runnable fileReloader = () -> {};
   private Optional<MasterView> expected = Optional.empty();
   private LongConsumer inputListener = bytes -> {};
   private Runnable acknowledgementListener = () -> {};
@@ -103,7 +103,8 @@ public final class Replication implements WriteStream {
     this.history = new ReplicationHistory(ReplicationHistory.newId(random));
     this.replicas = new ConnectedReplicas(settings, log, history, port, snapshots, random);
     replicas.onSlotSnapshot(this::announceToImporter);
-    this.replicaRole = new ReplicaRole(this, keyspace, new StreamApplier(log, executor));
+    this.released = new ReleasedData(port, this::restoreReleased);
+    this.replicaRole = new ReplicaRole(this, keyspace, released, new StreamApplier(log, executor));
   }
 
   @Override
@@ -162,6 +163,7 @@ public final class Replication implements WriteStream {
     waits.tick(nowMs);
     waitAofTracker.waits().tick(nowMs);
     failover.tick(nowMs);
+    released.tick();
     if (!isMaster()) {
       replicaRole.tick(nowMs);
     } else if (nowMs - lastPingMs >= settings.pingPeriodMs) {
@@ -223,11 +225,12 @@ public final class Replication implements WriteStream {
     leavingListener.accept(sharedBytes);
     replicas.closeAll();
     waitAofTracker.disk().historyReplaced();
-    isDataReleased = false;
+    released.markPresent();
   }
 
-  /** Sets the memory that limits a full resync. */
-  public void setSnapshotMemory(SnapshotMemory memory) {
+  /** Sets the memory that limits a full resync, and the files that restore released data. */
+  public void limitFullResyncs(SnapshotMemory memory, ReloadableFiles files) {
+    released.connect(memory, files);
     replicaRole.setMemory(memory);
   }
 
@@ -243,27 +246,29 @@ public final class Replication implements WriteStream {
         };
   }
 
-  /** Sets the action that loads the copy's files, if any, and then calls {@link #restore}. */
-  public void setFileReloader(Runnable reloader) {
-    fileReloader = reloader;
-  }
-
   void receivedFromMaster(long bytes) {
     inputListener.accept(bytes);
   }
 
   /**
    * Makes this copy the master, or keeps it so. If the role or epoch changes, replicas are
-   * disconnected; they reconnect at once and learn the replication ID and the epoch.
+   * disconnected; they reconnect at once and learn the replication ID and the epoch. A copy that
+   * has released its data first reloads its files, which an empty master would overwrite.
    *
    * @param inEpoch the epoch of the decision; 0 for an operator's command
    */
   public void becomeMaster(long inEpoch) {
+    if (released.isReleased()) {
+      replicaRole.disconnect();
+      if (released.reloadThen(() -> becomeMaster(inEpoch))) {
+        return;
+      }
+    }
     boolean unchanged = isMaster() && inEpoch == epoch && !restored;
     epoch = inEpoch;
     history.epoch(Math.max(history.epoch(), inEpoch));
     replicaRole.markHistoryValid();
-    isDataReleased = false;
+    released.markPresent();
     if (unchanged) {
       return;
     }
@@ -333,7 +338,6 @@ public final class Replication implements WriteStream {
     replicas.closeAll();
     keyspace.expiryPolicy(ExpiryPolicy.HIDE);
     restored = true;
-    isDataReleased = false;
     history.epoch(dataEpoch);
     if (from.isKnown()) {
       history.restore(from.id(), from.secondId(), from.secondOffset());
@@ -341,6 +345,12 @@ public final class Replication implements WriteStream {
       log.setSelectedDatabase(from.database());
       replicaRole.onRestored();
     }
+  }
+
+  private void restoreReleased(RecoveredState data) {
+    restore(data.history(), data.epoch());
+    // The copy is still a replica and needs no new role.
+    restored = false;
   }
 
   /**
@@ -406,13 +416,17 @@ public final class Replication implements WriteStream {
     port.logInfo("This copy was removed from its shard; deleted all local data");
   }
 
-  /** Frees the data and the log for a snapshot that does not fit beside them. */
-  void releaseData(long sharedBytes) {
+  /**
+   * Frees the data and the log for a snapshot that does not fit beside them.
+   *
+   * @param reloadBytes the memory that a reload of the files must wait for
+   */
+  void releaseData(long sharedBytes, long reloadBytes) {
     port.logInfo(
         "Releasing " + keyspace.size() + " keys: the master's snapshot does not fit beside them");
     leaveHistory(sharedBytes);
     clear();
-    isDataReleased = true;
+    released.release(reloadBytes);
     releaseListener.run();
   }
 
@@ -425,7 +439,12 @@ public final class Replication implements WriteStream {
 
   @Override
   public boolean isDataReleased() {
-    return isDataReleased;
+    return released.isReleased();
+  }
+
+  /** Returns whether released data is being reloaded from the files, or waits for the memory. */
+  public boolean isReloadPending() {
+    return released.isReloadPending();
   }
 
   /**
@@ -434,9 +453,7 @@ public final class Replication implements WriteStream {
    */
   public void cutLink() {
     replicaRole.disconnect();
-    if (isDataReleased) {
-      fileReloader.run();
-    }
+    released.reload();
   }
 
   @Override

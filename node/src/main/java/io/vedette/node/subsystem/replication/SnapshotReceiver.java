@@ -64,6 +64,10 @@ public final class SnapshotReceiver {
         && (header instanceof PayloadHeader.Length || markBytes == mark.length);
   }
 
+  boolean isInsideCollection() {
+    return reader.isInsideCollection();
+  }
+
   /** Bytes of the snapshot so far. */
   public long receivedBytes() {
     return payloadBytes;

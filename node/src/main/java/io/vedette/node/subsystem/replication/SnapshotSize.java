@@ -6,10 +6,15 @@ package io.vedette.node.subsystem.replication;
  * @param storedBytes the memory of its complete keys
  * @param pendingBytes the received bytes of a value that is not complete yet
  * @param announcedBytes the memory of the master's whole dataset; 0 if it is not known
+ * @param isCollectionPending whether the incomplete value is a collection
  */
-public record SnapshotSize(long storedBytes, long pendingBytes, long announcedBytes) {
+public record SnapshotSize(
+    long storedBytes, long pendingBytes, long announcedBytes, boolean isCollectionPending) {
   /** A collection of short elements takes several times its serialized size. */
-  private static final int EXPANSION = 4;
+  private static final int COLLECTION_EXPANSION = 4;
+
+  /** A string is copied once from the input buffer. */
+  private static final int STRING_EXPANSION = 2;
 
   /** Returns the memory that it takes now. */
   public long loadedBytes() {
@@ -23,6 +28,11 @@ public record SnapshotSize(long storedBytes, long pendingBytes, long announcedBy
 
   /** Returns a high estimate of the size for which there must be room. */
   long expectedBytes() {
-    return Math.max(storedBytes + EXPANSION * pendingBytes, announcedBytes);
+    int expansion = isCollectionPending ? COLLECTION_EXPANSION : STRING_EXPANSION;
+    long bytes = storedBytes + expansion * pendingBytes;
+    // The announced size already includes the incomplete value, but not its input buffer.
+    return announcedBytes > loadedBytes()
+        ? Math.clamp(bytes, announcedBytes, announcedBytes + pendingBytes)
+        : bytes;
   }
 }

@@ -108,6 +108,10 @@ public final class CopyShutdown {
 
   /** Looks whether the next step can be taken; to be called after every message. */
   public void proceed() {
+    if (state != State.SERVING && state != State.READY && replication.isDataReleased()) {
+      // A full resync has released the data meanwhile, so there is nothing left to sync or save.
+      ready();
+    }
     if (state == State.REPLICAS) {
       boolean all = replicasHaveAll();
       if (!all && clock.monotonicMs() < deadlineMs) {
@@ -167,7 +171,7 @@ public final class CopyShutdown {
   }
 
   private void saved(Optional<String> failure) {
-    if (failure.isEmpty()) {
+    if (failure.isEmpty() || replication.isDataReleased()) {
       ready();
     } else if (request.force()) {
       log.accept("Error trying to save the DB. Exit anyway.");

@@ -34,6 +34,18 @@ class MemoryShareTest {
   }
 
   @Test
+  void aCopyCanTellOtherSnapshotsFromData() {
+    long freeBytes = share.reserve(0, 0, 0).freeBytes();
+    share.changed(100, 0);
+    share.reserve(0, 30, 0);
+    assertThat(share.reserve(0, 5, 0).freeBytes()).isEqualTo(freeBytes - 130);
+    assertThat(share.reserve(5, 7, 0).withoutOtherSnapshots().freeBytes())
+        .isEqualTo(freeBytes - 100);
+    share.reserve(30, 0, 0);
+    assertThat(share.reserve(7, 7, 0).otherSnapshotBytes()).isZero();
+  }
+
+  @Test
   void copiesThatEvictDoNotExhaustTheProcess() {
     share.joined();
     share.joined();

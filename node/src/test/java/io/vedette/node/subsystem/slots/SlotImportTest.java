@@ -144,9 +144,11 @@ class SlotImportTest {
     long nowMs = rig.shard.nowMs;
     copying.tick(nowMs);
     asked.clear();
-    copying.onLink(new LinkEvent.Receiving(link, 1, new SnapshotSize(900, 100, 5000), null), nowMs);
+    copying.onLink(
+        new LinkEvent.Receiving(link, 1, new SnapshotSize(900, 100, 5000, false), null), nowMs);
     assertThat(asked).isEmpty();
-    copying.onLink(new LinkEvent.Receiving(link, 2, new SnapshotSize(900, 101, 5000), null), nowMs);
+    copying.onLink(
+        new LinkEvent.Receiving(link, 2, new SnapshotSize(900, 101, 5000, false), null), nowMs);
     copying.tick(nowMs + 9_000);
     assertThat(asked).containsExactly("disconnect");
     assertThat(copying.progress(true, "").toString()).contains("not enough memory");

@@ -2,12 +2,17 @@ package io.vedette.node.subsystem.memory;
 
 import io.vedette.node.machine.ProcessMemoryLimit;
 
-/** Gives the simulation access to the package-private constructor of {@link MemoryShare}. */
+/** Gives the simulation access to the package-private members of {@link MemoryShare}. */
 public final class MemoryShareAccess {
   private MemoryShareAccess() {}
 
   /** Returns the share of a process with a heap of this size. */
   public static MemoryShare ofHeap(long heapBytes) {
     return new MemoryShare(new HeapCapacity(heapBytes), ProcessMemoryLimit.none(), _ -> {});
+  }
+
+  /** Simulates a change in the data of another shard copy. */
+  public static void addData(MemoryShare share, long bytes) {
+    share.changed(bytes, 0);
   }
 }

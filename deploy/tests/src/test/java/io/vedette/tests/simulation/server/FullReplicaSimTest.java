@@ -3,6 +3,7 @@ package io.vedette.tests.simulation.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.client.Reply;
+import io.vedette.node.subsystem.memory.MemoryShareAccess;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.workload.SimClients;
 import io.vedette.tests.simulation.workload.SimRespConnection;
@@ -78,6 +79,41 @@ class FullReplicaSimTest {
     master.start();
     assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("seed %d", SEED).isTrue();
     assertThat(call(lagging, "GET confirmed")).isEqualTo("yes");
+  }
+
+  @Test
+  void aFailoverWaitsUntilTheFilesFitInMemory() {
+    prepareFullResync("yes", 120);
+    await(this::isReleased);
+    MemoryShareAccess.addData(resyncing.memory(), HEAP_BYTES);
+    master.kill();
+    scheduler.runFor(5_000);
+    assertThat(isReleased()).as("seed %d", SEED).isTrue();
+    assertThat(shard().master()).as("seed %d", SEED).isEqualTo(master.host());
+
+    MemoryShareAccess.addData(resyncing.memory(), -HEAP_BYTES);
+    await(() -> shard().master().equals(resyncing.host()));
+    network.heal();
+    master.start();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("seed %d", SEED).isTrue();
+    assertThat(call(lagging, "GET confirmed")).isEqualTo("yes");
+  }
+
+  @Test
+  void aReplicaResyncsAfterARejectionMadeItReloadItsFiles() {
+    prepareFullResync("yes", 120);
+    await(this::isReleased);
+    MemoryShareAccess.addData(resyncing.memory(), HEAP_BYTES);
+    network.heal();
+    await(resyncing.replication(shard().name())::isReloadPending);
+    MemoryShareAccess.addData(resyncing.memory(), -HEAP_BYTES);
+    await(() -> !isReleased());
+    assertThat(call(resyncing, "GET confirmed")).isEqualTo("yes");
+    // The next attempt releases the data again, which blocks the link.
+    await(this::isReleased);
+    network.heal();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("seed %d", SEED).isTrue();
+    assertThat(call(resyncing, "GET beyond-the-backlog")).hasSize(VALUE_BYTES);
   }
 
   private void prepareFullResync(String appendOnly, int keys) {
