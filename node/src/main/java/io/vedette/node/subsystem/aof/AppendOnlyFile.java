@@ -298,7 +298,7 @@ public final class AppendOnlyFile implements Durability {
 
   /** Whether a rewrite, or the creation of the first base file, is waiting to begin. */
   boolean awaitsRewrite() {
-    return life.rewrite().isScheduled() || life.awaitsFirstBase();
+    return life.rewrite().isScheduled() || life.awaitsFirstBase() && !life.isPreparingFirstBase();
   }
 
   AofChain chain() {
