@@ -84,4 +84,9 @@ record Scenario(
     directives.addAll(List.of("save", "", "lost-writes-max-bytes", "0"));
     return new SimClusterLayout(nodes, shards, directives, maxDiskLatencyUs);
   }
+
+  /** Whether a fault checks keys that no transaction locks, so that such keys must exist. */
+  boolean probesUnrelatedKeys() {
+    return faults.contains(SimFault.PAUSED_SHARD) || faults.contains(SimFault.FROZEN_PROXY);
+  }
 }

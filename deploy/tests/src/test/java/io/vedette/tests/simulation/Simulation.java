@@ -76,7 +76,7 @@ final class Simulation {
     cluster = new SimCluster(network, scenario.layout());
     clients = new SimClients(network);
     history = new History(scheduler, key -> cluster.shardOf(key).name());
-    appends = new AppendWorkload(scheduler, history);
+    appends = new AppendWorkload(scheduler, history, !scenario.probesUnrelatedKeys());
     workloads =
         List.of(
             appends,

@@ -127,7 +127,7 @@ class AllKeysScriptsTest {
         "local s,n={'0'},0 repeat s=redis.call('scan',%s,'count',100) n=n+#s[2] until s[1]=='0'"
             + " return n";
 
-    assertThat(rig.call(client, eval(script.formatted(cursor)))).isEqualTo(":3000");
+    assertThat(rig.call(client, eval(script.replace("%s", cursor)))).isEqualTo(":3000");
   }
 
   @Test

@@ -56,11 +56,14 @@ public final class AppendWorkload implements SimWorkload {
 
   private final Scheduler scheduler;
   private final History history;
+  private final boolean listsKeys;
   private final List<String> keys;
   private final List<ListTransaction> transactions = new ArrayList<>();
   private int lastValue;
 
-  public AppendWorkload(Scheduler scheduler, History history) {
+  /** With {@code listsKeys}, some scripts call KEYS and therefore lock every key of every shard. */
+  public AppendWorkload(Scheduler scheduler, History history, boolean listsKeys) {
+    this.listsKeys = listsKeys;
     this.scheduler = scheduler;
     this.history = history;
     this.keys = SimWorkload.keyNames("list", KEYS, scheduler.random());
@@ -80,7 +83,8 @@ public final class AppendWorkload implements SimWorkload {
       case 5 -> send(connection, Form.MULTI, steps(size, 0), Map.of(), done);
       case 6 -> send(connection, Form.SCRIPT, steps(size, 75), Map.of(), done);
       case 7 -> {
-        Form form = size == 2 ? Form.SCRIPT_WITH_LISTING : Form.SCRIPT_WITH_UNDECLARED_KEYS;
+        Form form =
+            listsKeys && size == 2 ? Form.SCRIPT_WITH_LISTING : Form.SCRIPT_WITH_UNDECLARED_KEYS;
         send(connection, form, steps(size, 75), Map.of(), done);
       }
       default -> watch(connection, done);
