@@ -7,7 +7,6 @@ import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -43,15 +42,7 @@ public final class DatabaseClient implements CommandChannel, Closeable {
         client.require("SELECT", Integer.toString(database));
         selected = database;
       }
-      for (List<String> command : commands) {
-        client.send(command.toArray(String[]::new));
-      }
-      client.flush();
-      List<Reply> replies = new ArrayList<>();
-      for (int i = 0; i < commands.size(); i++) {
-        replies.add(client.read());
-      }
-      return replies;
+      return client.callAll(commands);
     } catch (IOException e) {
       throw failed(at, e);
     }

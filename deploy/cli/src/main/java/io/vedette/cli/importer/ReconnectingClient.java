@@ -5,7 +5,6 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -93,15 +92,7 @@ final class ReconnectingClient implements CommandChannel, AutoCloseable {
       }
       selected = database;
     }
-    for (List<String> command : commands) {
-      client.send(command.toArray(String[]::new));
-    }
-    client.flush();
-    List<Reply> replies = new ArrayList<>();
-    for (int i = 0; i < commands.size(); i++) {
-      replies.add(client.read());
-    }
-    return replies;
+    return client.callAll(commands);
   }
 
   /** Executes one command in database 0; the reply may be an error. */

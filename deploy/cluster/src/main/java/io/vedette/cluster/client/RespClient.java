@@ -140,6 +140,19 @@ public final class RespClient implements Closeable {
     return read();
   }
 
+  /** Sends the commands as one pipeline, and returns their replies in order. */
+  public List<Reply> callAll(List<List<String>> commands) throws IOException {
+    for (List<String> command : commands) {
+      send(command.toArray(String[]::new));
+    }
+    flush();
+    List<Reply> replies = new ArrayList<>();
+    for (int i = 0; i < commands.size(); i++) {
+      replies.add(read());
+    }
+    return replies;
+  }
+
   /** The same for a command that must succeed: an error is thrown. */
   public Reply require(String... arguments) throws IOException {
     Reply reply = call(arguments);
