@@ -35,6 +35,9 @@ final class DeferredDuringScript {
   }
 
   private static long streamBytes(ShardMessage message) {
+    if (message instanceof SubsystemMessage addressed) {
+      return addressed.streamBytes();
+    }
     return message instanceof ShardMessage.DataTask task ? task.streamBytes() : 0;
   }
 }

@@ -25,6 +25,7 @@ public final class ShardCopyContext {
   private final CopyStats stats = new CopyStats(commands.table());
   private final KeyspaceEvents events = KeyspaceEvents.disabled();
   private final ClientPolicy policy = new ClientPolicy();
+  private final MessageRouter messages = new MessageRouter();
   private final Clients clients;
   private final PushMessages pushes;
   private final ServerContext server;
@@ -114,6 +115,11 @@ public final class ShardCopyContext {
   /** Returns the command registry, in which each subsystem registers its own commands. */
   public Commands commands() {
     return commands;
+  }
+
+  /** Returns the router in which each subsystem registers the handler of its messages. */
+  public MessageRouter messages() {
+    return messages;
   }
 
   /** Returns the copy's statistics. */

@@ -3,7 +3,18 @@ package io.vedette.node.engine;
 import java.util.function.Consumer;
 
 /** A message to a shard copy. */
-public sealed interface ShardMessage {
+public sealed interface ShardMessage
+    permits SubsystemMessage,
+        ShardMessage.Input,
+        ShardMessage.Writable,
+        ShardMessage.Connected,
+        ShardMessage.Ended,
+        ShardMessage.Disconnected,
+        ShardMessage.Task,
+        ShardMessage.DataTask,
+        ShardMessage.ToSubsystem,
+        ShardMessage.Retire,
+        ShardMessage.Tick {
   /** A client has input to execute. */
   record Input(ClientInputQueue client) implements ShardMessage {}
 

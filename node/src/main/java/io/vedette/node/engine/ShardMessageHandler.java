@@ -73,6 +73,7 @@ public final class ShardMessageHandler {
     return scriptScheduler.isPaused()
         && switch (message) {
           case ShardMessage.DataTask _ -> true;
+          case SubsystemMessage addressed -> addressed.accessesData();
           case ShardMessage.Ended ended -> scriptScheduler.isRunningFor(ended.client());
           case ShardMessage.Disconnected gone -> scriptScheduler.isRunningFor(gone.client());
           default -> false;
@@ -86,6 +87,7 @@ public final class ShardMessageHandler {
         run(writable.client());
         clients.notifyWritable(writable.client());
       }
+      case SubsystemMessage addressed -> copy.messages().dispatch(addressed);
       case ShardMessage.Task task -> task.task().run();
       case ShardMessage.DataTask task -> task.task().run();
       case ShardMessage.ToSubsystem<?> told -> tell(told);

@@ -23,4 +23,9 @@ public record ShardRuntime(
     Consumer<ClientInputQueue> resume,
     Runnable resumeAll,
     Executor shard,
-    BlockedClientHandler.Timer timer) {}
+    BlockedClientHandler.Timer timer) {
+  /** Sends a message to the copy after a delay, and returns the action that cancels it. */
+  public Runnable schedule(long delayMs, ShardMessage message) {
+    return timer.after(delayMs, () -> inbox.tell(message));
+  }
+}
