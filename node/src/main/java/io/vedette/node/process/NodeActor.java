@@ -323,8 +323,6 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
             ProcessHandle.current().pid(),
             topology.version())
         .withTrouble(trouble.isEmpty() ? Watchdog.ofProcess().trouble() : trouble)
-        .withMovesSlots()
-        .withDropsCopies()
         .withCapacity(NodeCapacity.bytes())
         .withClientAddress(directory.ownAddress());
   }

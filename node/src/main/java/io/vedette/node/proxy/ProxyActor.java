@@ -123,8 +123,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
                 port.port(),
                 ProcessHandle.current().pid(),
                 topology.version())
-            .withTrouble(Watchdog.ofProcess().trouble())
-            .withMovesSlots();
+            .withTrouble(Watchdog.ofProcess().trouble());
     config.sentinels().forEach(sentinel -> wire.send(Role.SENTINEL, sentinel, announce));
   }
 }

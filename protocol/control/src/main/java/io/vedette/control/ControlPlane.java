@@ -10,13 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Defines the actor paths and the Akka configuration of the control plane.
- *
- * <p>Messages are sent to control addresses ({@code host:port}) through these paths, never through
- * actor references learned from gossip. Delivery therefore does not wait for membership to
- * converge.
- */
+/** Builds the Akka configuration of a process: for its own actors, and for its membership. */
 public final class ControlPlane {
   /** Name of the actor system in every process; part of every path. */
   public static final String SYSTEM_NAME = "vedette";
@@ -72,12 +66,6 @@ public final class ControlPlane {
     all.add(NAME_ROLE + name);
     Map<String, Object> own = new TreeMap<>();
     own.put("akka.remote.artery.transport", isClosed ? "tls-tcp" : "tcp");
-    if (!isClosed) {
-      // Processes of the first release have all their control messages here.
-      own.put("akka.remote.artery.advanced.handshake-retry-interval", "200ms");
-      own.put("akka.remote.artery.advanced.inject-handshake-interval", "200ms");
-      own.put("akka.scheduler.tick-duration", "50ms");
-    }
     own.put("akka.remote.artery.canonical.hostname", control.host());
     own.put("akka.remote.artery.canonical.port", control.port());
     own.put("akka.remote.artery.bind.hostname", listenOn.getHostString());
@@ -95,10 +83,5 @@ public final class ControlPlane {
   /** The address of the actor system at a control address, as Akka writes it. */
   public static String systemAddress(String controlAddress) {
     return "akka://" + SYSTEM_NAME + "@" + controlAddress;
-  }
-
-  /** The path of a well-known actor at a control address, for {@code ActorRefResolver}. */
-  public static String actorPath(String controlAddress, String actor) {
-    return systemAddress(controlAddress) + "/user/" + actor;
   }
 }

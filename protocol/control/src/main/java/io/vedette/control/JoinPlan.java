@@ -37,27 +37,21 @@ final class JoinPlan {
     /** Join through this sentinel, or begin the membership if it is this process. */
     record Join(Endpoint through) implements Step {}
 
-    /** Join through whichever sentinel Akka finds, as earlier releases do. */
-    record JoinAny() implements Step {}
-
     /** Leave the current membership and join again. */
     record StartOver() implements Step {}
   }
 
   private final Endpoint self;
   private final List<Endpoint> sentinels;
-  private final boolean hasFormer;
   private final long sinceMs;
   private int denials;
 
   /**
    * @param sentinels all, in the order that is the same everywhere
-   * @param hasFormer whether sentinels of earlier releases may be members
    */
-  JoinPlan(Endpoint self, List<Endpoint> sentinels, boolean hasFormer, long nowMs) {
+  JoinPlan(Endpoint self, List<Endpoint> sentinels, long nowMs) {
     this.self = self;
     this.sentinels = List.copyOf(sentinels);
-    this.hasFormer = hasFormer;
     this.sinceMs = nowMs;
   }
 
@@ -80,9 +74,6 @@ final class JoinPlan {
     boolean isComplete = true;
     for (int i = 0; i < words.size(); i++) {
       isComplete &= words.get(i) != Word.NOTHING || sentinels.get(i).equals(self);
-    }
-    if (!isComplete && isOverdue(nowMs) && hasFormer) {
-      return new Step.JoinAny();
     }
     return isFirstThere(words) && (isComplete || isOverdue(nowMs))
         ? new Step.Join(self)

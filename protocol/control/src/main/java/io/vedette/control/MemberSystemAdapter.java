@@ -15,15 +15,12 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.ClusterCommand;
 import akka.cluster.typed.Down;
 import akka.cluster.typed.Join;
-import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.Subscribe;
 import akka.remote.RemoteSettings;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import akka.stream.Materializer;
 import com.typesafe.config.Config;
 import com.typesafe.sslconfig.ssl.SSLConfigSettings;
-import io.vedette.control.message.ControlMessage;
-import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.topology.Endpoint;
 import java.io.IOException;
@@ -32,7 +29,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -75,8 +71,8 @@ final class MemberSystemAdapter {
       setup = setup.and(SSLEngineProviderSetup.create(akka -> tls));
     }
     ActorSystem<Void> system =
-        ActorSystem.create(guardian(wire, history), ControlPlane.SYSTEM_NAME, setup);
-    wire.join(address, new RemotingAdapter(system));
+        ActorSystem.create(guardian(history), ControlPlane.SYSTEM_NAME, setup);
+    wire.relayRemotingTo(address);
     return new MemberSystemAdapter(system);
   }
 
@@ -88,8 +84,7 @@ final class MemberSystemAdapter {
         RemoteSettings.class,
         Member.class,
         ReplicatorSettings.class,
-        Cluster.class,
-        ControlMessage.class);
+        Cluster.class);
   }
 
   /**
@@ -105,7 +100,7 @@ final class MemberSystemAdapter {
     }
   }
 
-  private static Behavior<Void> guardian(ControlTransport wire, MemberHistory history) {
+  private static Behavior<Void> guardian(MemberHistory history) {
     return Behaviors.setup(
         context -> {
           Cluster.get(context.getSystem())
@@ -114,18 +109,6 @@ final class MemberSystemAdapter {
                   Subscribe.create(
                       context.spawn(MemberHistoryActor.create(history), "history"),
                       ClusterDomainEvent.class));
-          // Where everybody may take part there may be processes of the first release.
-          if (wire.tls().isEmpty()) {
-            for (Role role : Role.values()) {
-              context.spawn(
-                  Behaviors.<ControlMessage>receiveMessage(
-                      message -> {
-                        wire.deliver(role, message);
-                        return Behaviors.same();
-                      }),
-                  role.actorName());
-            }
-          }
           return Behaviors.empty();
         });
   }
@@ -156,10 +139,6 @@ final class MemberSystemAdapter {
 
   void join(Endpoint through) {
     tell(new Join(address(through)));
-  }
-
-  void joinAny(List<Endpoint> sentinels) {
-    tell(new JoinSeedNodes(sentinels.stream().map(MemberSystemAdapter::address).toList()));
   }
 
   private void tell(ClusterCommand command) {

@@ -115,12 +115,7 @@ public final class MembershipAdapter {
         .answer(SentinelDiscovery.SUBJECT, requester -> CompletableFuture.completedFuture(all));
     CoordinatedShutdown.get(process)
         .addTask(CoordinatedShutdown.PhaseClusterLeave(), "leave", membership::leave);
-    if (wire.tls().isEmpty()) {
-      // Processes of the first release can tell this one nothing before.
-      membership.again(0);
-    } else {
-      membership.beginAt(new DeferredStart(CpuTimes.machineIdleMs(), nowMs()));
-    }
+    membership.beginAt(new DeferredStart(CpuTimes.machineIdleMs(), nowMs()));
     return membership;
   }
 
@@ -160,7 +155,7 @@ public final class MembershipAdapter {
       }
       if (system.isEmpty()) {
         system = Optional.of(MemberSystemAdapter.start(wire, name, roles, history));
-        plan = new JoinPlan(wire.control(), sentinels, wire.tls().isEmpty(), nowMs());
+        plan = new JoinPlan(wire.control(), sentinels, nowMs());
       }
       ask(system.get())
           .thenAcceptAsync(words -> follow(system.get(), words), thread)
@@ -243,7 +238,6 @@ public final class MembershipAdapter {
     switch (plan.next(isMember, words, nowMs())) {
       case Step.Wait() -> {}
       case Step.Join(Endpoint through) -> member.join(through);
-      case Step.JoinAny() -> member.joinAny(sentinels);
       case Step.StartOver() -> {
         LOG.info("This process was removed from the cluster membership; rejoining");
         end();

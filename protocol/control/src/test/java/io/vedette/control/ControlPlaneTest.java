@@ -67,12 +67,6 @@ class ControlPlaneTest {
   }
 
   @Test
-  void pathOfAWellKnownActor() {
-    assertThat(ControlPlane.actorPath("10.0.0.2:7000", ControlPlane.SENTINEL_ACTOR))
-        .isEqualTo("akka://vedette@10.0.0.2:7000/user/sentinel");
-  }
-
-  @Test
   void localActorsLoadNothingOfTheCluster() {
     Config local =
         BootstrapAdapter.setup(ConfigFactory.empty())
@@ -87,6 +81,6 @@ class ControlPlaneTest {
         .hasSize(2)
         .noneMatch(name -> name.contains("stream"));
     assertThat(membership.getObject("akka.actor.serializers"))
-        .containsKeys("akka-cluster", "artery", "vedette");
+        .containsKeys("akka-cluster", "artery");
   }
 }

@@ -20,7 +20,7 @@ class JoinPlanTest {
   private static final Step WAIT = new Step.Wait();
 
   private static JoinPlan plan(Endpoint self) {
-    return new JoinPlan(self, SENTINELS, false, 0);
+    return new JoinPlan(self, SENTINELS, 0);
   }
 
   @Test
@@ -67,13 +67,5 @@ class JoinPlanTest {
     for (int i = 0; i < 2 * JoinPlan.DENIALS; i++) {
       assertThat(plan.next(true, List.of(NOTHING, NOT_COUNTED, NOT_COUNTED), i)).isEqualTo(WAIT);
     }
-  }
-
-  @Test
-  void sentinelsOfEarlierReleasesAreJoinedWithoutAWord() {
-    JoinPlan plan = new JoinPlan(NODE, SENTINELS, true, 0);
-    List<JoinPlan.Word> silent = List.of(NOTHING, NOTHING, NOTHING);
-    assertThat(plan.next(false, silent, 1)).isEqualTo(WAIT);
-    assertThat(plan.next(false, silent, JoinPlan.WAIT_TIMEOUT_MS)).isEqualTo(new Step.JoinAny());
   }
 }

@@ -64,8 +64,7 @@ final class DownVoteSender {
             ledger.committed().version(),
             ledger.state().votedFor(),
             ledger.state().votedEpoch(),
-            down,
-            true);
+            down);
     peers.forEach(peer -> out.toSentinel(peer, votes));
   }
 

@@ -291,15 +291,7 @@ public final class CopyPlacement {
     }
 
     private Optional<Step> drop(Shard shard, CopyLocation copy) {
-      boolean isAble =
-          monitor
-              .members()
-              .node(copy.node())
-              .filter(node -> node.isFresh(nowMs) && !node.announce().dropsCopies())
-              .isEmpty();
-      return isAble && nowMs >= pausedUntilMs
-          ? Optional.of(new Drop(shard.name(), copy))
-          : Optional.empty();
+      return nowMs >= pausedUntilMs ? Optional.of(new Drop(shard.name(), copy)) : Optional.empty();
     }
 
     /** What is too much goes from hosts that have another copy, then from nodes that have many. */
@@ -327,14 +319,10 @@ public final class CopyPlacement {
 
     /**
      * A node that has at least two copies less than another gets one of that one's; then that shard
-     * has too many. Not while slots move, nor where masters stay where they are, nor before every
-     * node could be rid of a copy.
+     * has too many. Not while slots move, nor where masters stay where they are.
      */
     private Optional<Step> uneven() {
-      if (config.spreadAfterMs() == 0
-          || !topology.moves().isEmpty()
-          || nowMs < pausedUntilMs
-          || !nodes.stream().allMatch(Announce::dropsCopies)) {
+      if (config.spreadAfterMs() == 0 || !topology.moves().isEmpty() || nowMs < pausedUntilMs) {
         return Optional.empty();
       }
       Optional<Announce> empty =

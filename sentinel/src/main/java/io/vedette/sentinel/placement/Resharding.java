@@ -62,24 +62,17 @@ public final class Resharding {
           "INPROG slot migration is already in progress: wait for it to finish, or run"
               + " SENTINEL RESHARD CANCEL");
     }
-    List<String> unable = new ArrayList<>();
-    for (Member node : monitor.members().nodes()) {
-      addUnable(node, nowMs, unable);
-    }
-    for (Member proxy : monitor.members().proxies()) {
-      addUnable(proxy, nowMs, unable);
-    }
+    List<String> silent = new ArrayList<>();
     for (PeerObservation peer : monitor.peers()) {
-      if (peer.last().isEmpty() || !peer.last().get().movesSlots()) {
-        unable.add(peer.last().map(last -> last.name()).orElse(peer.control().toString()));
+      if (peer.last().isEmpty()) {
+        silent.add(peer.control().toString());
       }
     }
-    return unable.isEmpty()
+    return silent.isEmpty()
         ? failedAttempts(topology, shards, nowMs)
         : Optional.of(
-            "ERR slot migration requires all processes to support it; these run an"
-                + " earlier release or have not reported yet: "
-                + String.join(", ", unable));
+            "ERR slot migration requires all sentinels; these have not reported yet: "
+                + String.join(", ", silent));
   }
 
   private Optional<String> failedAttempts(Topology topology, int shards, long nowMs) {
@@ -101,12 +94,6 @@ public final class Resharding {
     return SlotWeights.of(
         topology,
         shard -> monitor.copy(shard.name(), shard.master()).flatMap(CopyFailureDetector::weight));
-  }
-
-  private static void addUnable(Member member, long nowMs, List<String> unable) {
-    if (member.isFresh(nowMs) && !member.announce().movesSlots()) {
-      unable.add(member.announce().name());
-    }
   }
 
   /**

@@ -320,13 +320,6 @@ public final class CoreViews implements SentinelViews {
     if (told.isEmpty() && topology().shardsOn(node).isEmpty()) {
       throw new IllegalArgumentException("ERR no such node: " + node);
     }
-    if (told.isPresent() && !told.get().dropsCopies()) {
-      throw new IllegalArgumentException(
-          "ERR "
-              + node
-              + " runs an earlier release, which cannot give up its shard copies: upgrade"
-              + " it first");
-    }
     reconciler
         .copyPlacement()
         .rejectionReason(topology(), node, nowMs)

@@ -106,17 +106,6 @@ class GrowthSimTest {
   }
 
   @Test
-  void nothingMovesWhileANodeCouldNotBeRidOfIt() {
-    Cluster cluster = ready(1, 3, SHARDS);
-    cluster.masterNode("shard-1").isOfEarlierRelease = true;
-    cluster.world.runFor(2_000);
-    Topology before = cluster.topology();
-    cluster.addNode().start();
-    cluster.world.runFor(WAIT_TIMEOUT_MS / 2);
-    assertThat(cluster.topology()).isEqualTo(before);
-  }
-
-  @Test
   void itGetsCopiesOfAllOnceMoreAreWantedAndMastersToo() {
     for (long seed = 0; seed < SEEDS; seed++) {
       Cluster cluster = ready(seed, 3, SHARDS);

@@ -265,16 +265,15 @@ final class LargeCluster {
       if (isUp) {
         Announce announce =
             new Announce(
-                    control,
-                    "large",
-                    Role.NODE,
-                    name,
-                    incarnation,
-                    control.host(),
-                    10_000,
-                    1,
-                    known.version())
-                .withMovesSlots();
+                control,
+                "large",
+                Role.NODE,
+                name,
+                incarnation,
+                control.host(),
+                10_000,
+                1,
+                known.version());
         sentinels.forEach(sentinel -> send(sentinel.config.control(), announce));
       }
     }

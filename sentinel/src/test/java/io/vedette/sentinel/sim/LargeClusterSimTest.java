@@ -58,7 +58,7 @@ class LargeClusterSimTest {
     measure("at rest", CALM_MS);
     print(
         "a topology has %d bytes",
-        MessageCodec.encodeExtended(
+        MessageCodec.encode(
                 new TopologyUpdate(cluster.nodes.getFirst().control, cluster.topology()))
             .length);
 

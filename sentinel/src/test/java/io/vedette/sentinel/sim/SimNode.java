@@ -41,9 +41,6 @@ final class SimNode extends Process {
   /** {@code replica-announced} of its copies. */
   boolean announced = true;
 
-  /** Goes on with copies that the topology does not name any more. */
-  boolean isOfEarlierRelease;
-
   /** Connections that copies of this node have made so far. */
   long links;
 
@@ -134,9 +131,8 @@ final class SimNode extends Process {
                 portBase,
                 1,
                 known.version())
-            .withMovesSlots()
             .withCapacity(cluster.roomBytes);
-    return isOfEarlierRelease ? announce : announce.withDropsCopies();
+    return announce;
   }
 
   /** Asks one sentinel to have its masters handed over. */

@@ -19,9 +19,6 @@ import java.util.Optional;
  * @param known the version of the newest topology that it has received
  * @param leaving whether the node is about to stop and asks the receiver to hand over its masters
  * @param trouble a human-readable reason why the process cannot serve; empty if it can
- * @param movesSlots whether it supports slot migration; earlier releases do not
- * @param dropsCopies whether the node removes a copy that the topology no longer lists; earlier
- *     releases keep running it
  * @param capacityBytes the total capacity for the node's copies, limited by its heap and its
  *     machine; 0 if not reported
  * @param clientAddress present if the node serves Redis Cluster clients; the sentinel then replies
@@ -39,8 +36,6 @@ public record Announce(
     TopologyVersion known,
     boolean leaving,
     String trouble,
-    boolean movesSlots,
-    boolean dropsCopies,
     long capacityBytes,
     Optional<AnnouncedAddress> clientAddress)
     implements ToSentinel {
@@ -68,45 +63,28 @@ public record Announce(
         known,
         false,
         "",
-        false,
-        false,
         0,
         Optional.empty());
   }
 
   public Announce withLeaving(boolean now) {
-    return with(now, trouble, movesSlots, dropsCopies, capacityBytes, clientAddress);
+    return with(now, trouble, capacityBytes, clientAddress);
   }
 
   public Announce withTrouble(String told) {
-    return with(leaving, told, movesSlots, dropsCopies, capacityBytes, clientAddress);
-  }
-
-  /** Of a release that knows how slots move from shard to shard. */
-  public Announce withMovesSlots() {
-    return with(leaving, trouble, true, dropsCopies, capacityBytes, clientAddress);
-  }
-
-  /** Of a release whose nodes are rid of copies that the topology does not name any more. */
-  public Announce withDropsCopies() {
-    return with(leaving, trouble, movesSlots, true, capacityBytes, clientAddress);
+    return with(leaving, told, capacityBytes, clientAddress);
   }
 
   public Announce withCapacity(long bytes) {
-    return with(leaving, trouble, movesSlots, dropsCopies, bytes, clientAddress);
+    return with(leaving, trouble, bytes, clientAddress);
   }
 
   public Announce withClientAddress(Optional<AnnouncedAddress> address) {
-    return with(leaving, trouble, movesSlots, dropsCopies, capacityBytes, address);
+    return with(leaving, trouble, capacityBytes, address);
   }
 
   private Announce with(
-      boolean nowLeaving,
-      String told,
-      boolean nowMoves,
-      boolean nowDrops,
-      long bytes,
-      Optional<AnnouncedAddress> address) {
+      boolean nowLeaving, String told, long bytes, Optional<AnnouncedAddress> address) {
     return new Announce(
         from,
         database,
@@ -119,8 +97,6 @@ public record Announce(
         known,
         nowLeaving,
         told,
-        nowMoves,
-        nowDrops,
         bytes,
         address);
   }

@@ -16,7 +16,6 @@ import java.util.Optional;
  *     with a newer one replies with {@link TopologyUpdate}
  * @param votedFor the control address of the candidate that the sender last voted for
  * @param votedEpoch the epoch of that vote; 0 before the first vote
- * @param movesSlots whether the sender supports slot migration; earlier releases do not
  */
 public record DownVotes(
     Endpoint from,
@@ -30,27 +29,9 @@ public record DownVotes(
     TopologyVersion committed,
     Optional<Endpoint> votedFor,
     long votedEpoch,
-    List<DownVote> down,
-    boolean movesSlots)
+    List<DownVote> down)
     implements ToSentinel {
   public DownVotes {
     down = List.copyOf(down);
-  }
-
-  public DownVotes withMovesSlots(boolean now) {
-    return new DownVotes(
-        from,
-        database,
-        name,
-        id,
-        incarnation,
-        pid,
-        api,
-        epoch,
-        committed,
-        votedFor,
-        votedEpoch,
-        down,
-        now);
   }
 }

@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param priority {@code replica-priority}; a copy with priority 0 is never promoted
  * @param leaseHeld whether the copy is a master that may acknowledge writes right now
  * @param replicas the connected replicas, on a master
- * @param more fields added after the first release
+ * @param more the state of announcement, slot migration and load
  */
 public record HealthReport(
     Endpoint from,
@@ -46,7 +46,7 @@ public record HealthReport(
     More more)
     implements ToSentinel {
   /**
-   * The fields that the first release does not send.
+   * The parts of a report that do not concern failover.
    *
    * @param announced {@code replica-announced}: whether this replica may be listed to clients
    * @param moves the progress of slot migrations to or from this master

@@ -1,7 +1,6 @@
 package io.vedette.control.message;
 
 import io.vedette.protocol.topology.Endpoint;
-import java.util.List;
 import java.util.Optional;
 
 /** Fields of the messages between sentinels and nodes or proxies; see {@link MessageCodec}. */
@@ -17,19 +16,35 @@ final class MemberMessages {
     out.writeLong(m.port());
     out.writeLong(m.pid());
     TopologyCodec.write(out, m.known());
+    out.writeBoolean(m.leaving());
+    out.writeString(m.trouble());
+    MessageCodec.writeCapability(out);
+    MessageCodec.writeCapability(out);
+    out.writeLong(m.capacityBytes());
+    out.writeBoolean(m.clientAddress().isPresent());
+    m.clientAddress().ifPresent(address -> AnnouncedAddress.write(out, address));
   }
 
   static Announce readAnnounce(Endpoint from, WireReader in) {
-    return new Announce(
-        from,
-        in.readString(),
-        constant(Role.values(), in.readByte()),
-        in.readString(),
-        in.readFixedLong(),
-        in.readString(),
-        in.readInt(),
-        in.readLong(),
-        TopologyCodec.readVersion(in));
+    Announce announce =
+        new Announce(
+                from,
+                in.readString(),
+                constant(Role.values(), in.readByte()),
+                in.readString(),
+                in.readFixedLong(),
+                in.readString(),
+                in.readInt(),
+                in.readLong(),
+                TopologyCodec.readVersion(in))
+            .withLeaving(in.readBoolean())
+            .withTrouble(in.hasMore() ? in.readString() : "");
+    MessageCodec.readCapability(in);
+    MessageCodec.readCapability(in);
+    Announce sized = announce.withCapacity(in.readLong());
+    return in.hasMore() && in.readBoolean()
+        ? sized.withClientAddress(Optional.of(AnnouncedAddress.read(in)))
+        : sized;
   }
 
   static void write(WireWriter out, HealthCheck m) {
@@ -38,11 +53,18 @@ final class MemberMessages {
     out.writeLong(m.epoch());
     out.writeLong(m.leaseEchoMs());
     out.writeLong(m.leaseMs());
+    MessageCodec.writeDown(out, m.down());
   }
 
   static HealthCheck readHealthCheck(Endpoint from, WireReader in) {
     return new HealthCheck(
-        from, in.readString(), in.readLong(), in.readLong(), in.readLong(), in.readInt());
+        from,
+        in.readString(),
+        in.readLong(),
+        in.readLong(),
+        in.readLong(),
+        in.readInt(),
+        MessageCodec.readDown(in));
   }
 
   static void write(WireWriter out, HealthReport m) {
@@ -68,6 +90,7 @@ final class MemberMessages {
           o.writeLong(replica.ackedOffset());
           o.writeBoolean(replica.online());
         });
+    write(out, m.more());
   }
 
   static HealthReport readHealthReport(Endpoint from, WireReader in) {
@@ -90,7 +113,7 @@ final class MemberMessages {
         in.readBoolean(),
         in.readList(
             i -> new ReplicaReport(TopologyCodec.readEndpoint(i), i.readLong(), i.readBoolean())),
-        HealthReport.More.NOTHING);
+        readMore(in));
   }
 
   static void write(WireWriter out, HealthReport.More more) {
@@ -100,12 +123,11 @@ final class MemberMessages {
     more.weight().ifPresent(weight -> CopyWeight.write(out, weight));
   }
 
-  /** Each of them may be the last one that the other side knows. */
   static HealthReport.More readMore(WireReader in) {
     return new HealthReport.More(
         in.readBoolean(),
-        in.hasMore() ? in.readList(SlotMoveProgress::read) : List.of(),
-        in.hasMore() && in.readBoolean() ? Optional.of(CopyWeight.read(in)) : Optional.empty());
+        in.readList(SlotMoveProgress::read),
+        in.readBoolean() ? Optional.of(CopyWeight.read(in)) : Optional.empty());
   }
 
   static void write(WireWriter out, Fence m) {

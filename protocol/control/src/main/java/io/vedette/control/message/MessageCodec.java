@@ -10,9 +10,8 @@ import java.util.Optional;
  * record's fields in order.
  *
  * <p>Within a version, later releases may only append fields, and readers ignore trailing fields
- * that they do not know. The first release rejects such fields. It receives messages through Akka
- * remoting, for which {@link #encode} omits them. A change that older readers would misread
- * requires a new version, which they reject explicitly.
+ * that they do not know. A change that older readers would misread requires a new version, which
+ * they reject explicitly.
  */
 public final class MessageCodec {
   /** First byte of every message. */
@@ -74,50 +73,6 @@ public final class MessageCodec {
     return out.toByteArray();
   }
 
-  /** The same with the fields that later releases have added, for peers that pass over them. */
-  public static byte[] encodeExtended(ControlMessage message) {
-    WireWriter out = new WireWriter();
-    out.writeBytes(encode(message));
-    switch (message) {
-      case HealthReport report -> MemberMessages.write(out, report.more());
-      case Announce announce -> {
-        out.writeBoolean(announce.leaving());
-        out.writeString(announce.trouble());
-        out.writeBoolean(announce.movesSlots());
-        out.writeBoolean(announce.dropsCopies());
-        out.writeLong(announce.capacityBytes());
-        out.writeBoolean(announce.clientAddress().isPresent());
-        announce.clientAddress().ifPresent(address -> AnnouncedAddress.write(out, address));
-      }
-      case DownVotes opinions -> out.writeBoolean(opinions.movesSlots());
-      case HealthCheck check -> writeDown(out, check.down());
-      default -> {}
-    }
-    return out.toByteArray();
-  }
-
-  private static ControlMessage decodeLaterFields(ControlMessage message, WireReader in) {
-    if (!in.hasMore()) {
-      return message;
-    }
-    return switch (message) {
-      case HealthReport report -> report.with(MemberMessages.readMore(in));
-      case Announce announce -> {
-        Announce leaving = announce.withLeaving(in.readBoolean());
-        Announce troubled = in.hasMore() ? leaving.withTrouble(in.readString()) : leaving;
-        Announce moving = in.hasMore() && in.readBoolean() ? troubled.withMovesSlots() : troubled;
-        Announce dropping = in.hasMore() && in.readBoolean() ? moving.withDropsCopies() : moving;
-        Announce sized = in.hasMore() ? dropping.withCapacity(in.readLong()) : dropping;
-        yield in.hasMore() && in.readBoolean()
-            ? sized.withClientAddress(Optional.of(AnnouncedAddress.read(in)))
-            : sized;
-      }
-      case DownVotes opinions -> opinions.withMovesSlots(in.readBoolean());
-      case HealthCheck check -> check.with(readDown(in));
-      default -> message;
-    };
-  }
-
   private static WireWriter start(WireWriter out, int type, ControlMessage message) {
     out.writeByte(type);
     TopologyCodec.write(out, message.from());
@@ -140,7 +95,7 @@ public final class MessageCodec {
     }
     int type = in.readByte();
     try {
-      return decodeLaterFields(decodeBody(type, TopologyCodec.readEndpoint(in), in), in);
+      return decodeBody(type, TopologyCodec.readEndpoint(in), in);
     } catch (IllegalArgumentException e) {
       throw new MalformedMessageException(
           "malformed control message of type " + type + ": " + e, e);
@@ -187,9 +142,23 @@ public final class MessageCodec {
     writeOptional(out, m.votedFor());
     out.writeLong(m.votedEpoch());
     writeDown(out, m.down());
+    writeCapability(out);
   }
 
-  private static void writeDown(WireWriter out, List<DownVote> down) {
+  /** Writes a flag for a capability that all supported releases have, and that some still check. */
+  static void writeCapability(WireWriter out) {
+    out.writeBoolean(true);
+  }
+
+  static void readCapability(WireReader in) {
+    if (!in.hasMore() || !in.readBoolean()) {
+      throw new MalformedMessageException(
+          "the sender's release is too old to run in one cluster with this one;"
+              + " see 'Upgrades' in the runbook");
+    }
+  }
+
+  static void writeDown(WireWriter out, List<DownVote> down) {
     out.writeList(
         down,
         (o, opinion) -> {
@@ -200,7 +169,7 @@ public final class MessageCodec {
         });
   }
 
-  private static List<DownVote> readDown(WireReader in) {
+  static List<DownVote> readDown(WireReader in) {
     return in.readList(
         i -> new DownVote(i.readString(), i.readString(), i.readLong(), i.readBoolean()));
   }
@@ -215,6 +184,9 @@ public final class MessageCodec {
     long epoch = in.readLong();
     TopologyVersion committed = TopologyCodec.readVersion(in);
     Optional<Endpoint> votedFor = readOptional(in);
+    long votedEpoch = in.readLong();
+    List<DownVote> down = readDown(in);
+    readCapability(in);
     return new DownVotes(
         from,
         database,
@@ -226,9 +198,8 @@ public final class MessageCodec {
         epoch,
         committed,
         votedFor,
-        in.readLong(),
-        readDown(in),
-        false);
+        votedEpoch,
+        down);
   }
 
   static void writeOptional(WireWriter out, Optional<Endpoint> endpoint) {

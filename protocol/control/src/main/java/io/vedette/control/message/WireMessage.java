@@ -1,4 +1,4 @@
 package io.vedette.control.message;
 
-/** Marks what {@link MessageSerializer} encodes; the serializer binding of Akka names this type. */
+/** A message to the control plane actor of a node or proxy. */
 public interface WireMessage {}

@@ -164,7 +164,7 @@ final class ControlFrames {
   static byte[] message(Role to, ControlMessage message) {
     WireWriter out = start(MESSAGE);
     out.writeByte(to.ordinal());
-    out.writeBytes(MessageCodec.encodeExtended(message));
+    out.writeBytes(MessageCodec.encode(message));
     return out.toByteArray();
   }
 

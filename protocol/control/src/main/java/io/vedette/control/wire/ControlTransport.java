@@ -58,7 +58,6 @@ public final class ControlTransport implements AutoCloseable {
   private volatile Optional<ReachabilityPoller> reachability = Optional.empty();
   private volatile Map<Endpoint, Long> silentPeers = Map.of();
   private volatile Set<Endpoint> openPeers = Set.of();
-  private volatile Remoting remoting = (to, peer, message) -> {};
 
   private ControlTransport(ProcessIdentity self, PeerAuthentication peerAuth) {
     this.self = self;
@@ -160,14 +159,8 @@ public final class ControlTransport implements AutoCloseable {
         TimeUnit.NANOSECONDS);
   }
 
-  /**
-   * Has the control port lead connections of Akka's remoting there.
-   *
-   * @param address on this machine alone
-   * @param way tells peers that know no other way
-   */
-  public void join(InetSocketAddress address, Remoting way) {
-    remoting = way;
+  /** Relays incoming Akka connections to this loopback address, where Akka remoting listens. */
+  public void relayRemotingTo(InetSocketAddress address) {
     port.relayTo(address);
   }
 
@@ -176,8 +169,7 @@ public final class ControlTransport implements AutoCloseable {
     return peerAuth.tls();
   }
 
-  /** A message for this process that came another way. */
-  public void deliver(Role role, ControlMessage message) {
+  private void deliver(Role role, ControlMessage message) {
     Consumer<ControlMessage> receiver = receivers.get(role);
     if (receiver != null) {
       receiver.accept(message);
@@ -285,15 +277,7 @@ public final class ControlTransport implements AutoCloseable {
 
   private PeerConnection peer(Endpoint peer) {
     return peers.computeIfAbsent(
-        peer,
-        to ->
-            new PeerConnection(
-                to,
-                self,
-                peerAuth,
-                loop,
-                transport,
-                (role, address, message) -> remoting.send(role, address, message)));
+        peer, to -> new PeerConnection(to, self, peerAuth, loop, transport));
   }
 
   private void tick() {

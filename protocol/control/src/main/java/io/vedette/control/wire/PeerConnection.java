@@ -16,7 +16,6 @@ import io.vedette.transport.Transport;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +44,6 @@ final class PeerConnection {
   private final PeerAuthentication peerAuth;
   private final EventLoop loop;
   private final Transport transport;
-  private final Remoting remoting;
   private final PeerState state;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private Channel channel;
@@ -60,15 +58,13 @@ final class PeerConnection {
       ProcessIdentity self,
       PeerAuthentication peerAuth,
       EventLoop loop,
-      Transport transport,
-      Remoting remoting) {
+      Transport transport) {
     this.peer = peer;
     this.self = self;
     this.peerAuth = peerAuth;
-    this.state = new PeerState(peerAuth.isOpen(), nowMs());
+    this.state = new PeerState(nowMs());
     this.loop = loop;
     this.transport = transport;
-    this.remoting = remoting;
   }
 
   private static long nowMs() {
@@ -79,7 +75,6 @@ final class PeerConnection {
     long nowMs = nowMs();
     switch (state.onMessage(nowMs)) {
       case CONNECTION -> write(to, message);
-      case REMOTING -> remoting.send(to, peer, message);
       case SOON -> {
         if (waiting.size() == MAX_WAITING) {
           waiting.removeFirst();
@@ -211,9 +206,6 @@ final class PeerConnection {
       }
       channel = null;
       state.onLost(true, nowMs());
-      if (state.isLeftToRemoting(nowMs())) {
-        flush((to, message) -> remoting.send(to, peer, message));
-      }
     }
   }
 
@@ -234,13 +226,13 @@ final class PeerConnection {
     close();
   }
 
-  private void flush(BiConsumer<Role, ControlMessage> way) {
+  private void flush() {
     long nowMs = nowMs();
     for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
       // What clients publish is not repeated, and a first connection may take its time.
       int staleMs = next.message() instanceof Published ? PeerState.FORGOTTEN_MS : STALE_MS;
       if (nowMs - next.sinceMs() < staleMs) {
-        way.accept(next.to(), next.message());
+        write(next.to(), next.message());
       }
     }
   }
@@ -332,7 +324,7 @@ final class PeerConnection {
       markAuthenticated(from);
       isHandshakeFailureLogged = false;
       state.onGreeted(nowMs());
-      flush(PeerConnection.this::write);
+      flush();
     }
   }
 }

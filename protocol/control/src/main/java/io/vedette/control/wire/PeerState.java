@@ -9,8 +9,6 @@ package io.vedette.control.wire;
  *   APART     message to send, and backoff has elapsed  DIALLING
  *   DIALLING  connected                                 GREETING
  *   GREETING  greeting received                         OPEN
- *   GREETING  closed by the peer                        APART; use Akka remoting for this peer,
- *                                                       if that is allowed
  *   any       timeout, or connection closed             APART, with increasing backoff
  * </pre>
  *
@@ -36,9 +34,6 @@ final class PeerState {
   static final int MIN_PAUSE_MS = 100;
   static final int MAX_PAUSE_MS = 800;
 
-  /** How long a peer that hung up on the greeting is left to Akka's remoting. */
-  static final int REMOTING_MS = 5_000;
-
   /** From when on a peer that does not answer is called silent. */
   static final int SILENT_MS = 3_000;
 
@@ -58,8 +53,7 @@ final class PeerState {
   enum Way {
     CONNECTION,
     /** Keep it for a moment: a connection is being made. */
-    SOON,
-    REMOTING
+    SOON
   }
 
   /** What {@link #tick} wants done. */
@@ -70,12 +64,10 @@ final class PeerState {
     GIVE_UP
   }
 
-  private final boolean hasRemoting;
   private Step step = Step.APART;
   private long stepSinceMs;
   private long dialAtMs;
   private int pauseMs = MIN_PAUSE_MS;
-  private long remotingUntilMs = Long.MIN_VALUE;
   private boolean isNeeded;
   private long lastMessageMs;
   private boolean isUnasked;
@@ -84,11 +76,7 @@ final class PeerState {
   private long unansweredSinceMs = NEVER;
   private long lastTickMs;
 
-  /**
-   * @param hasRemoting whether a peer that hangs up on the greeting may be reached by remoting
-   */
-  PeerState(boolean hasRemoting, long nowMs) {
-    this.hasRemoting = hasRemoting;
+  PeerState(long nowMs) {
     lastTickMs = nowMs;
     lastMessageMs = nowMs;
     dialAtMs = nowMs;
@@ -109,18 +97,10 @@ final class PeerState {
       }
       return Way.CONNECTION;
     }
-    if (isLeftToRemoting(nowMs)) {
-      return Way.REMOTING;
-    }
     if (unansweredSinceMs == NEVER) {
       unansweredSinceMs = nowMs;
     }
     return Way.SOON;
-  }
-
-  /** The peer hung up on a greeting not long ago. */
-  boolean isLeftToRemoting(long nowMs) {
-    return nowMs < remotingUntilMs;
   }
 
   /** Time has passed. */
@@ -131,8 +111,7 @@ final class PeerState {
       forgive(lateMs);
     }
     return switch (step) {
-      case APART ->
-          isNeeded && nowMs >= dialAtMs && !isLeftToRemoting(nowMs) ? Action.DIAL : Action.NONE;
+      case APART -> isNeeded && nowMs >= dialAtMs ? Action.DIAL : Action.NONE;
       case DIALLING -> nowMs - stepSinceMs >= DIAL_MS ? Action.GIVE_UP : Action.NONE;
       case GREETING -> nowMs - stepSinceMs >= GREETING_MS ? Action.GIVE_UP : Action.NONE;
       case OPEN -> tickOpen(nowMs);
@@ -173,7 +152,6 @@ final class PeerState {
   void onGreeted(long nowMs) {
     enter(Step.OPEN, nowMs);
     pauseMs = MIN_PAUSE_MS;
-    remotingUntilMs = Long.MIN_VALUE;
     askedMs = NEVER;
     lastAskMs = nowMs;
     isUnasked = false;
@@ -191,10 +169,6 @@ final class PeerState {
    * @param byPeer the peer closed it, or refused it; false: it was given up here
    */
   void onLost(boolean byPeer, long nowMs) {
-    if (step == Step.GREETING && byPeer && hasRemoting) {
-      remotingUntilMs = nowMs + REMOTING_MS;
-      unansweredSinceMs = NEVER;
-    }
     askedMs = NEVER;
     isNeeded = false;
     dialAtMs = byPeer ? nowMs + pauseMs : nowMs;
@@ -206,7 +180,6 @@ final class PeerState {
   void onPeerGreeting(long nowMs) {
     if (step == Step.APART) {
       dialAtMs = nowMs;
-      remotingUntilMs = Long.MIN_VALUE;
     }
   }
 

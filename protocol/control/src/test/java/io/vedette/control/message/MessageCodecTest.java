@@ -62,7 +62,9 @@ class MessageCodecTest {
   void everyCutIsRefused() {
     for (ControlMessage message : new Samples(3).all()) {
       byte[] bytes = MessageCodec.encode(message);
-      for (int length = 0; length < bytes.length; length++) {
+      // The previous release omits the last byte of an announcement.
+      int required = message instanceof Announce ? bytes.length - 1 : bytes.length;
+      for (int length = 0; length < required; length++) {
         byte[] cut = Arrays.copyOf(bytes, length);
         assertThatThrownBy(() -> MessageCodec.decode(cut))
             .isInstanceOf(MalformedMessageException.class);
@@ -73,13 +75,13 @@ class MessageCodecTest {
   @Test
   void whatALaterReleaseAddsIsPassedOver() {
     for (ControlMessage message : new Samples(3).all()) {
-      byte[] bytes = MessageCodec.encodeExtended(message);
+      byte[] bytes = MessageCodec.encode(message);
       assertThat(MessageCodec.decode(Arrays.copyOf(bytes, bytes.length + 7))).isEqualTo(message);
     }
   }
 
   @Test
-  void theFirstReleaseIsNotToldWhatLaterOnesTellAsWell() {
+  void aReportCarriesItsWeight() {
     HealthReport report =
         new Samples(1)
             .all().stream()
@@ -91,18 +93,7 @@ class MessageCodecTest {
         new CopyWeight(
             7_000_000_000L, 1L << 40, List.of(new SlotBand(17, 1, 2), new SlotBand(16_383, 3, 4)));
     HealthReport more = report.with(new HealthReport.More(false, List.of(), Optional.of(weight)));
-    assertThat(MessageCodec.decode(MessageCodec.encodeExtended(more))).isEqualTo(more);
-    assertThat(MessageCodec.encode(more)).isEqualTo(MessageCodec.encode(report));
-    assertThat(MessageCodec.decode(MessageCodec.encode(more))).isEqualTo(report);
-  }
-
-  @Test
-  void releasesThatKnowNoWeightsAreUnderstoodAndUnderstand() {
-    Samples samples = new Samples(2);
-    Announce announce = (Announce) samples.all().getFirst();
-    byte[] told = MessageCodec.encodeExtended(announce.withMovesSlots().withCapacity(0));
-    assertThat(MessageCodec.decode(Arrays.copyOf(told, told.length - 2)))
-        .isEqualTo(announce.withMovesSlots());
+    assertThat(MessageCodec.decode(MessageCodec.encode(more))).isEqualTo(more);
   }
 
   @Test
@@ -110,27 +101,26 @@ class MessageCodecTest {
     Announce plain = ((Announce) new Samples(2).all().getFirst()).withCapacity(7);
     Announce addressed =
         plain.withClientAddress(Optional.of(new AnnouncedAddress("a", "b", "c", 1, 2, 3)));
-    byte[] current = MessageCodec.encodeExtended(plain);
+    byte[] current = MessageCodec.encode(plain);
     byte[] previous = Arrays.copyOf(current, current.length - 1);
     assertThat(MessageCodec.decode(previous)).isEqualTo(plain);
-    assertThat(MessageCodec.encodeExtended(addressed)).startsWith(previous);
-    assertThat(MessageCodec.decode(MessageCodec.encodeExtended(addressed))).isEqualTo(addressed);
+    assertThat(MessageCodec.encode(addressed)).startsWith(previous);
+    assertThat(MessageCodec.decode(MessageCodec.encode(addressed))).isEqualTo(addressed);
   }
 
   @Test
-  void aCheckSaysWhichCopiesAreDownToThoseWhoUnderstandIt() {
+  void aCheckSaysWhichCopiesAreDown() {
     HealthCheck well = new HealthCheck(new Endpoint("s", 1), "shard-0", 1, 2, 3, 4);
     HealthCheck check = well.with(List.of(new DownVote("shard-1", "node-2", 5, true)));
-    assertThat(MessageCodec.decode(MessageCodec.encodeExtended(check))).isEqualTo(check);
-    assertThat(MessageCodec.decode(MessageCodec.encode(check))).isEqualTo(well);
+    assertThat(MessageCodec.decode(MessageCodec.encode(check))).isEqualTo(check);
   }
 
   @Test
-  void theFirstReleaseIsNotToldThatANodeLeaves() {
-    Announce leaving = ((Announce) new Samples(1).all().getFirst()).withLeaving(true);
-    assertThat(MessageCodec.decode(MessageCodec.encodeExtended(leaving))).isEqualTo(leaving);
-    assertThat(MessageCodec.decode(MessageCodec.encode(leaving)))
-        .isEqualTo(leaving.withLeaving(false));
+  void anAnnouncementOfAnUnsupportedReleaseNamesTheCause() {
+    byte[] current = MessageCodec.encode(new Samples(1).all().getFirst());
+    int capabilitiesAndLaterFields = 4;
+    byte[] old = Arrays.copyOf(current, current.length - capabilitiesAndLaterFields);
+    assertThatThrownBy(() -> MessageCodec.decode(old)).hasMessageContaining("too old");
   }
 
   @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class PeerStateTest {
   private long nowMs = 1_000_000;
-  private final PeerState state = new PeerState(true, nowMs);
+  private final PeerState state = new PeerState(nowMs);
 
   /** Ticks until something else than nothing is wanted, for at most that long. */
   private Action within(int ms) {
@@ -89,20 +89,7 @@ class PeerStateTest {
   }
 
   @Test
-  void aPeerThatHangsUpOnTheGreetingIsLeftToRemotingForAWhile() {
-    state.onMessage(nowMs);
-    within(100);
-    state.onDialling(nowMs);
-    state.onConnected(nowMs);
-    state.onLost(true, nowMs);
-    assertThat(state.onMessage(nowMs)).isEqualTo(Way.REMOTING);
-    assertThat(within(PeerState.REMOTING_MS - 200)).isEqualTo(Action.NONE);
-    assertThat(within(400)).isEqualTo(Action.DIAL);
-  }
-
-  @Test
-  void aPeerThatWasRestartedInALaterVersionIsReachedAtOnce() {
-    aPeerThatHangsUpOnTheGreetingIsLeftToRemotingForAWhile();
+  void aPeerThatConnectsIsDialledWithoutBackoff() {
     state.onDialling(nowMs);
     state.onConnected(nowMs);
     state.onLost(true, nowMs);

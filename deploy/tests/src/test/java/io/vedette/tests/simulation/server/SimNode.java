@@ -205,17 +205,15 @@ public final class SimNode extends SimProcess {
   private void announce() {
     Announce announce =
         new Announce(
-                controlAddress(),
-                SimClusterLayout.DATABASE,
-                Role.NODE,
-                host(),
-                incarnation(),
-                host(),
-                PORT_BASE,
-                1,
-                topology.version())
-            .withMovesSlots()
-            .withDropsCopies();
+            controlAddress(),
+            SimClusterLayout.DATABASE,
+            Role.NODE,
+            host(),
+            incarnation(),
+            host(),
+            PORT_BASE,
+            1,
+            topology.version());
     layout.sentinels().forEach(sentinel -> network.send(this, sentinel, announce));
   }
 }

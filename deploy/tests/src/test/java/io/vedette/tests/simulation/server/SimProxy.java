@@ -124,16 +124,15 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   private void announce() {
     Announce announce =
         new Announce(
-                controlAddress(),
-                SimClusterLayout.DATABASE,
-                Role.PROXY,
-                host(),
-                incarnation(),
-                host(),
-                PORT,
-                1,
-                topology.version())
-            .withMovesSlots();
+            controlAddress(),
+            SimClusterLayout.DATABASE,
+            Role.PROXY,
+            host(),
+            incarnation(),
+            host(),
+            PORT,
+            1,
+            topology.version());
     layout.sentinels().forEach(sentinel -> network.send(this, sentinel, announce));
   }
 
