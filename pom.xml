@@ -314,6 +314,8 @@
             <!-- The path warning is off because manifests of third-party jars refer to missing jars. -->
             <arg>-Xlint:all,-path</arg>
             <arg>-Werror</arg>
+            <!-- By default each concatenation generates classes on first use, which delays rare paths such as failover. -->
+            <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
         <executions>

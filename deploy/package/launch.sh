@@ -154,7 +154,7 @@ run() {
   if [ "$role" != deploy ]; then
     # Higher JIT thresholds skip code that runs only at startup, which halves the CPU time of a start. Hot code reaches
     # them within a second under load.
-    jvm+=(-XX:Tier3InvocationThreshold=1500 -XX:Tier3MinInvocationThreshold=750 -XX:Tier3CompileThreshold=15000
+    jvm+=(-XX:Tier3InvocationThreshold=500 -XX:Tier3MinInvocationThreshold=250 -XX:Tier3CompileThreshold=15000
       -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=300000
       -XX:Tier4BackEdgeThreshold=400000)
     # Memory that buffers and compilers have used and freed would otherwise stay with the process.
@@ -176,8 +176,8 @@ run() {
         size_heap "${@:2}"
       fi
       ;;
-    # Sentinels keep the C2 compiler for its AES intrinsics: with many shards they decrypt hundreds of reports a second.
-    sentinel) jvm+=(-XX:+UseSerialGC -Xms40m -Xmn8m -Xmx128m) ;;
+    # A sentinel has no hot code, so the C2 compiler and the profiling for it would only cost CPU time and memory.
+    sentinel) jvm+=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms24m -Xmn4m -Xmx128m) ;;
     deploy)
       jvm+=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1)
       # These hold whole values (512 MiB) and transactions (1 GiB), twice while their buffer grows.

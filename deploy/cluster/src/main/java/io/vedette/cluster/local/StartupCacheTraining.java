@@ -1,6 +1,7 @@
 package io.vedette.cluster.local;
 
 import io.vedette.cluster.Directories;
+import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Await;
@@ -9,6 +10,7 @@ import io.vedette.cluster.process.FreePorts;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,13 +59,47 @@ public final class StartupCacheTraining {
     // Training runs in the background, so it must leave the default ports to the user.
     LocalCluster cluster = new LocalCluster(dir, launcher, FreePorts.search().block(1));
     ClusterOptions small =
-        new ClusterOptions(2, 2, 1, 1, ClusterOptions.defaults().port() + 10_000, false, List.of());
+        new ClusterOptions(2, 2, 1, 2, ClusterOptions.defaults().port() + 10_000, false, List.of());
     ClusterStateFile state = cluster.up(small, Timeout.atMost(START), System.out::println);
     try {
       warm(state.proxy());
       Await.until(START, () -> areMembers(ClusterView.look(state.inventory())));
+      failOver(cluster, state);
     } finally {
       cluster.destroy(WRITE_CACHE);
+    }
+  }
+
+  /**
+   * Takes the recorded processes, the first of each role, through a crash and a handover. Otherwise
+   * the first real failover would have to load and link that code.
+   */
+  private static void failOver(LocalCluster cluster, ClusterStateFile state) throws IOException {
+    ClusterStateFile.Running crashing = state.members(ProcessRole.NODE).getLast();
+    crashing.id().signal("KILL");
+    Await.until(START, () -> !crashing.id().isAlive());
+    ClusterStateFile restarted = cluster.restart(state, crashing.member());
+    cluster.awaitReady(restarted, Timeout.atMost(START), System.out::println);
+    warm(restarted.proxy());
+    // The other sentinel leads the handover, so that the recorded one votes.
+    long epoch = firstShard(restarted).epoch();
+    try (RespClient sentinel = RespClient.connect(restarted.sentinels().getLast(), TIMEOUT_MS)) {
+      String shard = firstShard(restarted).name();
+      Await.until(START, () -> requestsHandover(sentinel, shard));
+    }
+    Await.until(START, () -> firstShard(restarted).epoch() > epoch);
+    cluster.awaitReady(restarted, Timeout.atMost(START), System.out::println);
+  }
+
+  private static ShardView firstShard(ClusterStateFile state) {
+    return ClusterView.look(state.inventory()).shards().getFirst();
+  }
+
+  private static boolean requestsHandover(RespClient sentinel, String shard) {
+    try {
+      return sentinel.call("SENTINEL", "FAILOVER", shard).is("OK");
+    } catch (IOException _) {
+      return false;
     }
   }
 

@@ -12,6 +12,7 @@ final class ReconnectBackoff {
   /** How long a master may refuse a connection that it knows: it may be about to be appointed. */
   static final long WAIT_TIMEOUT_MS = 1000;
 
+  private static final int WAITED_DIVISOR = 8;
   private static final long NEVER = Long.MIN_VALUE;
 
   private long delayMs = FIRST_RETRY_MS;
@@ -33,11 +34,17 @@ final class ReconnectBackoff {
     notBeforeMs = nowMs + REFUSED_RETRY_MS;
   }
 
-  /** The same once more when it was asked; false if that has lasted too long. */
+  /**
+   * Records another refused handshake. A new master accepts it as soon as it has its lease, so the
+   * delay stays a fraction of the time waited so far.
+   *
+   * @return false if the refusals have lasted too long
+   */
   boolean stillRefused(long nowMs) {
     refusedSinceMs = refusedSinceMs == NEVER ? nowMs : refusedSinceMs;
-    failed(nowMs);
-    return nowMs - refusedSinceMs < WAIT_TIMEOUT_MS;
+    long waitedMs = nowMs - refusedSinceMs;
+    notBeforeMs = nowMs + Math.clamp(waitedMs / WAITED_DIVISOR, FIRST_RETRY_MS, LAST_RETRY_MS);
+    return waitedMs < WAIT_TIMEOUT_MS;
   }
 
   void succeeded() {
