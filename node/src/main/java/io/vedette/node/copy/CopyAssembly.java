@@ -139,7 +139,7 @@ public final class CopyAssembly {
     ShutdownSubsystem shutdown =
         add(
             new ShutdownSubsystem(
-                copy, replication, appendOnly, snapshots, saves, loading, scriptPaused));
+                copy, replication, appendOnly, snapshots, saves, loading, environment.shutdowns()));
 
     // The copy's role and slots.
     if (membership == null) {
@@ -204,12 +204,7 @@ public final class CopyAssembly {
                 copy, replication, acl, pipeline.invoker(), isolation, copy.clock()));
     add(
         new ServerSubsystem(
-            copy,
-            process,
-            replication,
-            slotGuard,
-            environment.configFile(),
-            environment.shutdowns()));
+            copy, process, replication, slotGuard, environment.configFile(), shutdown));
     scriptScheduler = new ScriptScheduler(script.scripts(), pipeline.invoker(), copy.clock(), copy);
     core = new ShardCore(copy, pipeline, replication, recorder, pause, memory, scriptScheduler);
 
@@ -256,7 +251,13 @@ public final class CopyAssembly {
   /** Starts to load the copy's data files and returns the handler of its messages. */
   public ShardMessageHandler start() {
     return new ShardMessageHandler(
-        copy, core, scriptScheduler, replication, environment.host(), recovery);
+        copy,
+        core,
+        pipeline.blocking(),
+        scriptScheduler,
+        replication,
+        environment.host(),
+        recovery);
   }
 
   // ---- the receivers of the events that replaced adapters produce

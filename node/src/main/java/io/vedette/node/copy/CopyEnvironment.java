@@ -8,7 +8,7 @@ import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.memory.MemoryShare;
 import io.vedette.node.subsystem.replication.MasterLink;
-import io.vedette.node.subsystem.shutdown.ProcessCommands;
+import io.vedette.node.subsystem.shutdown.ShutdownCoordinator;
 import io.vedette.runtime.config.ConfigFile;
 import java.util.Optional;
 
@@ -35,6 +35,6 @@ public record CopyEnvironment(
     UserReplication userReplication,
     MemoryShare memory,
     ProcessInfo process,
-    ProcessCommands.Shutdowns shutdowns,
+    ShutdownCoordinator shutdowns,
     Optional<ConfigFile> configFile,
     Optional<CopyMembership> membership) {}

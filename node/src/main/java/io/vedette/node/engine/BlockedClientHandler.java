@@ -30,13 +30,6 @@ public final class BlockedClientHandler {
       "UNBLOCKED force unblock from blocking operation, instance state changed (master ->"
           + " replica?)";
 
-  /** Runs tasks on the shard's thread later. */
-  @FunctionalInterface
-  public interface Timer {
-    /** Runs a task after so many milliseconds; returns what calls that off. */
-    Runnable after(long delayMs, Runnable task);
-  }
-
   private final Keyspace keyspace;
   private final CommandInvoker invoker;
   private final CommandPreconditions preconditions;
@@ -48,7 +41,7 @@ public final class BlockedClientHandler {
   private final HeldReplies held;
   private final PushMessages pushes;
   private final ShardClock clock;
-  private final Timer timer;
+  private final ShardRuntime runtime;
   private final BlockedClients blocked;
   private final ProxiedBlockedClients proxied;
   private final TransactionHooks.Admission locks;
@@ -83,7 +76,7 @@ public final class BlockedClientHandler {
     this.held = copy.held();
     this.pushes = copy.pushes();
     this.clock = copy.clock();
-    this.timer = copy.ports().timer();
+    this.runtime = copy.ports();
     this.locks = locks;
     this.blocked = new BlockedClients(keyspace);
     this.execution = new Execution(keyspace, server, reply, transaction -> {});
@@ -270,12 +263,14 @@ public final class BlockedClientHandler {
     if (next < armedForMs) {
       disarm.run();
       armedForMs = next;
-      disarm = timer.after(Math.max(0, next - clock.monotonicMs()), () -> fired(next));
+      long delayMs = Math.max(0, next - clock.monotonicMs());
+      disarm = runtime.schedule(delayMs, new ShardMessage.BlockTimeout(next));
     }
   }
 
-  private void fired(long armedFor) {
-    if (armedFor == armedForMs) {
+  /** Handles {@link ShardMessage.BlockTimeout}, unless its timer has been replaced. */
+  void onTimeout(long deadlineMs) {
+    if (deadlineMs == armedForMs) {
       endOverdue();
     }
   }

@@ -27,6 +27,7 @@ public final class ChildActorsAdapter {
   private final Runnable wanted;
   private final List<Runnable> early = new ArrayList<>();
   private ActorContext<?> parent;
+  private boolean isStarted;
 
   /**
    * @param wanted called when a child has to wait because the copy's actor has not started yet
@@ -35,9 +36,17 @@ public final class ChildActorsAdapter {
     this.wanted = wanted;
   }
 
-  /** The copy is an actor from now on. */
-  public void adopt(ActorContext<?> actor) {
+  /** Sets the parent of the children. They start only after {@link #start}. */
+  public void bind(ActorContext<?> actor) {
     parent = actor;
+  }
+
+  /**
+   * Starts the children that were requested so far. Akka allows a spawn only while the parent
+   * handles a message, so all messages must go through the parent from here on.
+   */
+  public void start() {
+    isStarted = true;
     early.forEach(Runnable::run);
     early.clear();
   }
@@ -53,7 +62,7 @@ public final class ChildActorsAdapter {
   }
 
   private <M> Child<M> begin(Function<ActorContext<?>, ActorRef<M>> start) {
-    if (parent != null) {
+    if (isStarted) {
       return start.apply(parent)::tell;
     }
     EarlyChild<M> child = new EarlyChild<>();

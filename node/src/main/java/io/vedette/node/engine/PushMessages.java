@@ -7,11 +7,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.Executor;
 
 /**
  * Sends push messages, such as Pub/Sub messages and notifications, to clients. They are buffered
- * immediately and flushed after the tasks already queued on the shard's thread, with one flush per
+ * immediately and flushed after the messages already in the copy's inbox, with one flush per
  * client. Confined to the shard's thread.
  */
 public final class PushMessages {
@@ -20,7 +19,7 @@ public final class PushMessages {
 
   private final Clients clients;
   private final HeldReplies held;
-  private final Executor later;
+  private final ShardInbox inbox;
   private final ShardClock clock;
   private final ReplyBuffer own = new ReplyBuffer();
   private List<Session> unflushed = new ArrayList<>();
@@ -33,13 +32,10 @@ public final class PushMessages {
 
   private record DeferredPush(Session session, byte[] bytes) {}
 
-  /**
-   * @param later runs a task on the shard's thread, after what waits there already
-   */
-  public PushMessages(Clients clients, HeldReplies held, Executor later, ShardClock clock) {
+  public PushMessages(Clients clients, HeldReplies held, ShardInbox inbox, ShardClock clock) {
     this.clients = clients;
     this.held = held;
-    this.later = later;
+    this.inbox = inbox;
     this.clock = clock;
   }
 
@@ -100,7 +96,7 @@ public final class PushMessages {
       session.unflushedPushes(true);
       unflushed.add(session);
       if (unflushed.size() == 1) {
-        later.execute(this::flush);
+        inbox.tell(ShardMessage.FlushPushes.INSTANCE);
       }
     }
   }
@@ -118,7 +114,8 @@ public final class PushMessages {
     return bytes > WATCHED_BYTES && clients.isOverHardLimit(session, bytes);
   }
 
-  private void flush() {
+  /** Handles {@link ShardMessage.FlushPushes}. */
+  void flush() {
     List<Session> sessions = unflushed;
     unflushed = new ArrayList<>();
     for (Session session : sessions) {

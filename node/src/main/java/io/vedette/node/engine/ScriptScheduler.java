@@ -27,7 +27,7 @@ public final class ScriptScheduler {
   private final PushMessages pushes;
   private final CommandInvoker invoker;
   private final ShardClock clock;
-  private final BlockedClientHandler.Timer timer;
+  private final ShardRuntime runtime;
   private final Runnable resumeAll;
   private ShardCore core;
   private ExecutionContext spare;
@@ -50,7 +50,7 @@ public final class ScriptScheduler {
     this.pushes = copy.pushes();
     this.invoker = invoker;
     this.clock = clock;
-    this.timer = copy.ports().timer();
+    this.runtime = copy.ports();
     this.resumeAll = copy.ports().resumeAll();
     scripts.onInterval(this::restIfDue);
   }
@@ -119,10 +119,11 @@ public final class ScriptScheduler {
       }
       resumeAll.run();
     }
-    timer.after(0, this::resume);
+    runtime.schedule(0, ShardMessage.ResumeScript.INSTANCE);
   }
 
-  private void resume() {
+  /** Handles {@link ShardMessage.ResumeScript}. */
+  void resume() {
     spare = core.switchContext(spare);
     core.enter(client.session());
     client.session().markActive(clock.wallMs());

@@ -9,6 +9,10 @@ import akka.actor.typed.javadsl.Behaviors;
 /**
  * The actor of one shard copy; it passes every message to {@link ShardMessageHandler}. Its
  * dispatcher is the event loop of the copy's port; see {@link ShardRunner}.
+ *
+ * <p>Supervision: the actor is never restarted or resumed, because a failure may leave the data
+ * half changed; the handler escalates every failure to {@link CopyHost#fail}, which stops the
+ * process.
  */
 public final class ShardActor extends AbstractOnMessageBehavior<ShardMessage> {
   private final ShardMessageHandler handler;
@@ -30,10 +34,10 @@ public final class ShardActor extends AbstractOnMessageBehavior<ShardMessage> {
 
   private static Behavior<ShardMessage> create(ShardRunner copy) {
     return Behaviors.setup(
-        context ->
-            new ShardActor(
-                context,
-                copy.handOver(context.getSelf()::tell, children -> children.adopt(context))));
+        context -> {
+          copy.children().bind(context);
+          return new ShardActor(context, copy.handOver(context.getSelf()::tell));
+        });
   }
 
   @Override

@@ -57,7 +57,7 @@ public final class ShardCopyContext {
     this.authenticator = authenticator;
     this.clients = new Clients(policy, authenticator, stats);
     this.held = new HeldReplies(() -> state().mayAcknowledge(), ports.resume());
-    this.pushes = new PushMessages(clients, held, ports.shard(), clock);
+    this.pushes = new PushMessages(clients, held, ports.inbox(), clock);
     CrossProtocolWarning crossProtocolWarning = new CrossProtocolWarning();
     this.server =
         new LocalServer(

@@ -2,7 +2,10 @@ package io.vedette.node.engine;
 
 import java.util.function.Consumer;
 
-/** A message to a shard copy. */
+/**
+ * A message to a shard copy. The cases here belong to the engine; each subsystem adds its own
+ * protocol through {@link SubsystemMessage}.
+ */
 public sealed interface ShardMessage
     permits SubsystemMessage,
         ShardMessage.Input,
@@ -13,6 +16,10 @@ public sealed interface ShardMessage
         ShardMessage.Task,
         ShardMessage.DataTask,
         ShardMessage.ToSubsystem,
+        ShardMessage.BlockTimeout,
+        ShardMessage.ResumeScript,
+        ShardMessage.FlushPushes,
+        ShardMessage.ActorStarted,
         ShardMessage.Retire,
         ShardMessage.Tick {
   /** A client has input to execute. */
@@ -49,11 +56,35 @@ public sealed interface ShardMessage
       implements ShardMessage {}
 
   /**
-   * The process is stopping. The copy permanently gives up its lease and then runs {@code then},
-   * which closes the port. The order matters: sentinels take a closed port as proof that this copy
-   * can no longer acknowledge writes.
+   * The earliest timeout of a blocked client has expired.
+   *
+   * @param deadlineMs the monotonic time that the timer was set for; identifies a canceled timer
    */
-  record Retire(Runnable then) implements ShardMessage {}
+  record BlockTimeout(long deadlineMs) implements ShardMessage {}
+
+  /** The paused script may run its next time slice. */
+  enum ResumeScript implements ShardMessage {
+    INSTANCE
+  }
+
+  /** Clients have buffered push messages to flush. */
+  enum FlushPushes implements ShardMessage {
+    INSTANCE
+  }
+
+  /** The first message that goes through {@link ShardActor}. Child actors can start now. */
+  enum ActorStarted implements ShardMessage {
+    INSTANCE
+  }
+
+  /**
+   * The process is stopping. The copy permanently gives up its lease and then calls {@link
+   * CopyHost#onRetired}, which closes the port. The order matters: sentinels take a closed port as
+   * proof that this copy can no longer acknowledge writes.
+   */
+  enum Retire implements ShardMessage {
+    INSTANCE
+  }
 
   /** The periodic timer, sent every 100 ms. */
   enum Tick implements ShardMessage {

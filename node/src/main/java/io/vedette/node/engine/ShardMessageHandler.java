@@ -15,6 +15,7 @@ public final class ShardMessageHandler {
   private final ShardCopyContext copy;
   private final CopyHost host;
   private final ShardCore core;
+  private final BlockedClientHandler blocking;
   private final ScriptScheduler scriptScheduler;
   private final DeferredDuringScript deferredMessages = new DeferredDuringScript();
   private final Clients clients;
@@ -28,6 +29,7 @@ public final class ShardMessageHandler {
   public ShardMessageHandler(
       ShardCopyContext copy,
       ShardCore core,
+      BlockedClientHandler blocking,
       ScriptScheduler scriptScheduler,
       WriteStream stream,
       CopyHost host,
@@ -35,6 +37,7 @@ public final class ShardMessageHandler {
     this.copy = copy;
     this.host = host;
     this.core = core;
+    this.blocking = blocking;
     this.scriptScheduler = scriptScheduler;
     this.clients = copy.clients();
     this.stream = stream;
@@ -94,9 +97,13 @@ public final class ShardMessageHandler {
       case ShardMessage.Connected connected -> clients.onConnected(connected.client());
       case ShardMessage.Ended ended -> run(ended.client().ended());
       case ShardMessage.Disconnected gone -> run(clients.onDisconnected(gone.client()));
-      case ShardMessage.Retire retire -> {
+      case ShardMessage.BlockTimeout timeout -> blocking.onTimeout(timeout.deadlineMs());
+      case ShardMessage.ResumeScript _ -> scriptScheduler.resume();
+      case ShardMessage.FlushPushes _ -> copy.pushes().flush();
+      case ShardMessage.ActorStarted _ -> copy.ports().children().start();
+      case ShardMessage.Retire _ -> {
         subsystems.forEach(Subsystem::retire);
-        retire.then().run();
+        host.onRetired();
       }
       case ShardMessage.Tick _ -> {
         core.tick();

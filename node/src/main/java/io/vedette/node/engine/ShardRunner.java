@@ -54,8 +54,7 @@ public final class ShardRunner implements ShardInbox {
             this,
             client -> tell(new ShardMessage.Input(client)),
             () -> handler.resumeStalled(),
-            task -> tell(new ShardMessage.Task(task)),
-            this::after);
+            this::schedule);
     handler = assembly.apply(ports);
     awaitTick();
   }
@@ -71,9 +70,8 @@ public final class ShardRunner implements ShardInbox {
     awaitTick();
   }
 
-  private Runnable after(long delayMs, Runnable task) {
-    Future<?> due =
-        loop.schedule(() -> tell(new ShardMessage.Task(task)), delayMs, TimeUnit.MILLISECONDS);
+  private Runnable schedule(long delayMs, ShardMessage message) {
+    Future<?> due = loop.schedule(() -> tell(message), delayMs, TimeUnit.MILLISECONDS);
     return () -> due.cancel(false);
   }
 
@@ -82,7 +80,7 @@ public final class ShardRunner implements ShardInbox {
     way.tell(message);
   }
 
-  /** Who chose this way a moment before the copy became an actor finds one all the same. */
+  /** A message that was sent just before the actor started is forwarded to the actor. */
   private void tellLoop(ShardMessage message) {
     loop.execute(
         () -> {
@@ -94,19 +92,18 @@ public final class ShardRunner implements ShardInbox {
         });
   }
 
-  /**
-   * The copy's actor takes over; on its thread, which is the shard's.
-   *
-   * @param adoption makes it the one who starts those who work for the copy; runs in its turn
-   * @return what it does about each message
-   */
-  ShardMessageHandler handOver(ShardInbox actor, Consumer<ChildActorsAdapter> adoption) {
-    // What the loop was told before comes first, and an actor may start others only in its turn.
+  ChildActorsAdapter children() {
+    return children;
+  }
+
+  /** Routes all further messages through the copy's actor. Called on the shard's thread. */
+  ShardMessageHandler handOver(ShardInbox actor) {
+    // Messages that are already queued on the loop come first.
     loop.execute(
         () -> {
           way = actor;
           isActor = true;
-          actor.tell(new ShardMessage.Task(() -> adoption.accept(children)));
+          actor.tell(ShardMessage.ActorStarted.INSTANCE);
         });
     return handler;
   }

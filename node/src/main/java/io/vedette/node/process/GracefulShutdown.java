@@ -2,16 +2,16 @@ package io.vedette.node.process;
 
 import io.vedette.node.engine.ShardInbox;
 import io.vedette.node.engine.ShardMessage;
-import io.vedette.node.engine.socket.ShardPort;
 import io.vedette.node.subsystem.shutdown.CopyShutdown;
+import io.vedette.node.subsystem.shutdown.ShutdownCoordinator;
+import io.vedette.node.subsystem.shutdown.ShutdownMessage;
 import io.vedette.node.subsystem.shutdown.ShutdownRequest;
-import io.vedette.node.subsystem.shutdown.ShutdownSubsystem;
 import io.vedette.runtime.process.ProcessSignals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * lease and closes its port, and the process exits with status 0 instead of the JVM's 128 plus the
  * signal number.
  */
-public final class GracefulShutdown {
+public final class GracefulShutdown implements ShutdownCoordinator {
   /** A copy that does not answer within this time is left behind: it was ready before. */
   private static final long RETIRE_MS = 500;
 
@@ -44,18 +44,17 @@ public final class GracefulShutdown {
     void fail(Throwable cause);
   }
 
-  private record Copy(ShardInbox shard, ShardPort port) {}
-
   private final Exit exit;
-  private final List<Copy> copies = new CopyOnWriteArrayList<>();
+  private final List<ShardInbox> copies = new CopyOnWriteArrayList<>();
+  private final Semaphore retired = new Semaphore(0);
 
-  /** Who is told if the shutdown in progress fails. */
+  /** The callbacks to run if the shutdown in progress fails. */
   private final List<Runnable> requesters = new ArrayList<>();
 
   private boolean inProgress;
   private boolean leaving;
 
-  /** Counts shutdowns, so that a late answer of a cancelled one is known. */
+  /** The number of the latest shutdown, which identifies late replies to a canceled one. */
   private int attempt;
 
   private int notReady;
@@ -68,8 +67,8 @@ public final class GracefulShutdown {
   }
 
   /** Adds a copy. */
-  public void addCopy(ShardInbox shard, ShardPort port) {
-    copies.add(new Copy(shard, port));
+  public void addCopy(ShardInbox shard) {
+    copies.add(shard);
   }
 
   /** Says how the masters go to others. */
@@ -103,18 +102,23 @@ public final class GracefulShutdown {
       }
     }
     LOG.info("Received SIG{} scheduling shutdown...", name);
-    request(request, () -> {});
+    request(request);
   }
 
   /**
-   * Ends the process as soon as its copies are ready; one that is ending already goes on as it is.
+   * Requests a shutdown for a caller that is not a shard copy.
    *
-   * @param failed run if it does not come to that; on any thread
+   * @param failed runs, on any thread, if the shutdown fails or is aborted
    */
   public synchronized void request(ShutdownRequest request, Runnable failed) {
     requesters.add(failed);
+    request(request);
+  }
+
+  @Override
+  public synchronized int request(ShutdownRequest request) {
     if (inProgress) {
-      return;
+      return attempt;
     }
     LOG.info("User requested shutdown...");
     inProgress = true;
@@ -124,6 +128,7 @@ public final class GracefulShutdown {
     } else {
       handover.accept(() -> prepare(ours, request));
     }
+    return ours;
   }
 
   private synchronized void prepare(int ours, ShutdownRequest request) {
@@ -131,18 +136,14 @@ public final class GracefulShutdown {
       return;
     }
     notReady = copies.size();
-    for (Copy copy : copies) {
-      copy.shard.tell(
-          new ShardMessage.ToSubsystem<>(
-              ShutdownSubsystem.class,
-              shutdown -> shutdown.prepare(request, failure -> prepared(ours, failure))));
-    }
+    tellCopies(new ShutdownMessage.Prepare(ours, request));
     if (copies.isEmpty()) {
       proceedToExit();
     }
   }
 
-  private synchronized void prepared(int ofAttempt, Optional<String> failure) {
+  @Override
+  public synchronized void onPrepared(int ofAttempt, Optional<String> failure) {
     if (ofAttempt != attempt || !inProgress) {
       return;
     }
@@ -159,7 +160,7 @@ public final class GracefulShutdown {
     return inProgress;
   }
 
-  /** Cancels the shutdown in progress; false if there is none, or if it is too late. */
+  @Override
   public synchronized boolean abort() {
     if (!inProgress || leaving) {
       return false;
@@ -171,12 +172,7 @@ public final class GracefulShutdown {
 
   private void cancelShutdown() {
     inProgress = false;
-    attempt++;
-    for (Copy copy : copies) {
-      copy.shard.tell(
-          new ShardMessage.ToSubsystem<>(
-              ShutdownSubsystem.class, ShutdownSubsystem::cancelShutdown));
-    }
+    tellCopies(new ShutdownMessage.Cancel(attempt));
     requesters.forEach(Runnable::run);
     requesters.clear();
   }
@@ -196,19 +192,21 @@ public final class GracefulShutdown {
     exit.fail(cause);
   }
 
-  /** Has all copies give up what makes them masters, and close their ports. */
+  /** Called by a copy that has given up its lease, after the closing of its port was requested. */
+  void onRetired() {
+    retired.release();
+  }
+
+  private void tellCopies(ShardMessage message) {
+    copies.forEach(copy -> copy.tell(message));
+  }
+
+  /** Has all copies give up their leases and close their ports, and waits briefly for that. */
   public void retireAll() {
-    CountDownLatch left = new CountDownLatch(copies.size());
-    for (Copy copy : copies) {
-      copy.shard.tell(
-          new ShardMessage.Retire(
-              () -> {
-                copy.port.close();
-                left.countDown();
-              }));
-    }
+    int count = copies.size();
+    tellCopies(ShardMessage.Retire.INSTANCE);
     try {
-      left.await(RETIRE_MS, TimeUnit.MILLISECONDS);
+      retired.tryAcquire(count, RETIRE_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

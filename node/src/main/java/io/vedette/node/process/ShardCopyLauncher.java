@@ -28,8 +28,6 @@ import io.vedette.node.subsystem.memory.MemoryShare;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.replication.MasterLink;
 import io.vedette.node.subsystem.server.InfoCommand;
-import io.vedette.node.subsystem.shutdown.ProcessCommands;
-import io.vedette.node.subsystem.shutdown.ShutdownRequest;
 import io.vedette.node.subsystem.snapshot.TemporaryFiles;
 import io.vedette.node.subsystem.standalone.ServerDirectives;
 import io.vedette.runtime.config.ConfigFile;
@@ -88,6 +86,9 @@ public final class ShardCopyLauncher {
   private final PortSettings connections = new PortSettings();
   private final Users users;
 
+  /** Set before the copy can be asked to retire. */
+  private ShardPort listener;
+
   private ShardCopyLauncher(
       Host host, int loop, int port, Optional<CopyMembership> membership, Runnable serves)
       throws IOException {
@@ -138,7 +139,7 @@ public final class ShardCopyLauncher {
     ShardRunner shard =
         new ShardRunner(
             loops.loop(loop), copy::assemble, host.gracefulShutdown()::fail, actorWanted);
-    ShardPort listener =
+    copy.listener =
         new ShardPort(
             copy.connections,
             loops.transport(),
@@ -146,8 +147,8 @@ public final class ShardCopyLauncher {
             loops.muxPorts(loop),
             shard,
             host.config().get(ClientDirectives.TCP_BACKLOG));
-    opening.open(listener, shard);
-    host.gracefulShutdown().addCopy(shard, listener);
+    opening.open(copy.listener, shard);
+    host.gracefulShutdown().addCopy(shard);
     return shard;
   }
 
@@ -173,7 +174,7 @@ public final class ShardCopyLauncher {
             new UserReplication(users, this::changed),
             host.memory(),
             processInfo(),
-            new Shutdowns(host.gracefulShutdown(), ports),
+            host.gracefulShutdown(),
             host.file(),
             membership);
     CopyAssembly assembly = new CopyAssembly(copy, environment, CopyAdapters.REAL);
@@ -206,6 +207,12 @@ public final class ShardCopyLauncher {
     }
 
     @Override
+    public void onRetired() {
+      listener.close();
+      host.gracefulShutdown().onRetired();
+    }
+
+    @Override
     public void fail(String reason) {
       host.gracefulShutdown().fail(reason);
     }
@@ -213,20 +220,6 @@ public final class ShardCopyLauncher {
     @Override
     public void fail(Throwable cause) {
       host.gracefulShutdown().fail(cause);
-    }
-  }
-
-  /** Tells of failures on the copy's thread. */
-  private record Shutdowns(GracefulShutdown gracefulShutdown, ShardRuntime ports)
-      implements ProcessCommands.Shutdowns {
-    @Override
-    public void request(ShutdownRequest request, Runnable failed) {
-      gracefulShutdown.request(request, () -> ports.shard().execute(failed));
-    }
-
-    @Override
-    public boolean abort() {
-      return gracefulShutdown.abort();
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.vedette.node.proxy;
 
 import akka.actor.typed.Behavior;
+import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -19,6 +20,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * The proxy's actor on the control plane, at the well-known address. It announces the proxy to the
  * sentinels periodically and passes the topologies that they publish to the {@link ProxyPort}.
+ *
+ * <p>Supervision: after a failure the actor resumes, because a stopped actor would miss every later
+ * failover, and a restarted one could accept an older topology than the port already has.
  */
 public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
   private static final Duration ANNOUNCE_EVERY = Duration.ofSeconds(1);
@@ -69,10 +73,12 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
    */
   public static Behavior<WireMessage> create(
       ProxyConfig config, ProxyPort port, long incarnation, ControlTransport wire) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new ProxyActor(context, timers, config, port, incarnation, wire)));
+    Behavior<WireMessage> actor =
+        Behaviors.setup(
+            context ->
+                Behaviors.withTimers(
+                    timers -> new ProxyActor(context, timers, config, port, incarnation, wire)));
+    return Behaviors.supervise(actor).onFailure(Throwable.class, SupervisorStrategy.resume());
   }
 
   @Override
@@ -95,8 +101,9 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
     if (topology.isNone()) {
       timers.startTimerWithFixedDelay(Tick.ANNOUNCE, ANNOUNCE_EVERY);
     }
-    topology = published;
+    // In this order, the old version is still announced after a failure, and the update is resent.
     port.onTopology(published);
+    topology = published;
     getContext()
         .getLog()
         .info(

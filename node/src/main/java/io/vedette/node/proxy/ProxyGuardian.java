@@ -34,7 +34,12 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts a proxy process: its ports, and its actor on the control plane. */
+/**
+ * Starts a proxy process: its ports, and its actor on the control plane.
+ *
+ * <p>Supervision: the guardian only spawns {@link ProxyActor} and receives no messages; if that
+ * fails, the actor system terminates.
+ */
 public final class ProxyGuardian {
   private static final Logger LOG = LoggerFactory.getLogger("Proxy");
   private static final int RUN_ID_BYTES = 20;

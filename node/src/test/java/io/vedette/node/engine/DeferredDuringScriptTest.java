@@ -12,7 +12,7 @@ class DeferredDuringScriptTest {
     waiting.add(ShardMessage.Tick.INSTANCE);
     int batches = 0;
     while (!waiting.isFull()) {
-      waiting.add(stream());
+      waiting.add(new Stream(1 << 20));
       batches++;
     }
     assertThat(batches).isEqualTo(17);
@@ -22,7 +22,5 @@ class DeferredDuringScriptTest {
     assertThat(waiting.isFull()).isFalse();
   }
 
-  private static ShardMessage stream() {
-    return new ShardMessage.DataTask(1 << 20, () -> {});
-  }
+  private record Stream(long streamBytes) implements SubsystemMessage {}
 }

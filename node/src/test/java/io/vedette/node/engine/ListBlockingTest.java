@@ -132,6 +132,17 @@ class ListBlockingTest {
   }
 
   @Test
+  void theMessageOfACanceledTimerHasNoEffect() {
+    first.send("BLPOP k 10");
+    long canceledMs = rig.nowMs + 10_000;
+    second.send("BLPOP k 1");
+    rig.on(new ShardMessage.BlockTimeout(canceledMs));
+    assertThat(first.take() + second.take()).isEmpty();
+    assertThat(rig.timers()).isEqualTo(1);
+    assertThat(rig.asked).containsOnlyOnce("timer 1000");
+  }
+
+  @Test
   void oneTimerIsEnoughHoweverManyWaitsEnd() {
     first.send("BLPOP k 1000");
     for (int i = 0; i < 5; i++) {

@@ -130,13 +130,7 @@ public final class ShardRig {
             new RigClock(),
             new Random(shard == null ? 3 : shard.hashCode()),
             new ShardRuntime(
-                null,
-                null,
-                this::on,
-                this::resumeInTurn,
-                this::resumeStalled,
-                this::later,
-                this::later),
+                null, null, this::on, this::resumeInTurn, this::resumeStalled, this::schedule),
             keyspace,
             authenticator);
     copy.bindState(state);
@@ -278,9 +272,9 @@ public final class ShardRig {
     return (ReplicaOutput) idle(ReplicaOutput.class);
   }
 
-  private Runnable later(long delayMs, Runnable task) {
+  private Runnable schedule(long delayMs, ShardMessage message) {
     asked.add("timer " + delayMs);
-    RigTimer due = new RigTimer(nowMs + delayMs, task);
+    RigTimer due = new RigTimer(nowMs + delayMs, () -> handle(message));
     timers.add(due);
     return () -> timers.remove(due);
   }
@@ -309,14 +303,25 @@ public final class ShardRig {
     clients.stalled().forEach(this::resumeInTurn);
   }
 
-  /** Does what the actor does when a connection opens, has input, and ends. */
+  /** Handles a message as the actor does, but does not defer it during a script. */
   public void on(ShardMessage message) {
     switch (message) {
       case ShardMessage.Connected connected -> clients.onConnected(connected.client());
       case ShardMessage.Input input -> run(input.client());
       case ShardMessage.Ended ended -> run(ended.client().ended());
       case ShardMessage.Disconnected gone -> run(clients.onDisconnected(gone.client()));
-      default -> {}
+      case ShardMessage.Writable _ -> {}
+      default -> later(() -> handle(message));
+    }
+  }
+
+  private void handle(ShardMessage message) {
+    switch (message) {
+      case SubsystemMessage addressed -> copy.messages().dispatch(addressed);
+      case ShardMessage.BlockTimeout timeout -> blocking.onTimeout(timeout.deadlineMs());
+      case ShardMessage.ResumeScript _ -> turn.resume();
+      case ShardMessage.FlushPushes _ -> copy.pushes().flush();
+      default -> throw new IllegalArgumentException("the rig does not handle " + message);
     }
   }
 

@@ -54,29 +54,31 @@ public final class ProxyPorts {
 
   /** The same, but it does not listen yet. */
   static ProxyPort create(int port, int eventLoops, String password) {
+    return ProxyPort.create(config(port, eventLoops, password), Map.of(), "0".repeat(40), true);
+  }
+
+  static ProxyConfig config(int port, int eventLoops, String password) {
     Endpoint control = new Endpoint("127.0.0.1", 1);
-    ProxyConfig config =
-        new ProxyConfig(
-            "proxy-1",
-            "vedette",
-            List.of("127.0.0.1"),
-            "127.0.0.1",
-            port,
-            control,
-            List.of(),
-            password,
-            () -> "secret",
-            _ -> false,
-            16,
-            1000,
-            0,
-            511,
-            10_000,
-            64 << 20,
-            false,
-            eventLoops,
-            CpuList.ANY);
-    return ProxyPort.create(config, Map.of(), "0".repeat(40), true);
+    return new ProxyConfig(
+        "proxy-1",
+        "vedette",
+        List.of("127.0.0.1"),
+        "127.0.0.1",
+        port,
+        control,
+        List.of(),
+        password,
+        () -> "secret",
+        _ -> false,
+        16,
+        1000,
+        0,
+        511,
+        10_000,
+        64 << 20,
+        false,
+        eventLoops,
+        CpuList.ANY);
   }
 
   /** The slots split evenly over the shards, all mastered by one node. */

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.aof;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -13,9 +14,12 @@ import java.util.function.Consumer;
 /**
  * Performs the I/O of an append-only file on a dedicated disk thread. It executes {@link AofTask}s
  * in order and returns a result for each. {@link AofCleanupActor} deletes obsolete files.
+ *
+ * <p>Supervision: a failed task is reported in its result, and after any other failure the actor
+ * resumes with its open file, because the shard waits for the results of later tasks.
  */
 public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> {
-  /** What the disk is told. */
+  /** A message to the actor. */
   public sealed interface Message {}
 
   /**
@@ -47,8 +51,10 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
    */
   static Behavior<Message> create(
       Path directory, String fileName, Consumer<AofTaskResult> shard, DiskWait wait) {
-    return Behaviors.setup(
-        context -> new AofActor(context, new AofFiles(directory, fileName), shard, wait));
+    Behavior<Message> actor =
+        Behaviors.setup(
+            context -> new AofActor(context, new AofFiles(directory, fileName), shard, wait));
+    return Behaviors.supervise(actor).onFailure(Throwable.class, SupervisorStrategy.resume());
   }
 
   @Override

@@ -3,22 +3,22 @@ package io.vedette.node.subsystem.aof;
 import akka.actor.typed.DispatcherSelector;
 import io.vedette.control.LoopDispatchers;
 import io.vedette.node.engine.ChildActorsAdapter;
+import io.vedette.node.engine.ShardInbox;
 import io.vedette.node.engine.ShardRuntime;
 import java.nio.file.Path;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
- * Sends tasks from the shard's thread to {@link AofActor} and delivers the results. The actor
- * starts with the first task, so a copy without an append-only file has no disk thread.
+ * Sends tasks from the shard's thread to {@link AofActor} and has the results sent to the copy. The
+ * actor starts with the first task, so a copy without an append-only file has no disk thread.
  */
 public final class AofAdapter implements AofDisk {
   private final Path directory;
   private final String fileName;
   private final ChildActorsAdapter children;
   private final ScheduledExecutorService loop;
-  private final Consumer<AofTaskResult> answers;
+  private final ShardInbox inbox;
   private final Runnable wake;
   private final DiskWait wait = new DiskWait();
   private ChildActorsAdapter.Child<AofActor.Message> disk;
@@ -27,21 +27,14 @@ public final class AofAdapter implements AofDisk {
    * Creates the disk adapter for one AOF directory.
    *
    * @param fileName the prefix of all file names
-   * @param answers receives the results of disk tasks, on the shard's thread
-   * @param wake called on the shard's thread when a timer expires
    */
-  AofAdapter(
-      Path directory,
-      String fileName,
-      ShardRuntime ports,
-      Consumer<AofTaskResult> answers,
-      Runnable wake) {
+  AofAdapter(Path directory, String fileName, ShardRuntime ports) {
     this.directory = directory;
     this.fileName = fileName;
     this.children = ports.children();
     this.loop = ports.loop();
-    this.answers = done -> ports.shard().execute(() -> answers.accept(done));
-    this.wake = () -> ports.shard().execute(wake);
+    this.inbox = ports.inbox();
+    this.wake = () -> inbox.tell(AofMessage.WakeUp.INSTANCE);
   }
 
   @Override
@@ -61,7 +54,7 @@ public final class AofAdapter implements AofDisk {
     if (disk == null) {
       disk =
           children.spawn(
-              AofActor.create(directory, fileName, answers, wait),
+              AofActor.create(directory, fileName, inbox::tell, wait),
               "append-only-file",
               DispatcherSelector.fromConfig(LoopDispatchers.DISK));
     }

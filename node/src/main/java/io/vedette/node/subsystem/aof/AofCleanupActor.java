@@ -12,6 +12,8 @@ import java.nio.file.Path;
  *
  * <p>Files are only unlinked and must never be truncated first. An open reader, such as one that
  * feeds a replica, or a hard link made for a backup still needs the content.
+ *
+ * <p>Supervision: the actor logs a failed deletion and continues; no other actor waits for it.
  */
 final class AofCleanupActor {
   private AofCleanupActor() {}

@@ -67,6 +67,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
             disk,
             this);
     copy.commands().registerLazily(CommandCategory.ADMIN, all -> AofCommands.register(all, aof));
+    copy.messages().register(AofMessage.class, this::on);
     follow(copy.settings());
   }
 
@@ -75,7 +76,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   }
 
   private AofDisk disk() {
-    return new AofAdapter(own.directory, own.fileName, copy.ports(), this::done, this::woken);
+    return new AofAdapter(own.directory, own.fileName, copy.ports());
   }
 
   private void follow(CopySettings settings) {
@@ -164,12 +165,11 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
 
   // ---- what the disk has done
 
-  private void done(AofTaskResult done) {
-    aof.done(done);
-  }
-
-  private void woken() {
-    aof.onWakeUp();
+  private void on(AofMessage message) {
+    switch (message) {
+      case AofTaskResult result -> aof.done(result);
+      case AofMessage.WakeUp _ -> aof.onWakeUp();
+    }
   }
 
   @Override

@@ -20,7 +20,8 @@ public record AofTaskResult(
     boolean syncFailed,
     long syncNs,
     long fileBytes,
-    AofManifest inForce) {
+    AofManifest inForce)
+    implements AofMessage {
   /** Whether it did all that it should. */
   boolean succeeded() {
     return failure == null;

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.cluster;
 import io.vedette.auth.login.MaintenanceNotices;
 import io.vedette.auth.login.MaintenanceNotices.Cause;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.node.subsystem.slots.SlotMigrationState;
 import io.vedette.store.command.Session;
 import java.util.function.Consumer;
@@ -12,6 +13,11 @@ import java.util.function.Consumer;
  * to finish. Only Redis Cluster clients wait in this way. Confined to the shard's thread.
  */
 final class CopyMaintenanceNotifier implements MaintenanceNotices.Port<Session> {
+  /** The timer message; sent only while there are notices to follow up. */
+  private enum Tick implements SubsystemMessage {
+    INSTANCE
+  }
+
   private final ShardCopyContext copy;
   private final String shard;
   private final SlotMigrationState slots;
@@ -22,6 +28,7 @@ final class CopyMaintenanceNotifier implements MaintenanceNotices.Port<Session> 
     this.copy = copy;
     this.shard = shard;
     this.slots = slots;
+    copy.messages().register(Tick.class, _ -> tick());
   }
 
   void onFenceAck() {
@@ -37,7 +44,7 @@ final class CopyMaintenanceNotifier implements MaintenanceNotices.Port<Session> 
     }
     ticks = notices.tick(nowMs);
     if (ticks) {
-      copy.ports().timer().after(MaintenanceNotices.TICK_MS, this::tick);
+      copy.ports().schedule(MaintenanceNotices.TICK_MS, Tick.INSTANCE);
     }
   }
 

@@ -1,10 +1,13 @@
 package io.vedette.node.subsystem.cluster;
 
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.SlotKeys;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.function.BiConsumer;
 
 /**
@@ -15,13 +18,22 @@ final class SlotKeyQueries {
   private static final long SLICE_NS = 500_000;
   private static final long PAUSE_MS = 1;
 
+  /** The query that has paused the longest may run its next time slice. One per paused query. */
+  private enum ContinueQuery implements SubsystemMessage {
+    INSTANCE
+  }
+
+  private record Query(Session session, SlotKeys walk, BiConsumer<SlotKeys, ReplyBuffer> answer) {}
+
   private final ShardCopyContext copy;
+  private final Queue<Query> paused = new ArrayDeque<>();
 
   SlotKeyQueries(ShardCopyContext copy) {
     this.copy = copy;
+    copy.messages().register(ContinueQuery.class, _ -> resume(paused.remove()));
   }
 
-  /** Answers by a function when the walk has ended, which is begun here. */
+  /** Starts the scan, and has {@code answer} write the reply when it is complete. */
   void answer(Execution x, SlotKeys walk, BiConsumer<SlotKeys, ReplyBuffer> answer) {
     if (walk.run(copy.clock()::monotonicNs, x.mayBlock() ? SLICE_NS : Long.MAX_VALUE / 2)) {
       answer.accept(walk, x.reply());
@@ -29,24 +41,26 @@ final class SlotKeyQueries {
     }
     Session session = x.session();
     x.server().block(session);
-    later(session, walk, answer);
+    pause(new Query(session, walk, answer));
   }
 
-  private void later(Session session, SlotKeys walk, BiConsumer<SlotKeys, ReplyBuffer> answer) {
-    copy.ports().timer().after(PAUSE_MS, () -> goOn(session, walk, answer));
+  private void pause(Query query) {
+    paused.add(query);
+    copy.ports().schedule(PAUSE_MS, ContinueQuery.INSTANCE);
   }
 
-  private void goOn(Session session, SlotKeys walk, BiConsumer<SlotKeys, ReplyBuffer> answer) {
+  private void resume(Query query) {
+    Session session = query.session();
     if (!copy.clients().isConnected(session)) {
       return;
     }
-    if (!walk.run(copy.clock()::monotonicNs, SLICE_NS)) {
-      later(session, walk, answer);
+    if (!query.walk().run(copy.clock()::monotonicNs, SLICE_NS)) {
+      pause(query);
       return;
     }
     ReplyBuffer reply = ReplyBuffer.limited();
     reply.protocol(session.protocol());
-    answer.accept(walk, reply);
+    query.answer().accept(query.walk(), reply);
     copy.server().unblock(session, reply.toByteArray());
   }
 }

@@ -4,6 +4,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
 import io.vedette.node.engine.ShardRuntime;
+import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReader;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.node.subsystem.lostwrites.DivergedLogTail.Piece;
@@ -18,12 +19,23 @@ import java.util.function.Consumer;
 /**
  * Saves one set of lost writes to a file and then stops. Start it before the append-only file is
  * replaced, because the old files are deleted once the new ones exist.
+ *
+ * <p>Supervision: after any failure, the actor sends {@link Failed} and stops.
  */
 final class LostWritesActor {
   /** The size of the pieces in which large values are copied. */
   private static final int COPIED_BYTES = 64 * 1024;
 
   private LostWritesActor() {}
+
+  /** The one message that the actor sends to the shard. */
+  sealed interface Result extends SubsystemMessage {}
+
+  /** The writes are in a file, or there were none to save. */
+  record Saved(LostWritesDirectory.Kept kept) implements Result {}
+
+  /** The file could not be written, so this many bytes of the replication stream are lost. */
+  record Failed(long missingBytes, String reason) implements Result {}
 
   /**
    * What was lost.
@@ -70,30 +82,27 @@ final class LostWritesActor {
     }
   }
 
-  /**
-   * Begins at once, away from the copy's thread.
-   *
-   * @param kept hears there what became of it
-   * @param failed hears there why nothing did
-   */
-  static void start(
-      ShardRuntime ports,
-      Loss loss,
-      LostWritesDirectory directory,
-      Consumer<LostWritesDirectory.Kept> kept,
-      Consumer<String> failed) {
-    Behavior<Void> keeping =
-        Behaviors.setup(
-            _ -> {
-              try {
-                LostWritesDirectory.Kept done =
-                    directory.keep(loss.head(), loss.tail().moments(), loss::show);
-                ports.shard().execute(() -> kept.accept(done));
-              } catch (IOException | RuntimeException | Error e) {
-                ports.shard().execute(() -> failed.accept(e.toString()));
-              }
-              return Behaviors.stopped();
-            });
-    ports.children().spawn(keeping, DispatcherSelector.blocking());
+  /** Starts the actor as a child of the copy, on a blocking dispatcher. */
+  static void start(ShardRuntime ports, Loss loss, LostWritesDirectory directory) {
+    ports
+        .children()
+        .spawn(create(loss, directory, ports.inbox()::tell), DispatcherSelector.blocking());
+  }
+
+  static Behavior<Void> create(Loss loss, LostWritesDirectory directory, Consumer<Result> shard) {
+    return Behaviors.setup(
+        _ -> {
+          shard.accept(save(loss, directory));
+          return Behaviors.stopped();
+        });
+  }
+
+  private static Result save(Loss loss, LostWritesDirectory directory) {
+    LostWritesHeader head = loss.head();
+    try {
+      return new Saved(directory.keep(head, loss.tail().moments(), loss::show));
+    } catch (IOException | RuntimeException | Error e) {
+      return new Failed(head.reachedBytes() - head.sharedBytes(), e.toString());
+    }
   }
 }

@@ -67,6 +67,7 @@ public final class LostWritesSubsystem implements Subsystem {
     this.aof = aof;
     this.replication = replication;
     copy.settings().subscribe(MAX_BYTES, bytes -> maxBytes = bytes);
+    copy.messages().register(LostWritesActor.Result.class, this::on);
     replication.onLeavingHistory(this::leaves);
     replication.onMasterChange(_ -> isFollowing = false);
   }
@@ -117,12 +118,17 @@ public final class LostWritesSubsystem implements Subsystem {
         new LostWritesActor.Loss(
             head, DivergedLogTail.of(log, timeline, from, maxBytes), aof.place()),
         new LostWritesDirectory(
-            descriptor.directory().resolve(LostWritesHeader.DIRECTORY), maxBytes),
-        this::kept,
-        reason -> failed(head, reason));
+            descriptor.directory().resolve(LostWritesHeader.DIRECTORY), maxBytes));
   }
 
-  private void kept(LostWritesDirectory.Kept kept) {
+  private void on(LostWritesActor.Result result) {
+    switch (result) {
+      case LostWritesActor.Saved saved -> onSaved(saved.kept());
+      case LostWritesActor.Failed failed -> onFailed(failed.missingBytes(), failed.reason());
+    }
+  }
+
+  private void onSaved(LostWritesDirectory.Kept kept) {
     if (kept.file().isEmpty()) {
       return;
     }
@@ -141,8 +147,7 @@ public final class LostWritesSubsystem implements Subsystem {
                 + " bytes of the replication stream could not be saved");
   }
 
-  private void failed(LostWritesHeader head, String reason) {
-    long bytes = head.reachedBytes() - head.sharedBytes();
+  private void onFailed(long bytes, String reason) {
     missingBytes += bytes;
     LOG.warn(
         "Lost {} bytes of the replication stream: the new master does not have them,"

@@ -5,7 +5,9 @@ import io.vedette.node.engine.EvictionHook;
 import io.vedette.node.engine.PartialWriteError;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.ShardInbox;
 import io.vedette.node.engine.SnapshotMemory;
+import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -18,7 +20,6 @@ import io.vedette.store.keyspace.EvictionPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.concurrent.Executor;
 
 /**
  * Keeps a shard copy within its share of {@code maxmemory}. It evicts keys before each command, for
@@ -44,6 +45,11 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   private static final int ENDLESS_TENACITY = 100;
 
+  /** The message that continues an eviction that has used up its time budget. */
+  private enum ContinueEviction implements SubsystemMessage {
+    INSTANCE
+  }
+
   private final MemorySettings settings;
   private final MemoryShare share;
   private final Keyspace keyspace;
@@ -51,7 +57,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private final KeyspaceEvents events;
   private final Clients clients;
   private final ShardClock clock;
-  private final Executor later;
+  private final ShardInbox inbox;
   private final Eviction eviction;
 
   /** What replicas and files hear of a key that went. */
@@ -84,8 +90,9 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     this.events = copy.events();
     this.clients = copy.clients();
     this.clock = copy.clock();
-    this.later = copy.ports().shard();
+    this.inbox = copy.ports().inbox();
     this.eviction = new Eviction(keyspace, this::evicted);
+    copy.messages().register(ContinueEviction.class, _ -> proceed());
   }
 
   /** What chooses the keys that go. */
@@ -197,7 +204,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
         full = false;
         if (!continues) {
           continues = true;
-          later.execute(this::proceed);
+          inbox.tell(ContinueEviction.INSTANCE);
         }
       }
     }

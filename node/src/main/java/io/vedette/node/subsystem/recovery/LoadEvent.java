@@ -1,9 +1,16 @@
 package io.vedette.node.subsystem.recovery;
 
 import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.SubsystemMessage;
 
 /** An event that the loader sends to the shard. {@link Done} and {@link Failed} are final. */
-public sealed interface LoadEvent {
+public sealed interface LoadEvent extends SubsystemMessage {
+  /** {@link Done} replaces the data set, and the other events must not overtake it. */
+  @Override
+  default boolean accessesData() {
+    return true;
+  }
+
   /** The load begins to read files of this size. */
   record Begun(long totalBytes) implements LoadEvent {}
 

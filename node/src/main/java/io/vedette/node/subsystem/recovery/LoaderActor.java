@@ -3,7 +3,6 @@ package io.vedette.node.subsystem.recovery;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
-import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardRuntime;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -13,6 +12,8 @@ import java.util.function.LongSupplier;
 /**
  * Performs one load and then stops. Spawn it on a blocking dispatcher, so that the shard's thread
  * can keep answering clients, if only with LOADING errors.
+ *
+ * <p>Supervision: after any failure, the actor sends {@link LoadEvent.Failed} and stops.
  */
 public final class LoaderActor {
   /** How often the shard hears of progress. */
@@ -20,16 +21,9 @@ public final class LoaderActor {
 
   private LoaderActor() {}
 
-  /** Starts one for a copy, which hears of it as soon as no script stands half way. */
-  static void start(ShardRuntime ports, LoadRequest request, Consumer<LoadEvent> events) {
-    ports
-        .children()
-        .spawn(
-            create(
-                request,
-                event ->
-                    ports.inbox().tell(new ShardMessage.DataTask(0, () -> events.accept(event)))),
-            DispatcherSelector.blocking());
+  /** Starts the actor as a child of the copy. */
+  static void start(ShardRuntime ports, LoadRequest request) {
+    ports.children().spawn(create(request, ports.inbox()::tell), DispatcherSelector.blocking());
   }
 
   /** Loads at once. */

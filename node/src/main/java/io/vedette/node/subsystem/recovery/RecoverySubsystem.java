@@ -56,6 +56,7 @@ public final class RecoverySubsystem
     this.descriptor = descriptor;
     this.host = host;
     this.loading = new LoadingState(loader.orElse(this::load));
+    copy.messages().register(LoadEvent.class, loading::on);
   }
 
   public LoadingState loading() {
@@ -63,7 +64,7 @@ public final class RecoverySubsystem
   }
 
   private void load(LoadRequest request) {
-    LoaderActor.start(copy.ports(), request, loading::on);
+    LoaderActor.start(copy.ports(), request);
   }
 
   @Override

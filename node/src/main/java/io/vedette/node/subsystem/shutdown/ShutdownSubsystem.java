@@ -1,7 +1,6 @@
 package io.vedette.node.subsystem.shutdown;
 
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.subsystem.aof.AppendOnlyFile;
@@ -9,33 +8,31 @@ import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects {@link CopyShutdown} to a shard copy. A shutdown that may save waits until a paused
- * script has finished.
+ * Connects {@link CopyShutdown} to a shard copy and to the {@link ShutdownCoordinator}. A shutdown
+ * that may save waits until a paused script has finished.
  */
-public final class ShutdownSubsystem implements Subsystem {
+public final class ShutdownSubsystem implements Subsystem, ProcessCommands.Shutdowns {
   public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(ShutdownDirectives.all());
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final long SECOND_MS = 1000;
 
-  private final ShardCopyContext copy;
-  private final BooleanSupplier scriptPaused;
-  private final CopyShutdown shutdown;
+  /** A client of this copy that is blocked in SHUTDOWN. */
+  private record Requester(int attempt, Runnable failed) {}
 
-  /**
-   * Creates the subsystem.
-   *
-   * @param scriptPaused whether a script is paused halfway; a supplier because the script engine
-   *     depends on this subsystem through the copy's state
-   */
+  private final ShardCopyContext copy;
+  private final ShutdownCoordinator coordinator;
+  private final CopyShutdown shutdown;
+  private final Queue<Requester> requesters = new ArrayDeque<>();
+  private int canceledAttempt;
+
   public ShutdownSubsystem(
       ShardCopyContext copy,
       Replication replication,
@@ -43,9 +40,9 @@ public final class ShutdownSubsystem implements Subsystem {
       FileSnapshots snapshots,
       RdbSaver saves,
       LoadingState loading,
-      BooleanSupplier scriptPaused) {
+      ShutdownCoordinator coordinator) {
     this.copy = copy;
-    this.scriptPaused = scriptPaused;
+    this.coordinator = coordinator;
     this.shutdown =
         new CopyShutdown(
             replication,
@@ -56,29 +53,41 @@ public final class ShutdownSubsystem implements Subsystem {
             () -> copy.settings().get(ShutdownDirectives.SHUTDOWN_TIMEOUT) * SECOND_MS,
             copy.clock(),
             text -> LOG.info("{}", text));
+    copy.messages().register(ShutdownMessage.class, this::on);
   }
 
   public CopyShutdown shutdown() {
     return shutdown;
   }
 
-  /**
-   * The process wants to end: the copy makes ready. What is saved then must not be half a script.
-   *
-   * @param done gets the reason if it cannot; on the shard's thread
-   */
-  public void prepare(ShutdownRequest request, Consumer<Optional<String>> done) {
-    if (!request.noSave() && scriptPaused.getAsBoolean()) {
-      copy.ports().inbox().tell(new ShardMessage.DataTask(0, () -> shutdown.begin(request, done)));
-    } else {
-      shutdown.begin(request, done);
+  @Override
+  public void request(ShutdownRequest request, Runnable failed) {
+    requesters.add(new Requester(coordinator.request(request), failed));
+  }
+
+  @Override
+  public boolean abort() {
+    return coordinator.abort();
+  }
+
+  private void on(ShutdownMessage message) {
+    switch (message) {
+      case ShutdownMessage.Prepare(int attempt, ShutdownRequest request) -> {
+        if (attempt > canceledAttempt) {
+          shutdown.begin(request, failure -> coordinator.onPrepared(attempt, failure));
+        }
+      }
+      case ShutdownMessage.Cancel(int attempt) -> cancel(attempt);
     }
   }
 
-  /** The process does not end after all. */
-  public void cancelShutdown() {
+  private void cancel(int attempt) {
+    canceledAttempt = attempt;
     shutdown.cancel();
     copy.ports().resumeAll().run();
+    while (!requesters.isEmpty() && requesters.peek().attempt() <= attempt) {
+      requesters.remove().failed().run();
+    }
   }
 
   @Override

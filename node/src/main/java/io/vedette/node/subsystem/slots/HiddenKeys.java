@@ -169,14 +169,15 @@ final class HiddenKeys {
 
   private void count() {
     if (!counting) {
-      countOn();
+      continueCount();
     }
   }
 
-  private void countOn() {
+  /** Counts for one time slice. */
+  void continueCount() {
     counting = !copy.keyspace().countMoving(copy.clock()::monotonicNs, SLICE_NS);
     if (counting) {
-      copy.ports().timer().after(PAUSE_MS, this::countOn);
+      copy.ports().schedule(PAUSE_MS, SlotsMessage.ContinueCount.INSTANCE);
     }
   }
 

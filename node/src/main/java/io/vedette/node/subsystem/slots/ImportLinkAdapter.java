@@ -14,7 +14,6 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,17 +112,7 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
 
   @Override
   public void requestSlice() {
-    // A timer of the loop, so that the sockets come first.
-    copy.ports()
-        .loop()
-        .schedule(() -> copy.ports().shard().execute(this::slice), 0, TimeUnit.MILLISECONDS);
-  }
-
-  private void slice() {
-    SlotImport now = present.get();
-    if (now != null) {
-      now.slice();
-    }
+    copy.ports().schedule(0, SlotsMessage.ContinueImport.INSTANCE);
   }
 
   @Override

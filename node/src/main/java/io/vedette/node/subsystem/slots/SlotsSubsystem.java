@@ -109,6 +109,19 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     this.durability = new ImportDurability(copy, migrationState, replication);
     replication.setExportedSlots(migrationState::leaving);
     control.slots(this);
+    copy.messages().register(SlotsMessage.class, this::on);
+  }
+
+  private void on(SlotsMessage message) {
+    switch (message) {
+      case SlotsMessage.ContinueCount _ -> hidden.continueCount();
+      case SlotsMessage.ContinueCleanup next -> next.cleaner().slice(next.sweep());
+      case SlotsMessage.ContinueImport _ -> {
+        if (arriving != null) {
+          arriving.slice();
+        }
+      }
+    }
   }
 
   public SlotMigrationState migrationState() {

@@ -61,10 +61,11 @@ public final class UnownedKeyCleaner {
   }
 
   private void later(SlotSweep which, long delayMs) {
-    copy.ports().timer().after(delayMs, () -> slice(which));
+    copy.ports().schedule(delayMs, new SlotsMessage.ContinueCleanup(this, which));
   }
 
-  private void slice(SlotSweep which) {
+  /** Deletes keys for one time slice, if the sweep is still the current one. */
+  void slice(SlotSweep which) {
     if (which != sweep || which.isDone()) {
       return;
     }

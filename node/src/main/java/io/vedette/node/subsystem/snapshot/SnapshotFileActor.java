@@ -12,15 +12,18 @@ import java.util.function.Consumer;
 /**
  * Writes one snapshot file, on a dispatcher for blocking work: compression, checksum and disk stay
  * away from the event loop. Lives as long as the file is being made.
+ *
+ * <p>Supervision: after any failure, the actor deletes its temporary file, sends {@link
+ * SnapshotFileEvent.Failed} and ignores its messages until the shard aborts the file.
  */
 final class SnapshotFileActor extends AbstractOnMessageBehavior<SnapshotFileActor.Command> {
-  /** What it is told. */
+  /** A message to the actor. */
   sealed interface Command {}
 
-  /** The next piece. */
+  /** Appends a piece. The actor owns the draft until it returns it in its reply. */
   record Write(RdbDraft draft) implements Command {}
 
-  /** How it ends. */
+  /** Completes or discards the file, and stops the actor. */
   enum Ending implements Command {
     END,
     ABORT

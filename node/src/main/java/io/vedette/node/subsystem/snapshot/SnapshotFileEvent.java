@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.snapshot;
 import io.vedette.protocol.rdb.RdbDraft;
 
 /** The result of an operation on a {@link SnapshotFile}. */
-public sealed interface SnapshotFileEvent {
+public sealed interface SnapshotFileEvent extends SnapshotMessage {
   /** Which snapshot of {@link FileSnapshots} it concerns. */
   long number();
 

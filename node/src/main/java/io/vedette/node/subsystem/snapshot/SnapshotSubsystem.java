@@ -45,7 +45,7 @@ public final class SnapshotSubsystem implements Subsystem {
     this.snapshots =
         new FileSnapshots(
             source,
-            files.orElseGet(() -> new SnapshotFileAdapter(copy.ports(), this::onFile, this::slice)),
+            files.orElseGet(() -> new SnapshotFileAdapter(copy.ports())),
             () -> own.file,
             copy.clock()::monotonicNs);
     this.saver =
@@ -61,6 +61,7 @@ public final class SnapshotSubsystem implements Subsystem {
     copy.commands()
         .registerLazily(CommandCategory.ADMIN, all -> SaveCommands.register(all, saver))
         .after("flushall", saver::onFlushed);
+    copy.messages().register(SnapshotMessage.class, this::on);
     follow(copy.settings());
   }
 
@@ -82,12 +83,11 @@ public final class SnapshotSubsystem implements Subsystem {
         on -> own.file = new SnapshotSettings(settings.get(SnapshotDirectives.RDBCHECKSUM), on));
   }
 
-  private void onFile(SnapshotFileEvent event) {
-    snapshots.onEvent(event);
-  }
-
-  private void slice() {
-    snapshots.slice();
+  private void on(SnapshotMessage message) {
+    switch (message) {
+      case SnapshotFileEvent event -> snapshots.onEvent(event);
+      case SnapshotMessage.ContinueScan _ -> snapshots.slice();
+    }
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.vedette.node.subsystem.tracking;
 
+import io.vedette.node.engine.ShardInbox;
+import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
@@ -20,7 +22,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Implements client-side cache invalidation: records the keys that clients read and notifies them
@@ -34,9 +35,17 @@ public final class CacheInvalidation implements ChangeListener {
   /** Most keys that are forgotten in one go when there are too many. */
   private static final int FORGOTTEN_AT_ONCE = 1000;
 
+  /** Work that is postponed until the messages already in the copy's inbox are handled. */
+  enum Message implements SubsystemMessage {
+    /** Sends the collected invalidations to clients in broadcast mode. */
+    BROADCAST,
+    /** Continues to evict keys from a table that exceeds {@code tracking-table-max-keys}. */
+    TRIM_TABLE
+  }
+
   private final Keyspace keyspace;
   private final ServerContext server;
-  private final Consumer<Runnable> later;
+  private final ShardInbox inbox;
   private final Set<Tracker> trackers = Collections.newSetFromMap(new IdentityHashMap<>());
   private final TrackedKeys keys;
   private final BroadcastTracking broadcasts = new BroadcastTracking();
@@ -49,14 +58,21 @@ public final class CacheInvalidation implements ChangeListener {
   private boolean broadcasting;
   private boolean forgetting;
 
-  /**
-   * @param later runs a task on the shard's thread, after what waits there already
-   */
-  public CacheInvalidation(Keyspace keyspace, ServerContext server, Consumer<Runnable> later) {
+  CacheInvalidation(Keyspace keyspace, ServerContext server, ShardInbox inbox) {
     this.keyspace = keyspace;
     this.server = server;
-    this.later = later;
+    this.inbox = inbox;
     this.keys = new TrackedKeys(keyspace.random());
+  }
+
+  void on(Message message) {
+    switch (message) {
+      case BROADCAST -> broadcast();
+      case TRIM_TABLE -> {
+        forgetting = false;
+        forgetSurplus();
+      }
+    }
   }
 
   /** Sets how many keys are remembered at most, 0 for any number. */
@@ -159,7 +175,7 @@ public final class CacheInvalidation implements ChangeListener {
     }
     if (broadcasts.changed(bytes, offset, length, by) && !broadcasting) {
       broadcasting = true;
-      later.accept(this::broadcast);
+      inbox.tell(Message.BROADCAST);
     }
   }
 
@@ -203,11 +219,7 @@ public final class CacheInvalidation implements ChangeListener {
       if (i == FORGOTTEN_AT_ONCE) {
         if (!forgetting) {
           forgetting = true;
-          later.accept(
-              () -> {
-                forgetting = false;
-                forgetSurplus();
-              });
+          inbox.tell(Message.TRIM_TABLE);
         }
         return;
       }

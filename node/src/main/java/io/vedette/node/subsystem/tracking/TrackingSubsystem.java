@@ -21,8 +21,8 @@ public final class TrackingSubsystem implements Subsystem {
   private final CacheInvalidation tracking;
 
   public TrackingSubsystem(ShardCopyContext copy, CopyDescriptor place) {
-    this.tracking =
-        new CacheInvalidation(copy.keyspace(), copy.server(), copy.ports().shard()::execute);
+    this.tracking = new CacheInvalidation(copy.keyspace(), copy.server(), copy.ports().inbox());
+    copy.messages().register(CacheInvalidation.Message.class, tracking::on);
     copy.commands()
         .registerLazily(
             CommandCategory.CONNECTION, all -> TrackingCommands.register(all, tracking));

@@ -6,6 +6,7 @@ import io.vedette.node.engine.InternalCommands;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.node.engine.WriteConfirmation;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
@@ -26,8 +27,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Connects cross-shard transactions (two-phase commit) to a shard copy. Commands, messages and
- * timers only queue work. One task then processes the queue, so many transactions share one write
- * to each peer, one replica acknowledgment and one fsync (group commit).
+ * timers only queue work. One message then processes the queue, so many transactions share one
+ * write to each peer, one replica acknowledgment and one fsync (group commit).
  */
 public final class TransactionSubsystem implements Subsystem {
   /** Its numbers in Prometheus. The last two keep the names of earlier releases. */
@@ -51,10 +52,14 @@ public final class TransactionSubsystem implements Subsystem {
   /** How long a handover that moves no slots waits for running transactions. */
   private static final long MAX_DRAIN_WAIT_MS = 400;
 
+  /** The message that processes the queued work. At most one is pending. */
+  private enum ProcessQueue implements SubsystemMessage {
+    INSTANCE
+  }
+
   private final ShardCopyContext copy;
   private final BooleanSupplier isAppointed;
   private final ProxyResults results = new ProxyResults();
-  private final Runnable process = this::process;
   private final TransactionContext context;
   private final TransactionParticipant participant;
   private final RunningTransactions coordinator;
@@ -109,6 +114,7 @@ public final class TransactionSubsystem implements Subsystem {
         .register("vedette|reserve", reservations::reserve)
         .register("vedette|release", reservations::release);
     new LegacyProxyCommands(context, participant).register(copy.commands());
+    copy.messages().register(ProcessQueue.class, _ -> process());
     copy.clients().onLeave(input::onClosed);
     copy.clients().onLeave(context.watches::onClosed);
     copy.clients().onLeave(reservations::onClosed);
@@ -317,7 +323,7 @@ public final class TransactionSubsystem implements Subsystem {
   private void schedule() {
     if (!isScheduled) {
       isScheduled = true;
-      copy.ports().shard().execute(process);
+      copy.ports().inbox().tell(ProcessQueue.INSTANCE);
     }
   }
 
@@ -332,7 +338,7 @@ public final class TransactionSubsystem implements Subsystem {
     results.flush();
     if (isCutShort) {
       // A timer lets the sockets go first.
-      copy.ports().timer().after(0, process);
+      copy.ports().schedule(0, ProcessQueue.INSTANCE);
     } else {
       isScheduled = false;
     }

@@ -5,11 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofManifest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,5 +50,49 @@ class AofActorTest {
       assertThat(reader.readAllBytes()).hasSize(FILE_BYTES - 1);
     }
     assertThat(backup).hasSize(FILE_BYTES);
+  }
+
+  @Test
+  void reportsAFailedTaskAndExecutesTheNext() throws IOException {
+    Path obstacle = Files.createFile(directory.resolve("appendonlydir"));
+    TestProbe<AofTaskResult> shard = kit.createTestProbe(AofTaskResult.class);
+    ActorRef<AofActor.Message> actor =
+        kit.spawn(AofActor.create(obstacle, NAME, shard.getRef()::tell, new DiskWait()));
+    actor.tell(new AofActor.Work(1, new AofTask.Prepare(), false));
+    assertThat(shard.receiveMessage().failure()).contains("appendonlydir");
+    Files.delete(obstacle);
+    actor.tell(new AofActor.Work(2, new AofTask.Prepare(), false));
+    assertThat(shard.receiveMessage().failure()).isNull();
+  }
+
+  @Test
+  void keepsItsOpenFileAfterAFailureOutsideATask() {
+    TestProbe<AofTaskResult> shard = kit.createTestProbe(AofTaskResult.class);
+    Consumer<AofTaskResult> failsAfterFirstResult =
+        result -> {
+          shard.getRef().tell(result);
+          if (result.task() instanceof AofTask.Increment) {
+            throw new IllegalStateException("injected");
+          }
+        };
+    ActorRef<AofActor.Message> actor =
+        kit.spawn(AofActor.create(directory, NAME, failsAfterFirstResult, new DiskWait()));
+    AofManifest manifest = AofManifest.empty().withNextIncrement(NAME);
+    AofAnnotation.History head =
+        new AofAnnotation.History("a".repeat(40), 0, AofAnnotation.NO_ID, -1, 1, 0);
+    actor.tell(new AofActor.Work(1, new AofTask.Increment(manifest, head, true), false));
+    actor.tell(new AofActor.Work(1, new AofTask.Sync(0), false));
+    assertThat(shard.receiveSeveralMessages(2)).allMatch(AofTaskResult::succeeded);
+  }
+
+  @Test
+  void cleanupContinuesAfterAFailedDeletion() throws IOException {
+    Path notEmpty = Files.createDirectories(directory.resolve("a/b")).getParent();
+    Path file = Files.createFile(directory.resolve("file"));
+    ActorRef<Path> cleanup = kit.spawn(AofCleanupActor.create());
+    cleanup.tell(notEmpty);
+    cleanup.tell(file);
+    await().until(() -> !Files.exists(file));
+    assertThat(notEmpty).exists();
   }
 }

@@ -18,13 +18,13 @@ import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardMessageHandler;
 import io.vedette.node.engine.ShardMessageHandlerAccess;
 import io.vedette.node.engine.ShardRuntime;
+import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.metrics.JvmProcessInfo;
 import io.vedette.node.stats.ProcessInfo;
-import io.vedette.node.subsystem.control.ControlSubsystem;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.replication.MasterConnector;
-import io.vedette.node.subsystem.shutdown.ProcessCommands;
+import io.vedette.node.subsystem.shutdown.ShutdownCoordinator;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.service.Supervision;
 import java.lang.reflect.InvocationHandler;
@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A shard copy with all the real subsystems of a {@link CopyAssembly}. Only the adapters to actors,
@@ -45,6 +46,9 @@ final class SimCopy implements ShardClock, CopyHost {
   private static final long MIN_TIMER_US = 20;
 
   private static final ProcessInfo FACTS = new JvmProcessInfo("simulated", "", Supervision.NO);
+
+  /** Runs the code of a simulated adapter in order with the copy's other messages. */
+  private record Step(Runnable action) implements SubsystemMessage {}
 
   private final SimNode node;
   private final Endpoint port;
@@ -64,6 +68,7 @@ final class SimCopy implements ShardClock, CopyHost {
             ports(),
             node.newKeyspace(),
             new Authenticator(users, new AuthRateLimiter()));
+    copy.messages().register(Step.class, step -> step.action().run());
     MasterConnector masters = (target, listener) -> new SimMasterLink(this, target, listener);
     CopyEnvironment environment =
         new CopyEnvironment(
@@ -74,7 +79,7 @@ final class SimCopy implements ShardClock, CopyHost {
             new UserReplication(users, (_, _) -> {}),
             node.memory(),
             FACTS,
-            unsupported(ProcessCommands.Shutdowns.class),
+            unsupported(ShutdownCoordinator.class),
             Optional.empty(),
             Optional.of(membership));
     CopyAdapters adapters =
@@ -99,8 +104,19 @@ final class SimCopy implements ShardClock, CopyHost {
         this::tell,
         client -> tell(new ShardMessage.Input(client)),
         this::resumeStalled,
-        this::execute,
-        (delayMs, task) -> node.startTimer(delayMs, () -> execute(task)));
+        this::schedule);
+  }
+
+  private Runnable schedule(long delayMs, ShardMessage message) {
+    AtomicBoolean isCanceled = new AtomicBoolean();
+    node.schedule(
+        Math.max(MIN_TIMER_US, delayMs * 1000),
+        () -> {
+          if (!isCanceled.get()) {
+            tell(message);
+          }
+        });
+    return () -> isCanceled.set(true);
   }
 
   void resumeStalled() {
@@ -154,7 +170,7 @@ final class SimCopy implements ShardClock, CopyHost {
   }
 
   void execute(Runnable task) {
-    tell(new ShardMessage.Task(task));
+    tell(new Step(task));
   }
 
   void after(long delayUs, Runnable task) {
@@ -162,7 +178,7 @@ final class SimCopy implements ShardClock, CopyHost {
   }
 
   void onControlMessage(ToMember message) {
-    tell(new ShardMessage.ToSubsystem<>(ControlSubsystem.class, control -> control.on(message)));
+    execute(() -> parts.control().on(message));
   }
 
   // ---- the RESP port
@@ -196,6 +212,11 @@ final class SimCopy implements ShardClock, CopyHost {
   @Override
   public void onServing() {
     node.scheduler().trace(() -> port + " has loaded its data");
+  }
+
+  @Override
+  public void onRetired() {
+    closePort();
   }
 
   @Override

@@ -9,13 +9,15 @@ import java.util.function.Consumer;
 /**
  * Reads one {@link BacklogRange} in chunks, on the shard's request. Spawn it on a blocking
  * dispatcher. It keeps its files open, so a rewrite can safely delete them.
+ *
+ * <p>Supervision: after any failure, the actor sends {@link BacklogEvent.Failed} and stops.
  */
 public final class BacklogActor {
-  /** What the reader is told. */
+  /** A message to the actor. */
   public enum Command {
-    /** The next piece is wanted. */
+    /** Requests the next piece. */
     PULL,
-    /** Nothing more is. */
+    /** Closes the files and stops the actor. */
     STOP
   }
 

@@ -1,0 +1,47 @@
+package io.vedette.node.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.typed.ActorRef;
+import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.message.WireMessage;
+import io.vedette.control.wire.ControlDirectives.Openness;
+import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.protocol.topology.Endpoint;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class ProxyActorTest {
+  private final ActorTestKit kit = ActorTestKit.create("proxy");
+
+  @Test
+  void passesOnATopologyAfterAFailure() throws Exception {
+    ProxyConfig config = ProxyPorts.config(0, 1, "");
+    Endpoint control = new Endpoint("127.0.0.1", ProxyPorts.free());
+    PeerAuthentication peers =
+        PeerAuthentication.of("", Openness.YES, config.database(), config.bind());
+    try (ScriptedShard shard = new ScriptedShard();
+        ProxyPort port = ProxyPorts.open(0, 1);
+        ControlTransport wire = ControlTransport.open(control, config.bind(), 1, peers)) {
+      ActorRef<WireMessage> actor = kit.spawn(ProxyActor.create(config, port, 1, wire));
+      assertThat(port.readinessProblems()).isNotEmpty();
+      actor.tell(new TopologyUpdate(config.control(), null));
+      TopologyUpdate update =
+          new TopologyUpdate(config.control(), ProxyPorts.topology(List.of(shard), 1));
+      // Sentinels repeat the update until the proxy announces its version.
+      await()
+          .until(
+              () -> {
+                actor.tell(update);
+                return port.readinessProblems().isEmpty();
+              });
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+}

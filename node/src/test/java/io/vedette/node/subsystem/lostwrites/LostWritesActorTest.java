@@ -1,0 +1,68 @@
+package io.vedette.node.subsystem.lostwrites;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.protocol.aof.LostWritesHeader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class LostWritesActorTest {
+  private static final long MAX_BYTES = 1 << 20;
+
+  private final ActorTestKit kit = ActorTestKit.create("lost-writes");
+  private final TestProbe<LostWritesActor.Result> shard =
+      kit.createTestProbe(LostWritesActor.Result.class);
+  private final ReplicationLog log = new ReplicationLog(ReplicationLog.MIN_BACKLOG_BYTES, 0);
+
+  @TempDir private Path directory;
+
+  @AfterEach
+  void stop() {
+    kit.shutdownTestKit();
+  }
+
+  private ActorRef<Void> saveOneWrite(Path target) {
+    OffsetTimeline timeline = new OffsetTimeline();
+    timeline.add(new OffsetTimeline.Moment(0, 0, 1000));
+    log.appendCommand(0, new byte[][] {"DEL".getBytes(US_ASCII), "k".getBytes(US_ASCII)});
+    LostWritesActor.Loss loss =
+        new LostWritesActor.Loss(
+            new LostWritesHeader(Instant.EPOCH, "host:1", "id", 0, log.offset(), 0, 0),
+            DivergedLogTail.of(log, timeline, 0, MAX_BYTES),
+            Optional.empty());
+    return kit.spawn(
+        LostWritesActor.create(
+            loss, new LostWritesDirectory(target, MAX_BYTES), shard.getRef()::tell));
+  }
+
+  @Test
+  void reportsTheFileAndStops() {
+    ActorRef<Void> actor = saveOneWrite(directory);
+    LostWritesDirectory.Kept kept = shard.expectMessageClass(LostWritesActor.Saved.class).kept();
+    assertThat(kept.writes()).isEqualTo(1);
+    assertThat(Path.of(kept.file())).content().contains("DEL");
+    shard.expectTerminated(actor);
+  }
+
+  @Test
+  void reportsTheMissingBytesAfterAFailureAndStops() throws IOException {
+    ActorRef<Void> actor = saveOneWrite(Files.createFile(directory.resolve("obstacle")));
+    LostWritesActor.Failed failed = shard.expectMessageClass(LostWritesActor.Failed.class);
+    assertThat(failed.missingBytes()).isEqualTo(log.offset());
+    assertThat(failed.reason()).contains("obstacle");
+    shard.expectTerminated(actor);
+  }
+}
