@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.vedette.node.engine.ShardMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the allowed dependencies between modules and between packages. */
+/**
+ * Checks the allowed dependencies between modules and packages, and the contents of actor messages.
+ */
 class ArchitectureTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
@@ -171,6 +174,13 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage(
                 "io.vedette.node.copy..", "io.vedette.node.process..", "io.vedette.node.proxy.."));
+  }
+
+  /** A closure hides the protocol, and lets one actor run on the state of another. */
+  @Test
+  void actorMessagesCarryNoClosures() {
+    assertThat(ActorProtocols.protocols(CLASSES)).contains(ShardMessage.class);
+    assertThat(ActorProtocols.closures(CLASSES)).isEmpty();
   }
 
   private static void check(ArchRule rule) {
