@@ -52,6 +52,7 @@ public final class GracefulShutdown implements ShutdownCoordinator {
   private final List<Runnable> requesters = new ArrayList<>();
 
   private boolean inProgress;
+  private boolean maySave;
   private boolean leaving;
 
   /** The number of the latest shutdown, which identifies late replies to a canceled one. */
@@ -66,9 +67,12 @@ public final class GracefulShutdown implements ShutdownCoordinator {
     this.exit = exit;
   }
 
-  /** Adds a copy. */
-  public void addCopy(ShardInbox shard) {
+  /** Adds a copy. Its port is already open, so one of its clients may have requested a shutdown. */
+  public synchronized void addCopy(ShardInbox shard) {
     copies.add(shard);
+    if (attempt > 0 && !inProgress) {
+      shard.tell(new ShutdownMessage.Cancel(attempt));
+    }
   }
 
   /** Says how the masters go to others. */
@@ -117,9 +121,14 @@ public final class GracefulShutdown implements ShutdownCoordinator {
 
   @Override
   public synchronized int request(ShutdownRequest request) {
+    if (inProgress && !leaving && maySave && request.noSave()) {
+      // The final save may wait forever for a script, and NOSAVE is the documented way out.
+      cancelShutdown();
+    }
     if (inProgress) {
       return attempt;
     }
+    maySave = !request.noSave();
     LOG.info("User requested shutdown...");
     inProgress = true;
     int ours = ++attempt;

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * The proxy's actor on the control plane, at the well-known address. It announces the proxy to the
  * sentinels periodically and passes the topologies that they publish to the {@link ProxyPort}.
  *
- * <p>Supervision: after a failure the actor resumes, because a stopped actor would miss every later
+ * <p>Supervision: after a non-fatal failure the actor resumes, because a stopped actor would miss every later
  * failover, and a restarted one could accept an older topology than the port already has.
  */
 public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
