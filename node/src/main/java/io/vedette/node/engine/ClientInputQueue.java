@@ -2,7 +2,9 @@ package io.vedette.node.engine;
 
 import io.vedette.node.log.ReaderLimit;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.store.command.Session;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
@@ -17,6 +19,7 @@ public final class ClientInputQueue {
   private final ReaderLimit.Watch slowReaderWatch = new ReaderLimit.Watch();
   private int nextCommand;
   private String violation;
+  private ConnectionOwner owner;
   private boolean ended;
   private boolean closed;
   private boolean gone;
@@ -37,6 +40,35 @@ public final class ClientInputQueue {
   public void offer(CommandBatch batch) {
     batches.add(batch);
     session.inputBytes(session.inputBytes() + batch.receivedBytes());
+  }
+
+  /**
+   * Passes all input behind the running command to another actor, starting with the queued
+   * commands. The shard executes nothing more for this client, but still lists it and may close it.
+   */
+  public void handOver(ConnectionOwner newOwner) {
+    owner = newOwner;
+    ByteArrayOutputStream queued = new ByteArrayOutputStream();
+    int first = nextCommand;
+    for (CommandBatch batch : batches) {
+      for (int command = first; command < batch.size(); command++) {
+        byte[][] arguments = new byte[batch.argumentCount(command)][];
+        for (int i = 0; i < arguments.length; i++) {
+          arguments[i] = batch.copy(command, i, Integer.MAX_VALUE);
+        }
+        queued.writeBytes(CommandText.ofBytes(arguments));
+      }
+      first = 0;
+    }
+    nextCommand = batches.element().size();
+    if (queued.size() > 0) {
+      owner.onInput(queued.toByteArray());
+    }
+  }
+
+  /** Returns the receiver of the input after {@link #handOver}, or null before. */
+  public ConnectionOwner owner() {
+    return owner;
   }
 
   /** Records a protocol error in the input that follows the queued batches. */
@@ -128,7 +160,8 @@ public final class ClientInputQueue {
   void finish() {
     CommandBatch batch = batches.poll();
     session.inputBytes(session.inputBytes() - batch.receivedBytes());
-    nextCommand = 0;
+    // The commands that were handed over count as executed.
+    nextCommand = owner == null || batches.isEmpty() ? 0 : batches.element().size();
     recycler.accept(batch);
   }
 

@@ -75,6 +75,11 @@ public final class LogReader implements AutoCloseable {
     close();
   }
 
+  /** Whether the reader is closed, so that the log may have reused the bytes at its position. */
+  public boolean isClosed() {
+    return closed;
+  }
+
   /** Lets the log go on without this reader. */
   @Override
   public void close() {

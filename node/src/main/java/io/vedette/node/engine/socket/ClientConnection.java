@@ -1,6 +1,7 @@
 package io.vedette.node.engine.socket;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -30,6 +31,7 @@ import io.vedette.transport.SocketNames;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -41,6 +43,8 @@ import java.util.Optional;
  *
  * <p>A client may close or half-close its connection at any time. Commands that it already sent are
  * still executed, and replies are sent for as long as it accepts them.
+ *
+ * <p>After {@link ClientInputQueue#handOver}, the input goes unparsed to the connection's new owner.
  */
 final class ClientConnection extends ChannelInboundHandlerAdapter implements ClientSocket {
   /** Unexecuted input at which reading from the client stops. */
@@ -60,6 +64,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   private ProtocolException problem;
 
   private boolean violated;
+
+  /** The input that the connection's new owner has received and not yet handled. */
+  private long forwardedBytes;
 
   /** Whether input that only an authenticated client may send waits for the commands before it. */
   private boolean awaitsLogin;
@@ -99,10 +106,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     ByteBuf bytes = (ByteBuf) message;
     boolean mayBeMore = ReceiveBuffers.isFull(bytes);
     try {
+      port.settings().traffic.received(bytes.readableBytes());
+      if (client.owner() != null) {
+        forward(ByteBufUtil.getBytes(bytes));
+        return;
+      }
       if (receiving == null) {
         receiving = port.batches().take();
       }
-      port.settings().traffic.received(bytes.readableBytes());
       ReceiveBuffers.read(bytes, receiving);
     } finally {
       bytes.release();
@@ -117,6 +128,22 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         channel.close();
       }
     }
+  }
+
+  private void forward(byte[] bytes) {
+    heardNs = coalescing.onRequests(heardNs);
+    forwardedBytes += bytes.length;
+    if (forwardedBytes > MAX_PENDING_BYTES) {
+      channel.config().setAutoRead(false);
+    }
+    client.owner().onInput(bytes);
+  }
+
+  @Override
+  public void onInputHandled(int bytes) {
+    // The commands that were queued at the handover were never counted.
+    forwardedBytes = Math.max(0, forwardedBytes - bytes);
+    resumeReading();
   }
 
   private long maxQueryBytes(boolean mayRun) {
@@ -215,14 +242,27 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     if (awaitsLogin && client.pendingBytes() > 0) {
       return;
     }
+    if (client.owner() != null && receiving != null && client.pendingBytes() == 0) {
+      forward(Arrays.copyOf(receiving.bytes(), receiving.bufferedBytes()));
+      port.batches().giveBack(receiving);
+      receiving = null;
+    }
     if (awaitsLogin && !client.isGone()) {
       awaitsLogin = false;
-      parse(client.session().authenticated());
+      if (receiving != null) {
+        parse(client.session().authenticated());
+      }
       if (ended && !awaitsLogin) {
         shard.tell(new ShardMessage.Ended(client));
       }
     }
-    if (!violated && !channel.config().isAutoRead() && client.pendingBytes() <= MAX_PENDING_BYTES) {
+    resumeReading();
+  }
+
+  private void resumeReading() {
+    if (!violated
+        && !channel.config().isAutoRead()
+        && client.pendingBytes() + forwardedBytes <= MAX_PENDING_BYTES) {
       channel.config().setAutoRead(true);
     }
   }
@@ -231,7 +271,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   public void channelWritabilityChanged(ChannelHandlerContext context) {
     if (channel.isWritable()) {
       untaken.release();
-      shard.tell(new ShardMessage.Writable(client));
+      if (client.owner() == null) {
+        shard.tell(new ShardMessage.Writable(client));
+      } else {
+        client.owner().onWritable();
+      }
     }
   }
 

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.confirm;
 import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.ReplicationMessage;
 import io.vedette.node.subsystem.replication.WaitRequest;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 
@@ -68,11 +69,11 @@ final class ConfirmedOffset {
     void ask(int replicas) {
       long offset = replication.writtenOffset();
       long nowMs = copy.clock().monotonicMs();
-      if (policy.wantsDisk()) {
-        replication.waitAofTracker().await(this, offset, 1, replicas, 0, nowMs);
-      } else {
-        replication.await(this, offset, replicas, 0, nowMs);
-      }
+      replication.on(
+          policy.wantsDisk()
+              ? new ReplicationMessage.AwaitFsync(this, offset, 1, replicas, 0)
+              : new ReplicationMessage.AwaitReplicas(this, offset, replicas, 0),
+          nowMs);
     }
 
     @Override

@@ -4,6 +4,8 @@ import io.vedette.control.message.CopyRole;
 import io.vedette.node.engine.ProxiedBlockedClients;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitFsync;
+import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitReplicas;
 import io.vedette.node.subsystem.replication.WaitAofTracker;
 import io.vedette.node.subsystem.replication.WaitRequest;
 import io.vedette.protocol.resp.ProxyCommands;
@@ -126,7 +128,7 @@ public final class ProxyHandlers {
       wait.needed = Math.min(follow, control.copies() / 2);
       replicas = wait.needed;
     }
-    replication.await(wait, replication.offset(), (int) replicas, timeoutMs, clock.monotonicMs());
+    replication.on(new AwaitReplicas(wait, replication.offset(), (int) replicas, timeoutMs), clock.monotonicMs());
     x.reply().ok();
     wait.answered(x.reply());
   }
@@ -142,13 +144,12 @@ public final class ProxyHandlers {
     if (local < 0 || local > 1 || replicas > Integer.MAX_VALUE || timeoutMs < 0) {
       throw CommandError.NOT_AN_INTEGER;
     }
-    WaitAofTracker waits = replication.waitAofTracker();
-    if (local > 0 && !waits.hasFile()) {
+    if (local > 0 && !replication.waitAofTracker().hasFile()) {
       throw new CommandError(WaitAofTracker.NO_FILE);
     }
     ProxyWait wait = new ProxyWait(x.session(), id, true);
-    waits.await(
-        wait, replication.offset(), (int) local, (int) replicas, timeoutMs, clock.monotonicMs());
+    replication.on(
+        new AwaitFsync(wait, replication.offset(), (int) local, (int) replicas, timeoutMs), clock.monotonicMs());
     x.reply().ok();
     wait.answered(x.reply());
   }

@@ -9,7 +9,7 @@ import io.vedette.node.log.LogReader;
 final class AofCatchUp {
   private final long from;
   private final LogReader behind;
-  private final ReplicaOutput output;
+  private final ConnectedReplica replica;
   private final ReplicationPort.FileFeed files;
   private long leftBytes;
   private boolean covered;
@@ -19,10 +19,10 @@ final class AofCatchUp {
    * @param from what the replica has
    * @param behind where memory begins; the catch-up's until it is {@linkplain #covered covered}
    */
-  AofCatchUp(long from, LogReader behind, ReplicaOutput output, ReplicationPort.FileFeed files) {
+  AofCatchUp(long from, LogReader behind, ConnectedReplica replica, ReplicationPort.FileFeed files) {
     this.from = from;
     this.behind = behind;
-    this.output = output;
+    this.replica = replica;
     this.files = files;
     this.leftBytes = behind.position() - from;
   }
@@ -41,9 +41,9 @@ final class AofCatchUp {
     pull();
   }
 
-  /** The connection may take more. */
+  /** Requests the next piece if the link takes more. */
   void pull() {
-    if (covered && !pulled && output.isWritable()) {
+    if (covered && !pulled && replica.hasCapacity()) {
       pulled = true;
       files.pull();
     }
@@ -52,7 +52,7 @@ final class AofCatchUp {
   /** Sends a piece; answers whether that was the last one. */
   boolean send(byte[] bytes) {
     pulled = false;
-    output.send(bytes, 0, bytes.length);
+    replica.send(bytes);
     leftBytes -= bytes.length;
     if (leftBytes > 0) {
       pull();

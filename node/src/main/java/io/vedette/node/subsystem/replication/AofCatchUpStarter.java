@@ -50,7 +50,7 @@ final class AofCatchUpStarter {
                 place.get().fileName(),
                 from,
                 behind.position()));
-    member.catchUp = new AofCatchUp(from, behind, member.output, feed);
+    member.catchUp = new AofCatchUp(from, behind, member, feed);
     return true;
   }
 

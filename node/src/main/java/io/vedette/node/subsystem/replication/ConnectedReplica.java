@@ -1,62 +1,74 @@
 package io.vedette.node.subsystem.replication;
 
-import java.nio.charset.StandardCharsets;
+import io.vedette.node.engine.ChildActorsAdapter;
+import io.vedette.node.log.LogReader;
+import io.vedette.store.command.ClientSocket;
 
-/**
- * One replica in a {@link ConnectedReplicas}: its progress, its connection and its current data
- * source.
- */
+/** The shard's view of one replica: its progress, and the address of its {@link ReplicaLink}. */
 final class ConnectedReplica {
-  private static final byte[] NOTHING = {};
+  /** The payload in flight to the link at which the shard stops producing more. */
+  static final long MAX_UNSENT_BYTES = 256 * 1024;
 
   final ReplicaProgress progress;
-  final ReplicaOutput output;
 
-  /** Null until it follows the log. */
-  ReplicationPort.Feed feed;
-
-  /** Null unless it is being fed from files, or these are being looked at for it. */
+  /** Null unless the append-only file is being read for this replica. */
   AofCatchUp catchUp;
 
-  /** Whether the stream begins with its next acknowledgement. */
-  private boolean feedsOnceHeard;
+  /** Null once the link owns the connection. */
+  private ClientSocket socket;
 
-  ConnectedReplica(ReplicaProgress progress, ReplicaOutput output) {
+  /** Null until PSYNC. */
+  private ChildActorsAdapter.Child<ReplicaLinkMessage> link;
+
+  private long unsentBytes;
+
+  ConnectedReplica(ReplicaProgress progress, ClientSocket socket) {
     this.progress = progress;
-    this.output = output;
+    this.socket = socket;
   }
 
-  SnapshotTransfer.Recipient recipient() {
-    return new SnapshotTransfer.Recipient(progress, output);
+  /** Records that a link has taken over the connection. */
+  void setLink(ChildActorsAdapter.Child<ReplicaLinkMessage> owner) {
+    link = owner;
+    socket = null;
   }
 
-  void send(String line) {
-    byte[] bytes = line.getBytes(StandardCharsets.US_ASCII);
-    output.send(bytes, 0, bytes.length);
+  boolean hasLink() {
+    return link != null;
   }
 
-  /** Whether it has asked for data; it may do so once. */
-  boolean hasAsked() {
-    return progress.state() != ReplicaProgress.State.ANNOUNCED || catchUp != null;
+  ChildActorsAdapter.Child<ReplicaLinkMessage> link() {
+    return link;
   }
 
-  /** Begins to feed it from the log when it says that it has loaded the snapshot. */
-  void feedAfterFirstAck() {
-    feedsOnceHeard = true;
+  /** Sends a part of a snapshot or of the backlog. The array must not change afterwards. */
+  void send(byte[] payload) {
+    unsentBytes += payload.length;
+    link.tell(new ReplicaLinkMessage.Payload(payload));
   }
 
-  /** It has acknowledged something. */
-  void onAck(ReplicationPort port) {
-    if (feedsOnceHeard) {
-      feedsOnceHeard = false;
-      startFeeding(port, NOTHING);
+  void onPayloadSent(long bytes) {
+    unsentBytes -= bytes;
+  }
+
+  /** Whether the link takes more payload. */
+  boolean hasCapacity() {
+    return unsentBytes < MAX_UNSENT_BYTES;
+  }
+
+  void streamLog(boolean afterAck) {
+    link.tell(new ReplicaLinkMessage.StreamLog(progress.reader(), afterAck));
+  }
+
+  /**
+   * Tells the link that the log has grown beyond an offset. A link that has not reached that offset
+   * needs no message: it has one pending, or it waits for its socket or its snapshot.
+   */
+  void onLogAppended(long previousOffset) {
+    LogReader cursor = progress.reader();
+    if (cursor != null && cursor.position() >= previousOffset) {
+      link.tell(ReplicaLinkMessage.LogAppended.INSTANCE);
     }
-  }
-
-  /** Begins to feed it from the log: first these bytes, then what its reader finds. */
-  void startFeeding(ReplicationPort port, byte[] first) {
-    feed = port.feed(progress, output, first);
-    feed.wake();
   }
 
   void endCatchUp() {
@@ -66,16 +78,18 @@ final class ConnectedReplica {
     }
   }
 
-  /** Ends all that feeds it; the connection is not touched. */
-  void stopFeeding() {
+  /** Closes the connection and releases the log. */
+  void close() {
     endCatchUp();
-    if (feed != null) {
-      feed.stop();
-    }
     progress.closed();
+    if (link == null) {
+      socket.abort();
+    } else {
+      link.tell(ReplicaLinkMessage.Close.INSTANCE);
+    }
   }
 
-  /** How the log calls it. */
+  /** Returns the replica's address for log messages. */
   String describe() {
     return progress.host() + ":" + progress.listeningPort();
   }

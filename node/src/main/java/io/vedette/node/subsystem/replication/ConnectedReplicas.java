@@ -1,14 +1,13 @@
 package io.vedette.node.subsystem.replication;
 
+import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
-import io.vedette.protocol.psync.PsyncReply;
-import io.vedette.protocol.psync.Replconf;
+import io.vedette.store.command.ClientSocket;
 import io.vedette.store.snapshot.SnapshotSource;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,9 +22,6 @@ import java.util.random.RandomGenerator;
  * have replicas of its own. Confined to the shard's thread.
  */
 public final class ConnectedReplicas {
-  private static final byte[] KEEP_ALIVE = {'\n'};
-  private static final byte[] NOTHING = {};
-
   private final ReplicationSettings settings;
   private final ReplicationLog log;
   private final ReplicationHistory history;
@@ -64,10 +60,10 @@ public final class ConnectedReplicas {
   }
 
   /** The replica behind a session, from its first word on. */
-  ReplicaProgress member(long sessionId, String remoteHost, ReplicaOutput output, long nowMs) {
+  ReplicaProgress member(long sessionId, String remoteHost, ClientSocket socket, long nowMs) {
     return members.computeIfAbsent(
             sessionId,
-            id -> new ConnectedReplica(new ReplicaProgress(id, remoteHost, nowMs), output))
+            id -> new ConnectedReplica(new ReplicaProgress(id, remoteHost, nowMs), socket))
         .progress;
   }
 
@@ -77,24 +73,24 @@ public final class ConnectedReplicas {
     return member == null ? null : member.progress;
   }
 
-  /** Whether this session has asked for data, which it may do only once. */
-  boolean hasAsked(long sessionId) {
-    ConnectedReplica member = members.get(sessionId);
-    return member != null && member.hasAsked();
+  /** Returns the link of a session whose PSYNC was accepted. */
+  ChildActorsAdapter.Child<ReplicaLinkMessage> link(long sessionId) {
+    return members.get(sessionId).link();
   }
 
-  /** A replica wants data; it is answered on its output. */
-  void psync(long sessionId, String askedId, long askedOffset, long nowMs) {
+  /** Starts the link for a replica, and chooses between a partial and a full resync. */
+  void psync(long sessionId, ClientSocket socket, String askedId, long askedOffset, long nowMs) {
     ConnectedReplica member = members.get(sessionId);
+    member.setLink(port.openReplicaLink(sessionId, socket));
     replaceEarlier(member);
     log.keepBacklog();
     PsyncDecision decision = PsyncDecision.decide(askedId, askedOffset, history, log);
     switch (decision) {
       case PsyncDecision.Continue c -> {
         partialResyncs++;
-        String id = continuedId(member);
         member.progress.startPartialResync(log.read(c.fromOffset()), nowMs);
-        member.startFeeding(port, ascii(PsyncReply.continueLine(id)));
+        sendContinue(member);
+        member.streamLog(false);
         port.requestTick(0);
         port.logInfo(
             "Partial resynchronization of " + member.describe() + " from " + c.fromOffset());
@@ -116,7 +112,7 @@ public final class ConnectedReplicas {
       if (other != member && !runId.isEmpty() && other.progress.runId().equals(runId)) {
         port.logInfo(
             "Replica " + other.describe() + " reconnected; closing its previous connection");
-        other.output.close();
+        close(other);
       }
     }
   }
@@ -129,7 +125,7 @@ public final class ConnectedReplicas {
   }
 
   /** What a reader of the append-only file found for the replica that it reads for. */
-  public void onBacklog(BacklogEvent event, long nowMs) {
+  void onBacklog(BacklogEvent event, long nowMs) {
     ConnectedReplica member = members.get(event.reader());
     if (member == null || member.catchUp == null) {
       return;
@@ -139,7 +135,7 @@ public final class ConnectedReplicas {
       case BacklogEvent.Covered _ -> {
         partialResyncs++;
         member.progress.startAofCatchUp(catchUp.behind(), catchUp.from(), nowMs);
-        member.send(PsyncReply.continueLine(continuedId(member)));
+        sendContinue(member);
         port.requestTick(0);
         port.logInfo(
             "Partial resynchronization of " + member.describe() + " from the append only file");
@@ -148,7 +144,7 @@ public final class ConnectedReplicas {
       case BacklogEvent.Piece piece -> {
         if (catchUp.send(piece.bytes())) {
           member.endCatchUp();
-          member.startFeeding(port, NOTHING);
+          member.streamLog(false);
         }
       }
       case BacklogEvent.Failed failed -> {
@@ -163,76 +159,89 @@ public final class ConnectedReplicas {
                   + member.describe()
                   + " failed: "
                   + failed.reason());
-          member.output.close();
+          close(member);
         }
       }
     }
   }
 
-  private String continuedId(ConnectedReplica member) {
-    return member.progress.understandsPsync2() ? history.id() : null;
+  private void sendContinue(ConnectedReplica member) {
+    String id = member.progress.understandsPsync2() ? history.id() : null;
+    member.link().tell(new ReplicaLinkMessage.Continue(id));
   }
 
-  /** The connection of a replica takes more. */
-  void writable(long sessionId) {
-    ConnectedReplica member = members.get(sessionId);
-    if (member != null && member.feed != null) {
-      member.feed.wake();
-    } else if (member != null && member.catchUp != null) {
-      member.catchUp.pull();
-    } else {
-      fullResyncs.writable();
-    }
-  }
-
-  /** An acknowledgement came. */
-  void acknowledged(long sessionId, Replconf.Acknowledge ack, long nowMs) {
-    ConnectedReplica member = members.get(sessionId);
-    if (member != null && member.progress.state() == ReplicaProgress.State.ONLINE) {
-      member.progress.acknowledged(ack, log.offset(), nowMs);
-      member.onAck(port);
-    }
-  }
-
-  /** A connection is closed. */
-  void disconnected(long sessionId) {
-    ConnectedReplica member = members.remove(sessionId);
+  void onPayloadSent(ReplicationMessage.PayloadSent sent) {
+    ConnectedReplica member = members.get(sent.sessionId());
     if (member == null) {
       return;
     }
-    fullResyncs.remove(sessionId);
-    member.stopFeeding();
+    boolean wasFull = !member.hasCapacity();
+    member.onPayloadSent(sent.bytes());
+    if (member.catchUp != null) {
+      member.catchUp.pull();
+    } else if (wasFull && member.hasCapacity()) {
+      fullResyncs.resume();
+    }
+  }
+
+  /** Records an acknowledgment. Returns false if it is stale because its link has been closed. */
+  boolean recordAck(ReplicationMessage.ReplicaAck ack, long nowMs) {
+    ConnectedReplica member = members.get(ack.sessionId());
+    if (member == null || member.progress.state() != ReplicaProgress.State.ONLINE) {
+      return false;
+    }
+    member.progress.acknowledged(ack, log.offset(), nowMs);
+    return true;
+  }
+
+  void onLinkDown(ReplicationMessage.ReplicaLinkDown down) {
+    ConnectedReplica member = members.get(down.sessionId());
+    if (member != null) {
+      port.logWarning("Disconnecting replica " + member.describe() + ": " + down.reason());
+      close(member);
+    }
+  }
+
+  /** Forgets the replica of a session that has ended, if there is one. */
+  void disconnected(long sessionId) {
+    ConnectedReplica member = members.remove(sessionId);
+    if (member != null && member.hasLink()) {
+      close(member);
+    }
+  }
+
+  /** Closes a link. The replica stops counting at once, not only when its socket has closed. */
+  private void close(ConnectedReplica member) {
+    members.remove(member.progress.sessionId());
+    fullResyncs.remove(member.progress.sessionId());
+    member.close();
     if (member.progress.state() != ReplicaProgress.State.ANNOUNCED) {
       port.logInfo("Connection with replica " + member.describe() + " lost");
     }
   }
 
   /**
-   * Lets all replicas go: they ask again and learn what has changed. One that has not asked for
-   * data yet stays, unless it was told an epoch that holds no more.
+   * Disconnects all replicas, so that they reconnect and learn the new history or epoch. A replica
+   * that is still in its handshake stays, unless it has already been told the old epoch.
    */
   void closeAll() {
     fullResyncs.forgetAll();
     for (ConnectedReplica member : List.copyOf(members.values())) {
-      if (!member.hasAsked() && member.progress.knownEpoch() == 0) {
-        continue;
+      if (member.hasLink() || member.progress.knownEpoch() != 0) {
+        members.remove(member.progress.sessionId());
+        member.close();
+        port.logInfo("Disconnected replica " + member.describe() + " to make it resynchronize");
       }
-      members.remove(member.progress.sessionId());
-      member.stopFeeding();
-      member.output.close();
-      port.logInfo("Disconnected replica " + member.describe() + " to make it resynchronize");
     }
   }
 
-  /** Tells the links of new bytes; costs nothing when there are none. */
-  void wakeFeeds() {
+  /** Tells the links if the log has grown since the last call. */
+  void notifyLinks() {
     if (log.offset() != logOffsetSeen) {
-      logOffsetSeen = log.offset();
       for (ConnectedReplica member : members.values()) {
-        if (member.feed != null) {
-          member.feed.wake();
-        }
+        member.onLogAppended(logOffsetSeen);
       }
+      logOffsetSeen = log.offset();
     }
   }
 
@@ -244,12 +253,12 @@ public final class ConnectedReplicas {
       if (progress.tooSlow(settings.outputLimit, log.backlogBytes(), nowMs)) {
         port.logInfo(
             "Replica " + member.describe() + " exceeded its output buffer limit, disconnecting");
-        member.output.close();
+        close(member);
       } else if (progress.isTimedOut(settings.timeoutMs, nowMs)) {
         port.logInfo("Disconnecting timed out replica " + member.describe());
-        member.output.close();
+        close(member);
       } else if (keepAlive && progress.awaitsPayload()) {
-        member.output.send(KEEP_ALIVE, 0, KEEP_ALIVE.length);
+        member.link().tell(ReplicaLinkMessage.KeepAlive.INSTANCE);
       }
     }
     if (keepAlive) {
@@ -375,9 +384,5 @@ public final class ConnectedReplicas {
   /** Partial resyncs that were asked for in vain. */
   public long refusedPartialResyncs() {
     return refusedPartialResyncs;
-  }
-
-  private static byte[] ascii(String line) {
-    return line.getBytes(StandardCharsets.US_ASCII);
   }
 }

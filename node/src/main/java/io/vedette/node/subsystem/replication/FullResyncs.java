@@ -3,7 +3,6 @@ package io.vedette.node.subsystem.replication;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.psync.PayloadHeader;
-import io.vedette.protocol.psync.PsyncReply;
 import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.snapshot.SnapshotIdentity;
@@ -18,7 +17,6 @@ import java.util.random.RandomGenerator;
  * snapshot; later ones share the next. Confined to the shard's thread.
  */
 final class FullResyncs {
-  private static final byte[] NOTHING = {};
   private static final long RETRY_MS = 1000;
 
   private final ReplicationSettings settings;
@@ -117,11 +115,9 @@ final class FullResyncs {
                         member.progress.slots().isEmpty() && member.progress.dialect() == dialect)
                 .toList()
             : waiting.subList(0, 1);
-    List<SnapshotTransfer.Recipient> recipients =
-        together.stream().map(ConnectedReplica::recipient).toList();
     Optional<SnapshotTransfer> next =
         SnapshotTransfer.begin(
-            recipients, ReplicationHistory.newId(random), snapshots, identity, slots, dialect);
+            together, ReplicationHistory.newId(random), snapshots, identity, slots, dialect);
     if (next.isEmpty()) {
       // Another snapshot is under way; the next tick tries again.
       return;
@@ -141,9 +137,7 @@ final class FullResyncs {
 
   private void begins(ConnectedReplica member, SnapshotIdentity identity, long nowMs) {
     begun++;
-    if (!member.progress.cameWithSync()) {
-      member.send(PsyncReply.fullResyncLine(identity.replicationId(), identity.offsetBytes()));
-    }
+    member.link().tell(new ReplicaLinkMessage.FullResync(identity.replicationId(), identity.offsetBytes(), member.progress.cameWithSync()));
     member.progress.onSnapshotStarted(log.read(log.offset()), nowMs);
   }
 
@@ -156,13 +150,18 @@ final class FullResyncs {
       log.forgetDatabase();
     }
     begins(member, identity, nowMs);
-    member.output.send(header, 0, header.length);
-    member.output.send(payload, 0, payload.length);
+    member.send(header);
+    member.send(payload);
+    complete(member, false, nowMs);
+  }
+
+  private static void complete(ConnectedReplica member, boolean endsWithMark, long nowMs) {
     member.progress.snapshotSent(nowMs);
     if (member.progress.wantsSnapshotOnly()) {
-      member.output.closeAfterSending();
+      member.link().tell(ReplicaLinkMessage.Finish.INSTANCE);
     } else {
-      member.startFeeding(port, NOTHING);
+      // Redis looks for the mark at the end of a read, so commands right behind it would hide it.
+      member.streamLog(endsWithMark);
     }
   }
 
@@ -182,17 +181,8 @@ final class FullResyncs {
       port.requestTick(0);
       return;
     }
-    for (SnapshotTransfer.Recipient recipient : transfer.recipients()) {
-      ConnectedReplica member = members.get(recipient.progress().sessionId());
-      member.progress.snapshotSent(nowMs);
-      if (member.progress.wantsSnapshotOnly()) {
-        member.output.closeAfterSending();
-      } else if (member.progress.understandsMark()) {
-        // What came right behind the mark could hide it: Redis looks for it at the end of a read.
-        member.feedAfterFirstAck();
-      } else {
-        member.startFeeding(port, NOTHING);
-      }
+    for (ConnectedReplica member : transfer.recipients()) {
+      complete(member, member.progress.understandsMark(), nowMs);
     }
     transfer = null;
     if (members.values().stream().anyMatch(FullResyncs::isWaiting)) {
@@ -201,8 +191,8 @@ final class FullResyncs {
     }
   }
 
-  /** A connection takes more. */
-  void writable() {
+  /** Resumes the transfer when a link takes more payload. */
+  void resume() {
     if (transfer != null) {
       port.requestTick(0);
     }
@@ -231,7 +221,7 @@ final class FullResyncs {
       SnapshotTransfer ended = transfer;
       transfer = null;
       ended.abort();
-      ended.recipients().forEach(recipient -> recipient.output().close());
+      ended.recipients().forEach(ConnectedReplica::close);
     }
   }
 }

@@ -1,7 +1,8 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.ChildActorsAdapter;
-import java.util.function.Consumer;
+import io.vedette.node.engine.SubsystemMessage;
+import java.util.function.Function;
 
 /** Opens replication connections for a copy that runs without actors, as in a simulation. */
 @FunctionalInterface
@@ -9,8 +10,8 @@ public interface MasterConnector {
   /**
    * Opens a connection that behaves like a {@link MasterLink}.
    *
-   * @param listener receives the events of the connection on the shard's thread
+   * @param toMessage wraps each event of the connection in a message to the shard
    */
   ChildActorsAdapter.Child<MasterLink.Message> connect(
-      MasterTarget target, Consumer<LinkEvent> listener);
+      MasterTarget target, Function<LinkEvent, SubsystemMessage> toMessage);
 }

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
 import akka.actor.typed.Behavior;
+import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -27,6 +28,9 @@ import java.util.function.Supplier;
  * event is always {@link LinkEvent.Lost}; the shard decides whether to reconnect.
  *
  * <p>It runs on the shard's event loop, so events and acknowledged offsets stay in order.
+ *
+ * <p>Supervision: stop. A restarted link would ask for the stream from an outdated offset. A failure
+ * closes the connection and is reported as {@code Lost}; the shard then starts a new link.
  */
 public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Message> {
   /** A message to the link. */
@@ -41,6 +45,9 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
 
   /** Resumes or pauses reading. While paused, the master's data stays in the socket buffers. */
   public record Read(boolean on) implements Message {}
+
+  /** Returns the batch of an applied {@link LinkEvent.Stream} to the link for reuse. */
+  public record Recycle(CommandBatch batch) implements Message {}
 
   /** Stops the actor. A link that has lost its connection also waits for this message. */
   public record Stop() implements Message {}
@@ -105,6 +112,10 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
 
   /** Creates a link. Spawn it on the shard's dispatcher. */
   public static Behavior<Message> create(Environment environment, MasterTarget target) {
+    return Behaviors.supervise(connecting(environment, target)).onFailure(SupervisorStrategy.stop());
+  }
+
+  private static Behavior<Message> connecting(Environment environment, MasterTarget target) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
@@ -179,6 +190,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
           send(report.persistence.acknowledgement(report.appliedOffset, report.fsyncedOffset));
         }
       }
+      case Recycle used -> recycle(used.batch);
       case Read read -> socket.read(read.on);
       case EverySecond _ -> {
         // Time during which reading is paused does not count toward the timeout.
@@ -207,8 +219,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
             SocketNames.of(channel.remoteAddress()),
             SocketNames.of(channel.localAddress()),
             System.currentTimeMillis(),
-            new MasterSocket(
-                fileDescriptor(), reason -> getContext().getSelf().tell(new Closed(reason))));
+            new MasterSocket(fileDescriptor(), getContext().getSelf()::tell));
     session.kind(ClientKind.MASTER);
     session.authenticated(true);
     return session;
@@ -282,7 +293,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
 
     @Override
     public void stream(CommandBatch batch) {
-      tell(new LinkEvent.Stream(target.number(), batch, MasterLink.this::recycle));
+      tell(new LinkEvent.Stream(target.number(), batch));
     }
 
     @Override

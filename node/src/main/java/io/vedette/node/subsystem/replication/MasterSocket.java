@@ -1,17 +1,16 @@
 package io.vedette.node.subsystem.replication;
 
+import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.store.command.ClientSocket;
-import java.util.function.Consumer;
 
 /**
  * Represents the connection to a master for the CLIENT command. Only the link writes to the
  * connection; replies to replicated commands are discarded.
  *
  * @param fileDescriptor -1 if it has none
- * @param end closes the link with a reason
  */
-record MasterSocket(int fileDescriptor, Consumer<String> end) implements ClientSocket {
-  private static final String KILLED = "closed by a client";
+record MasterSocket(int fileDescriptor, ChildActorsAdapter.Child<MasterLink.Message> link) implements ClientSocket {
+  private static final MasterLink.Closed KILLED = new MasterLink.Closed("closed by a client");
 
   @Override
   public void send(byte[] bytes, int offset, int length) {
@@ -25,11 +24,11 @@ record MasterSocket(int fileDescriptor, Consumer<String> end) implements ClientS
 
   @Override
   public void close() {
-    end.accept(KILLED);
+    link.tell(KILLED);
   }
 
   @Override
   public void abort() {
-    end.accept(KILLED);
+    link.tell(KILLED);
   }
 }

@@ -157,15 +157,15 @@ public final class ReplicaProgress {
   }
 
   /**
-   * Takes in an acknowledgement; nothing is believed beyond the log's end. What was applied stays
-   * so, but a replica may have to take back what it said of its disk, or say nothing of it any
-   * more.
+   * Records an acknowledgment, limited to the log's end. The applied offset never decreases. The
+   * fsynced offset may decrease or become unknown, for example after a disk error.
    */
-  public void acknowledged(Replconf.Acknowledge ack, long logOffset, long nowMs) {
+  public void acknowledged(ReplicationMessage.ReplicaAck ack, long logOffset, long nowMs) {
     lastAckMs = nowMs;
     acknowledged = true;
-    appliedOffset = Math.max(appliedOffset, Math.min(ack.appliedBytes(), logOffset));
-    fsyncedOffset = Math.min(ack.fsyncedBytes(), logOffset);
+    appliedOffset = Math.max(appliedOffset, Math.min(ack.offset(), logOffset));
+    fsyncedOffset = Math.min(ack.fsyncedOffset(), logOffset);
+    persistence = ack.persistence().orElse(persistence);
   }
 
   /**
@@ -294,10 +294,6 @@ public final class ReplicaProgress {
   /** Its last report; empty for Redis and for older releases. */
   Optional<PersistenceReport> persistence() {
     return Optional.ofNullable(persistence);
-  }
-
-  void persistence(PersistenceReport report) {
-    persistence = report;
   }
 
   /** Milliseconds since it was last heard of. */

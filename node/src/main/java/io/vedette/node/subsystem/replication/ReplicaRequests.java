@@ -1,12 +1,13 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.protocol.psync.Replconf;
+import io.vedette.store.command.ClientSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Handles REPLCONF and PSYNC from replicas. Confined to the shard's thread. */
+/** Handles a replica's handshake, up to its PSYNC. Confined to the shard's thread. */
 public final class ReplicaRequests {
   private final Replication replication;
 
@@ -20,25 +21,18 @@ public final class ReplicaRequests {
    * @return the reply line without CRLF, or empty where none is due
    */
   public Optional<String> replconf(
-      long sessionId, String host, ReplicaOutput output, List<String> arguments, long nowMs) {
+      long sessionId, String host, ClientSocket socket, List<String> arguments, long nowMs) {
     String reply = "+OK";
     for (Replconf option : Replconf.parse(arguments)) {
       switch (option) {
         case Replconf.Refused refused -> {
           return Optional.of("-" + refused.error());
         }
-        case Replconf.Acknowledge ack -> {
-          ReplicaProgress replica = replication.replicas().progress(sessionId);
-          if (replica != null) {
-            PersistenceReport.parse(arguments.getLast()).ifPresent(replica::persistence);
-          }
-          replication.acknowledged(sessionId, ack, nowMs);
+        case Replconf.Acknowledge _, Replconf.GetAck _ -> {
+          // Acknowledgments count only after PSYNC, and then the link receives them.
           return Optional.empty();
         }
-        case Replconf.GetAck _ -> {
-          return Optional.empty();
-        }
-        default -> replication.replicas().member(sessionId, host, output, nowMs).announced(option);
+        default -> replication.replicas().member(sessionId, host, socket, nowMs).announced(option);
       }
       if (option instanceof Replconf.KnownEpoch known) {
         reply = replication.masterEpoch().line();
@@ -74,12 +68,12 @@ public final class ReplicaRequests {
   }
 
   /**
-   * A connection asks for the stream; it is answered on its output, now or later.
+   * Handles PSYNC. Unless it is refused, a {@link ReplicaLink} takes over the socket and answers.
    *
    * @return an error, its code word first, or empty
    */
   public Optional<String> psync(
-      long sessionId, String host, ReplicaOutput output, String id, long offset, long nowMs) {
+      long sessionId, String host, ClientSocket socket, String id, long offset, long nowMs) {
     Optional<MasterView> master = replication.master();
     if (replication.awaitsRole()) {
       return Optional.of("NOMASTERLINK Can't SYNC: this copy has not been given a role yet");
@@ -87,26 +81,23 @@ public final class ReplicaRequests {
     if (master.isPresent() && !master.get().isUp()) {
       return Optional.of("NOMASTERLINK Can't SYNC while not connected with my master");
     }
-    ReplicaProgress progress = replication.replicas().member(sessionId, host, output, nowMs);
+    ReplicaProgress progress = replication.replicas().member(sessionId, host, socket, nowMs);
     if (!replication.mayExport(progress.slots())) {
       return Optional.of(
           "NOMASTERLINK Can't SYNC: this copy has not been told about the slot migration yet");
     }
-    if (replication.replicas().hasAsked(sessionId)) {
-      return Optional.of("ERR this connection is already a replication link");
-    }
     if (master.isPresent() && isSame(master.get(), progress)) {
       return Optional.of("ERR Replication loop: this copy is a replica of the requesting server");
     }
-    replication.replicas().psync(sessionId, id, offset, nowMs);
+    replication.replicas().psync(sessionId, socket, id, offset, nowMs);
     return Optional.empty();
   }
 
   /**
    * A connection asks for a snapshot in the manner of Redis before PSYNC: it gets no reply line.
    */
-  public Optional<String> sync(long sessionId, String host, ReplicaOutput output, long nowMs) {
-    Optional<String> refused = psync(sessionId, host, output, PsyncDecision.NO_HISTORY, -1, nowMs);
+  public Optional<String> sync(long sessionId, String host, ClientSocket socket, long nowMs) {
+    Optional<String> refused = psync(sessionId, host, socket, PsyncDecision.NO_HISTORY, -1, nowMs);
     if (refused.isEmpty()) {
       replication.replicas().progress(sessionId).withoutReplyLine();
     }

@@ -261,7 +261,7 @@ final class ReplicaRole {
   void onLink(LinkEvent event, long nowMs) {
     if (master == null || event.linkNumber() != linkNumber) {
       if (event instanceof LinkEvent.Stream stream) {
-        stream.recycler().accept(stream.batch());
+        replication.port().recycle(stream.batch());
       }
       return;
     }
@@ -307,10 +307,10 @@ final class ReplicaRole {
       unsupported = applier.apply(stream.batch());
     } finally {
       keyspace.expiryPolicy(before);
-      stream.recycler().accept(stream.batch());
+      replication.port().recycle(stream.batch());
     }
     replication.receivedFromMaster(log.offset() - reachedBefore);
-    replication.replicas().wakeFeeds();
+    replication.replicas().notifyLinks();
     caughtUp();
     if (applier.takeAckEachRequested()) {
       eachUntilMs = nowMs + EACH_MS;
@@ -377,12 +377,11 @@ final class ReplicaRole {
    * offset that the master asked for is reached, because with a slow disk the master asks again
    * before the previous request is satisfied.
    */
-  void onDurabilityChanged(long nowMs) {
+  void onFsynced(long offset, long nowMs) {
     if (fsyncAskedAt == NOT_ASKED) {
       return;
     }
-    Durability disk = replication.waitAofTracker().disk();
-    if (!disk.isEnabled() || disk.durableOffset() >= fsyncAskedAt) {
+    if (!replication.waitAofTracker().hasFile() || offset >= fsyncAskedAt) {
       fsyncAskedAt = NOT_ASKED;
     }
     acknowledge(nowMs);

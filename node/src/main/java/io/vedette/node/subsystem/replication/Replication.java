@@ -8,7 +8,6 @@ import io.vedette.node.engine.WriteStream;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.psync.MasterEpoch;
-import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotSet;
@@ -36,8 +35,8 @@ import java.util.random.RandomGenerator;
  * REPLICA --cutLink-->            REPLICA   (without a link until told to follow)
  * </pre>
  *
- * <p>Call {@link #append} for every write, {@link #afterBatch} after each message, and {@link
- * #tick} at least every 100 ms and whenever it is requested through the {@link ReplicationPort}.
+ * <p>Call {@link #on} for each {@link ReplicationMessage}, {@link #append} for every write, {@link
+ * #afterBatch} after each message of any kind, and {@link #tick} at least every 100 ms.
  * Times are monotonic milliseconds. Confined to the shard's thread.
  */
 public final class Replication implements WriteStream {
@@ -107,6 +106,27 @@ public final class Replication implements WriteStream {
     this.replicaRole = new ReplicaRole(this, keyspace, released, new StreamApplier(log, executor));
   }
 
+  /** Handles a message, whether it comes from the mailbox or from the shard's current turn. */
+  public void on(ReplicationMessage message, long nowMs) {
+    switch (message) {
+      case ReplicationMessage.FromMaster from -> replicaRole.onLink(from.event(), nowMs);
+      case ReplicationMessage.ReplicaAck ack -> onAck(ack, nowMs);
+      case ReplicationMessage.AwaitReplicas wait -> await(wait, nowMs);
+      case ReplicationMessage.AwaitFsync wait -> waitAofTracker.await(wait, nowMs);
+      case ReplicationMessage.Fsynced _ when isMaster() -> waitAofTracker.waits().resolve(nowMs);
+      case ReplicationMessage.Fsynced fsynced -> replicaRole.onFsynced(fsynced.offset(), nowMs);
+      case ReplicationMessage.WaitTimedOut _ -> {
+        waits.expire(nowMs);
+        waitAofTracker.waits().expire(nowMs);
+      }
+      case ReplicationMessage.RoleChanged change -> onRoleChanged(change.master());
+      case ReplicationMessage.PayloadSent sent -> replicas.onPayloadSent(sent);
+      case ReplicationMessage.ReplicaLinkDown down -> replicas.onLinkDown(down);
+      case ReplicationMessage.BacklogRead read -> replicas.onBacklog(read.event(), nowMs);
+      case ReplicationMessage.WorkDue _ -> tick(nowMs);
+    }
+  }
+
   @Override
   public void append(int database, byte[] resp, int offset, int length) {
     if (isMaster()) {
@@ -152,7 +172,7 @@ public final class Replication implements WriteStream {
   public void afterBatch() {
     waits.askIfDue();
     waitAofTracker.waits().askIfDue();
-    replicas.wakeFeeds();
+    replicas.notifyLinks();
   }
 
   /** Does periodic work, such as timeouts and heartbeats to the replicas. */
@@ -170,7 +190,7 @@ public final class Replication implements WriteStream {
       lastPingMs = nowMs;
       if (replicas.isFollowed()) {
         log.appendControl(PING);
-        replicas.wakeFeeds();
+        replicas.notifyLinks();
       }
     }
   }
@@ -282,7 +302,7 @@ public final class Replication implements WriteStream {
     if (!isMaster() || restored) {
       restored = false;
       if (!isMaster()) {
-        masterListener.accept(Optional.empty());
+        on(new ReplicationMessage.RoleChanged(Optional.empty()), tickedAtMs);
         replicaRole.stopFollowing();
       }
       keyspace.expiryPolicy(ExpiryPolicy.DELETE);
@@ -309,13 +329,19 @@ public final class Replication implements WriteStream {
     if (isMaster()) {
       log.endTransaction();
       keyspace.expiryPolicy(ExpiryPolicy.HIDE);
+    }
+    port.logInfo("Replicating from master " + endpoint);
+    on(new ReplicationMessage.RoleChanged(Optional.of(endpoint)), nowMs);
+    replicaRole.startFollowing(endpoint, nowMs);
+  }
+
+  private void onRoleChanged(Optional<Endpoint> master) {
+    if (isMaster()) {
       waits.demoted();
       waitAofTracker.waits().demoted();
     }
     replicas.closeAll();
-    port.logInfo("Replicating from master " + endpoint);
-    masterListener.accept(Optional.of(endpoint));
-    replicaRole.startFollowing(endpoint, nowMs);
+    masterListener.accept(master);
   }
 
   /** Whether data was restored and the copy has not been given a role yet. */
@@ -461,11 +487,6 @@ public final class Replication implements WriteStream {
     replicaRole.hold(now);
   }
 
-  /** Handles an event from the link to the master. */
-  public void onLink(LinkEvent event, long nowMs) {
-    replicaRole.onLink(event, nowMs);
-  }
-
   // ---- state that commands check
 
   @Override
@@ -500,11 +521,13 @@ public final class Replication implements WriteStream {
     return requests;
   }
 
-  void acknowledged(long sessionId, Replconf.Acknowledge ack, long nowMs) {
-    replicas.acknowledged(sessionId, ack, nowMs);
+  private void onAck(ReplicationMessage.ReplicaAck ack, long nowMs) {
+    if (!replicas.recordAck(ack, nowMs)) {
+      return;
+    }
     goodReplicas = settings.minReplicasToWrite > 0 ? replicas.goodReplicaCount(nowMs) : 0;
-    waits.answered(ack.appliedBytes(), nowMs);
-    waitAofTracker.waits().answered(ack.appliedBytes(), nowMs);
+    waits.answered(ack.offset(), nowMs);
+    waitAofTracker.waits().answered(ack.offset(), nowMs);
     acknowledgementListener.run();
   }
 
@@ -521,7 +544,7 @@ public final class Replication implements WriteStream {
   /** Asks the replicas to acknowledge their offsets. */
   public void requestAcks() {
     waits.ask();
-    replicas.wakeFeeds();
+    replicas.notifyLinks();
   }
 
   /** Returns the state of the FAILOVER command. */
@@ -533,16 +556,12 @@ public final class Replication implements WriteStream {
     return port;
   }
 
-  /**
-   * Makes a client wait until {@code count} replicas have acknowledged the offset. It is answered
-   * at once if they already have.
-   */
-  public void await(WaitRequest waiting, long offset, int count, long timeoutMs, long nowMs) {
-    int acknowledged = replicas.acknowledged(offset);
-    if (acknowledged >= count) {
-      waiting.resolved(0, acknowledged);
+  private void await(ReplicationMessage.AwaitReplicas wait, long nowMs) {
+    int acknowledged = replicas.acknowledged(wait.offset());
+    if (acknowledged >= wait.replicas()) {
+      wait.replyTo().resolved(0, acknowledged);
     } else {
-      waits.await(waiting, offset, 0, count, timeoutMs, nowMs);
+      waits.await(wait.replyTo(), wait.offset(), 0, wait.replicas(), wait.timeoutMs(), nowMs);
     }
   }
 
@@ -558,11 +577,6 @@ public final class Replication implements WriteStream {
     waitAofTracker.waits().forget(whom);
   }
 
-  /** Called when a connection can accept output again. */
-  public void writable(long sessionId) {
-    replicas.writable(sessionId);
-  }
-
   /** Applies a changed {@code repl-backlog-size}. */
   public void backlogResized() {
     log.resizeBacklog(settings.backlogBytes);
@@ -575,7 +589,7 @@ public final class Replication implements WriteStream {
 
   @Override
   public void onDurabilityChanged(long nowMs) {
-    waitAofTracker.diskChanged(nowMs);
+    on(new ReplicationMessage.Fsynced(waitAofTracker.durableOffset()), nowMs);
   }
 
   @Override

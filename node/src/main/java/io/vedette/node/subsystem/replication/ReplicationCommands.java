@@ -1,10 +1,12 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.offheap.PagedBytes;
+import io.vedette.node.engine.ChildActorsAdapter;
+import io.vedette.node.engine.ConnectionOwner;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.WaitArguments;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.ClientKind;
-import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.ClientUnblocker;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
@@ -16,18 +18,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /** The commands of replication: REPLICAOF, PSYNC, REPLCONF, WAIT, WAITAOF, ROLE, FAILOVER. */
 public final class ReplicationCommands {
   private final Replication replication;
   private final boolean managed;
-  private final LongSupplier monotonicMs;
+  private final ShardCopyContext copy;
 
-  private ReplicationCommands(Replication replication, boolean managed, LongSupplier monotonicMs) {
+  private ReplicationCommands(Replication replication, boolean managed, ShardCopyContext copy) {
     this.replication = replication;
     this.managed = managed;
-    this.monotonicMs = monotonicMs;
+    this.copy = copy;
   }
 
   /**
@@ -36,8 +37,8 @@ public final class ReplicationCommands {
    * @param managed whether sentinels decide the copy's role, so that nobody else may
    */
   public static void register(
-      Commands commands, Replication replication, boolean managed, LongSupplier monotonicMs) {
-    ReplicationCommands all = new ReplicationCommands(replication, managed, monotonicMs);
+      Commands commands, Replication replication, boolean managed, ShardCopyContext copy) {
+    ReplicationCommands all = new ReplicationCommands(replication, managed, copy);
     commands.register("replicaof", all::replicaOf);
     commands.register("slaveof", all::replicaOf);
     commands.register("psync", all::psync);
@@ -61,7 +62,7 @@ public final class ReplicationCommands {
       x.reply().simple("OK Already connected to specified master");
       return;
     }
-    replication.follow(endpoint, 0, monotonicMs.getAsLong());
+    replication.follow(endpoint, 0, copy.clock().monotonicMs());
     x.reply().ok();
   }
 
@@ -92,6 +93,7 @@ public final class ReplicationCommands {
   }
 
   private void psync(Execution x) {
+    requireConnection(x);
     String id = x.text(1);
     if (x.argumentCount() > 3) {
       if (!x.is(3, "FAILOVER")) {
@@ -106,20 +108,49 @@ public final class ReplicationCommands {
             .psync(
                 session.id(),
                 host(session),
-                output(session.socket()),
+                session.socket(),
                 id,
                 x.integer(2),
-                monotonicMs.getAsLong()));
-    session.kind(ClientKind.REPLICA);
+                copy.clock().monotonicMs()));
+    handOver(session);
   }
 
   private void sync(Execution x) {
+    requireConnection(x);
     Session session = x.session();
     fail(
         replication
             .requests()
-            .sync(session.id(), host(session), output(session.socket()), monotonicMs.getAsLong()));
+            .sync(session.id(), host(session), session.socket(), copy.clock().monotonicMs()));
+    handOver(session);
+  }
+
+  /** A command from an append-only file or a master's stream has no socket for a link to own. */
+  private void requireConnection(Execution x) {
+    if (copy.clients().of(x.session()) == null) {
+      throw new CommandError("ERR SYNC and PSYNC require a client connection");
+    }
+  }
+
+  /** Routes the events of a replica's socket to its link from now on. */
+  private void handOver(Session session) {
     session.kind(ClientKind.REPLICA);
+    ChildActorsAdapter.Child<ReplicaLinkMessage> link = replication.replicas().link(session.id());
+    CommandSpec replconf = copy.commands().table().find("replconf");
+    copy.clients().of(session).handOver(
+        new ConnectionOwner() {
+          @Override
+          public void onInput(byte[] bytes) {
+            // CLIENT LIST shows the last command and the idle time.
+            session.onCommandStart(replconf, copy.clock().wallMs());
+            link.tell(new ReplicaLinkMessage.Received(bytes));
+          }
+
+          @Override
+          public void onWritable() {
+            link.tell(ReplicaLinkMessage.Writable.INSTANCE);
+          }
+        });
   }
 
   private void replconf(Execution x) {
@@ -134,9 +165,9 @@ public final class ReplicationCommands {
             .replconf(
                 session.id(),
                 host(session),
-                output(session.socket()),
+                session.socket(),
                 arguments,
-                monotonicMs.getAsLong());
+                copy.clock().monotonicMs());
     line.ifPresent(
         text -> {
           if (text.startsWith("-")) {
@@ -147,7 +178,7 @@ public final class ReplicationCommands {
   }
 
   private void await(Execution x) {
-    long nowMs = monotonicMs.getAsLong();
+    long nowMs = copy.clock().monotonicMs();
     long[] number = waitArguments(x, nowMs);
     long replicas = number[0];
     if (!replication.isMaster()) {
@@ -171,11 +202,11 @@ public final class ReplicationCommands {
             session,
             () -> waiting.resolved(0, replication.replicas().acknowledged(offset)),
             waiting::failed));
-    replication.await(waiting, offset, count, number[1], nowMs);
+    replication.on(new ReplicationMessage.AwaitReplicas(waiting, offset, count, number[1]), nowMs);
   }
 
   private void awaitDurable(Execution x) {
-    long nowMs = monotonicMs.getAsLong();
+    long nowMs = copy.clock().monotonicMs();
     long[] number = waitArguments(x, nowMs);
     int local = (int) number[0];
     if (!replication.isMaster()) {
@@ -204,7 +235,7 @@ public final class ReplicationCommands {
             session,
             () -> waiting.resolved(waits.locally(offset), waits.onReplicas(offset)),
             waiting::failed));
-    waits.await(waiting, offset, local, wanted, number[2], nowMs);
+    replication.on(new ReplicationMessage.AwaitFsync(waiting, offset, local, wanted, number[2]), nowMs);
   }
 
   /** Takes the client out of those who wait, then answers it. */
@@ -275,7 +306,7 @@ public final class ReplicationCommands {
         abort
             ? failover.abort()
             : failover.start(
-                new ManualFailover.Request(target, force, timeoutMs), monotonicMs.getAsLong()));
+                new ManualFailover.Request(target, force, timeoutMs), copy.clock().monotonicMs()));
     x.reply().ok();
   }
 
@@ -288,35 +319,6 @@ public final class ReplicationCommands {
   private static String host(Session session) {
     String address = session.remoteAddress();
     return address.substring(0, Math.max(0, address.lastIndexOf(':')));
-  }
-
-  private static ReplicaOutput output(ClientSocket link) {
-    return new ReplicaOutput() {
-      @Override
-      public void send(byte[] bytes, int offset, int length) {
-        link.send(bytes, offset, length);
-      }
-
-      @Override
-      public void send(PagedBytes pages, int from, int length) {
-        link.send(pages, from, length);
-      }
-
-      @Override
-      public boolean isWritable() {
-        return link.isWritable();
-      }
-
-      @Override
-      public void close() {
-        link.abort();
-      }
-
-      @Override
-      public void closeAfterSending() {
-        link.close();
-      }
-    };
   }
 
   /** A client in WAIT, which is answered one number, or in WAITAOF, which is answered two. */

@@ -1,21 +1,15 @@
 package io.vedette.node.subsystem.replication;
 
+import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.ClientSocket;
 
 /**
  * The side effects that {@link Replication} delegates to its environment. Called on the shard's
  * thread.
  */
 public interface ReplicationPort {
-  /** Feeds one replica from the log. */
-  interface Feed {
-    /** There is something to read. */
-    void wake();
-
-    /** Stops the feed. The caller closes the connection, unless it is closed already. */
-    void stop();
-  }
-
   /** A reader of the append-only file, which gives one piece for each pull. */
   interface FileFeed {
     /** Wants the next piece. */
@@ -52,13 +46,19 @@ public interface ReplicationPort {
   /** Everything is here that the master had when the link to it was made. */
   void synced();
 
-  /** Starts feeding a replica: first these bytes, then what its reader finds. */
-  Feed feed(ReplicaProgress progress, ReplicaOutput output, byte[] first);
+  /** Returns an applied batch to the link to the master, if there is one. */
+  void recycle(CommandBatch batch);
 
-  /**
-   * Has {@link Replication#tick} called once after about this time, 0: after what is queued now.
-   */
-  void requestTick(long delayMs);
+  /** Starts a {@link ReplicaLink}, which owns the socket from now on. */
+  ChildActorsAdapter.Child<ReplicaLinkMessage> openReplicaLink(long sessionId, ClientSocket socket);
+
+  /** Sends the shard a message after a delay. Even without a delay, socket I/O comes first. */
+  void schedule(long delayMs, ReplicationMessage message);
+
+  /** Requests an additional {@link Replication#tick} after a delay. */
+  default void requestTick(long delayMs) {
+    schedule(delayMs, ReplicationMessage.WorkDue.INSTANCE);
+  }
 
   /** Clients whose writes had to wait go on. */
   void resumeWrites();

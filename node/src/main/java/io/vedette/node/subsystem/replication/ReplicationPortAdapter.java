@@ -3,17 +3,19 @@ package io.vedette.node.subsystem.replication;
 import akka.actor.typed.DispatcherSelector;
 import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardRuntime;
+import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.node.subsystem.aof.backlog.BacklogActor;
 import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;
 import io.vedette.node.subsystem.keyspace.CopyKeyspace;
+import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.store.command.ClientSocket;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotLoader;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,54 +25,30 @@ public final class ReplicationPortAdapter implements ReplicationPort {
 
   private final ShardRuntime ports;
   private final MasterLink.Environment links;
-  private final Consumer<BacklogEvent> backlog;
-  private final Runnable tick;
   private final Runnable synced;
   private ChildActorsAdapter.Child<MasterLink.Message> masterLink;
 
   /**
-   * All that it is given is told on the shard's thread.
-   *
-   * @param link hears of the link to the master
-   * @param backlog hears of the files that replicas are fed from
-   * @param tick does what time asks for
-   * @param synced hears that all is here that the master had when the link to it was made
+   * @param synced called when this replica has all that its master had when the link was opened
    */
-  ReplicationPortAdapter(
-      ShardCopyContext copy,
-      MasterLink.Sockets sockets,
-      Consumer<LinkEvent> link,
-      Consumer<BacklogEvent> backlog,
-      Runnable tick,
-      Runnable synced) {
+  ReplicationPortAdapter(ShardCopyContext copy, MasterLink.Sockets sockets, Runnable synced) {
     this.ports = copy.ports();
-    this.links = links(copy, sockets, link);
-    this.backlog = event -> ports.shard().execute(() -> backlog.accept(event));
-    this.tick = () -> ports.shard().execute(tick);
+    this.links = links(copy, sockets, ReplicationMessage.FromMaster::new);
     this.synced = synced;
   }
 
   /**
-   * For links to masters.
+   * Returns the environment for a copy's links to masters.
    *
-   * @param listener hears of them, on the copy's thread
+   * @param toMessage wraps each event of a link in a message to the shard
    */
   public static MasterLink.Environment links(
-      ShardCopyContext copy, MasterLink.Sockets sockets, Consumer<LinkEvent> listener) {
+      ShardCopyContext copy, MasterLink.Sockets sockets, Function<LinkEvent, SubsystemMessage> toMessage) {
     return new MasterLink.Environment(
         sockets,
-        event ->
-            copy.ports()
-                .inbox()
-                .tell(new ShardMessage.DataTask(bytes(event), () -> listener.accept(event))),
+        event -> copy.ports().inbox().tell(toMessage.apply(event)),
         () -> target(copy.settings().config()),
         () -> copy.settings().get(ReplicationDirectives.BIND_SOURCE_ADDR));
-  }
-
-  private static long bytes(LinkEvent event) {
-    return event instanceof LinkEvent.Stream stream
-        ? stream.batch().receivedBytes() + stream.batch().spareBytes()
-        : 0;
   }
 
   /** What a master's snapshot is read into; on any thread. */
@@ -126,12 +104,23 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   }
 
   @Override
-  public Feed feed(ReplicaProgress progress, ReplicaOutput output, byte[] first) {
-    return ReplicaLink.start(ports.children(), progress, output, first);
+  public void recycle(CommandBatch batch) {
+    if (masterLink != null) {
+      masterLink.tell(new MasterLink.Recycle(batch));
+    }
+  }
+
+  @Override
+  public ChildActorsAdapter.Child<ReplicaLinkMessage> openReplicaLink(long sessionId, ClientSocket socket) {
+    return ports.children().spawn(
+            ReplicaLink.create(new ReplicaLinkCore(sessionId, socket, ports.inbox())),
+            "replica-link-" + sessionId,
+            DispatcherSelector.sameAsParent());
   }
 
   @Override
   public FileFeed readFiles(BacklogRange range) {
+    Consumer<BacklogEvent> backlog = event -> ports.inbox().tell(new ReplicationMessage.BacklogRead(event));
     ChildActorsAdapter.Child<BacklogActor.Command> reader =
         ports.children().spawn(BacklogActor.create(range, backlog), DispatcherSelector.blocking());
     return new FileFeed() {
@@ -148,10 +137,8 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   }
 
   @Override
-  public void requestTick(long delayMs) {
-    // A timer of the loop even without a delay: slices of a snapshot must not keep it from the
-    // sockets.
-    ports.loop().schedule(tick, delayMs, TimeUnit.MILLISECONDS);
+  public void schedule(long delayMs, ReplicationMessage message) {
+    ports.schedule(delayMs, message);
   }
 
   @Override

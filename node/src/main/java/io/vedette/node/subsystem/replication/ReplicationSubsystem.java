@@ -13,7 +13,6 @@ import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.aof.AofSubsystem;
-import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
 import io.vedette.node.subsystem.client.ClientDirectives;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.command.CommandCategory;
@@ -23,7 +22,7 @@ import java.util.Optional;
 
 /**
  * Connects {@link Replication} to a shard copy: applies its directives, registers its commands and
- * delivers the events of its links.
+ * routes its messages.
  */
 public final class ReplicationSubsystem implements Subsystem {
   public static final SubsystemDescriptor DESCRIPTOR =
@@ -68,13 +67,13 @@ public final class ReplicationSubsystem implements Subsystem {
             copy.keyspace(),
             snapshots,
             stream,
-            port.orElseGet(() -> adapter(sockets)),
+            port.orElseGet(() -> new ReplicationPortAdapter(copy, sockets, () -> synced.run())),
             copy.random());
     replication.onInput(copy.stats().traffic()::recordFromMaster);
     replication.onMasterChange(
         master -> copy.subsystems().forEach(part -> part.onMasterChanged(master)));
     copy.clients().onLeave(session -> replication.disconnected(session.id()));
-    copy.clients().onWritable(session -> replication.writable(session.id()));
+    copy.messages().register(ReplicationMessage.class, message -> replication.on(message, copy.clock().monotonicMs()));
     copy.settings()
         .subscribe(ReplicationDirectives.REPL_BACKLOG_SIZE, bytes -> replication.backlogResized());
     boolean managed = descriptor.isMember();
@@ -82,7 +81,7 @@ public final class ReplicationSubsystem implements Subsystem {
         .registerLazily(
             CommandCategory.ADMIN,
             all ->
-                ReplicationCommands.register(all, replication, managed, copy.clock()::monotonicMs));
+                ReplicationCommands.register(all, replication, managed, copy));
   }
 
   public Replication replication() {
@@ -91,11 +90,6 @@ public final class ReplicationSubsystem implements Subsystem {
 
   public KeyspaceSnapshots snapshots() {
     return snapshots;
-  }
-
-  private ReplicationPort adapter(MasterLink.Sockets sockets) {
-    return new ReplicationPortAdapter(
-        copy, sockets, this::onLink, this::onBacklog, this::tick, this::synced);
   }
 
   private void follow(CopySettings settings) {
@@ -183,19 +177,5 @@ public final class ReplicationSubsystem implements Subsystem {
     } else if (section == InfoSection.STATS) {
       ReplicationInfo.reportResyncs(out, replication);
     }
-  }
-
-  // ---- what those who work for it have to say
-
-  private void onLink(LinkEvent event) {
-    replication.onLink(event, copy.clock().monotonicMs());
-  }
-
-  private void onBacklog(BacklogEvent event) {
-    replication.replicas().onBacklog(event, copy.clock().monotonicMs());
-  }
-
-  private void synced() {
-    synced.run();
   }
 }

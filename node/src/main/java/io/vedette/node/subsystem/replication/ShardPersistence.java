@@ -80,7 +80,7 @@ public final class ShardPersistence {
   private void appendAside(byte[] command) {
     if (mayAppend()) {
       replication.log().appendControl(command);
-      replication.replicas().wakeFeeds();
+      replication.replicas().notifyLinks();
     }
   }
 

@@ -7,6 +7,7 @@ import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotSource;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,9 +20,9 @@ import java.util.Optional;
  * advances at the speed of the slowest replica, and this backpressure bounds memory use. Confined
  * to the shard's thread.
  */
-public final class SnapshotTransfer {
+final class SnapshotTransfer {
   /** Most bytes of a snapshot kept for replicas that need its length in advance. */
-  public static final long MAX_COLLECTED_BYTES = 1L << 30;
+  static final long MAX_COLLECTED_BYTES = 1L << 30;
 
   /** Entries of one slice: well under a millisecond. */
   private static final int SLICE_ENTRIES = 512;
@@ -29,11 +30,8 @@ public final class SnapshotTransfer {
   /** Most bytes of one slice, but for an entry that is larger itself. */
   private static final long SLICE_BYTES = 1L << 20;
 
-  /** A replica that receives it. */
-  public record Recipient(ReplicaProgress progress, ReplicaOutput output) {}
-
   private final PayloadHeader.Mark mark;
-  private final List<Recipient> recipients;
+  private final List<ConnectedReplica> recipients;
   private final List<byte[]> collected = new ArrayList<>();
   private final boolean collects;
   private long collectedBytes;
@@ -42,10 +40,10 @@ public final class SnapshotTransfer {
   /** What came before the recipients were told of the snapshot; null afterwards. */
   private ByteArrayOutputStream early = new ByteArrayOutputStream();
 
-  private SnapshotTransfer(List<Recipient> recipients, String mark) {
+  private SnapshotTransfer(List<ConnectedReplica> recipients, String mark) {
     this.recipients = new ArrayList<>(recipients);
     this.mark = new PayloadHeader.Mark(mark);
-    this.collects = recipients.stream().anyMatch(r -> !r.progress().understandsMark());
+    this.collects = recipients.stream().anyMatch(r -> !r.progress.understandsMark());
   }
 
   /**
@@ -55,8 +53,8 @@ public final class SnapshotTransfer {
    * @param slots whose keys are sent; empty: all are
    * @return empty while another snapshot is being taken
    */
-  public static Optional<SnapshotTransfer> begin(
-      List<Recipient> recipients,
+  static Optional<SnapshotTransfer> begin(
+      List<ConnectedReplica> recipients,
       String mark,
       SnapshotSource source,
       SnapshotIdentity identity,
@@ -72,42 +70,40 @@ public final class SnapshotTransfer {
    * Sends the line before the payload to those who get it piece by piece, and what there is of that
    * already. The caller has told the recipients what snapshot to expect.
    */
-  public void announce() {
-    byte[] header = mark.toBytes();
-    sendPiece(header, 0, header.length);
-    byte[] begun = early.toByteArray();
-    early = null;
-    if (begun.length > 0) {
-      sendPiece(begun, 0, begun.length);
+  void announce() {
+    sendPiece(mark.toBytes());
+    if (early.size() > 0) {
+      sendPiece(early.toByteArray());
     }
+    early = null;
   }
 
-  private void sendPiece(byte[] bytes, int offset, int length) {
-    for (Recipient recipient : recipients) {
-      if (recipient.progress().understandsMark()) {
-        recipient.output().send(bytes, offset, length);
+  private void sendPiece(byte[] bytes) {
+    for (ConnectedReplica recipient : recipients) {
+      if (recipient.progress.understandsMark()) {
+        recipient.send(bytes);
       }
     }
   }
 
   private void chunk(byte[] bytes, int offset, int length) {
+    // The writer reuses its buffer. All links share this copy.
+    byte[] copy = Arrays.copyOfRange(bytes, offset, offset + length);
     if (early != null) {
-      early.write(bytes, offset, length);
+      early.writeBytes(copy);
     } else {
-      sendPiece(bytes, offset, length);
+      sendPiece(copy);
     }
     if (collects && collectedBytes <= MAX_COLLECTED_BYTES) {
-      byte[] copy = new byte[length];
-      System.arraycopy(bytes, offset, copy, 0, length);
       collected.add(copy);
       collectedBytes += length;
     }
   }
 
   /** Whether every recipient takes more. */
-  public boolean canGoOn() {
-    for (Recipient recipient : recipients) {
-      if (!recipient.output().isWritable()) {
+  boolean canGoOn() {
+    for (ConnectedReplica recipient : recipients) {
+      if (!recipient.hasCapacity()) {
         return false;
       }
     }
@@ -115,7 +111,7 @@ public final class SnapshotTransfer {
   }
 
   /** Sends the next slice; returns whether anything is left. */
-  public boolean slice() {
+  boolean slice() {
     if (recipients.isEmpty()) {
       walk.close();
       return false;
@@ -124,9 +120,9 @@ public final class SnapshotTransfer {
       return true;
     }
     byte[] end = mark.mark().getBytes(java.nio.charset.StandardCharsets.US_ASCII);
-    for (Recipient recipient : List.copyOf(recipients)) {
-      if (recipient.progress().understandsMark()) {
-        recipient.output().send(end, 0, end.length);
+    for (ConnectedReplica recipient : List.copyOf(recipients)) {
+      if (recipient.progress.understandsMark()) {
+        recipient.send(end);
       } else {
         sendCollected(recipient);
       }
@@ -134,31 +130,28 @@ public final class SnapshotTransfer {
     return false;
   }
 
-  private void sendCollected(Recipient recipient) {
+  private void sendCollected(ConnectedReplica recipient) {
     if (collectedBytes > MAX_COLLECTED_BYTES) {
       recipients.remove(recipient);
-      recipient.output().close();
+      recipient.close();
       return;
     }
-    byte[] header = new PayloadHeader.Length(collectedBytes).toBytes();
-    recipient.output().send(header, 0, header.length);
-    for (byte[] piece : collected) {
-      recipient.output().send(piece, 0, piece.length);
-    }
+    recipient.send(new PayloadHeader.Length(collectedBytes).toBytes());
+    collected.forEach(recipient::send);
   }
 
   /** Who receives it, or has received it. */
-  public List<Recipient> recipients() {
+  List<ConnectedReplica> recipients() {
     return List.copyOf(recipients);
   }
 
   /** A replica is gone. */
-  public void remove(long sessionId) {
-    recipients.removeIf(r -> r.progress().sessionId() == sessionId);
+  void remove(long sessionId) {
+    recipients.removeIf(r -> r.progress.sessionId() == sessionId);
   }
 
   /** Gives up; the recipients' connections are the caller's to close. */
-  public void abort() {
+  void abort() {
     walk.close();
   }
 }

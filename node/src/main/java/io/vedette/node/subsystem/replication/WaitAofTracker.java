@@ -54,25 +54,16 @@ public final class WaitAofTracker implements AckWaiters.Holders {
     return disk.isEnabled() ? disk.durableOffset() : Durability.NOTHING;
   }
 
-  /** Has a client wait; it is told at once if nothing is left to wait for. */
-  public void await(
-      WaitRequest waiting, long offset, int local, int replicas, long timeoutMs, long nowMs) {
-    if (locally(offset) >= local && onReplicas(offset) >= replicas) {
-      waiting.resolved(locally(offset), onReplicas(offset));
+  /** Makes a client wait, or answers it at once if enough copies have fsynced its offset. */
+  void await(ReplicationMessage.AwaitFsync wait, long nowMs) {
+    long offset = wait.offset();
+    if (locally(offset) >= wait.local() && onReplicas(offset) >= wait.replicas()) {
+      wait.replyTo().resolved(locally(offset), onReplicas(offset));
       return;
     }
-    waits.await(waiting, offset, local, replicas, timeoutMs, nowMs);
-    if (local > 0) {
+    waits.await(wait.replyTo(), offset, wait.local(), wait.replicas(), wait.timeoutMs(), nowMs);
+    if (wait.local() > 0) {
       disk.requestSync(offset);
-    }
-  }
-
-  /** More of the log is fsynced here, or nothing is known to be any more. */
-  public void diskChanged(long nowMs) {
-    if (replication.isMaster()) {
-      waits.resolve(nowMs);
-    } else {
-      replication.replicaRole().onDurabilityChanged(nowMs);
     }
   }
 

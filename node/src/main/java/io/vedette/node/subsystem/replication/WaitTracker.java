@@ -31,7 +31,7 @@ final class WaitTracker {
   /** When they were asked last to tell of each piece. */
   private long askedForEachMs = -STEADY_MS;
 
-  /** When a tick is asked for; {@link AckWaiters#FOREVER} if none is. */
+  /** When the timer fires; {@link AckWaiters#FOREVER} if it is not running. */
   private long armedMs = AckWaiters.FOREVER;
 
   private WaitTracker(
@@ -72,11 +72,11 @@ final class WaitTracker {
     arm(deadlineMs, nowMs);
   }
 
-  /** One timer is enough for all: it is wound up again when it goes off. */
+  /** Starts the timer, unless it fires earlier. One timer serves all clients. */
   private void arm(long deadlineMs, long nowMs) {
     if (deadlineMs < armedMs) {
       armedMs = deadlineMs;
-      replication.port().requestTick(deadlineMs - nowMs);
+      replication.port().schedule(deadlineMs - nowMs, ReplicationMessage.WaitTimedOut.INSTANCE);
     }
   }
 
@@ -116,6 +116,11 @@ final class WaitTracker {
 
   void tick(long nowMs) {
     waiters.tick(nowMs);
+    expire(nowMs);
+  }
+
+  /** Answers the clients whose deadline has passed, and starts the timer for the next deadline. */
+  void expire(long nowMs) {
     waiters.resolve(nowMs);
     if (nowMs >= armedMs) {
       armedMs = AckWaiters.FOREVER;

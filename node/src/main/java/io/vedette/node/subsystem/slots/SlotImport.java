@@ -64,6 +64,9 @@ final class SlotImport {
     /** Sends a heartbeat, which a master expects from every reader of its stream. */
     void sendHeartbeat();
 
+    /** Returns an applied batch to the link. */
+    void recycle(CommandBatch batch);
+
     /** Has {@link #slice} called soon, behind what clients want. */
     void requestSlice();
 
@@ -250,9 +253,6 @@ final class SlotImport {
 
   void onLink(LinkEvent event, long nowMs) {
     if (event.linkNumber() != link) {
-      if (event instanceof LinkEvent.Stream old) {
-        old.recycler().accept(old.batch());
-      }
       return;
     }
     switch (event) {
@@ -379,7 +379,7 @@ final class SlotImport {
     for (int i = 0; i < batch.size() && obstacle == null; i++) {
       obstacle = apply(batch, i);
     }
-    piece.recycler().accept(batch);
+    surroundings.recycle(batch);
     if (obstacle == null) {
       reachedOffset += bytes;
     } else {

@@ -4,6 +4,8 @@ import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.subsystem.replication.ReplicaProgress;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitFsync;
+import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitReplicas;
 import io.vedette.node.subsystem.replication.WaitRequest;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import java.util.ArrayDeque;
@@ -233,9 +235,9 @@ final class DurabilityWaits {
     needed += needed == 0 ? 0 : replication.replicas().attached().size() - members().size();
     long offset = replication.writtenOffset();
     long nowMs = copy.clock().monotonicMs();
-    replication.await(QUESTION, offset, needed, ASK_TIMEOUT_MS, nowMs);
+    replication.on(new AwaitReplicas(QUESTION, offset, needed, ASK_TIMEOUT_MS), nowMs);
     if (needsDisk) {
-      replication.waitAofTracker().await(QUESTION, offset, 1, needed, ASK_TIMEOUT_MS, nowMs);
+      replication.on(new AwaitFsync(QUESTION, offset, 1, needed, ASK_TIMEOUT_MS), nowMs);
     }
   }
 

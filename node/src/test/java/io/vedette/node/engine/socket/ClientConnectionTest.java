@@ -7,6 +7,7 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.vedette.node.engine.ConnectionOwner;
 import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardRig;
@@ -14,7 +15,7 @@ import io.vedette.transport.mux.MuxPorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A client that must authenticate, and does not wait for the answer. */
+/** Tests input that is pipelined behind a login, or behind the handover to another actor. */
 class ClientConnectionTest {
   private static final String LONG_SET =
       "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$20000\r\n" + "x".repeat(20_000) + "\r\n";
@@ -61,6 +62,56 @@ class ClientConnectionTest {
     receive(LONG_SET);
     runShard();
     assertThat(sent()).isEqualTo("-ERR Protocol error: unauthenticated bulk length");
+  }
+
+  @Test
+  void theNewOwnerReceivesAllInputBehindTheHandover() {
+    StringBuilder input = handOverAtLastsave();
+    receive("AUTH secret\r\nLASTSAVE\r\nSET a 1\r\n");
+    receive("PING\r\n*2\r\n$4\r\nEC");
+    runShard();
+    receive("HO\r\n$1\r\nx\r\n");
+    assertThat(shard.hasMessages()).isFalse();
+    assertThat(sent()).isEqualTo("+OK");
+    assertThat(input.toString().replace("\r\n", " "))
+        .isEqualTo("*3 $3 SET $1 a $1 1 *1 $4 PING *2 $4 ECHO $1 x ");
+  }
+
+  @Test
+  void inputThatWaitsForTheLoginIsHandedOverToo() {
+    StringBuilder input = handOverAtLastsave();
+    receive("AUTH secret\r\nLASTSAVE\r\n" + LONG_SET);
+    runShard();
+    assertThat(input).hasToString(LONG_SET);
+    assertThat(channel.config().isAutoRead()).isTrue();
+  }
+
+  @Test
+  void readingPausesWhileTheNewOwnerIsBehind() {
+    handOverAtLastsave();
+    receive("AUTH secret\r\nLASTSAVE\r\n");
+    runShard();
+    receive("\n".repeat(2 << 20));
+    assertThat(channel.config().isAutoRead()).isFalse();
+    rig.clients.sessions().iterator().next().socket().onInputHandled(2 << 20);
+    assertThat(channel.config().isAutoRead()).isTrue();
+  }
+
+  /** Makes LASTSAVE, which the rig lacks, hand the connection to an owner that records its input. */
+  private StringBuilder handOverAtLastsave() {
+    StringBuilder input = new StringBuilder();
+    ConnectionOwner owner =
+        new ConnectionOwner() {
+          @Override
+          public void onInput(byte[] bytes) {
+            input.append(new String(bytes, US_ASCII));
+          }
+
+          @Override
+          public void onWritable() {}
+        };
+    rig.commands.register("lastsave", x -> rig.clients.of(x.session()).handOver(owner));
+    return input;
   }
 
   private void receive(String bytes) {

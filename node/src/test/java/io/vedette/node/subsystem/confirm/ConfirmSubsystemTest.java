@@ -7,6 +7,7 @@ import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.metrics.CopyStatsSnapshot;
 import io.vedette.node.stats.InfoSection;
+import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -355,11 +356,7 @@ class ConfirmSubsystemTest {
     }
 
     void has(long offset) {
-      if (rig.replication.replicas().progress(id) != null) {
-        rig.replication
-            .requests()
-            .replconf(id, "127.0.0.1", null, List.of("ACK", Long.toString(offset)), rig.nowMs);
-      }
+      rig.replication.on(new ReplicaAck(id, offset, -1), rig.nowMs);
     }
 
     void leave() {

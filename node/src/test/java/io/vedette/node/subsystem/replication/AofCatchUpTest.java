@@ -2,6 +2,8 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.engine.ChildActorsAdapter;
+import io.vedette.node.engine.NullSocket;
 import io.vedette.node.engine.ReplicatedCommandExecutor;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
@@ -27,7 +29,6 @@ class AofCatchUpTest {
   private static final String HOST = "127.0.0.1";
 
   private final List<String> calls = new ArrayList<>();
-  private final Output output = new Output();
   private final Replication replication = replication();
 
   private Replication replication() {
@@ -54,7 +55,7 @@ class AofCatchUpTest {
               calls.add(method.getName());
               return switch (method.getName()) {
                 case "readFiles" -> fileFeed();
-                case "feed" -> feed();
+                case "openReplicaLink" -> link();
                 default -> null;
               };
             });
@@ -74,18 +75,8 @@ class AofCatchUpTest {
     };
   }
 
-  private ReplicationPort.Feed feed() {
-    return new ReplicationPort.Feed() {
-      @Override
-      public void wake() {
-        calls.add("wake");
-      }
-
-      @Override
-      public void stop() {
-        calls.add("stop feeding");
-      }
-    };
+  private ChildActorsAdapter.Child<ReplicaLinkMessage> link() {
+    return message -> calls.add(message.getClass().getSimpleName());
   }
 
   @BeforeEach
@@ -109,58 +100,37 @@ class AofCatchUpTest {
   private Optional<String> psync() {
     return replication
         .requests()
-        .psync(SESSION, HOST, output, replication.history().id(), 1, 1_000);
+        .psync(SESSION, HOST, NullSocket.INSTANCE, replication.history().id(), 1, 1_000);
   }
 
   @Test
-  void asksOnceThoughItsRequestIsRepeatedWhileTheFilesAreLookedAt() {
+  void readsNoFasterThanTheLinkSendsAndThenStreamsTheLog() {
     assertThat(psync()).isEmpty();
-    assertThat(psync()).contains("ERR this connection is already a replication link");
-    assertThat(calls).containsOnlyOnce("readFiles");
-    replication.replicas().onBacklog(new BacklogEvent.Covered(SESSION), 1_001);
-    assertThat(output.text.toString()).startsWith("+CONTINUE");
-    assertThat(psync()).contains("ERR this connection is already a replication link");
-    byte[] missing = new byte[(int) replication.log().firstOffset()];
-    replication.replicas().onBacklog(new BacklogEvent.Piece(SESSION, missing), 1_002);
-    assertThat(calls).containsSubsequence("readFiles", "pull", "stop reading", "feed", "wake");
-    assertThat(output.closed).isFalse();
+    assertThat(calls).containsExactly("openReplicaLink", "readFiles");
+    read(new BacklogEvent.Covered(SESSION));
+    assertThat(calls).containsSubsequence("Continue", "pull");
+    calls.clear();
+    int first = (int) ConnectedReplica.MAX_UNSENT_BYTES;
+    read(new BacklogEvent.Piece(SESSION, new byte[first]));
+    assertThat(calls).containsExactly("Payload");
+    replication.on(new ReplicationMessage.PayloadSent(SESSION, first), 1_001);
+    read(new BacklogEvent.Piece(SESSION, new byte[(int) replication.log().firstOffset() - first]));
+    assertThat(calls).containsExactly("Payload", "pull", "Payload", "stop reading", "StreamLog");
+  }
+
+  private void read(BacklogEvent event) {
+    replication.on(new ReplicationMessage.BacklogRead(event), 1_001);
   }
 
   @Test
   void leavesNothingBehindWhenItGoesMeanwhile() {
     assertThat(psync()).isEmpty();
     replication.disconnected(SESSION);
-    assertThat(calls).endsWith("stop reading");
-    replication.replicas().onBacklog(new BacklogEvent.Covered(SESSION), 1_001);
-    assertThat(output.text.toString()).isEmpty();
+    read(new BacklogEvent.Covered(SESSION));
+    assertThat(calls).endsWith("stop reading", "Close");
     long before = replication.log().firstOffset();
     writeMuch();
     assertThat(replication.log().firstOffset()).as("no reader holds it").isGreaterThan(before);
-  }
-
-  private static final class Output implements ReplicaOutput {
-    final StringBuilder text = new StringBuilder();
-    boolean closed;
-
-    @Override
-    public void send(byte[] bytes, int offset, int length) {
-      text.append(new String(bytes, offset, length, StandardCharsets.ISO_8859_1));
-    }
-
-    @Override
-    public boolean isWritable() {
-      return true;
-    }
-
-    @Override
-    public void close() {
-      closed = true;
-    }
-
-    @Override
-    public void closeAfterSending() {
-      closed = true;
-    }
   }
 
   private static final class Nothing implements ReplicatedCommandExecutor {

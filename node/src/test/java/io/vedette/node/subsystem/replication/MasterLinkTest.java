@@ -13,6 +13,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.control.LoopDispatchers;
 import io.vedette.node.engine.loop.EventLoops;
+import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Keyspace;
@@ -24,12 +25,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A link that fails where nobody expected it says so, whatever it was doing. */
+/** Tests the actor against a socket. It reports every failure, in any state, to its shard. */
 class MasterLinkTest {
   private static final String HANDSHAKE = "+PONG\r\n+OK\r\n+OK\r\n+OK\r\n+OK\r\n";
   private static final String SNAPSHOT = "+FULLRESYNC " + "1".repeat(40) + " 0\r\n$100\r\n";
@@ -104,12 +106,42 @@ class MasterLinkTest {
     }
   }
 
-  private void start(
+  @Test
+  void streamsAcknowledgesAndReusesTheBatchThatTheShardReturns() throws IOException {
+    try (ServerSocket master = master()) {
+      ActorRef<MasterLink.Message> link = start(endpoint(master), "", () -> null);
+      try (Socket connection = master.accept()) {
+        say(connection, HANDSHAKE + "+CONTINUE\r\n*1\r\n$4\r\nPING\r\n");
+        CommandBatch first = next(LinkEvent.Stream.class).batch();
+        link.tell(new MasterLink.Recycle(first));
+        link.tell(new MasterLink.Acknowledge(14, 3));
+        awaitInput(connection, "$3\r\nACK\r\n$2\r\n14\r\n$4\r\nFACK\r\n$1\r\n3\r\n");
+        say(connection, "*1\r\n$4\r\nPING\r\n");
+        CommandBatch second = next(LinkEvent.Stream.class).batch();
+        say(connection, "*1\r\n$4\r\nPING\r\n");
+        assertThat(List.of(second, next(LinkEvent.Stream.class).batch())).contains(first);
+        link.tell(new MasterLink.Stop());
+        shard.expectTerminated(link);
+        assertThat(isClosed(connection)).isTrue();
+      }
+    }
+  }
+
+  private static void awaitInput(Socket connection, String end) throws IOException {
+    connection.setSoTimeout(10_000);
+    StringBuilder input = new StringBuilder();
+    while (!input.toString().endsWith(end)) {
+      int next = connection.getInputStream().read();
+      assertThat(next).as("input so far: %s", input).isNotNegative();
+      input.append((char) next);
+    }
+  }
+
+  private ActorRef<MasterLink.Message> start(
       Endpoint master, String password, Supplier<MasterInput.SnapshotTarget> targets) {
     HandshakeSettings settings =
         new HandshakeSettings("", password, 1, "", "run", 0, SlotSet.NONE, "");
-    ActorRef<MasterLink.Message> link =
-        kit.spawn(
+    return kit.spawn(
             MasterLink.create(
                 new MasterLink.Environment(
                     new MasterLink.Sockets(loops.dialer(0), () -> false),
@@ -117,20 +149,22 @@ class MasterLinkTest {
                     targets,
                     () -> ""),
                 new MasterTarget(
-                    NUMBER, master, settings, PsyncDecision.NO_HISTORY, -1, false, 60_000)),
+                    NUMBER, master, settings, "1".repeat(40), 1, false, 60_000)),
             "link",
             DispatcherSelector.fromConfig(LoopDispatchers.name(0)));
-    assertThat(link).isNotNull();
   }
 
-  /** The reason of the link's last word. */
   private String lost() {
+    return next(LinkEvent.Lost.class).reason();
+  }
+
+  private <E extends LinkEvent> E next(Class<E> type) {
     LinkEvent event = shard.receiveMessage();
-    while (!(event instanceof LinkEvent.Lost)) {
+    while (!type.isInstance(event)) {
       event = shard.receiveMessage();
     }
     assertThat(event.linkNumber()).isEqualTo(NUMBER);
-    return ((LinkEvent.Lost) event).reason();
+    return type.cast(event);
   }
 
   private static ServerSocket master() throws IOException {

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
 import io.vedette.protocol.psync.Replconf;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ class ReplicaProgressTest {
   void isGivenUpWhenItAcknowledgesNoMore() {
     receivesSnapshot();
     assertThat(replica.isTimedOut(TIMEOUT_MS, 2 * TIMEOUT_MS)).isFalse();
-    replica.acknowledged(new Replconf.Acknowledge(0, -1), 0, 0);
+    replica.acknowledged(new ReplicaAck(1, 0, -1), 0, 0);
     assertThat(replica.isTimedOut(TIMEOUT_MS, TIMEOUT_MS + 1)).isTrue();
   }
 
@@ -38,7 +39,7 @@ class ReplicaProgressTest {
   void mayBeSilentIfItCameWithSync() {
     replica.withoutReplyLine();
     receivesSnapshot();
-    replica.acknowledged(new Replconf.Acknowledge(0, -1), 0, 0);
+    replica.acknowledged(new ReplicaAck(1, 0, -1), 0, 0);
     assertThat(replica.isTimedOut(TIMEOUT_MS, 2 * TIMEOUT_MS)).isFalse();
   }
 

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.store.command.ClientSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -84,15 +85,16 @@ final class ReplicationSimulation {
   void cutOne() {
     sockets.removeIf(socket -> socket.closed);
     if (!sockets.isEmpty()) {
-      sockets.get(random.nextInt(sockets.size())).close();
+      sockets.get(random.nextInt(sockets.size())).abort();
     }
   }
 
   /** One end of a connection: ordered, with delays, and nothing arrives after it is closed. */
-  final class Socket implements ReplicaOutput {
+  final class Socket implements ClientSocket {
     private static final int WRITABLE_BYTES = 2000;
     Consumer<byte[]> onBytes;
     Runnable onClosed;
+    Runnable onWritable = () -> {};
     private Socket peer;
     private boolean closed;
     private long arrivesMs;
@@ -105,7 +107,14 @@ final class ReplicationSimulation {
 
     @Override
     public void send(byte[] bytes, int offset, int length) {
-      if (closed || length == 0) {
+      for (int sent = 0, part; sent < length; sent += part) {
+        part = Math.min(length - sent, 1 + random.nextInt(400));
+        sendSegment(bytes, offset + sent, part);
+      }
+    }
+
+    private void sendSegment(byte[] bytes, int offset, int length) {
+      if (closed) {
         return;
       }
       byte[] copy = Arrays.copyOfRange(bytes, offset, offset + length);
@@ -119,7 +128,7 @@ final class ReplicationSimulation {
               peer.onBytes.accept(copy);
             }
             if (!closed && isWritable()) {
-              copies.values().forEach(c -> c.becameWritable(this));
+              onWritable.run();
             }
           });
     }
@@ -130,14 +139,14 @@ final class ReplicationSimulation {
     }
 
     @Override
-    public void close() {
+    public void abort() {
       closeOne(this);
       closeOne(peer);
     }
 
     @Override
-    public void closeAfterSending() {
-      after(Math.max(0, arrivesMs - nowMs), this::close);
+    public void close() {
+      after(Math.max(0, arrivesMs - nowMs), this::abort);
     }
 
     private void closeOne(Socket socket) {

@@ -9,10 +9,11 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.subsystem.replication.PersistenceReport.Mode;
 import io.vedette.node.subsystem.snapshot.FakeSnapshotSaver;
 import io.vedette.protocol.psync.MasterEpoch;
+import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotSet;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,14 +46,15 @@ class ShardPersistenceTest {
   }
 
   private void report(long applied, long fsynced, Mode mode, long saved, boolean isFailing) {
-    byte[] command =
-        new PersistenceReport(mode, saved, isFailing).acknowledgement(applied, fsynced);
-    List<String> arguments =
-        Arrays.stream(new String(command, US_ASCII).split("\r\n"))
-            .filter(line -> !line.startsWith("*") && !line.startsWith("$"))
-            .skip(1)
-            .toList();
-    assertThat(replconf(arguments)).as("a reply would corrupt the stream").isEmpty();
+    receive(new PersistenceReport(mode, saved, isFailing).acknowledgement(applied, fsynced));
+  }
+
+  private void receive(byte[] acknowledgement) {
+    try {
+      rig.replication.on(new ReplicaInput(SESSION).parse(acknowledgement), rig.nowMs);
+    } catch (ProtocolException e) {
+      throw new AssertionError(e);
+    }
   }
 
   @Test
@@ -84,9 +86,9 @@ class ShardPersistenceTest {
   void aReplicaOfAnOlderReleaseCountsByItsAcknowledgement() {
     long offset = writeWithCopy();
     assertThat(persistence.isPersisted(offset, -1, 1)).isFalse();
-    replconf(List.of("ACK", "" + offset));
+    receive(Replconf.acknowledgement(offset, -1));
     assertThat(persistence.isPersisted(offset, -1, 1)).isTrue();
-    replconf(List.of("ACK", "" + offset, "FACK", "0"));
+    receive(Replconf.acknowledgement(offset, 0));
     assertThat(persistence.isPersisted(offset, -1, 1)).isFalse();
   }
 
@@ -117,7 +119,7 @@ class ShardPersistenceTest {
   @Test
   void aReplicaOutsideTheShardDoesNotCount() {
     long offset = writeWithReplica("listening-port", "7001");
-    replconf(List.of("ACK", "" + offset));
+    receive(Replconf.acknowledgement(offset, -1));
     assertThat(persistence.isPersisted(offset, -1, 1)).isFalse();
   }
 
@@ -126,12 +128,12 @@ class ShardPersistenceTest {
     persistence.attach(saver);
     rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
     LinkEvent.Origin origin = new LinkEvent.Origin(MasterEpoch.NONE, List.of(), -1);
-    rig.replication.onLink(new LinkEvent.Continued(1, null, origin), rig.nowMs);
+    rig.replication.replicaRole().onLink(new LinkEvent.Continued(1, null, origin), rig.nowMs);
     assertThat(rig.asked.toString()).contains("mode=SNAPSHOT, savedOffset=-1");
     CommandBatch batch = new CommandBatch();
     batch.addCommand(
         Stream.of("REPLCONF", "GETACK", "SAVE:12").map(word -> word.getBytes(US_ASCII)).toList());
-    rig.replication.onLink(new LinkEvent.Stream(1, batch, done -> {}), rig.nowMs);
+    rig.replication.replicaRole().onLink(new LinkEvent.Stream(1, batch), rig.nowMs);
     saver.complete();
     rig.replication.tick(rig.nowMs);
     assertThat(rig.asked.getLast()).contains("mode=SNAPSHOT, savedOffset=12");

@@ -1,13 +1,14 @@
 package io.vedette.node.subsystem.replication;
 
+import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.engine.ReplicatedCommandExecutor;
-import io.vedette.node.log.LogReader;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.store.command.ClientSocket;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
@@ -15,9 +16,7 @@ import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotLoader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 
 /**
@@ -34,7 +33,6 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
 
   final List<String> notes = new ArrayList<>();
   private final ReplicationSimulation world;
-  private final Map<Long, ReplicationSimulation.Socket> sessions = new HashMap<>();
   private ReplicationSimulation.Socket masterSocket;
 
   SimCopy(ReplicationSimulation world, int port) {
@@ -126,19 +124,14 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
   }
 
   private void event(LinkEvent event) {
-    world.after(0, () -> replication.onLink(event, world.nowMs));
+    schedule(0, new ReplicationMessage.FromMaster(event));
   }
 
   private void accept(ReplicationSimulation.Socket socket) {
     long id = world.nextId();
-    sessions.put(id, socket);
     RequestParser parser = new RequestParser();
     CommandBatch[] receiving = {new CommandBatch()};
-    socket.onClosed =
-        () -> {
-          sessions.remove(id);
-          replication.disconnected(id);
-        };
+    socket.onClosed = () -> replication.disconnected(id);
     socket.onBytes =
         bytes -> {
           receiving[0].append(bytes, 0, bytes.length);
@@ -155,15 +148,6 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
           }
           replication.afterBatch();
         };
-  }
-
-  void becameWritable(ReplicationSimulation.Socket socket) {
-    sessions.forEach(
-        (id, mine) -> {
-          if (mine == socket) {
-            replication.writable(id);
-          }
-        });
   }
 
   private void request(
@@ -197,7 +181,7 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
   public void disconnectFromMaster() {
     if (masterSocket != null) {
       masterSocket.onClosed = () -> {};
-      masterSocket.close();
+      masterSocket.abort();
       masterSocket = null;
     }
   }
@@ -227,34 +211,26 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
   }
 
   @Override
-  public Feed feed(ReplicaProgress progress, ReplicaOutput output, byte[] first) {
-    world.after(0, () -> output.send(first, 0, first.length));
-    LogReader reader = progress.reader();
-    boolean[] stopped = new boolean[1];
-    Runnable pump =
-        () -> {
-          while (!stopped[0] && output.isWritable() && reader.readable() > 0) {
-            int n = Math.min(reader.readable(), 1 + world.random.nextInt(400));
-            output.send(reader.array(), reader.from(), n);
-            reader.advance(n);
-          }
-        };
-    return new Feed() {
-      @Override
-      public void wake() {
-        world.after(0, pump);
-      }
-
-      @Override
-      public void stop() {
-        stopped[0] = true;
-      }
-    };
+  public void recycle(CommandBatch batch) {
+    // The simulated link does not reuse batches.
   }
 
   @Override
-  public void requestTick(long delayMs) {
-    world.after(delayMs, () -> replication.tick(world.nowMs));
+  public ChildActorsAdapter.Child<ReplicaLinkMessage> openReplicaLink(long sessionId, ClientSocket socket) {
+    ReplicaLinkCore core = new ReplicaLinkCore(sessionId, socket, message -> schedule(0, (ReplicationMessage) message));
+    ChildActorsAdapter.Child<ReplicaLinkMessage> link = message -> world.after(0, () -> core.on(message));
+    ReplicationSimulation.Socket owned = (ReplicationSimulation.Socket) socket;
+    owned.onBytes = bytes -> link.tell(new ReplicaLinkMessage.Received(bytes));
+    owned.onWritable = () -> link.tell(ReplicaLinkMessage.Writable.INSTANCE);
+    return link;
+  }
+
+  @Override
+  public void schedule(long delayMs, ReplicationMessage message) {
+    world.after(delayMs, () -> {
+      replication.on(message, world.nowMs);
+      replication.afterBatch();
+    });
   }
 
   @Override
@@ -308,13 +284,13 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
 
     @Override
     public void stream(CommandBatch batch) {
-      event(new LinkEvent.Stream(number, batch, b -> {}));
+      event(new LinkEvent.Stream(number, batch));
     }
 
     @Override
     public void failed(String reason) {
       socket.onClosed = () -> {};
-      socket.close();
+      socket.abort();
       event(new LinkEvent.Lost(number, reason));
     }
   }

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.engine.NullSocket;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbException;
@@ -24,7 +25,7 @@ class SnapshotTransferTest {
   private static final String HEADER = "$EOF:" + MARK + "\r\n";
 
   private final Keyspace keyspace = keyspace();
-  private final Replica replica = new Replica();
+  private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
 
   private static Keyspace keyspace() {
     return new Keyspace(16, new Random(7), (database, key) -> {});
@@ -43,8 +44,10 @@ class SnapshotTransferTest {
   private SnapshotTransfer begin() {
     ReplicaProgress progress = new ReplicaProgress(1, "here", 0);
     progress.announced(new Replconf.Capability("eof"));
+    ConnectedReplica replica = new ConnectedReplica(progress, NullSocket.INSTANCE);
+    replica.setLink(message -> sent.writeBytes(((ReplicaLinkMessage.Payload) message).bytes()));
     return SnapshotTransfer.begin(
-            List.of(new SnapshotTransfer.Recipient(progress, replica)),
+            List.of(replica),
             MARK,
             new KeyspaceSnapshots(keyspace, () -> false, () -> 0),
             new SnapshotIdentity("a".repeat(40), 7, 0, 2),
@@ -57,7 +60,7 @@ class SnapshotTransferTest {
   private Keyspace load() throws RdbException {
     Keyspace loaded = keyspace();
     RdbReader reader = new RdbReader(new SnapshotLoader(loaded));
-    byte[] bytes = replica.got.toByteArray();
+    byte[] bytes = sent.toByteArray();
     int from = HEADER.length();
     assertThat(new String(bytes, 0, from, StandardCharsets.US_ASCII)).isEqualTo(HEADER);
     assertThat(reader.feed(bytes, from, bytes.length - from))
@@ -72,8 +75,8 @@ class SnapshotTransferTest {
     transfer.announce();
     int before = 0;
     while (transfer.slice()) {
-      assertThat(replica.got.size() - before).isLessThan(3 * VALUE_BYTES);
-      before = replica.got.size();
+      assertThat(sent.size() - before).isLessThan(3 * VALUE_BYTES);
+      before = sent.size();
     }
     assertThat(load().digest(Types::value)).isEqualTo(keyspace.digest(Types::value));
   }
@@ -84,35 +87,11 @@ class SnapshotTransferTest {
     byte[] script = "-- \u00ff ".repeat(VALUE_BYTES).getBytes(StandardCharsets.ISO_8859_1);
     keyspace.scripts().add(script, true);
     SnapshotTransfer transfer = begin();
-    assertThat(replica.got.size()).isZero();
+    assertThat(sent.size()).isZero();
     transfer.announce();
     while (transfer.slice()) {
-      assertThat(replica.got.size()).isPositive();
+      assertThat(sent.size()).isPositive();
     }
     assertThat(load().scripts().all().getFirst().source()).isEqualTo(script);
-  }
-
-  private static final class Replica implements ReplicaOutput {
-    private final ByteArrayOutputStream got = new ByteArrayOutputStream();
-
-    @Override
-    public void send(byte[] bytes, int offset, int length) {
-      got.write(bytes, offset, length);
-    }
-
-    @Override
-    public boolean isWritable() {
-      return true;
-    }
-
-    @Override
-    public void close() {
-      throw new AssertionError("closed");
-    }
-
-    @Override
-    public void closeAfterSending() {
-      throw new AssertionError("closed");
-    }
   }
 }

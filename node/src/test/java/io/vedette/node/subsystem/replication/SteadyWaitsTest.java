@@ -32,7 +32,7 @@ class SteadyWaitsTest {
   private void writeAndWait() {
     master.write(0, "key", "value");
     long offset = master.replication.writtenOffset();
-    master.replication.await(waiting, offset, 1, 0, world.nowMs);
+    master.replication.on(new ReplicationMessage.AwaitReplicas(waiting, offset, 1, 0), world.nowMs);
     master.replication.afterBatch();
   }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
 import io.vedette.protocol.psync.MasterEpoch;
-import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RequestParser;
@@ -36,10 +36,10 @@ class WaitAofTest {
     assertThat(client.send("WAITAOF 1 0 0")).isEmpty();
     assertThat(disk.wanted).isEqualTo(rig.log.offset());
     disk.durable = rig.log.offset() - 1;
-    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
+    rig.replication.onDurabilityChanged(rig.nowMs);
     assertThat(client.take()).isEmpty();
     disk.durable = rig.log.offset();
-    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
+    rig.replication.onDurabilityChanged(rig.nowMs);
     assertThat(client.take()).isEqualTo("*2 :1 :0");
     assertThat(client.send("WAITAOF 1 0 0")).isEqualTo("*2 :1 :0");
   }
@@ -73,11 +73,11 @@ class WaitAofTest {
       assertThat(other.send("WAITAOF 0 1 1000")).isEmpty();
       rig.nowMs += 10;
     }
-    assertThat(rig.asked).containsOnlyOnce("requestTick[1000]").doesNotContain("requestTick[990]");
+    assertThat(rig.asked).containsOnlyOnce("schedule[1000, INSTANCE]").doesNotContain("schedule[990, INSTANCE]");
     rig.nowMs += 970;
-    rig.replication.tick(rig.nowMs);
+    rig.replication.on(ReplicationMessage.WaitTimedOut.INSTANCE, rig.nowMs);
     assertThat(client.take()).isEqualTo("*2 :0 :0");
-    assertThat(rig.asked).as("for the next").contains("requestTick[10]");
+    assertThat(rig.asked).as("for the next").contains("schedule[10, INSTANCE]");
   }
 
   @Test
@@ -92,10 +92,10 @@ class WaitAofTest {
     long asked = rig.log.offset();
     rig.asked.clear();
     disk.durable = asked / 2;
-    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
+    rig.replication.onDurabilityChanged(rig.nowMs);
     disk.durable = asked;
-    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
-    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
+    rig.replication.onDurabilityChanged(rig.nowMs);
+    rig.replication.onDurabilityChanged(rig.nowMs);
     assertThat(rig.asked)
         .containsExactly(
             "acknowledgeToMaster[" + asked + ", " + asked / 2 + "]",
@@ -112,13 +112,13 @@ class WaitAofTest {
         rig.nowMs);
     disk.isReplacing = true;
     getAckFsync(following);
-    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
+    rig.replication.onDurabilityChanged(rig.nowMs);
     long asked = rig.log.offset();
     assertThat(disk.wanted).isEqualTo(asked);
     rig.asked.clear();
     disk.isReplacing = false;
     disk.durable = asked;
-    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
+    rig.replication.onDurabilityChanged(rig.nowMs);
     assertThat(rig.asked).containsExactly("acknowledgeToMaster[" + asked + ", " + asked + "]");
   }
 
@@ -133,18 +133,18 @@ class WaitAofTest {
     } catch (ProtocolException e) {
       throw new AssertionError(e);
     }
-    following.onLink(new LinkEvent.Stream(1, batch, done -> {}), rig.nowMs);
+    following.onLink(new LinkEvent.Stream(1, batch), rig.nowMs);
   }
 
   @Test
   void aReplicaMayTakeBackWhatItSaidOfItsDisk() {
     ReplicaProgress replica = new ReplicaProgress(1, "127.0.0.1", 0);
     replica.startPartialResync(rig.log.read(0), 0);
-    replica.acknowledged(new Replconf.Acknowledge(90, 80), 100, 1);
+    replica.acknowledged(new ReplicaAck(1, 90, 80), 100, 1);
     assertThat(replica.fsyncedOffset()).isEqualTo(80);
-    replica.acknowledged(new Replconf.Acknowledge(95, 200), 100, 2);
+    replica.acknowledged(new ReplicaAck(1, 95, 200), 100, 2);
     assertThat(replica.fsyncedOffset()).as("not beyond the log").isEqualTo(100);
-    replica.acknowledged(new Replconf.Acknowledge(95, -1), 100, 3);
+    replica.acknowledged(new ReplicaAck(1, 95, -1), 100, 3);
     assertThat(replica.fsyncedOffset()).isEqualTo(ReplicaProgress.UNKNOWN);
     assertThat(replica.appliedOffset()).isEqualTo(95);
   }

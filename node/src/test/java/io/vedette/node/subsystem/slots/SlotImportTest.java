@@ -54,6 +54,9 @@ class SlotImportTest {
         }
 
         @Override
+        public void recycle(CommandBatch batch) {}
+
+        @Override
         public void sendHeartbeat() {}
 
         @Override
@@ -126,7 +129,7 @@ class SlotImportTest {
     } catch (ProtocolException e) {
       throw new IllegalArgumentException(e);
     }
-    copying.onLink(new LinkEvent.Stream(link, batch, done -> {}), rig.shard.nowMs);
+    copying.onLink(new LinkEvent.Stream(link, batch), rig.shard.nowMs);
   }
 
   private static String resp(String... words) {

@@ -46,6 +46,9 @@ public interface ClientSocket {
     return null;
   }
 
+  /** Reports that the actor that has taken over the connection has handled this much input. */
+  default void onInputHandled(int bytes) {}
+
   /** Bytes of replies that have not left yet. */
   default long outputBytes() {
     return 0;

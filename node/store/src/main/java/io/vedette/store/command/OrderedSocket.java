@@ -151,6 +151,11 @@ public final class OrderedSocket implements ClientSocket {
   }
 
   @Override
+  public void onInputHandled(int bytes) {
+    connection.onInputHandled(bytes);
+  }
+
+  @Override
   public long outputBytes() {
     return waitingBytes + connection.outputBytes();
   }

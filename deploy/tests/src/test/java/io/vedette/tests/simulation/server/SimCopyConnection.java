@@ -26,6 +26,10 @@ final class SimCopyConnection implements SimSocket.Handler, ClientSocket {
 
   @Override
   public void onBytes(byte[] bytes) {
+    if (client.owner() != null) {
+      client.owner().onInput(bytes);
+      return;
+    }
     reader
         .read(bytes)
         .ifPresent(

@@ -1,7 +1,7 @@
 package io.vedette.tests.simulation.server;
 
 import io.vedette.node.engine.ChildActorsAdapter;
-import io.vedette.node.engine.ShardMessage;
+import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.node.subsystem.replication.LinkEvent;
 import io.vedette.node.subsystem.replication.MasterHandshake;
 import io.vedette.node.subsystem.replication.MasterInput;
@@ -17,7 +17,7 @@ import io.vedette.store.snapshot.SnapshotLoader;
 import io.vedette.tests.simulation.world.SimSocket;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The receiving end of a replication or slot migration connection, with the real handshake and
@@ -30,7 +30,7 @@ final class SimMasterLink
   private final SimCopy copy;
   private final MasterTarget target;
   private final int number;
-  private final Consumer<LinkEvent> listener;
+  private final Function<LinkEvent, SubsystemMessage> toMessage;
   private final MasterInput input;
   private final SimSocket socket;
   private final Deque<byte[]> unread = new ArrayDeque<>();
@@ -38,11 +38,11 @@ final class SimMasterLink
   private boolean isOver;
   private long heardMs;
 
-  SimMasterLink(SimCopy copy, MasterTarget target, Consumer<LinkEvent> listener) {
+  SimMasterLink(SimCopy copy, MasterTarget target, Function<LinkEvent, SubsystemMessage> toMessage) {
     this.copy = copy;
     this.target = target;
     this.number = target.number();
-    this.listener = listener;
+    this.toMessage = toMessage;
     MasterHandshake handshake =
         new MasterHandshake(
             target.settings(), target.askId(), target.askOffset(), target.takeOver());
@@ -67,7 +67,7 @@ final class SimMasterLink
   }
 
   private void report(LinkEvent event) {
-    copy.tell(new ShardMessage.DataTask(0, () -> listener.accept(event)));
+    copy.tell(toMessage.apply(event));
   }
 
   @Override
@@ -86,6 +86,7 @@ final class SimMasterLink
         isReading = read.on();
         drain();
       }
+      case MasterLink.Recycle _ -> {}
       case MasterLink.Stop _ -> {
         isOver = true;
         socket.close();
@@ -150,7 +151,7 @@ final class SimMasterLink
 
   @Override
   public void stream(CommandBatch batch) {
-    report(new LinkEvent.Stream(number, batch, _ -> {}));
+    report(new LinkEvent.Stream(number, batch));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.vedette.tests.simulation.server;
 
 import io.vedette.node.engine.ChildActorsAdapter;
-import io.vedette.node.log.LogReader;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReader;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReaderAccess;
 import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
@@ -9,15 +8,21 @@ import io.vedette.node.subsystem.aof.backlog.BacklogRange;
 import io.vedette.node.subsystem.replication.MasterConnector;
 import io.vedette.node.subsystem.replication.MasterLink;
 import io.vedette.node.subsystem.replication.MasterTarget;
-import io.vedette.node.subsystem.replication.ReplicaOutput;
-import io.vedette.node.subsystem.replication.ReplicaProgress;
+import io.vedette.node.subsystem.replication.ReplicaLinkCore;
+import io.vedette.node.subsystem.replication.ReplicaLinkMessage;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.ReplicationMessage;
 import io.vedette.node.subsystem.replication.ReplicationPort;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.ClientSocket;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Connects the real {@link Replication} of a copy to the simulated network and disk. */
 final class SimReplicationPort implements ReplicationPort {
+  /** The event loop polls its sockets before it runs a timer, even one without a delay. */
+  private static final long MIN_DELAY_US = 20;
+
   private final SimCopy copy;
   private final MasterConnector masters;
   private Optional<ChildActorsAdapter.Child<MasterLink.Message>> link = Optional.empty();
@@ -27,16 +32,12 @@ final class SimReplicationPort implements ReplicationPort {
     this.masters = masters;
   }
 
-  private Replication replication() {
-    return copy.parts().replication();
-  }
-
   @Override
   public void connectToMaster(MasterTarget target) {
     disconnectFromMaster();
     link =
         Optional.of(
-            masters.connect(target, event -> replication().onLink(event, copy.monotonicMs())));
+            masters.connect(target, ReplicationMessage.FromMaster::new));
   }
 
   @Override
@@ -61,9 +62,14 @@ final class SimReplicationPort implements ReplicationPort {
   }
 
   @Override
-  public Feed feed(ReplicaProgress progress, ReplicaOutput output, byte[] first) {
-    copy.node().execute(() -> output.send(first, 0, first.length));
-    return new LogFeed(progress.reader(), output);
+  public void recycle(CommandBatch batch) {
+    // SimMasterLink does not reuse batches.
+  }
+
+  @Override
+  public ChildActorsAdapter.Child<ReplicaLinkMessage> openReplicaLink(long sessionId, ClientSocket socket) {
+    ReplicaLinkCore core = new ReplicaLinkCore(sessionId, socket, copy::tell);
+    return message -> copy.node().execute(() -> core.on(message));
   }
 
   @Override
@@ -72,8 +78,8 @@ final class SimReplicationPort implements ReplicationPort {
   }
 
   @Override
-  public void requestTick(long delayMs) {
-    copy.after(delayMs * 1000, () -> replication().tick(copy.monotonicMs()));
+  public void schedule(long delayMs, ReplicationMessage message) {
+    copy.node().schedule(Math.max(MIN_DELAY_US, delayMs * 1000), () -> copy.tell(message));
   }
 
   @Override
@@ -89,45 +95,6 @@ final class SimReplicationPort implements ReplicationPort {
   @Override
   public void logInfo(String text) {
     copy.node().scheduler().trace(() -> copy + " " + text);
-  }
-
-  /** Sends the replication log to one replica. */
-  private final class LogFeed implements Feed {
-    private final LogReader reader;
-    private final ReplicaOutput output;
-    private boolean isWoken;
-    private boolean isStopped;
-
-    LogFeed(LogReader reader, ReplicaOutput output) {
-      this.reader = reader;
-      this.output = output;
-    }
-
-    @Override
-    public void wake() {
-      if (!isWoken) {
-        isWoken = true;
-        copy.node().execute(this::pump);
-      }
-    }
-
-    @Override
-    public void stop() {
-      isStopped = true;
-    }
-
-    private void pump() {
-      isWoken = false;
-      while (!isStopped && reader.readable() > 0) {
-        int length = reader.readable();
-        if (reader.pages() == null) {
-          output.send(reader.array(), reader.from(), length);
-        } else {
-          output.send(reader.pages(), reader.from(), length);
-        }
-        reader.advance(length);
-      }
-    }
   }
 
   /** Reads the part of the stream that a replica needs from the append-only file. */
@@ -162,7 +129,7 @@ final class SimReplicationPort implements ReplicationPort {
     }
 
     private void report(BacklogEvent event) {
-      copy.after(0, () -> replication().replicas().onBacklog(event, copy.monotonicMs()));
+      schedule(0, new ReplicationMessage.BacklogRead(event));
     }
   }
 }
