@@ -19,6 +19,7 @@ import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.view.CopyInfo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -207,6 +208,32 @@ class ReplicationIT {
       Reply written = client.call("SET", "k", "v");
       client.call("CONFIG", "SET", "min-replicas-to-write", "0");
       assertThat(written).isEqualTo(new Reply.Text("OK"));
+    }
+  }
+
+  @Test
+  void theLinkReadsAcknowledgmentsBehindPsyncAndRefusesOtherCommands() throws IOException {
+    try (RespClient client = connect(vedette.address());
+        RespClient replica = connect(vedette.address())) {
+      // The first PSYNC creates the backlog.
+      follow(secondVedette.address(), vedette.address());
+      client.call("SET", "k", "v");
+      Map<String, String> master = info(vedette.address(), "replication");
+      long offset = count(master, "master_repl_offset");
+      replica.send("PSYNC", master.get("master_replid"), Long.toString(offset + 1));
+      replica.send(("\nREPLCONF ACK " + offset + " FA").getBytes(StandardCharsets.US_ASCII));
+      replica.flush();
+      assertThat(replica.read().text()).isEqualTo("CONTINUE");
+      replica.send(("CK " + offset + "\r\n").getBytes(StandardCharsets.US_ASCII));
+      replica.flush();
+      assertThat(client.call("WAITAOF", "0", "1", "0").items().getLast())
+          .isEqualTo(new Reply.Number(1));
+      String list = client.call("CLIENT", "LIST", "TYPE", "replica").text();
+      assertThat(list.lines().toList().getFirst()).contains(" flags=S ", " cmd=replconf ");
+      replica.send("SET", "k", "from the replica");
+      replica.flush();
+      assertThat(replica.input().readAllBytes()).asString().doesNotContain("+OK");
+      assertThat(client.call("GET", "k").text()).isEqualTo("v");
     }
   }
 

@@ -108,6 +108,8 @@ final class ReplicationSimulation {
     @Override
     public void send(byte[] bytes, int offset, int length) {
       for (int sent = 0, part; sent < length; sent += part) {
+        // The bandwidth is limited, so a long write arrives over several milliseconds.
+        arrivesMs += sent == 0 ? 0 : random.nextInt(2);
         part = Math.min(length - sent, 1 + random.nextInt(400));
         sendSegment(bytes, offset + sent, part);
       }
