@@ -44,7 +44,8 @@ import java.util.Optional;
  * <p>A client may close or half-close its connection at any time. Commands that it already sent are
  * still executed, and replies are sent for as long as it accepts them.
  *
- * <p>After {@link ClientInputQueue#handOver}, the input goes unparsed to the connection's new owner.
+ * <p>After {@link ClientInputQueue#handOver}, the input goes unparsed to the connection's new
+ * owner.
  */
 final class ClientConnection extends ChannelInboundHandlerAdapter implements ClientSocket {
   /** Unexecuted input at which reading from the client stops. */

@@ -128,7 +128,9 @@ public final class ProxyHandlers {
       wait.needed = Math.min(follow, control.copies() / 2);
       replicas = wait.needed;
     }
-    replication.on(new AwaitReplicas(wait, replication.offset(), (int) replicas, timeoutMs), clock.monotonicMs());
+    replication.on(
+        new AwaitReplicas(wait, replication.offset(), (int) replicas, timeoutMs),
+        clock.monotonicMs());
     x.reply().ok();
     wait.answered(x.reply());
   }
@@ -149,7 +151,8 @@ public final class ProxyHandlers {
     }
     ProxyWait wait = new ProxyWait(x.session(), id, true);
     replication.on(
-        new AwaitFsync(wait, replication.offset(), (int) local, (int) replicas, timeoutMs), clock.monotonicMs());
+        new AwaitFsync(wait, replication.offset(), (int) local, (int) replicas, timeoutMs),
+        clock.monotonicMs());
     x.reply().ok();
     wait.answered(x.reply());
   }

@@ -19,7 +19,8 @@ final class AofCatchUp {
    * @param from what the replica has
    * @param behind where memory begins; the catch-up's until it is {@linkplain #covered covered}
    */
-  AofCatchUp(long from, LogReader behind, ConnectedReplica replica, ReplicationPort.FileFeed files) {
+  AofCatchUp(
+      long from, LogReader behind, ConnectedReplica replica, ReplicationPort.FileFeed files) {
     this.from = from;
     this.behind = behind;
     this.replica = replica;

@@ -137,7 +137,11 @@ final class FullResyncs {
 
   private void begins(ConnectedReplica member, SnapshotIdentity identity, long nowMs) {
     begun++;
-    member.link().tell(new ReplicaLinkMessage.FullResync(identity.replicationId(), identity.offsetBytes(), member.progress.cameWithSync()));
+    member
+        .link()
+        .tell(
+            new ReplicaLinkMessage.FullResync(
+                identity.replicationId(), identity.offsetBytes(), member.progress.cameWithSync()));
     member.progress.onSnapshotStarted(log.read(log.offset()), nowMs);
   }
 

@@ -29,8 +29,8 @@ import java.util.function.Supplier;
  *
  * <p>It runs on the shard's event loop, so events and acknowledged offsets stay in order.
  *
- * <p>Supervision: stop. A restarted link would ask for the stream from an outdated offset. A failure
- * closes the connection and is reported as {@code Lost}; the shard then starts a new link.
+ * <p>Supervision: stop. A restarted link would ask for the stream from an outdated offset. A
+ * failure closes the connection and is reported as {@code Lost}; the shard then starts a new link.
  */
 public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Message> {
   /** A message to the link. */
@@ -112,7 +112,8 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
 
   /** Creates a link. Spawn it on the shard's dispatcher. */
   public static Behavior<Message> create(Environment environment, MasterTarget target) {
-    return Behaviors.supervise(connecting(environment, target)).onFailure(SupervisorStrategy.stop());
+    return Behaviors.supervise(connecting(environment, target))
+        .onFailure(SupervisorStrategy.stop());
   }
 
   private static Behavior<Message> connecting(Environment environment, MasterTarget target) {

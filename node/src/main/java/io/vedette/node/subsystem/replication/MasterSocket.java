@@ -9,7 +9,8 @@ import io.vedette.store.command.ClientSocket;
  *
  * @param fileDescriptor -1 if it has none
  */
-record MasterSocket(int fileDescriptor, ChildActorsAdapter.Child<MasterLink.Message> link) implements ClientSocket {
+record MasterSocket(int fileDescriptor, ChildActorsAdapter.Child<MasterLink.Message> link)
+    implements ClientSocket {
   private static final MasterLink.Closed KILLED = new MasterLink.Closed("closed by a client");
 
   @Override

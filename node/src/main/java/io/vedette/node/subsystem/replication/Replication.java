@@ -36,8 +36,8 @@ import java.util.random.RandomGenerator;
  * </pre>
  *
  * <p>Call {@link #on} for each {@link ReplicationMessage}, {@link #append} for every write, {@link
- * #afterBatch} after each message of any kind, and {@link #tick} at least every 100 ms.
- * Times are monotonic milliseconds. Confined to the shard's thread.
+ * #afterBatch} after each message of any kind, and {@link #tick} at least every 100 ms. Times are
+ * monotonic milliseconds. Confined to the shard's thread.
  */
 public final class Replication implements WriteStream {
   private static final byte[] PING = CommandText.of("PING");

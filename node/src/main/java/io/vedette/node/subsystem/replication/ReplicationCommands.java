@@ -137,20 +137,22 @@ public final class ReplicationCommands {
     session.kind(ClientKind.REPLICA);
     ChildActorsAdapter.Child<ReplicaLinkMessage> link = replication.replicas().link(session.id());
     CommandSpec replconf = copy.commands().table().find("replconf");
-    copy.clients().of(session).handOver(
-        new ConnectionOwner() {
-          @Override
-          public void onInput(byte[] bytes) {
-            // CLIENT LIST shows the last command and the idle time.
-            session.onCommandStart(replconf, copy.clock().wallMs());
-            link.tell(new ReplicaLinkMessage.Received(bytes));
-          }
+    copy.clients()
+        .of(session)
+        .handOver(
+            new ConnectionOwner() {
+              @Override
+              public void onInput(byte[] bytes) {
+                // CLIENT LIST shows the last command and the idle time.
+                session.onCommandStart(replconf, copy.clock().wallMs());
+                link.tell(new ReplicaLinkMessage.Received(bytes));
+              }
 
-          @Override
-          public void onWritable() {
-            link.tell(ReplicaLinkMessage.Writable.INSTANCE);
-          }
-        });
+              @Override
+              public void onWritable() {
+                link.tell(ReplicaLinkMessage.Writable.INSTANCE);
+              }
+            });
   }
 
   private void replconf(Execution x) {
@@ -235,7 +237,8 @@ public final class ReplicationCommands {
             session,
             () -> waiting.resolved(waits.locally(offset), waits.onReplicas(offset)),
             waiting::failed));
-    replication.on(new ReplicationMessage.AwaitFsync(waiting, offset, local, wanted, number[2]), nowMs);
+    replication.on(
+        new ReplicationMessage.AwaitFsync(waiting, offset, local, wanted, number[2]), nowMs);
   }
 
   /** Takes the client out of those who wait, then answers it. */

@@ -43,7 +43,9 @@ public final class ReplicationPortAdapter implements ReplicationPort {
    * @param toMessage wraps each event of a link in a message to the shard
    */
   public static MasterLink.Environment links(
-      ShardCopyContext copy, MasterLink.Sockets sockets, Function<LinkEvent, SubsystemMessage> toMessage) {
+      ShardCopyContext copy,
+      MasterLink.Sockets sockets,
+      Function<LinkEvent, SubsystemMessage> toMessage) {
     return new MasterLink.Environment(
         sockets,
         event -> copy.ports().inbox().tell(toMessage.apply(event)),
@@ -111,8 +113,11 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   }
 
   @Override
-  public ChildActorsAdapter.Child<ReplicaLinkMessage> openReplicaLink(long sessionId, ClientSocket socket) {
-    return ports.children().spawn(
+  public ChildActorsAdapter.Child<ReplicaLinkMessage> openReplicaLink(
+      long sessionId, ClientSocket socket) {
+    return ports
+        .children()
+        .spawn(
             ReplicaLink.create(new ReplicaLinkCore(sessionId, socket, ports.inbox())),
             "replica-link-" + sessionId,
             DispatcherSelector.sameAsParent());
@@ -120,7 +125,8 @@ public final class ReplicationPortAdapter implements ReplicationPort {
 
   @Override
   public FileFeed readFiles(BacklogRange range) {
-    Consumer<BacklogEvent> backlog = event -> ports.inbox().tell(new ReplicationMessage.BacklogRead(event));
+    Consumer<BacklogEvent> backlog =
+        event -> ports.inbox().tell(new ReplicationMessage.BacklogRead(event));
     ChildActorsAdapter.Child<BacklogActor.Command> reader =
         ports.children().spawn(BacklogActor.create(range, backlog), DispatcherSelector.blocking());
     return new FileFeed() {

@@ -73,15 +73,17 @@ public final class ReplicationSubsystem implements Subsystem {
     replication.onMasterChange(
         master -> copy.subsystems().forEach(part -> part.onMasterChanged(master)));
     copy.clients().onLeave(session -> replication.disconnected(session.id()));
-    copy.messages().register(ReplicationMessage.class, message -> replication.on(message, copy.clock().monotonicMs()));
+    copy.messages()
+        .register(
+            ReplicationMessage.class,
+            message -> replication.on(message, copy.clock().monotonicMs()));
     copy.settings()
         .subscribe(ReplicationDirectives.REPL_BACKLOG_SIZE, bytes -> replication.backlogResized());
     boolean managed = descriptor.isMember();
     copy.commands()
         .registerLazily(
             CommandCategory.ADMIN,
-            all ->
-                ReplicationCommands.register(all, replication, managed, copy));
+            all -> ReplicationCommands.register(all, replication, managed, copy));
   }
 
   public Replication replication() {

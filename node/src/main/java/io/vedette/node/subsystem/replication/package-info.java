@@ -1,15 +1,15 @@
 /**
  * Master-replica replication with Redis's PSYNC protocol. Start with {@link
  * io.vedette.node.subsystem.replication.ReplicationMessage} and {@link
- * io.vedette.node.subsystem.replication.ReplicaLinkMessage}, which describe the protocol between the
- * actors. {@link io.vedette.node.subsystem.replication.Replication} holds a shard copy's role and is
- * the interface to the rest of the copy.
+ * io.vedette.node.subsystem.replication.ReplicaLinkMessage}, which describe the protocol between
+ * the actors. {@link io.vedette.node.subsystem.replication.Replication} holds a shard copy's role
+ * and is the interface to the rest of the copy.
  *
  * <p>On the master, {@link io.vedette.node.subsystem.replication.PsyncDecision} chooses between
- * partial and full resync, {@code SnapshotTransfer} sends one
- * snapshot to all waiting replicas, {@link io.vedette.node.subsystem.replication.ReplicaProgress}
- * tracks each replica, and {@code AckWaiters} implements WAIT. The {@link
- * io.vedette.node.subsystem.replication.ReplicaLink} actor owns the connection to one replica.
+ * partial and full resync, {@code SnapshotTransfer} sends one snapshot to all waiting replicas,
+ * {@link io.vedette.node.subsystem.replication.ReplicaProgress} tracks each replica, and {@code
+ * AckWaiters} implements WAIT. The {@link io.vedette.node.subsystem.replication.ReplicaLink} actor
+ * owns the connection to one replica.
  *
  * <p>On the replica, {@code ReplicaRole} is the state machine, {@link
  * io.vedette.node.subsystem.replication.MasterHandshake} performs the handshake, and {@link

@@ -97,7 +97,9 @@ class ClientConnectionTest {
     assertThat(channel.config().isAutoRead()).isTrue();
   }
 
-  /** Makes LASTSAVE, which the rig lacks, hand the connection to an owner that records its input. */
+  /**
+   * Makes LASTSAVE, which the rig lacks, hand the connection to an owner that records its input.
+   */
   private StringBuilder handOverAtLastsave() {
     StringBuilder input = new StringBuilder();
     ConnectionOwner owner =

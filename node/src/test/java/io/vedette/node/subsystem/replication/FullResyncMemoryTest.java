@@ -245,7 +245,9 @@ class FullResyncMemoryTest implements ReloadableFiles {
 
   private void receive(SnapshotSize size) {
     LinkEvent.Origin origin = new LinkEvent.Origin(null, List.of(), 0);
-    replication.replicaRole().onLink(new LinkEvent.Receiving(links.getLast(), 1, size, origin), nowMs);
+    replication
+        .replicaRole()
+        .onLink(new LinkEvent.Receiving(links.getLast(), 1, size, origin), nowMs);
   }
 
   private void pass(long durationMs) {

@@ -142,16 +142,15 @@ class MasterLinkTest {
     HandshakeSettings settings =
         new HandshakeSettings("", password, 1, "", "run", 0, SlotSet.NONE, "");
     return kit.spawn(
-            MasterLink.create(
-                new MasterLink.Environment(
-                    new MasterLink.Sockets(loops.dialer(0), () -> false),
-                    shard.getRef()::tell,
-                    targets,
-                    () -> ""),
-                new MasterTarget(
-                    NUMBER, master, settings, "1".repeat(40), 1, false, 60_000)),
-            "link",
-            DispatcherSelector.fromConfig(LoopDispatchers.name(0)));
+        MasterLink.create(
+            new MasterLink.Environment(
+                new MasterLink.Sockets(loops.dialer(0), () -> false),
+                shard.getRef()::tell,
+                targets,
+                () -> ""),
+            new MasterTarget(NUMBER, master, settings, "1".repeat(40), 1, false, 60_000)),
+        "link",
+        DispatcherSelector.fromConfig(LoopDispatchers.name(0)));
   }
 
   private String lost() {

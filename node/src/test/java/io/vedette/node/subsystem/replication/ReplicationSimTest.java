@@ -103,7 +103,9 @@ class ReplicationSimTest {
               return -1;
             }
           };
-      asked.replication.on(new ReplicationMessage.AwaitReplicas(waiting, asked.replication.offset(), 1, 500), world.nowMs);
+      asked.replication.on(
+          new ReplicationMessage.AwaitReplicas(waiting, asked.replication.offset(), 1, 500),
+          world.nowMs);
     }
 
     /** As sentinels do it: the newest data among those that are not the old master. */

@@ -216,9 +216,13 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
   }
 
   @Override
-  public ChildActorsAdapter.Child<ReplicaLinkMessage> openReplicaLink(long sessionId, ClientSocket socket) {
-    ReplicaLinkCore core = new ReplicaLinkCore(sessionId, socket, message -> schedule(0, (ReplicationMessage) message));
-    ChildActorsAdapter.Child<ReplicaLinkMessage> link = message -> world.after(0, () -> core.on(message));
+  public ChildActorsAdapter.Child<ReplicaLinkMessage> openReplicaLink(
+      long sessionId, ClientSocket socket) {
+    ReplicaLinkCore core =
+        new ReplicaLinkCore(
+            sessionId, socket, message -> schedule(0, (ReplicationMessage) message));
+    ChildActorsAdapter.Child<ReplicaLinkMessage> link =
+        message -> world.after(0, () -> core.on(message));
     ReplicationSimulation.Socket owned = (ReplicationSimulation.Socket) socket;
     owned.onBytes = bytes -> link.tell(new ReplicaLinkMessage.Received(bytes));
     owned.onWritable = () -> link.tell(ReplicaLinkMessage.Writable.INSTANCE);
@@ -227,10 +231,12 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
 
   @Override
   public void schedule(long delayMs, ReplicationMessage message) {
-    world.after(delayMs, () -> {
-      replication.on(message, world.nowMs);
-      replication.afterBatch();
-    });
+    world.after(
+        delayMs,
+        () -> {
+          replication.on(message, world.nowMs);
+          replication.afterBatch();
+        });
   }
 
   @Override

@@ -73,7 +73,9 @@ class WaitAofTest {
       assertThat(other.send("WAITAOF 0 1 1000")).isEmpty();
       rig.nowMs += 10;
     }
-    assertThat(rig.asked).containsOnlyOnce("schedule[1000, INSTANCE]").doesNotContain("schedule[990, INSTANCE]");
+    assertThat(rig.asked)
+        .containsOnlyOnce("schedule[1000, INSTANCE]")
+        .doesNotContain("schedule[990, INSTANCE]");
     rig.nowMs += 970;
     rig.replication.on(ReplicationMessage.WaitTimedOut.INSTANCE, rig.nowMs);
     assertThat(client.take()).isEqualTo("*2 :0 :0");

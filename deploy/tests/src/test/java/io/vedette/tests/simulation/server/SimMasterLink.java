@@ -38,7 +38,8 @@ final class SimMasterLink
   private boolean isOver;
   private long heardMs;
 
-  SimMasterLink(SimCopy copy, MasterTarget target, Function<LinkEvent, SubsystemMessage> toMessage) {
+  SimMasterLink(
+      SimCopy copy, MasterTarget target, Function<LinkEvent, SubsystemMessage> toMessage) {
     this.copy = copy;
     this.target = target;
     this.number = target.number();

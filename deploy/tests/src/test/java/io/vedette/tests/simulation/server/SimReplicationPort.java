@@ -35,9 +35,7 @@ final class SimReplicationPort implements ReplicationPort {
   @Override
   public void connectToMaster(MasterTarget target) {
     disconnectFromMaster();
-    link =
-        Optional.of(
-            masters.connect(target, ReplicationMessage.FromMaster::new));
+    link = Optional.of(masters.connect(target, ReplicationMessage.FromMaster::new));
   }
 
   @Override
@@ -67,7 +65,8 @@ final class SimReplicationPort implements ReplicationPort {
   }
 
   @Override
-  public ChildActorsAdapter.Child<ReplicaLinkMessage> openReplicaLink(long sessionId, ClientSocket socket) {
+  public ChildActorsAdapter.Child<ReplicaLinkMessage> openReplicaLink(
+      long sessionId, ClientSocket socket) {
     ReplicaLinkCore core = new ReplicaLinkCore(sessionId, socket, copy::tell);
     return message -> copy.node().execute(() -> core.on(message));
   }
