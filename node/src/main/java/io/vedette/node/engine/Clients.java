@@ -42,7 +42,6 @@ public final class Clients {
   private final Authenticator authenticator;
   private final CopyStats stats;
   private Consumer<Session> leaving = session -> {};
-  private Consumer<Session> ready = session -> {};
   private long evicted;
 
   /** The master that the copy follows; null: there is no link to one. */
@@ -58,15 +57,6 @@ public final class Clients {
   /** Has something done with each client that is to be told nothing any more. */
   public void onLeave(Consumer<Session> action) {
     leaving = leaving.andThen(action);
-  }
-
-  /** Has something done when a connection takes more bytes again. */
-  public void onWritable(Consumer<Session> action) {
-    ready = ready.andThen(action);
-  }
-
-  void notifyWritable(ClientInputQueue client) {
-    ready.accept(client.session());
   }
 
   /** The client stays, and hears of nothing that it asked for before. */

@@ -86,10 +86,7 @@ public final class ShardMessageHandler {
   private void handle(ShardMessage message) {
     switch (message) {
       case ShardMessage.Input input -> run(input.client());
-      case ShardMessage.Writable writable -> {
-        run(writable.client());
-        clients.notifyWritable(writable.client());
-      }
+      case ShardMessage.Writable writable -> run(writable.client());
       case SubsystemMessage addressed -> copy.messages().dispatch(addressed);
       case ShardMessage.Task task -> task.task().run();
       case ShardMessage.DataTask task -> task.task().run();

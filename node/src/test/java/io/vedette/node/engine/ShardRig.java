@@ -24,7 +24,6 @@ import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.pubsub.PubSubSubsystem;
-import io.vedette.node.subsystem.replication.ReplicaOutput;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationPort;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
@@ -268,8 +267,8 @@ public final class ShardRig {
   }
 
   /** A replica's connection that reads nothing. */
-  public static ReplicaOutput unread() {
-    return (ReplicaOutput) idle(ReplicaOutput.class);
+  public static ClientSocket unread() {
+    return (ClientSocket) idle(ClientSocket.class);
   }
 
   private Runnable schedule(long delayMs, ShardMessage message) {

@@ -4,17 +4,16 @@ import akka.actor.typed.DispatcherSelector;
 import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SnapshotMemory;
-import io.vedette.node.subsystem.replication.LinkEvent;
 import io.vedette.node.subsystem.replication.MasterConnector;
 import io.vedette.node.subsystem.replication.MasterLink;
 import io.vedette.node.subsystem.replication.MasterTarget;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationPortAdapter;
+import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,41 +30,21 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   private final MasterLink.Sockets sockets;
   private final Optional<MasterConnector> connector;
   private final SlotMigrationState moving;
-  private final Supplier<SlotImport> present;
-  private final Runnable gotOn;
   private ChildActorsAdapter.Child<MasterLink.Message> link;
 
-  /**
-   * @param present the import under way; null: none is
-   * @param gotOn told when something has come
-   */
   ImportLinkAdapter(
       ShardCopyContext copy,
       Replication replication,
       SnapshotMemory memory,
       MasterLink.Sockets sockets,
       Optional<MasterConnector> connector,
-      SlotMigrationState moving,
-      Supplier<SlotImport> present,
-      Runnable gotOn) {
+      SlotMigrationState moving) {
     this.copy = copy;
     this.replication = replication;
     this.memory = memory;
     this.sockets = sockets;
     this.connector = connector;
     this.moving = moving;
-    this.present = present;
-    this.gotOn = gotOn;
-  }
-
-  private void onLink(LinkEvent event) {
-    SlotImport now = present.get();
-    if (now != null) {
-      now.onLink(event, copy.clock().monotonicMs());
-      gotOn.run();
-    } else if (event instanceof LinkEvent.Stream stream) {
-      stream.recycler().accept(stream.batch());
-    }
   }
 
   @Override
@@ -83,12 +62,12 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
             replication.settings().timeoutMs);
     link =
         connector
-            .map(replacement -> replacement.connect(target, this::onLink))
+            .map(replacement -> replacement.connect(target, SlotsMessage.FromSource::new))
             .orElseGet(() -> spawn(target, "slots-link-" + move.since() + "-" + number));
   }
 
   private ChildActorsAdapter.Child<MasterLink.Message> spawn(MasterTarget target, String name) {
-    MasterLink.Environment environment = ReplicationPortAdapter.links(copy, sockets, this::onLink);
+    MasterLink.Environment environment = ReplicationPortAdapter.links(copy, sockets, SlotsMessage.FromSource::new);
     return copy.ports()
         .children()
         .spawn(MasterLink.create(environment, target), name, DispatcherSelector.sameAsParent());
@@ -107,6 +86,13 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   public void sendHeartbeat() {
     if (link != null) {
       link.tell(new MasterLink.Acknowledge(0, -1));
+    }
+  }
+
+  @Override
+  public void recycle(CommandBatch batch) {
+    if (link != null) {
+      link.tell(new MasterLink.Recycle(batch));
     }
   }
 

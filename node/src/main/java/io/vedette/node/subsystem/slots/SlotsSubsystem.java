@@ -114,6 +114,12 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   private void on(SlotsMessage message) {
     switch (message) {
+      case SlotsMessage.FromSource from -> {
+        if (arriving != null) {
+          arriving.onLink(from.event(), copy.clock().monotonicMs());
+          answer();
+        }
+      }
       case SlotsMessage.ContinueCount _ -> hidden.continueCount();
       case SlotsMessage.ContinueCleanup next -> next.cleaner().slice(next.sweep());
       case SlotsMessage.ContinueImport _ -> {
@@ -268,9 +274,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
             memory,
             sockets,
             connector,
-            migrationState,
-            () -> arriving,
-            this::answer),
+            migrationState),
         new UnownedKeyCleaner(copy, replication, commandPath::isScriptPaused),
         new ImportedKeys(copy, replication),
         copy.commands(),

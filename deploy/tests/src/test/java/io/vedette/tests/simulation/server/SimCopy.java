@@ -69,7 +69,7 @@ final class SimCopy implements ShardClock, CopyHost {
             node.newKeyspace(),
             new Authenticator(users, new AuthRateLimiter()));
     copy.messages().register(Step.class, step -> step.action().run());
-    MasterConnector masters = (target, listener) -> new SimMasterLink(this, target, listener);
+    MasterConnector masters = (target, toMessage) -> new SimMasterLink(this, target, toMessage);
     CopyEnvironment environment =
         new CopyEnvironment(
             new CopyDescriptor(directory, port.port(), true),
