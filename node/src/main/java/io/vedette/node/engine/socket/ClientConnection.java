@@ -254,7 +254,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         parse(client.session().authenticated());
       }
       if (ended && !awaitsLogin) {
-        shard.tell(new ShardMessage.Ended(client));
+        tellAfterInput(new ShardMessage.Ended(client));
       }
     }
     resumeReading();
@@ -297,7 +297,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     readComplete();
     ended = true;
     if (!awaitsLogin) {
-      shard.tell(new ShardMessage.Ended(client));
+      tellAfterInput(new ShardMessage.Ended(client));
     }
   }
 
@@ -324,7 +324,19 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
       port.batches().giveBack(receiving);
       receiving = null;
     }
-    shard.tell(new ShardMessage.Disconnected(client));
+    tellAfterInput(new ShardMessage.Disconnected(client));
+  }
+
+  /**
+   * Sends a message that must not overtake the input. An actor that owns the connection gets its
+   * turn on this loop first, so the shard still receives a replica's last acknowledgment.
+   */
+  private void tellAfterInput(ShardMessage message) {
+    if (client.owner() == null) {
+      shard.tell(message);
+    } else {
+      channel.eventLoop().execute(() -> shard.tell(message));
+    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
+import io.vedette.offheap.PagedBytes;
 import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.log.LogReader;
 import io.vedette.store.command.ClientSocket;
@@ -41,10 +42,17 @@ final class ConnectedReplica {
     return link;
   }
 
-  /** Sends a part of a snapshot or of the backlog. The array must not change afterwards. */
+  /** Sends a copy of a part of a snapshot or of the backlog. */
   void send(byte[] payload) {
-    unsentBytes += payload.length;
-    link.tell(new ReplicaLinkMessage.Payload(payload));
+    PagedBytes copy = PagedBytes.copyOf(payload, 0, payload.length);
+    send(copy);
+    copy.release();
+  }
+
+  /** Sends a part of a snapshot. The caller keeps its own reference. */
+  void send(PagedBytes payload) {
+    unsentBytes += payload.length();
+    link.tell(new ReplicaLinkMessage.Payload(payload.retain()));
   }
 
   void onPayloadSent(long bytes) {

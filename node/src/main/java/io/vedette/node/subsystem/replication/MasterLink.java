@@ -259,8 +259,8 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   }
 
   private void recycle(CommandBatch batch) {
+    batch.clear(MAX_KEPT_BATCH_BYTES);
     if (freeBatches.size() < MAX_POOLED_BATCHES) {
-      batch.clear(MAX_KEPT_BATCH_BYTES);
       freeBatches.addLast(batch);
     }
   }

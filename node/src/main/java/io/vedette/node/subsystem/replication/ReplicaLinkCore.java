@@ -45,6 +45,9 @@ public final class ReplicaLinkCore {
    */
   public void on(ReplicaLinkMessage message) {
     if (state == State.CLOSED && !(message instanceof ReplicaLinkMessage.Close)) {
+      if (message instanceof ReplicaLinkMessage.Payload unsent) {
+        unsent.bytes().release();
+      }
       return;
     }
     switch (message) {
@@ -64,8 +67,9 @@ public final class ReplicaLinkCore {
       }
       case ReplicaLinkMessage.Payload payload -> {
         require(state == State.SNAPSHOT || state == State.CATCH_UP, message);
-        socket.send(payload.bytes(), 0, payload.bytes().length);
-        unreportedBytes += payload.bytes().length;
+        socket.send(payload.bytes(), 0, payload.bytes().length());
+        unreportedBytes += payload.bytes().length();
+        payload.bytes().release();
       }
       case ReplicaLinkMessage.StreamLog stream -> {
         require(state == State.SNAPSHOT || state == State.CATCH_UP, message);

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
+import io.vedette.offheap.PagedBytes;
 import io.vedette.node.log.LogReader;
 
 /**
@@ -37,8 +38,12 @@ public sealed interface ReplicaLinkMessage {
   record FullResync(String replicationId, long offset, boolean isSync)
       implements ReplicaLinkMessage {}
 
-  /** The next bytes of the snapshot, or of the backlog in the append-only file. */
-  record Payload(byte[] bytes) implements ReplicaLinkMessage {}
+  /**
+   * The next bytes of the snapshot, or of the backlog in the append-only file. They are off-heap,
+   * because one write to the key space can add a whole large value to a snapshot. The message holds
+   * one reference, which the link releases.
+   */
+  record Payload(PagedBytes bytes) implements ReplicaLinkMessage {}
 
   /**
    * Starts to stream the log from the cursor's position.

@@ -109,6 +109,9 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   public void recycle(CommandBatch batch) {
     if (masterLink != null) {
       masterLink.tell(new MasterLink.Recycle(batch));
+    } else {
+      // Releases its large values now instead of after a garbage collection.
+      batch.clear(0);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
+import java.nio.charset.StandardCharsets;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.psync.PayloadHeader;
 import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.topology.SlotSet;
@@ -7,7 +9,6 @@ import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotSource;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,7 +33,7 @@ final class SnapshotTransfer {
 
   private final PayloadHeader.Mark mark;
   private final List<ConnectedReplica> recipients;
-  private final List<byte[]> collected = new ArrayList<>();
+  private final List<PagedBytes> collected = new ArrayList<>();
   private final boolean collects;
   private long collectedBytes;
   private SnapshotSource.Walk walk;
@@ -71,32 +72,36 @@ final class SnapshotTransfer {
    * already. The caller has told the recipients what snapshot to expect.
    */
   void announce() {
-    sendPiece(mark.toBytes());
+    byte[] line = mark.toBytes();
+    sendPiece(PagedBytes.copyOf(line, 0, line.length));
     if (early.size() > 0) {
-      sendPiece(early.toByteArray());
+      sendPiece(PagedBytes.copyOf(early.toByteArray(), 0, early.size()));
     }
     early = null;
   }
 
-  private void sendPiece(byte[] bytes) {
+  /** Sends bytes to the recipients that support an end mark, and releases them. */
+  private void sendPiece(PagedBytes bytes) {
     for (ConnectedReplica recipient : recipients) {
       if (recipient.progress.understandsMark()) {
         recipient.send(bytes);
       }
     }
+    bytes.release();
   }
 
   private void chunk(byte[] bytes, int offset, int length) {
     // The writer reuses its buffer. All links share this copy.
-    byte[] copy = Arrays.copyOfRange(bytes, offset, offset + length);
+    PagedBytes copy = PagedBytes.copyOf(bytes, offset, length);
+    if (collects && collectedBytes <= MAX_COLLECTED_BYTES) {
+      collected.add(copy.retain());
+      collectedBytes += length;
+    }
     if (early != null) {
-      early.writeBytes(copy);
+      early.write(bytes, offset, length);
+      copy.release();
     } else {
       sendPiece(copy);
-    }
-    if (collects && collectedBytes <= MAX_COLLECTED_BYTES) {
-      collected.add(copy);
-      collectedBytes += length;
     }
   }
 
@@ -113,13 +118,13 @@ final class SnapshotTransfer {
   /** Sends the next slice; returns whether anything is left. */
   boolean slice() {
     if (recipients.isEmpty()) {
-      walk.close();
+      abort();
       return false;
     }
     if (walk.walk(SLICE_ENTRIES, SLICE_BYTES)) {
       return true;
     }
-    byte[] end = mark.mark().getBytes(java.nio.charset.StandardCharsets.US_ASCII);
+    byte[] end = mark.mark().getBytes(StandardCharsets.US_ASCII);
     for (ConnectedReplica recipient : List.copyOf(recipients)) {
       if (recipient.progress.understandsMark()) {
         recipient.send(end);
@@ -127,6 +132,7 @@ final class SnapshotTransfer {
         sendCollected(recipient);
       }
     }
+    releaseCollected();
     return false;
   }
 
@@ -153,5 +159,11 @@ final class SnapshotTransfer {
   /** Gives up; the recipients' connections are the caller's to close. */
   void abort() {
     walk.close();
+    releaseCollected();
+  }
+
+  private void releaseCollected() {
+    collected.forEach(PagedBytes::release);
+    collected.clear();
   }
 }

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.replication;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.offheap.PagedBytes;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.vedette.node.engine.ShardMessage;
@@ -92,12 +93,26 @@ class ReplicaLinkTest {
     shard.expectMessage(new ReplicaAck(SESSION, 0, -1));
   }
 
+  private static Payload payload(String text) {
+    return new Payload(PagedBytes.copyOf(text.getBytes(US_ASCII), 0, text.length()));
+  }
+
+  @Test
+  void releasesAPayloadWhetherOrNotItIsSent() {
+    link.run(new FullResync("id", 0, true));
+    PagedBytes shared = payload("a").bytes();
+    link.run(new Payload(shared.retain()));
+    link.run(ReplicaLinkMessage.Finish.INSTANCE);
+    link.run(new Payload(shared.retain()));
+    assertThat(shared.isUnshared()).isTrue();
+  }
+
   @Test
   void asksForMorePayloadOnlyWhenTheSocketIsWritable() {
     link.run(new FullResync("id", 0, true));
     socket.isWritable = false;
-    link.run(new Payload("ab".getBytes(US_ASCII)));
-    link.run(new Payload("c".getBytes(US_ASCII)));
+    link.run(payload("ab"));
+    link.run(payload("c"));
     assertThat(shard.hasMessages()).isFalse();
     socket.isWritable = true;
     link.run(Writable.INSTANCE);
@@ -158,7 +173,7 @@ class ReplicaLinkTest {
   @Test
   void payloadNeverEntersTheStream() {
     startStreaming();
-    link.run(new Payload(new byte[1]));
+    link.run(payload("a"));
     assertThat(socket.take()).isEqualTo("<abort>");
   }
 
