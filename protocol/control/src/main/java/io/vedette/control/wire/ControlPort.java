@@ -1,12 +1,17 @@
 package io.vedette.control.wire;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslHandler;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.MalformedMessageException;
 import io.vedette.control.message.MessageCodec;
@@ -15,31 +20,35 @@ import io.vedette.control.message.WireReader;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.transport.Transport;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Listens on the control port and dispatches each connection, by its first bytes, to the control
- * protocol or to Akka remoting.
+ * Listens on the control port and dispatches each connection, by its first bytes or its TLS server
+ * name, to the control protocol or to Akka remoting.
  */
 final class ControlPort {
-  /** What arrives at the port. Called on the event loop. */
+  /** Receives what admitted peers send. Called on the event loop. */
   interface Listener {
-    /** A peer has connected and said who it is. */
+    /** A peer has connected and identified itself. */
     void onGreeting(Endpoint peer, long incarnation);
 
     void onMessage(Role to, ControlMessage message);
 
-    /**
-     * A peer says what it knows of users or settings, or asks or answers something, as the kind of
-     * its frame tells.
-     */
+    /** Handles a frame with users, settings, a query or a reply. */
     void onPeerFrame(int kind, Endpoint peer, WireReader in);
 
     /**
@@ -54,14 +63,17 @@ final class ControlPort {
     /**
      * Handles a takeover request from a new local process with the same configuration.
      *
-     * @param door the path of its socket for client connection handoff; empty if it has none
+     * @param handoffSocket the path of its socket for client connection handoff; empty if it has none
      */
-    void onSuccessor(Channel successor, long pid, String door);
+    void onSuccessor(Channel successor, long pid, String handoffSocket);
   }
 
-  /** Every process compares its users with every sentinel twice in this time. */
-  private static final long RECENT_NS =
-      TimeUnit.MILLISECONDS.toNanos(2L * SettingsReplication.COMPARE_MS);
+  private static final Logger LOG = LoggerFactory.getLogger("Control");
+
+  /** Every running process sends to every sentinel several times within this period. */
+  private static final int RECENT_MS = 4_000;
+
+  private static final Role[] ROLES = Role.values();
 
   private final Transport transport;
   private final EventLoop loop;
@@ -70,8 +82,11 @@ final class ControlPort {
   private final Listener listener;
   private final UnauthenticatedConnections unauthenticated = new UnauthenticatedConnections();
 
-  /** The newest connection of each peer. Belongs to the event loop. */
-  private final Map<Endpoint, Channel> callers = new HashMap<>();
+  /** The newest connection of each peer. Confined to the event loop. */
+  private final Map<Endpoint, Caller> callers = new HashMap<>();
+
+  /** The incoming connections that are relayed to Akka. Confined to the event loop. */
+  private final Set<Channel> relayed = new HashSet<>();
 
   private Channel port;
   private volatile Optional<InetSocketAddress> remoting = Optional.empty();
@@ -90,7 +105,7 @@ final class ControlPort {
   }
 
   /**
-   * Listens.
+   * Binds the port.
    *
    * @throws IOException if the address cannot be bound
    */
@@ -105,7 +120,7 @@ final class ControlPort {
     }
   }
 
-  /** The same, without waiting for the outcome. */
+  /** Binds the port asynchronously. */
   ChannelFuture bind(String host, int number) {
     ChannelFuture bound =
         transport
@@ -122,10 +137,7 @@ final class ControlPort {
     return bound;
   }
 
-  /**
-   * Says where Akka's remoting listens in this process. Members who ask for it are led there: in
-   * the clear where everybody may take part, else by {@link MemberTls}.
-   */
+  /** Sets the local address of Akka remoting, to which its connections are relayed. */
   void relayTo(InetSocketAddress address) {
     remoting = Optional.of(address);
   }
@@ -135,49 +147,91 @@ final class ControlPort {
    * because a host that fails does not close its connections.
    */
   List<Endpoint> recentCallers() {
-    return callers.keySet().stream().filter(this::isRecent).toList();
+    long sinceMs = PeerConnection.nowMs() - RECENT_MS;
+    return callers.keySet().stream().filter(peer -> lastReceivedMs(peer) > sinceMs).toList();
   }
 
-  private boolean isRecent(Endpoint peer) {
-    Caller caller = callers.get(peer).pipeline().get(Caller.class);
-    return caller != null && System.nanoTime() - caller.lastHeardNs < RECENT_NS;
+  /** Returns when the peer's connection last delivered a frame, or {@link PeerState#NEVER}. */
+  long lastReceivedMs(Endpoint peer) {
+    Caller caller = callers.get(peer);
+    return caller == null ? PeerState.NEVER : caller.lastReceivedMs;
   }
 
   /** Handles a new inbound connection. */
   void accept(Channel caller) {
     unauthenticated.add(caller);
-    caller.pipeline().addLast(new Preface());
+    caller.pipeline().addLast(new ProtocolDetector());
   }
 
   void close() {
     port.close().syncUninterruptibly();
   }
 
-  /** Closes the port and all connections but one, in time for what is written to that. */
-  void closeBut(Channel last) {
+  /** Closes the port and all control connections except one. */
+  void closeAllExcept(Channel kept) {
     port.close();
-    List.copyOf(callers.values()).stream().filter(each -> each != last).forEach(Channel::close);
+    for (Caller caller : List.copyOf(callers.values())) {
+      if (caller.channel != kept) {
+        caller.channel.close();
+      }
+    }
   }
 
-  /** Reads the first bytes, and makes place for what they ask for. */
-  private final class Preface extends ByteToMessageDecoder {
+  private static InetAddress remoteHost(Channel channel) {
+    return channel.remoteAddress() instanceof InetSocketAddress from ? from.getAddress() : null;
+  }
+
+  /** Reads the first bytes, and replaces itself with the handlers of their protocol. */
+  private final class ProtocolDetector extends ByteToMessageDecoder {
     private boolean isRelayed;
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-      if (in.readableBytes() < ControlFrames.PREFACE.length) {
+      if (isRelayed || in.readableBytes() < ControlFrames.PREFACE.length) {
         return;
       }
-      byte[] preface = new byte[ControlFrames.PREFACE.length];
-      in.getBytes(in.readerIndex(), preface);
+      byte[] preface = ByteBufUtil.getBytes(in, in.readerIndex(), ControlFrames.PREFACE.length);
+      Channel channel = context.channel();
       if (Arrays.equals(preface, ControlFrames.PREFACE)) {
         in.skipBytes(preface.length);
-        new Caller().addTo(context.pipeline());
+        new Caller(channel).addTo(context.pipeline());
+        peerAuth
+            .secrets()
+            .ifPresent(all -> LegacyHandshake.accept(channel, identity, all, peerAuth.isOpen()));
         context.pipeline().remove(this);
-      } else if (peerAuth.tls().isEmpty()
-          ? Arrays.equals(preface, ControlFrames.REMOTING_PREFACE)
-          : MemberTls.isRecord(preface)) {
-        onRemoting(context, in);
+      } else if (Arrays.equals(preface, ControlFrames.REMOTING_PREFACE) && peerAuth.isOpen()) {
+        relay(context, in);
+      } else if (!MemberTls.isRecord(preface)) {
+        refuse(context, in);
+      } else if (in.readableBytes() >= MemberTls.RECORD_HEADER_BYTES) {
+        int length =
+            MemberTls.RECORD_HEADER_BYTES
+                + in.getUnsignedShort(in.readerIndex() + MemberTls.RECORD_HEADER_BYTES - Short.BYTES);
+        if (length > MemberTls.MAX_RECORD_BYTES) {
+          refuse(context, in);
+        } else if (in.readableBytes() >= length) {
+          dispatchTls(context, in, in.toString(in.readerIndex(), length, StandardCharsets.ISO_8859_1));
+        }
+      }
+    }
+
+    private void dispatchTls(ChannelHandlerContext context, ByteBuf in, String clientHello) {
+      Optional<MemberTls> tls = peerAuth.controlTls();
+      Optional<SslHandler> handler = tls.flatMap(t -> t.serverHandler(clientHello, context.alloc()));
+      if (handler.isPresent()) {
+        new Caller(context.channel()).addTo(context.pipeline().addLast(handler.get()));
+        context.pipeline().remove(this);
+      } else if (MemberTls.isControl(clientHello)) {
+        TlsRefusal refusal = tls.map(t -> t.refusal(clientHello)).orElse(TlsRefusal.NO_SECRET);
+        in.skipBytes(in.readableBytes());
+        context.writeAndFlush(Unpooled.wrappedBuffer(refusal.alert()));
+        if (peerAuth.isOpen()) {
+          context.close(); // The peer may connect again without TLS.
+        } else {
+          unauthenticated.refuse(context.channel(), refusal.reason());
+        }
+      } else if (!peerAuth.isOpen() && tls.orElseThrow().isRemoting(clientHello)) {
+        relay(context, in);
       } else {
         refuse(context, in);
       }
@@ -188,50 +242,29 @@ final class ControlPort {
       unauthenticated.refuse(context.channel(), "the peer does not use the control protocol");
     }
 
-    private void onRemoting(ChannelHandlerContext context, ByteBuf in) {
-      if (peerAuth.tls().isPresent() && !isRelayed) {
-        if (in.readableBytes() < MemberTls.RECORD_HEADER_BYTES) {
-          return;
-        }
-        int lengthAt = in.readerIndex() + MemberTls.RECORD_HEADER_BYTES - Short.BYTES;
-        int length = MemberTls.RECORD_HEADER_BYTES + in.getUnsignedShort(lengthAt);
-        if (length <= MemberTls.MAX_RECORD_BYTES && in.readableBytes() < length) {
-          return;
-        }
-        byte[] record = new byte[Math.min(length, MemberTls.MAX_RECORD_BYTES)];
-        in.getBytes(in.readerIndex(), record, 0, Math.min(record.length, in.readableBytes()));
-        if (!peerAuth.tls().get().isMembers(record)) {
-          refuse(context, in);
-          return;
-        }
-      }
-      if (remoting.isPresent()) {
-        relay(context, remoting.get());
-      } else {
-        // It has only begun to start.
-        in.skipBytes(in.readableBytes());
-        context.close();
-      }
-    }
-
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       context.close();
     }
 
-    /** What has been read waits here until the remoting of this process can take it. */
-    private void relay(ChannelHandlerContext context, InetSocketAddress to) {
-      if (isRelayed) {
+    /** Connects to Akka remoting. The bytes read so far stay in this decoder until then. */
+    private void relay(ChannelHandlerContext context, ByteBuf in) {
+      Channel caller = context.channel();
+      if (remoting.isEmpty()) {
+        // Akka has not started yet. The peer retries.
+        in.skipBytes(in.readableBytes());
+        caller.close();
         return;
       }
       isRelayed = true;
-      Channel caller = context.channel();
       unauthenticated.markAuthenticated(caller);
+      relayed.add(caller);
+      caller.closeFuture().addListener(_ -> relayed.remove(caller));
       caller.config().setAutoRead(false);
       transport
           .connector(loop)
           .handler(new RemotingRelay(caller))
-          .connect(to)
+          .connect(remoting.get())
           .addListener(
               (ChannelFuture attempt) -> {
                 if (attempt.isSuccess() && caller.isActive()) {
@@ -246,34 +279,36 @@ final class ControlPort {
     }
   }
 
-  /** An inbound connection that uses the control protocol. Has no effect until authenticated. */
+  /** An incoming control connection. It has no effect until the peer is admitted. */
   private final class Caller extends FrameHandler {
+    private final Channel channel;
+
+    /** Null until the peer is admitted. */
     private ControlFrames.Greeting peer;
-    private boolean isMember;
-    private boolean isEncrypted;
-    private long lastHeardNs = System.nanoTime() - RECENT_NS;
+
+    private long lastReceivedMs = PeerState.NEVER;
+
+    Caller(Channel channel) {
+      this.channel = channel;
+    }
 
     @Override
-    void onFrame(Channel channel, byte[] frame) {
+    void onFrame(Channel from, byte[] frame) {
       if (peer == null) {
-        greet(channel, frame);
+        onGreeting(frame);
         return;
-      }
-      if (!isMember) {
-        // The frame was decrypted successfully, so the peer knows the secret.
-        join(channel);
       }
       WireReader in = new WireReader(frame);
       int kind = in.readByte();
-      // A process that only asks how to join sends neither, and has no open control port yet.
-      if (kind == ControlFrames.MESSAGE || kind == ControlFrames.USERS) {
-        lastHeardNs = System.nanoTime();
+      // These two come from a process that does not listen on its control port yet.
+      if (kind != ControlFrames.INQUIRY && kind != ControlFrames.TAKEOVER) {
+        lastReceivedMs = PeerConnection.nowMs();
       }
       switch (kind) {
         case ControlFrames.MESSAGE -> {
           int role = in.readByte();
-          if (role < Role.values().length) {
-            listener.onMessage(Role.values()[role], MessageCodec.decode(in.readRest()));
+          if (role < ROLES.length) {
+            listener.onMessage(ROLES[role], MessageCodec.decode(in.readRest()));
           }
         }
         case ControlFrames.USERS,
@@ -282,67 +317,82 @@ final class ControlPort {
             ControlFrames.REPLY ->
             listener.onPeerFrame(kind, peer.control(), in);
         case ControlFrames.INQUIRY ->
-            listener.onInquiry(in.readString(), isEncrypted, reply -> write(channel, reply));
-        case ControlFrames.ASK -> write(channel, ControlFrames.answer());
-        case ControlFrames.SUCCEED -> {
-          if (peer.control().equals(identity.control()) && isOfThisMachine(channel)) {
+            listener.onInquiry(
+                in.readString(), isEncrypted(channel), reply -> write(channel, reply));
+        case ControlFrames.PING -> write(channel, ControlFrames.pong());
+        case ControlFrames.TAKEOVER -> {
+          if (peer.control().equals(identity.control()) && isLocal()) {
             listener.onSuccessor(channel, in.readFixedLong(), in.readString());
           }
         }
-        default -> {} // A proof, or of a later version: not for us.
+        default -> {} // A later version may add frame kinds.
       }
     }
 
     /** A connection to a local address has that same address as its source. */
-    private static boolean isOfThisMachine(Channel channel) {
-      return channel.remoteAddress() instanceof InetSocketAddress there
-          && channel.localAddress() instanceof InetSocketAddress here
-          && there.getAddress().equals(here.getAddress());
+    private boolean isLocal() {
+      return channel.localAddress() instanceof InetSocketAddress here
+          && here.getAddress().equals(remoteHost(channel));
     }
 
-    private void greet(Channel channel, byte[] frame) {
-      Optional<PeerAuthentication.Answer> answer;
-      try {
-        answer = peerAuth.answer(frame, identity);
-      } catch (MalformedMessageException e) {
-        unauthenticated.refuse(channel, "malformed handshake: " + e.getMessage());
+    private void onGreeting(byte[] frame) {
+      if (!channel.isActive()) {
         return;
       }
-      if (answer.isEmpty()) {
-        peerAuth.refusal(frame).ifPresent(reason -> write(channel, ControlFrames.refused(reason)));
+      if (!isEncrypted(channel) && !peerAuth.isOpen()) {
         unauthenticated.refuse(
             channel, "the peer does not have this database's secret (check control-secret-file)");
         return;
       }
-      peer = ControlFrames.Greeting.of(frame);
-      write(channel, answer.get().greeting());
-      if (answer.get().session() == null) {
-        join(channel);
-      } else {
-        isEncrypted = true;
-        startEncryption(channel, answer.get().session());
-        write(channel, ControlFrames.proof());
+      try {
+        peer = ControlFrames.Greeting.of(frame);
+      } catch (MalformedMessageException e) {
+        unauthenticated.refuse(channel, "malformed handshake: " + e.getMessage());
+        return;
       }
-    }
-
-    private void join(Channel channel) {
-      isMember = true;
       markAuthenticated(channel);
       unauthenticated.markAuthenticated(channel);
-      replaceFormer(peer.control(), channel);
+      write(channel, ControlFrames.greeting(identity));
+      replaceFormer();
       listener.onGreeting(peer.control(), peer.incarnation());
     }
 
     /**
-     * After a cut the kernel would still bring what the peer had said before it gave the former
-     * connection up, half a minute late.
+     * Closes the peer's previous connection. After a partition, TCP would otherwise deliver its
+     * stale frames much later.
      */
-    private void replaceFormer(Endpoint control, Channel channel) {
-      Channel former = callers.put(control, channel);
-      channel.closeFuture().addListener(closed -> callers.remove(control, channel));
-      if (former != null && former != channel) {
-        former.close();
+    private void replaceFormer() {
+      Caller former = callers.put(peer.control(), this);
+      channel.closeFuture().addListener(_ -> callers.remove(peer.control(), this));
+      if (former != null) {
+        former.channel.close();
+        if (former.peer.incarnation() == peer.incarnation()) {
+          resetRelayedConnections();
+        }
       }
+    }
+
+    /**
+     * The peer timed out a connection, so its Akka connections are probably stalled in TCP backoff
+     * too. A reset makes Akka reconnect. Only the host of a relayed connection is known.
+     */
+    private void resetRelayedConnections() {
+      for (Channel each : List.copyOf(relayed)) {
+        if (each.isActive() && Objects.equals(remoteHost(each), remoteHost(channel))) {
+          each.config().setOption(ChannelOption.SO_LINGER, 0);
+          each.close();
+        }
+      }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      if (peer == null && !(cause instanceof SocketException)) {
+        unauthenticated.refuse(channel, "handshake failed: " + cause.getMessage());
+      } else if (cause instanceof DecoderException) {
+        LOG.warn("Closed the control connection from {}: {}", peer.control(), cause.getMessage());
+      }
+      context.close();
     }
   }
 }

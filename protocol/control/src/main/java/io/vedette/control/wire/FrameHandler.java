@@ -3,46 +3,38 @@ package io.vedette.control.wire;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
-import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.flush.FlushConsolidationHandler;
+import io.netty.handler.ssl.SslHandler;
 import io.vedette.control.message.MalformedMessageException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decodes the frames that arrive on a control connection, skipping malformed ones. */
-abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
+/** Receives the frames of a control connection, skipping malformed ones. */
+abstract class FrameHandler extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger("Control");
 
   private static final int MAX_FLUSHES = 64;
 
-  /** Why the last one was passed over: the same is told once. */
-  private String passedOver = "";
+  private String lastLoggedError = "";
 
-  /** A frame of a known or unknown kind. */
+  /** Handles a frame of any kind, known or not. */
   abstract void onFrame(Channel channel, byte[] frame);
 
-  /** Adds this handler behind one that cuts the stream into frames. */
+  /** Appends this handler, and the handlers that it depends on, to the pipeline. */
   final void addTo(ChannelPipeline pipeline) {
-    // Checks of several copies leave at one moment: one system call sends them, and wakes the peer
-    // once.
-    pipeline.addLast(new FlushConsolidationHandler(MAX_FLUSHES, true));
-    pipeline.addLast(new FrameDecoder());
-    pipeline.addLast(this);
+    // Frames written in one iteration of the event loop share a TLS record and a system call.
+    pipeline.addLast(new FlushConsolidationHandler(MAX_FLUSHES, true), new FrameDecoder(), this);
   }
 
-  /** Encrypts all further frames on the connection, in both directions. */
-  final void startEncryption(Channel channel, EncryptedSession session) {
-    channel.pipeline().addAfter(decoder(channel).name(), null, new FrameEncryptionHandler(session));
+  /** Returns whether the frames that arrive are encrypted, and thus come from a member. */
+  static boolean isEncrypted(Channel channel) {
+    return channel.pipeline().get(SslHandler.class) != null || LegacyHandshake.isInUse(channel);
   }
 
-  /** The other end may take part. */
   static void markAuthenticated(Channel channel) {
-    ((FrameDecoder) decoder(channel).handler()).markAuthenticated();
-  }
-
-  private static ChannelHandlerContext decoder(Channel channel) {
-    return channel.pipeline().context(FrameDecoder.class);
+    channel.pipeline().get(FrameDecoder.class).markAuthenticated();
   }
 
   static void write(Channel channel, byte[] frame) {
@@ -55,25 +47,18 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   @Override
-  protected final void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
-    byte[] bytes = new byte[frame.readableBytes()];
-    frame.readBytes(bytes);
+  public final void channelRead(ChannelHandlerContext context, Object frame) {
     try {
-      onFrame(context.channel(), bytes);
+      onFrame(context.channel(), (byte[]) frame);
     } catch (MalformedMessageException e) {
-      // Of another version perhaps, or damaged: the others on this connection may be well.
-      if (!passedOver.equals(e.getMessage())) {
-        passedOver = e.getMessage();
+      // The frame may come from another release. Later frames can still be valid.
+      if (!lastLoggedError.equals(e.getMessage())) {
+        lastLoggedError = e.getMessage();
         LOG.warn(
             "Ignoring malformed messages from {}: {}",
             context.channel().remoteAddress(),
-            passedOver);
+            lastLoggedError);
       }
     }
-  }
-
-  @Override
-  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    context.close();
   }
 }

@@ -7,14 +7,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.security.GeneralSecurityException;
 
 /**
  * Queries a cluster member on behalf of a process that has not joined yet. The member cannot
  * connect back to such a process, so it replies on the same connection. Blocking.
  */
 public final class JoinQuery {
-  /** The member does not take this process for one of its database; to ask again is of no use. */
+  /** The member has another secret or database, so a retry does not help. */
   public static final class RefusedException extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -22,8 +21,6 @@ public final class JoinQuery {
       super(message, cause);
     }
   }
-
-  private static final int TIMEOUT_MS = 3_000;
 
   private final Endpoint self;
   private final PeerAuthentication peerAuth;
@@ -37,10 +34,10 @@ public final class JoinQuery {
   }
 
   /**
-   * Asks.
+   * Sends a query and returns the reply.
    *
    * @param subject that the member {@linkplain PeerQueries#answer answers} for
-   * @param isSecret whether it may be asked only where nobody else can read the answer
+   * @param isSecret whether the reply is confidential and requires an encrypted connection
    * @throws IOException if there is no answer; the message names the cause for the operator
    */
   public String ask(Endpoint member, String subject, boolean isSecret) throws IOException {
@@ -48,15 +45,14 @@ public final class JoinQuery {
     if (address.isUnresolved()) {
       throw new UnknownHostException(member + ": unknown host");
     }
-    try (MemberCall call = MemberCall.open(address, self, peerAuth, TIMEOUT_MS)) {
+    try (MemberCall call = MemberCall.open(address, self, peerAuth)) {
       if (isSecret && !call.isEncrypted()) {
         throw new IOException(
             member
                 + ": cannot request confidential data over an unencrypted connection (set"
                 + " control-secret-file)");
       }
-      call.write(ControlFrames.inquiry(subject));
-      WireReader reply = new WireReader(call.read());
+      WireReader reply = new WireReader(call.request(ControlFrames.inquiry(subject)));
       reply.readByte();
       reply.readFixedLong();
       boolean isAnswer = reply.readBoolean();
@@ -65,7 +61,7 @@ public final class JoinQuery {
         throw new IOException(member + ": " + text);
       }
       return text;
-    } catch (MemberCall.RefusedException e) {
+    } catch (ControlDialer.RefusedException e) {
       throw new RefusedException(member + " rejected this process: " + e.getMessage(), e);
     } catch (SocketTimeoutException e) {
       throw new IOException(
@@ -73,7 +69,7 @@ public final class JoinQuery {
               + " did not reply in time; a firewall may be blocking the control port, or"
               + " the process may run an earlier release",
           e);
-    } catch (EOFException | GeneralSecurityException e) {
+    } catch (EOFException e) {
       throw new IOException(member + " closed the connection", e);
     } catch (IOException e) {
       throw e.getMessage() != null && e.getMessage().startsWith(member.toString())

@@ -1,113 +1,113 @@
 package io.vedette.control.wire;
 
-import io.vedette.control.message.WireReader;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoopGroup;
 import io.vedette.protocol.topology.Endpoint;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import io.vedette.transport.Transport;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.security.GeneralSecurityException;
-import java.util.Optional;
+import java.net.SocketTimeoutException;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /** A blocking, short-lived connection to another process's control port, for one request. */
 final class MemberCall implements AutoCloseable {
-  /** The other end has refused the greeting, and says why, or not. */
-  static final class RefusedException extends IOException {
-    private static final long serialVersionUID = 1;
+  private static final int TIMEOUT_MS = 3_000;
 
-    RefusedException(String reason) {
-      super(reason);
-    }
-  }
+  private final EventLoopGroup loop = Transport.NIO.newEventLoops(1, "control-call");
 
-  private final Socket socket;
-  private final DataInputStream in;
-  private final DataOutputStream out;
-  private Optional<EncryptedSession> session = Optional.empty();
+  /** The channel when it opens, then frames, and finally an {@link IOException}. */
+  private final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
 
-  private MemberCall(Socket socket) throws IOException {
-    this.socket = socket;
-    this.in = new DataInputStream(socket.getInputStream());
-    this.out = new DataOutputStream(socket.getOutputStream());
-  }
+  private Channel channel;
+  private volatile boolean isEncrypted;
+
+  private MemberCall() {}
 
   /**
-   * Connects, and greets.
+   * Connects and completes the handshake.
    *
    * @param self the control address that the caller has, or will have
-   * @param timeoutMs for each of its steps
-   * @throws RefusedException if the other process is none of the same database
+   * @throws ControlDialer.RefusedException if the peer is not a member of the same database
    */
-  static MemberCall open(
-      InetSocketAddress to, Endpoint self, PeerAuthentication peerAuth, int timeoutMs)
-      throws IOException, GeneralSecurityException {
-    Socket socket = new Socket();
+  static MemberCall open(InetSocketAddress to, Endpoint self, PeerAuthentication peerAuth)
+      throws IOException {
+    // Loading the TLS library must not count toward the timeout.
+    peerAuth.controlTls().ifPresent(MemberTls::prepare);
+    MemberCall call = new MemberCall();
     try {
-      socket.connect(to, timeoutMs);
-      socket.setSoTimeout(timeoutMs);
-      MemberCall call = new MemberCall(socket);
-      call.greet(peerAuth.visit(new ProcessIdentity(self, 0)), peerAuth);
+      call.loop.execute(
+          new ControlDialer(
+                  Transport.NIO.connector(call.loop).remoteAddress(to),
+                  new ProcessIdentity(self, 0),
+                  peerAuth,
+                  call.new Events())
+              ::connect);
+      call.channel = (Channel) call.nextEvent();
       return call;
-    } catch (IOException | GeneralSecurityException | RuntimeException e) {
-      socket.close();
+    } catch (IOException | RuntimeException e) {
+      call.close();
       throw e;
     }
   }
 
-  private void greet(PeerAuthentication.Offer offer, PeerAuthentication peerAuth)
-      throws IOException, GeneralSecurityException {
-    out.write(ControlFrames.PREFACE);
-    write(offer.greeting());
-    byte[] answer;
-    try {
-      answer = read();
-    } catch (EOFException _) {
-      throw new RefusedException(
-          "the peer has a different secret (control-secret-file) or belongs to another database");
-    }
-    WireReader told = new WireReader(answer);
-    if (told.readByte() == ControlFrames.REFUSED) {
-      throw new RefusedException(told.readString());
-    }
-    Optional<EncryptedSession> proven = PeerAuthentication.session(offer, answer);
-    if (proven.isEmpty() && !peerAuth.isEnough(ControlFrames.Greeting.of(answer))) {
-      throw new RefusedException(
-          "the peer did not prove that it has this process's secret (check control-secret-file)");
-    }
-    session = proven;
-    if (proven.isPresent()) {
-      write(ControlFrames.proof());
-      read();
-    }
-  }
-
-  /** Whether nobody else can read what is said. */
   boolean isEncrypted() {
-    return session.isPresent();
+    return isEncrypted;
   }
 
-  void write(byte[] frame) throws IOException {
-    byte[] encrypted = session.isPresent() ? session.get().encrypt(frame) : frame;
-    out.writeInt(encrypted.length);
-    out.write(encrypted);
-    out.flush();
+  /** Sends a frame and returns the reply. */
+  byte[] request(byte[] frame) throws IOException {
+    FrameHandler.write(channel, frame);
+    return (byte[]) nextEvent();
   }
 
-  byte[] read() throws IOException, GeneralSecurityException {
-    byte[] frame = new byte[Math.min(in.readInt(), ControlFrames.MAX_BYTES)];
-    in.readFully(frame);
-    return session.isPresent() ? session.get().decrypt(frame) : frame;
-  }
-
-  /** Returns when the other end has closed the connection. */
+  /** Returns when the peer has closed the connection. */
   void awaitClose() throws IOException {
-    socket.getInputStream().readAllBytes();
+    try {
+      while (true) {
+        nextEvent();
+      }
+    } catch (EOFException _) {
+      // This is the expected end.
+    }
+  }
+
+  private Object nextEvent() throws IOException {
+    try {
+      return switch (events.poll(TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+        case null -> throw new SocketTimeoutException("no reply within " + TIMEOUT_MS + " ms");
+        case IOException failure -> throw failure;
+        case Object event -> event;
+      };
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
   }
 
   @Override
-  public void close() throws IOException {
-    socket.close();
+  public void close() {
+    loop.shutdownGracefully(0, TIMEOUT_MS, TimeUnit.MILLISECONDS);
+  }
+
+  private final class Events implements ControlDialer.Listener {
+    @Override
+    public void onOpen(Channel opened, ControlFrames.Greeting peer) {
+      isEncrypted = FrameHandler.isEncrypted(opened);
+      events.add(opened);
+    }
+
+    @Override
+    public void onFrame(byte[] frame) {
+      events.add(frame);
+    }
+
+    @Override
+    public void onClosed(IOException cause) {
+      events.add(cause);
+    }
   }
 }

@@ -24,12 +24,12 @@ final class MemberCertificate {
   private static final String ECDSA_WITH_SHA256 = "1.2.840.10045.4.3.2";
   private static final String COMMON_NAME = "2.5.4.3";
 
-  /** Nobody looks at the dates: a secret is good for as long as it stands in the file. */
+  /** The dates are not checked: a certificate is valid while its secret is in the file. */
   private static final Duration VALIDITY = Duration.ofDays(36_500);
 
   private MemberCertificate() {}
 
-  /** For a key pair of the curve P-256. */
+  /** Creates the certificate for a P-256 key pair. */
   static X509Certificate create(KeyPair keys, Secret secret) throws GeneralSecurityException {
     byte[] algorithm = Der.sequence(Der.name(ECDSA_WITH_SHA256));
     byte[] name =

@@ -5,7 +5,6 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -20,17 +19,17 @@ record MemberSecrets(List<Secret> all) {
   private static final String ALGORITHM = "HmacSHA256";
 
   /**
-   * One of them.
+   * The values derived from one secret.
    *
-   * @param id tells which it is, and nothing about it
-   * @param key of this database alone, so that others with the same file are strangers
-   * @param password that who knows the secret can show where passwords are asked for
-   * @param lineId tells which line of a file it is, whatever the database
+   * @param id identifies the secret and the database without revealing the secret
+   * @param key differs between databases that use the same file
+   * @param password authenticates a member where a password is required
+   * @param lineId identifies the secret independently of the database
    */
   record Secret(long id, byte[] key, String password, long lineId) {}
 
   /**
-   * Reads a file's text: a secret a line; empty lines and those that begin with # say nothing.
+   * Parses one secret per line, ignoring empty lines and lines that start with #.
    *
    * @throws IllegalArgumentException if there is none, or one is too short
    */
@@ -55,16 +54,12 @@ record MemberSecrets(List<Secret> all) {
     return new MemberSecrets(List.copyOf(all));
   }
 
-  /** The one to prove. */
+  /** Returns the secret that this process presents. */
   Secret first() {
     return all.getFirst();
   }
 
-  Optional<Secret> find(long id) {
-    return all.stream().filter(secret -> secret.id == id).findFirst();
-  }
-
-  /** HMAC-SHA256 of the parts, one behind the other. */
+  /** Returns the HMAC-SHA256 of the concatenated parts. */
   static byte[] mac(byte[] key, byte[]... parts) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);

@@ -1,9 +1,7 @@
 package io.vedette.control.wire;
 
-import io.netty.buffer.Unpooled;
+import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.EventLoop;
 import io.vedette.control.message.ControlMessage;
@@ -13,9 +11,10 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.WireReader;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.transport.Transport;
+import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,13 +25,13 @@ import org.slf4j.LoggerFactory;
 final class PeerConnection {
   private static final Logger LOG = LoggerFactory.getLogger("Control");
 
-  /** No more wait for a connection: the oldest are dropped, since all are repeated. */
+  /** The queue limit while connecting. The oldest message is dropped, because senders retry. */
   private static final int MAX_WAITING = 128;
 
-  /** Messages of clients that a peer has not taken yet; beyond that they are lost. */
+  /** Pub/Sub messages are dropped while more than this is waiting to be written. */
   private static final long MAX_PUBLISHED_BYTES = 32L << 20;
 
-  /** What has waited longer is of no use any more. */
+  /** A message that has waited this long for a connection is dropped. */
   private static final int STALE_MS = 1_000;
 
   private static final int GATHER_MS = 1;
@@ -40,18 +39,21 @@ final class PeerConnection {
   private record Waiting(Role to, ControlMessage message, long sinceMs) {}
 
   private final Endpoint peer;
-  private final ProcessIdentity self;
-  private final PeerAuthentication peerAuth;
   private final EventLoop loop;
-  private final Transport transport;
-  private final PeerState state;
+  private final Runnable onOpen;
+  private final LongSupplier lastReceivedMs;
+  private final ControlDialer dialer;
+  private final PeerState state = new PeerState(nowMs());
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+
+  /** Null unless the connection is open. */
   private Channel channel;
+
   private long incarnation;
   private long gatheredMs;
   private boolean isFlushDue;
   private boolean isSilenceLogged;
-  private boolean isHandshakeFailureLogged;
+  private boolean isFailureLogged;
 
   PeerConnection(
       Endpoint peer,
@@ -59,35 +61,52 @@ final class PeerConnection {
       PeerAuthentication peerAuth,
       EventLoop loop,
       Transport transport) {
-    this.peer = peer;
-    this.self = self;
-    this.peerAuth = peerAuth;
-    this.state = new PeerState(nowMs());
-    this.loop = loop;
-    this.transport = transport;
+    this(peer, self, peerAuth, loop, transport, () -> {}, () -> PeerState.NEVER);
   }
 
-  private static long nowMs() {
+  /**
+   * @param onOpen runs on the event loop after each successful handshake
+   * @param lastReceivedMs supplies {@link ControlPort#lastReceivedMs} for the peer
+   */
+  PeerConnection(
+      Endpoint peer,
+      ProcessIdentity self,
+      PeerAuthentication peerAuth,
+      EventLoop loop,
+      Transport transport,
+      Runnable onOpen,
+      LongSupplier lastReceivedMs) {
+    this.peer = peer;
+    this.loop = loop;
+    this.onOpen = onOpen;
+    this.lastReceivedMs = lastReceivedMs;
+    Bootstrap connector = transport.connector(loop).remoteAddress(peer.host(), peer.port());
+    this.dialer = new ControlDialer(connector, self, peerAuth, new Events());
+  }
+
+  static long nowMs() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
+  /** Sends a message, or queues it until the connection opens. */
   void send(Role to, ControlMessage message) {
     long nowMs = nowMs();
-    switch (state.onMessage(nowMs)) {
-      case CONNECTION -> write(to, message);
-      case SOON -> {
-        if (waiting.size() == MAX_WAITING) {
-          waiting.removeFirst();
-        }
-        waiting.add(new Waiting(to, message, nowMs));
-        tick();
-      }
+    state.onSend(nowMs);
+    if (isOpen()) {
+      write(to, message);
+      return;
     }
+    if (waiting.size() == MAX_WAITING) {
+      waiting.removeFirst();
+    }
+    waiting.add(new Waiting(to, message, nowMs));
+    tick();
   }
 
-  /** Sends what is repeated anyhow, if there is a connection; else has one made. */
+  /** Sends a frame if the connection is open. Otherwise drops it and connects on the next tick. */
   void send(byte[] frame) {
-    if (state.onMessage(nowMs()) == PeerState.Way.CONNECTION) {
+    state.onSend(nowMs());
+    if (isOpen()) {
       write(frame);
     }
   }
@@ -103,9 +122,8 @@ final class PeerConnection {
   }
 
   /**
-   * Those of all copies of a node come within an instant, many times a second, from several
-   * threads: together they wake the peer once. The first waits for none, since it may be the only
-   * one.
+   * Batches the health reports of a node's copies, which come from several threads at almost the
+   * same time. The first report is sent at once, because it may be the only one.
    */
   private void writeSoon(byte[] frame) {
     long nowMs = nowMs();
@@ -130,7 +148,7 @@ final class PeerConnection {
     }
   }
 
-  /** These are not repeated: a burst of them must not be cut short. */
+  /** Buffers a Pub/Sub message even under backpressure, because it is not retried. */
   private void writeInFull(byte[] frame) {
     ChannelOutboundBuffer pending = channel.unsafe().outboundBuffer();
     if (pending != null && pending.totalPendingWriteBytes() < MAX_PUBLISHED_BYTES) {
@@ -139,20 +157,24 @@ final class PeerConnection {
   }
 
   private void write(byte[] frame) {
-    // What a peer does not take now it would take too late.
+    // Under backpressure the frame would arrive too late, and its sender retries anyway.
     if (channel.isWritable()) {
       FrameHandler.write(channel, frame);
     }
   }
 
-  /** To be called every {@link PeerState#TICK_MS}, and sooner at will. */
+  /** Must be called at least every {@link PeerState#SETTLED_TICK_MS}. */
   void tick() {
     long nowMs = nowMs();
+    state.onReceived(lastReceivedMs.getAsLong());
     switch (state.tick(nowMs)) {
       case NONE -> {}
-      case DIAL -> dial(nowMs);
-      case ASK -> FrameHandler.write(channel, ControlFrames.ask());
-      case GIVE_UP -> giveUp();
+      case CONNECT -> {
+        state.onConnecting(nowMs);
+        dialer.connect();
+      }
+      case PING -> FrameHandler.write(channel, ControlFrames.ping());
+      case DISCONNECT -> close();
     }
     logSilence(state.silentMs(nowMs));
   }
@@ -167,164 +189,82 @@ final class PeerConnection {
     }
   }
 
-  private void dial(long nowMs) {
-    state.onDialling(nowMs);
-    ChannelFuture attempt =
-        transport
-            .connector(loop)
-            .handler(
-                new ChannelInitializer<>() {
-                  @Override
-                  protected void initChannel(Channel opened) {
-                    new Answers(peerAuth.offer(self)).addTo(opened.pipeline());
-                  }
-                })
-            .connect(peer.host(), peer.port());
-    channel = attempt.channel();
-    attempt.addListener(done -> connected(attempt));
-  }
-
-  private void connected(ChannelFuture attempt) {
-    Channel connected = attempt.channel();
-    if (connected != channel) {
-      connected.close();
-    } else if (!attempt.isSuccess()) {
-      lost(connected);
-    } else {
-      state.onConnected(nowMs());
-      connected.closeFuture().addListener(closed -> lost(connected));
-      connected.write(Unpooled.wrappedBuffer(ControlFrames.PREFACE));
-      connected.pipeline().get(Answers.class).sendGreeting(connected);
-    }
-  }
-
-  /** The peer closed the connection, or refused it. */
-  private void lost(Channel gone) {
-    if (gone == channel) {
-      if (state.step() == PeerState.Step.GREETING && !peerAuth.isOpen()) {
-        logHandshakeFailure("the peer closed the connection");
-      }
-      channel = null;
-      state.onLost(true, nowMs());
-    }
-  }
-
-  /** Once, until it is known again. */
-  private void logHandshakeFailure(String why) {
-    if (!isHandshakeFailureLogged) {
-      isHandshakeFailureLogged = true;
-      LOG.warn(
-          "Control handshake with {} failed: {}. All processes must have the same"
-              + " control-secret-file and database",
-          peer,
-          why);
-    }
-  }
-
-  private void giveUp() {
-    state.onLost(false, nowMs());
-    close();
-  }
-
-  private void flush() {
+  private void writeWaiting() {
     long nowMs = nowMs();
-    for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
-      // What clients publish is not repeated, and a first connection may take its time.
-      int staleMs = next.message() instanceof Published ? PeerState.FORGOTTEN_MS : STALE_MS;
+    for (Waiting next = waiting.poll(); next != null && isOpen(); next = waiting.poll()) {
+      // Pub/Sub messages are not retried, so they wait longer.
+      int staleMs = next.message() instanceof Published ? PeerState.IDLE_TIMEOUT_MS : STALE_MS;
       if (nowMs - next.sinceMs() < staleMs) {
         write(next.to(), next.message());
       }
     }
   }
 
-  /** A process has greeted from the peer's address: it is there, and can be reached. */
-  void onPeerGreeting(long heardIncarnation) {
-    if (state.step() == PeerState.Step.OPEN && heardIncarnation != incarnation) {
-      // The host came back before the kernel noticed that it had gone.
-      giveUp();
+  /** Reports that the peer has connected to this process's control port. */
+  void onPeerGreeting(long peerIncarnation) {
+    if (isOpen() && peerIncarnation != incarnation) {
+      // The peer's host restarted before the kernel noticed that the connection was dead.
+      close();
     }
     state.onPeerGreeting(nowMs());
   }
 
-  /** For how long it has not answered; 0 if it does. */
+  /** Returns for how long the peer has not responded; 0 if it responds. */
   long silentMs() {
     return state.silentMs(nowMs());
   }
 
-  /** Whether it has proved to be there, and the connection is open. */
   boolean isOpen() {
-    return state.step() == PeerState.Step.OPEN;
+    return channel != null;
   }
 
-  /** Nobody has anything to say to it any more. */
+  /** Returns whether the connection is no longer needed. */
   boolean isForgotten() {
-    return state.isForgotten(nowMs());
+    return state.isIdle(nowMs());
   }
 
   void close() {
-    Channel open = channel;
     channel = null;
-    if (open != null) {
-      open.close();
-    }
+    dialer.close();
+    state.onClosed(false, nowMs());
   }
 
-  /** What the peer says: who it is, and that it has read what came before a question. */
-  private final class Answers extends FrameHandler {
-    private final PeerAuthentication.Offer offer;
-
-    /** Whether incoming frames are now encrypted, which proves that the peer knows the secret. */
-    private boolean isEncrypted;
-
-    Answers(PeerAuthentication.Offer offer) {
-      this.offer = offer;
-    }
-
-    void sendGreeting(Channel to) {
-      write(to, offer.greeting());
+  private final class Events implements ControlDialer.Listener {
+    @Override
+    public void onConnected() {
+      state.onConnected(nowMs());
     }
 
     @Override
-    void onFrame(Channel from, byte[] frame) {
-      if (from != channel) {
+    public void onOpen(Channel opened, ControlFrames.Greeting greeting) {
+      if (FrameHandler.isEncrypted(opened) && !greeting.control().equals(peer)) {
+        dialer.close();
+        onClosed(new IOException("the peer identifies itself as " + greeting.control()));
         return;
       }
-      switch (new WireReader(frame).readByte()) {
-        case ControlFrames.GREETING -> onGreeting(from, frame);
-        case ControlFrames.PROOF -> {
-          if (isEncrypted) {
-            greeted(from);
-          }
-        }
-        case ControlFrames.ANSWER -> state.onAnswer();
-        default -> {} // Of a later version.
+      channel = opened;
+      incarnation = greeting.incarnation();
+      isFailureLogged = false;
+      state.onOpen(nowMs());
+      writeWaiting();
+      onOpen.run();
+    }
+
+    @Override
+    public void onFrame(byte[] frame) {
+      if (new WireReader(frame).readByte() == ControlFrames.PONG) {
+        state.onPong();
       }
     }
 
-    private void onGreeting(Channel from, byte[] frame) {
-      ControlFrames.Greeting answer = ControlFrames.Greeting.of(frame);
-      incarnation = answer.incarnation();
-      Optional<EncryptedSession> session = PeerAuthentication.session(offer, frame);
-      if (session.isPresent() && answer.control().equals(peer)) {
-        isEncrypted = true;
-        startEncryption(from, session.get());
-        write(from, ControlFrames.proof());
-      } else if (peerAuth.isEnough(answer)) {
-        greeted(from);
-      } else {
-        logHandshakeFailure(
-            "the peer identifies itself as "
-                + answer.control()
-                + (session.isEmpty() ? " and is not authenticated" : ""));
-        from.close();
+    @Override
+    public void onClosed(IOException cause) {
+      if (state.phase() == PeerState.Phase.HANDSHAKING && !isFailureLogged) {
+        isFailureLogged = true;
+        LOG.warn("Control handshake with {} failed: {}", peer, cause.getMessage());
       }
-    }
-
-    private void greeted(Channel from) {
-      markAuthenticated(from);
-      isHandshakeFailureLogged = false;
-      state.onGreeted(nowMs());
-      flush();
+      channel = null;
+      state.onClosed(true, nowMs());
     }
   }
 }

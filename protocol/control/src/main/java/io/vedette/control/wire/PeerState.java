@@ -1,200 +1,213 @@
 package io.vedette.control.wire;
 
 /**
- * The state machine of the control connection to one peer. It decides when to connect, when to time
- * out, and how to route each message. Does no I/O; times are milliseconds on one monotonic clock.
+ * The state machine of the control connection to one peer. It decides when to connect, when to ping
+ * and when to time out. Does no I/O; times are milliseconds on one monotonic clock.
  *
  * <pre>
- *   state     event                                     next state
- *   APART     message to send, and backoff has elapsed  DIALLING
- *   DIALLING  connected                                 GREETING
- *   GREETING  greeting received                         OPEN
- *   any       timeout, or connection closed             APART, with increasing backoff
+ *   phase         event                                      next phase
+ *   DISCONNECTED  traffic to or from the peer, after backoff CONNECTING
+ *   CONNECTING    connected                                  HANDSHAKING
+ *   HANDSHAKING   greeting received                          OPEN
+ *   any           timeout, or connection closed              DISCONNECTED
  * </pre>
  *
  * <p>Time during which this process was itself paused does not count toward a timeout. {@link
  * #tick} detects such a pause from how late it is called.
  */
 final class PeerState {
-  /** How often {@link #tick} is to be called. */
+  /** The interval between calls of {@link #tick}. */
   static final int TICK_MS = 100;
 
-  /** That is enough while the connection is open. */
+  /** The interval that suffices while the connection is open. */
   static final int SETTLED_TICK_MS = 2 * TICK_MS;
 
-  /** The kernel repeats an unanswered SYN after a second; a new attempt is as good, and sooner. */
-  static final int DIAL_MS = 1_000;
+  /** The kernel retransmits a SYN after a second and then backs off. A new attempt is faster. */
+  static final int CONNECT_TIMEOUT_MS = 1_000;
 
-  static final int GREETING_MS = 1_500;
+  static final int HANDSHAKE_TIMEOUT_MS = 1_500;
 
-  /** While messages flow the peer is asked this often whether it has read them. */
-  static final int ASK_EVERY_MS = 1_000;
+  /** While messages are sent, a peer that has sent nothing for this long is pinged. */
+  static final int PING_INTERVAL_MS = 1_000;
 
-  static final int ANSWER_MS = 1_500;
-  static final int MIN_PAUSE_MS = 100;
-  static final int MAX_PAUSE_MS = 800;
+  /**
+   * A peer that keeps sending is pinged only this often. Its traffic rules out a partition, but not
+   * the loss of this one connection, for example in a firewall.
+   */
+  static final int MAX_PING_INTERVAL_MS = 5_000;
 
-  /** From when on a peer that does not answer is called silent. */
+  static final int PING_TIMEOUT_MS = 1_500;
+  static final int MIN_BACKOFF_MS = 100;
+  static final int MAX_BACKOFF_MS = 800;
+
+  /** A peer that has not responded for this long is reported as silent. */
   static final int SILENT_MS = 3_000;
 
-  static final int FORGOTTEN_MS = 30_000;
+  /** The connection is closed after this time without traffic in either direction. */
+  static final int IDLE_TIMEOUT_MS = 30_000;
 
-  private static final long NEVER = -1;
+  /** Stands for a time that does not exist. It is earlier than any other and safe to subtract. */
+  static final long NEVER = Long.MIN_VALUE / 2;
 
-  /** How far the connection is. */
-  enum Step {
-    APART,
-    DIALLING,
-    GREETING,
+  enum Phase {
+    DISCONNECTED,
+    CONNECTING,
+    HANDSHAKING,
     OPEN
   }
 
-  /** Which way a message takes. */
-  enum Way {
-    CONNECTION,
-    /** Keep it for a moment: a connection is being made. */
-    SOON
-  }
-
-  /** What {@link #tick} wants done. */
+  /** What the caller of {@link #tick} has to do. */
   enum Action {
     NONE,
-    DIAL,
-    ASK,
-    GIVE_UP
+    CONNECT,
+    PING,
+    DISCONNECT
   }
 
-  private Step step = Step.APART;
-  private long stepSinceMs;
-  private long dialAtMs;
-  private int pauseMs = MIN_PAUSE_MS;
+  private Phase phase = Phase.DISCONNECTED;
+  private long phaseSinceMs;
+  private long connectAtMs;
+  private int backoffMs = MIN_BACKOFF_MS;
   private boolean isNeeded;
-  private long lastMessageMs;
-  private boolean isUnasked;
-  private long askedMs = NEVER;
-  private long lastAskMs;
+  private long lastSentMs;
+  private long lastReceivedMs = NEVER;
+  private boolean hasSentSincePing;
+  private boolean isPingUrgent;
+  private long pendingPingMs = NEVER;
+  private long lastPingMs;
   private long unansweredSinceMs = NEVER;
   private long lastTickMs;
 
   PeerState(long nowMs) {
     lastTickMs = nowMs;
-    lastMessageMs = nowMs;
-    dialAtMs = nowMs;
+    lastSentMs = nowMs;
+    connectAtMs = nowMs;
   }
 
-  Step step() {
-    return step;
+  Phase phase() {
+    return phase;
   }
 
-  /** There is a message for the peer. */
-  Way onMessage(long nowMs) {
+  /** Records that there is a message for the peer. */
+  void onSend(long nowMs) {
     isNeeded = true;
-    lastMessageMs = nowMs;
-    if (step == Step.OPEN) {
-      isUnasked = true;
-      if (unansweredSinceMs == NEVER) {
-        unansweredSinceMs = nowMs;
-      }
-      return Way.CONNECTION;
-    }
+    hasSentSincePing = true;
+    lastSentMs = nowMs;
     if (unansweredSinceMs == NEVER) {
       unansweredSinceMs = nowMs;
     }
-    return Way.SOON;
   }
 
-  /** Time has passed. */
+  /**
+   * Records when the last frame arrived on the peer's own connection. A peer that sends keeps this
+   * connection open too, so that an urgent message does not have to wait for a handshake.
+   */
+  void onReceived(long receivedMs) {
+    if (receivedMs > lastReceivedMs) {
+      lastReceivedMs = receivedMs;
+      isNeeded = true;
+      if (phase == Phase.OPEN && pendingPingMs == NEVER) {
+        unansweredSinceMs = NEVER;
+      }
+    }
+  }
+
   Action tick(long nowMs) {
     long lateMs = nowMs - lastTickMs - SETTLED_TICK_MS;
     lastTickMs = nowMs;
     if (lateMs > 0) {
-      forgive(lateMs);
+      extendTimeouts(lateMs);
     }
-    return switch (step) {
-      case APART -> isNeeded && nowMs >= dialAtMs ? Action.DIAL : Action.NONE;
-      case DIALLING -> nowMs - stepSinceMs >= DIAL_MS ? Action.GIVE_UP : Action.NONE;
-      case GREETING -> nowMs - stepSinceMs >= GREETING_MS ? Action.GIVE_UP : Action.NONE;
-      case OPEN -> tickOpen(nowMs);
+    return switch (phase) {
+      case DISCONNECTED -> isNeeded && nowMs >= connectAtMs ? Action.CONNECT : Action.NONE;
+      case CONNECTING -> disconnectIf(nowMs - phaseSinceMs >= CONNECT_TIMEOUT_MS);
+      case HANDSHAKING -> disconnectIf(nowMs - phaseSinceMs >= HANDSHAKE_TIMEOUT_MS);
+      case OPEN ->
+          pendingPingMs == NEVER
+              ? pingIfDue(nowMs)
+              : disconnectIf(nowMs - pendingPingMs >= PING_TIMEOUT_MS);
     };
   }
 
-  private Action tickOpen(long nowMs) {
-    if (askedMs != NEVER) {
-      return nowMs - askedMs >= ANSWER_MS ? Action.GIVE_UP : Action.NONE;
-    }
-    if (isUnasked && nowMs - lastAskMs >= ASK_EVERY_MS) {
-      isUnasked = false;
-      askedMs = nowMs;
-      lastAskMs = nowMs;
-      return Action.ASK;
-    }
-    return Action.NONE;
+  private static Action disconnectIf(boolean isTimedOut) {
+    return isTimedOut ? Action.DISCONNECT : Action.NONE;
   }
 
-  private void forgive(long lateMs) {
-    stepSinceMs += lateMs;
-    if (askedMs != NEVER) {
-      askedMs += lateMs;
+  private Action pingIfDue(long nowMs) {
+    boolean isPeerSending = !isPingUrgent && nowMs - lastReceivedMs < PING_INTERVAL_MS;
+    int intervalMs = isPeerSending ? MAX_PING_INTERVAL_MS : PING_INTERVAL_MS;
+    if (!hasSentSincePing || nowMs - lastPingMs < intervalMs) {
+      return Action.NONE;
+    }
+    hasSentSincePing = false;
+    isPingUrgent = false;
+    pendingPingMs = nowMs;
+    lastPingMs = nowMs;
+    return Action.PING;
+  }
+
+  private void extendTimeouts(long lateMs) {
+    phaseSinceMs += lateMs;
+    if (pendingPingMs != NEVER) {
+      pendingPingMs += lateMs;
     }
     if (unansweredSinceMs != NEVER) {
       unansweredSinceMs += lateMs;
     }
   }
 
-  void onDialling(long nowMs) {
-    enter(Step.DIALLING, nowMs);
+  void onConnecting(long nowMs) {
+    enter(Phase.CONNECTING, nowMs);
   }
 
   void onConnected(long nowMs) {
-    enter(Step.GREETING, nowMs);
+    enter(Phase.HANDSHAKING, nowMs);
   }
 
-  void onGreeted(long nowMs) {
-    enter(Step.OPEN, nowMs);
-    pauseMs = MIN_PAUSE_MS;
-    askedMs = NEVER;
-    lastAskMs = nowMs;
-    isUnasked = false;
-    unansweredSinceMs = NEVER;
+  void onOpen(long nowMs) {
+    enter(Phase.OPEN, nowMs);
+    backoffMs = MIN_BACKOFF_MS;
+    lastPingMs = nowMs;
+    hasSentSincePing = false;
+    onPong();
   }
 
-  void onAnswer() {
-    askedMs = NEVER;
+  void onPong() {
+    pendingPingMs = NEVER;
     unansweredSinceMs = NEVER;
   }
 
   /**
-   * There is no connection any more.
+   * Records the end of the connection.
    *
-   * @param byPeer the peer closed it, or refused it; false: it was given up here
+   * @param isByPeer whether the peer closed or refused it; only then is the next attempt delayed
    */
-  void onLost(boolean byPeer, long nowMs) {
-    askedMs = NEVER;
+  void onClosed(boolean isByPeer, long nowMs) {
+    pendingPingMs = NEVER;
     isNeeded = false;
-    dialAtMs = byPeer ? nowMs + pauseMs : nowMs;
-    pauseMs = byPeer ? Math.min(2 * pauseMs, MAX_PAUSE_MS) : pauseMs;
-    enter(Step.APART, nowMs);
+    connectAtMs = isByPeer ? nowMs + backoffMs : nowMs;
+    backoffMs = isByPeer ? Math.min(2 * backoffMs, MAX_BACKOFF_MS) : backoffMs;
+    enter(Phase.DISCONNECTED, nowMs);
   }
 
-  /** The peer has greeted on a connection that it made: it can be reached, and this way. */
+  /** Records that the peer has connected. It is reachable, but may have seen a network fault. */
   void onPeerGreeting(long nowMs) {
-    if (step == Step.APART) {
-      dialAtMs = nowMs;
-    }
+    connectAtMs = nowMs;
+    isPingUrgent = phase == Phase.OPEN;
   }
 
-  /** For how long messages have gone unanswered; 0 for a peer that hears, or has nothing to. */
+  /** Returns for how long messages have been unanswered; 0 if none are. */
   long silentMs(long nowMs) {
-    return unansweredSinceMs == NEVER || isForgotten(nowMs) ? 0 : nowMs - unansweredSinceMs;
+    boolean isSending = nowMs - lastSentMs < IDLE_TIMEOUT_MS;
+    return unansweredSinceMs != NEVER && isSending ? nowMs - unansweredSinceMs : 0;
   }
 
-  /** Nobody has had anything to say to the peer for long. */
-  boolean isForgotten(long nowMs) {
-    return nowMs - lastMessageMs >= FORGOTTEN_MS;
+  boolean isIdle(long nowMs) {
+    return nowMs - Math.max(lastSentMs, lastReceivedMs) >= IDLE_TIMEOUT_MS;
   }
 
-  private void enter(Step next, long nowMs) {
-    step = next;
-    stepSinceMs = nowMs;
+  private void enter(Phase next, long nowMs) {
+    phase = next;
+    phaseSinceMs = nowMs;
   }
 }

@@ -27,19 +27,19 @@ final class SecretFile {
 
   private final Path file;
   private final String database;
-  private FileTime readAs;
+  private FileTime lastModified;
   private MemberSecrets secrets;
 
   /**
-   * Reads it.
+   * Reads the file.
    *
-   * @throws IOException if it cannot be read, others than its owner can, or it holds no secret; the
+   * @throws IOException if it cannot be read, is accessible to other users, or holds no secret; the
    *     message is for the operator
    */
   SecretFile(Path file, String database) throws IOException {
     this.file = file;
     this.database = database;
-    this.readAs = Files.getLastModifiedTime(file);
+    this.lastModified = Files.getLastModifiedTime(file);
     this.secrets = read();
   }
 
@@ -57,12 +57,12 @@ final class SecretFile {
     }
   }
 
-  /** What it holds now; what it held before while it cannot be used. */
+  /** Returns the current secrets, or the previous ones while the file is invalid. */
   synchronized MemberSecrets secrets() {
     try {
       FileTime changed = Files.getLastModifiedTime(file);
-      if (!changed.equals(readAs)) {
-        readAs = changed;
+      if (!changed.equals(lastModified)) {
+        lastModified = changed;
         secrets = read();
         LOG.info("Reloaded {}: {} secrets in use", file, secrets.all().size());
       }

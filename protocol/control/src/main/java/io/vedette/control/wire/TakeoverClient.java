@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
-import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,49 +16,46 @@ import java.util.Optional;
  * that this process can replace it. The other side is {@link TakeoverServer}. Blocking.
  */
 public final class TakeoverClient {
-  private static final int TIMEOUT_MS = 3_000;
-
   private TakeoverClient() {}
 
   /**
-   * Has the process of this machine that has a control address leave it, and share its other ports.
+   * Takes over the control address from the local process that has it.
    *
    * @param bind local addresses, on the first of which it listens
-   * @param acceptor where this process takes connections of clients; empty if it does not
-   * @return that process, which serves its clients until it is told to end; empty if there is none
-   * @throws IOException if it does not agree; the message is for the operator
+   * @param handoffSocket the path of this process's socket for client connection handoff; may be empty
+   * @return that process, which serves its clients until it is stopped; empty if there is none
+   * @throws IOException if it refuses; the message is for the operator
    */
   public static Optional<ProcessHandle> replace(
-      Endpoint control, List<String> bind, PeerAuthentication peerAuth, String acceptor)
+      Endpoint control, List<String> bind, PeerAuthentication peerAuth, String handoffSocket)
       throws IOException {
-    return replace(control, bind, peerAuth, acceptor, ProcessHandle.current().pid());
+    return replace(control, bind, peerAuth, handoffSocket, ProcessHandle.current().pid());
   }
 
   static Optional<ProcessHandle> replace(
       Endpoint control,
       List<String> bind,
       PeerAuthentication peerAuth,
-      String acceptor,
+      String handoffSocket,
       long successor)
       throws IOException {
     InetSocketAddress address =
         new InetSocketAddress(BindAddress.parse(bind.getFirst()).host(), control.port());
-    try (MemberCall call = MemberCall.open(address, control, peerAuth, TIMEOUT_MS)) {
-      call.write(ControlFrames.succeed(successor, acceptor));
-      WireReader agreed = new WireReader(call.read());
-      if (agreed.readByte() != ControlFrames.YIELD) {
+    try (MemberCall call = MemberCall.open(address, control, peerAuth)) {
+      WireReader reply = new WireReader(call.request(ControlFrames.takeover(successor, handoffSocket)));
+      if (reply.readByte() != ControlFrames.TAKEOVER_ACCEPTED) {
         throw new IOException("the process at " + control + " rejected the takeover request");
       }
-      long pid = agreed.readFixedLong();
-      // Its port is closed when it hangs up.
+      long pid = reply.readFixedLong();
+      // Its port is free once it closes the connection.
       call.awaitClose();
       return ProcessHandle.of(pid);
     } catch (ConnectException _) {
       return Optional.empty();
-    } catch (MemberCall.RefusedException e) {
+    } catch (ControlDialer.RefusedException e) {
       throw new IOException(
           "cannot take over from the process at " + control + ": " + e.getMessage(), e);
-    } catch (SocketTimeoutException | EOFException | GeneralSecurityException e) {
+    } catch (SocketTimeoutException | EOFException e) {
       throw new IOException(
           "the process at "
               + control

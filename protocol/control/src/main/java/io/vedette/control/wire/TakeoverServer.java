@@ -17,14 +17,14 @@ import org.slf4j.LoggerFactory;
  */
 final class TakeoverServer {
   private static final Logger LOG = LoggerFactory.getLogger("Control");
-  private static final int AGAIN_MS = 200;
+  private static final int RETRY_MS = 200;
 
-  /** A port that was closed is free when its event loop has looked for events once more. */
+  /** A closed port is released only when its event loop polls again. */
   private static final int FREE_MS = 20;
 
   private final EventLoop loop;
   private final ControlPort port;
-  private final Runnable hangUp;
+  private final Runnable closeConnections;
   private String host;
   private int number;
   private volatile Consumer<String> sharePorts;
@@ -32,12 +32,12 @@ final class TakeoverServer {
   private volatile boolean hasYielded;
 
   /**
-   * @param hangUp closes what this process has opened to others
+   * @param closeConnections closes this process's outgoing control connections
    */
-  TakeoverServer(EventLoop loop, ControlPort port, Runnable hangUp) {
+  TakeoverServer(EventLoop loop, ControlPort port, Runnable closeConnections) {
     this.loop = loop;
     this.port = port;
-    this.hangUp = hangUp;
+    this.closeConnections = closeConnections;
   }
 
   void open(String where, int at) throws IOException {
@@ -47,7 +47,7 @@ final class TakeoverServer {
     isOpen = true;
   }
 
-  /** Whether this process is the one whom others find at its control address. */
+  /** Returns whether this process owns its control address. */
   boolean isInPlace() {
     return isOpen && !hasYielded;
   }
@@ -60,39 +60,41 @@ final class TakeoverServer {
     return hasYielded;
   }
 
-  void onSuccessor(Channel successor, long pid, String acceptor) {
+  void onSuccessor(Channel successor, long pid, String handoffSocket) {
     Optional<ProcessHandle> process = ProcessHandle.of(pid);
     if (sharePorts == null || hasYielded || process.isEmpty()) {
       successor.close();
       return;
     }
     LOG.info("Process {} is taking over from this process", pid);
-    sharePorts.accept(acceptor);
+    sharePorts.accept(handoffSocket);
     hasYielded = true;
-    hangUp.run();
-    port.closeBut(successor);
+    closeConnections.run();
+    port.closeAllExcept(successor);
     loop.schedule(() -> answer(successor), FREE_MS, TimeUnit.MILLISECONDS);
     process.get().onExit().thenRun(() -> loop.execute(() -> resume(pid)));
   }
 
   private static void answer(Channel successor) {
-    FrameHandler.write(successor, ControlFrames.yield(ProcessHandle.current().pid()));
-    successor.writeAndFlush(successor.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
+    byte[] reply = ControlFrames.takeoverAccepted(ProcessHandle.current().pid());
+    successor
+        .writeAndFlush(FrameHandler.withLength(successor, reply))
+        .addListener(ChannelFutureListener.CLOSE);
   }
 
   private void resume(long pid) {
     LOG.warn("Process {} exited before completing the takeover; this process keeps running", pid);
-    openAgain();
+    reopen();
   }
 
-  private void openAgain() {
+  private void reopen() {
     port.bind(host, number)
         .addListener(
             (ChannelFuture bound) -> {
               if (bound.isSuccess()) {
                 hasYielded = false;
               } else {
-                loop.schedule(this::openAgain, AGAIN_MS, TimeUnit.MILLISECONDS);
+                loop.schedule(this::reopen, RETRY_MS, TimeUnit.MILLISECONDS);
               }
             });
   }

@@ -20,48 +20,47 @@ final class UnauthenticatedConnections {
   private static final int MAX_WAIT_MS = 10_000;
   private static final int MAX_CONNECTIONS = 256;
 
-  /** Addresses whose refusal was told. Those beyond are refused in silence. */
-  private static final int MAX_TOLD = 64;
+  /** Rejections are logged once per address, for at most this many addresses. */
+  private static final int MAX_LOGGED_HOSTS = 64;
 
   private final Set<Channel> waiting = new LinkedHashSet<>();
   private final Set<String> logged = new HashSet<>();
 
-  /** One has connected. */
-  void add(Channel stranger) {
+  void add(Channel channel) {
     if (waiting.size() == MAX_CONNECTIONS) {
-      Iterator<Channel> longest = waiting.iterator();
-      Channel first = longest.next();
-      longest.remove();
+      Iterator<Channel> oldest = waiting.iterator();
+      Channel first = oldest.next();
+      oldest.remove();
       first.close();
     }
-    waiting.add(stranger);
-    stranger.closeFuture().addListener(closed -> waiting.remove(stranger));
-    stranger
+    waiting.add(channel);
+    channel.closeFuture().addListener(closed -> waiting.remove(channel));
+    channel
         .eventLoop()
         .schedule(
             () -> {
-              if (waiting.contains(stranger)) {
-                stranger.close();
+              if (waiting.contains(channel)) {
+                channel.close();
               }
             },
             MAX_WAIT_MS,
             TimeUnit.MILLISECONDS);
   }
 
-  /** It has said who it is, and may stay. */
+  /** Exempts the connection from the limits. */
   void markAuthenticated(Channel channel) {
     waiting.remove(channel);
   }
 
-  /** It has no business here. */
-  void refuse(Channel stranger, String reason) {
+  /** Closes the connection and logs the reason. */
+  void refuse(Channel channel, String reason) {
     String host =
-        stranger.remoteAddress() instanceof InetSocketAddress from
+        channel.remoteAddress() instanceof InetSocketAddress from
             ? from.getAddress().getHostAddress()
-            : String.valueOf(stranger.remoteAddress());
-    if (logged.size() < MAX_TOLD && logged.add(host)) {
+            : String.valueOf(channel.remoteAddress());
+    if (logged.size() < MAX_LOGGED_HOSTS && logged.add(host)) {
       LOG.warn("Rejected a control connection from {}: {}", host, reason);
     }
-    stranger.close();
+    channel.close();
   }
 }

@@ -1,9 +1,7 @@
 package io.vedette.control.wire;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -16,18 +14,29 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.transport.Transport;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Queue;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 
 /** What reaches a process through its control port, from members and from others. */
 class ControlPortTest {
@@ -39,6 +48,8 @@ class ControlPortTest {
       new ProcessIdentity(new Endpoint("10.0.0.2", 7000), 2);
   private static final ControlMessage MESSAGE =
       new TopologyUpdate(THERE.control(), Topology.none());
+
+  static final byte[] PROOF = {5};
 
   @TempDir private Path directory;
   private final List<String> heard = new ArrayList<>();
@@ -57,8 +68,8 @@ class ControlPortTest {
         }
 
         @Override
-        public void onInquiry(String subject, boolean isSealed, Consumer<byte[]> reply) {
-          reply.accept(ControlFrames.reply(0, isSealed, subject));
+        public void onInquiry(String subject, boolean isEncrypted, Consumer<byte[]> reply) {
+          reply.accept(ControlFrames.reply(0, isEncrypted, subject));
         }
 
         @Override
@@ -88,58 +99,94 @@ class ControlPortTest {
         List.of("10.0.0.1"));
   }
 
+  /** How the test's end of a connection authenticates. */
+  enum Handshake {
+    TLS,
+    LEGACY
+  }
+
   /** A connection to a port, whose other end is this test. */
   private final class Line {
     private final EmbeddedChannel port = new EmbeddedChannel();
-    private EncryptedSession session;
+    private final ControlPort controlPort;
+    private final ByteBuf received = Unpooled.buffer();
+    private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
+    private EmbeddedChannel tls;
+    private LegacyFrameCipher cipher;
 
     Line(PeerAuthentication admission) {
-      this(admission, ControlFrames.PREFACE);
+      controlPort = new ControlPort(Transport.NIO, port.eventLoop(), HERE, admission, listener);
+      controlPort.accept(port);
     }
 
-    Line(PeerAuthentication admission, byte[] start) {
-      new ControlPort(Transport.NIO, port.eventLoop(), HERE, admission, listener).accept(port);
-      send(start);
-    }
-
-    void send(byte[] bytes) {
+    Line send(byte[] bytes) {
+      sent.writeBytes(bytes);
       if (port.isOpen()) {
         port.writeInbound(Unpooled.wrappedBuffer(bytes));
         port.runPendingTasks();
       }
+      return this;
     }
 
-    void frame(byte[] frame) {
-      send(Unpooled.buffer().writeInt(frame.length).writeBytes(frame).array(), frame.length + 4);
+    /** Returns the bytes that carry a frame on this connection. */
+    byte[] encode(byte[] frame) {
+      if (tls == null) {
+        return withLength(cipher == null ? frame : cipher.encrypt(frame));
+      }
+      tls.writeOutbound(Unpooled.wrappedBuffer(withLength(frame)));
+      return drain(tls.outboundMessages());
     }
 
-    private void send(byte[] buffer, int length) {
-      send(Arrays.copyOf(buffer, length));
+    Line frame(byte[] frame) {
+      return send(encode(frame));
     }
 
-    byte[] answer() {
-      ByteBuf out = port.readOutbound();
-      if (out == null) {
+    byte[] reply() throws GeneralSecurityException {
+      byte[] bytes = drain(port.outboundMessages());
+      if (tls != null) {
+        tls.writeInbound(Unpooled.wrappedBuffer(bytes));
+        bytes = drain(tls.inboundMessages());
+      }
+      if (!received.writeBytes(bytes).isReadable()) {
         return null;
       }
-      byte[] frame = new byte[out.readInt()];
-      out.readBytes(frame);
-      out.release();
-      return frame;
+      byte[] frame = new byte[received.readInt()];
+      received.readBytes(frame);
+      return cipher == null ? frame : cipher.decrypt(frame);
     }
 
-    /** Greets as a process with that admission does, and proves what it can. */
-    Line greet(PeerAuthentication as) {
-      PeerAuthentication.Offer offer = as.offer(THERE);
-      frame(offer.greeting());
-      byte[] answer = answer();
-      if (answer != null) {
-        PeerAuthentication.session(offer, answer)
-            .ifPresent(
-                begun -> {
-                  session = begun;
-                  frame(session.encrypt(ControlFrames.proof()));
-                });
+    Line sendClientHello(PeerAuthentication as) {
+      tls = new EmbeddedChannel(as.controlTls().orElseThrow().clientHandler(port.alloc()));
+      return send(drain(tls.outboundMessages()));
+    }
+
+    Line greetUnencrypted() {
+      return send(ControlFrames.PREFACE).frame(ControlFrames.greeting(THERE));
+    }
+
+    Line greet(Handshake handshake, PeerAuthentication as) throws GeneralSecurityException {
+      if (handshake == Handshake.LEGACY) {
+        return greetLegacy(as, 1, 1);
+      }
+      if (sendClientHello(as).isOpen()) {
+        reply();
+        frame(ControlFrames.greeting(THERE));
+        assertThat(reply()).isEqualTo(ControlFrames.greeting(HERE));
+      }
+      return this;
+    }
+
+    /** Sends a legacy greeting whose version may be changed in transit. */
+    Line greetLegacy(PeerAuthentication as, int version, int versionInTransit)
+        throws GeneralSecurityException {
+      MemberSecrets.Secret secret = as.secrets().orElseThrow().first();
+      send(ControlFrames.PREFACE).frame(legacyGreeting(THERE, secret, versionInTransit));
+      byte[] reply = reply();
+      if (isOpen()) {
+        cipher = LegacyFrameCipher.ofClient(secret, legacyGreeting(THERE, secret, version), reply);
+        if (frame(PROOF).isOpen()) {
+          assertThat(reply()).isEqualTo(PROOF);
+        }
       }
       return this;
     }
@@ -149,132 +196,162 @@ class ControlPortTest {
     }
   }
 
-  @Test
-  void aMemberIsHeardAndBothProveThemselves() throws Exception {
-    Line line = new Line(members).greet(members);
-    assertThat(line.session.decrypt(line.answer())).isEqualTo(ControlFrames.proof());
-    line.frame(line.session.encrypt(ControlFrames.message(Role.SENTINEL, MESSAGE)));
-    line.frame(line.session.encrypt(ControlFrames.ask()));
+  /** Builds a greeting of the previous release, which has version 1. */
+  static byte[] legacyGreeting(ProcessIdentity self, MemberSecrets.Secret secret, int version) {
+    byte[] start = ControlFrames.greeting(self);
+    start[1] = (byte) version;
+    return ByteBuffer.allocate(start.length + 8 + 32).put(start).putLong(secret.id()).array();
+  }
+
+  static byte[] withLength(byte[] frame) {
+    return ByteBuffer.allocate(4 + frame.length).putInt(frame.length).put(frame).array();
+  }
+
+  private static byte[] drain(Queue<Object> buffers) {
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    while (buffers.poll() instanceof ByteBuf buffer) {
+      all.writeBytes(ByteBufUtil.getBytes(buffer));
+      buffer.release();
+    }
+    return all.toByteArray();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aMemberIsHeardAndBothProveThemselves(Handshake handshake) throws Exception {
+    Line line = new Line(members).greet(handshake, members);
+    line.frame(ControlFrames.message(Role.SENTINEL, MESSAGE)).frame(ControlFrames.ping());
     assertThat(heard).containsExactly("10.0.0.2:7000 2", "SENTINEL TopologyUpdate");
-    assertThat(line.session.decrypt(line.answer())).isEqualTo(ControlFrames.answer());
+    assertThat(line.reply()).isEqualTo(ControlFrames.pong());
+  }
+
+  @Test
+  void anyFrameOfAListeningMemberMakesItARecentCaller() throws Exception {
+    Line line = new Line(members).greet(Handshake.TLS, members);
+    line.frame(ControlFrames.inquiry("sentinels"));
+    assertThat(line.reply()).isEqualTo(ControlFrames.reply(0, true, "sentinels"));
+    assertThat(line.controlPort.recentCallers()).isEmpty();
+    line.frame(ControlFrames.ping());
+    assertThat(line.controlPort.recentCallers()).containsExactly(THERE.control());
   }
 
   /** Only a process that is configured like this one, and on this machine, can. */
   @Test
   void nobodyElseTakesTheProcessesPlace() throws Exception {
-    Line line = new Line(members).greet(members);
-    line.frame(line.session.encrypt(ControlFrames.succeed(1, "")));
+    new Line(members).greet(Handshake.TLS, members).frame(ControlFrames.takeover(1, ""));
     assertThat(heard).containsExactly("10.0.0.2:7000 2");
   }
 
-  @Test
-  void whoeverCannotProveTheSecretIsRefusedWithoutEffect() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void whoeverCannotProveTheSecretIsRefusedWithoutEffect(Handshake handshake) throws Exception {
     for (PeerAuthentication stranger :
-        List.of(
-            PeerAuthentication.ALL,
-            admission("db", false, OTHER_SECRET),
-            admission("other", true, SECRET))) {
-      Line line = new Line(members).greet(stranger);
-      assertThat(line.isOpen()).isFalse();
+        List.of(admission("db", false, OTHER_SECRET), admission("other", true, SECRET))) {
+      assertThat(new Line(members).greet(handshake, stranger).isOpen()).isFalse();
     }
-    assertThat(new Line(members, ControlFrames.REMOTING_PREFACE).isOpen()).isFalse();
+    assertThat(new Line(members).greetUnencrypted().isOpen()).isFalse();
+    assertThat(new Line(members).send(ControlFrames.REMOTING_PREFACE).isOpen()).isFalse();
     assertThat(heard).isEmpty();
   }
 
-  /** The remoting behind the port never hears of him. */
+  @Test
+  void aClientHelloWithAnotherSecretGetsOnlyAnAlert() throws Exception {
+    Line line = new Line(members).sendClientHello(admission("db", false, OTHER_SECRET));
+    assertThat(drain(line.port.outboundMessages())).isEqualTo(TlsRefusal.OTHER_SECRET.alert());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, ControlFrames.TLS_VERSION})
+  void aCurrentProcessCannotCompleteTheLegacyHandshake(int versionInTransit) throws Exception {
+    Line line = new Line(members).greetLegacy(members, ControlFrames.TLS_VERSION, versionInTransit);
+    assertThat(line.isOpen()).isFalse();
+    assertThat(heard).isEmpty();
+  }
+
   @Test
   void aStrangersTlsIsRefusedByItsFirstRecord() {
     byte[] hello = new byte[200];
     hello[0] = 0x16;
     hello[1] = 0x03;
     hello[4] = (byte) (hello.length - MemberTls.RECORD_HEADER_BYTES);
-    Line line = new Line(members, Arrays.copyOf(hello, 100));
+    Line line = new Line(members).send(Arrays.copyOf(hello, 100));
     assertThat(line.isOpen()).isTrue();
     line.send(Arrays.copyOfRange(hello, 100, 200));
     assertThat(line.isOpen()).isFalse();
     hello[3] = 0x40;
-    assertThat(new Line(members, hello).isOpen()).isFalse();
+    assertThat(new Line(members).send(hello).isOpen()).isFalse();
   }
 
   @Test
-  void aMessageThatIsNotSealedIsNoMessage() throws Exception {
-    Line line = new Line(members);
-    line.frame(members.offer(THERE).greeting());
+  void anUnencryptedMessageIsRejected() {
+    Line line = new Line(members).send(ControlFrames.PREFACE);
+    line.frame(legacyGreeting(THERE, members.secrets().orElseThrow().first(), 1));
     line.frame(ControlFrames.message(Role.SENTINEL, MESSAGE));
     assertThat(line.isOpen()).isFalse();
     assertThat(heard).isEmpty();
   }
 
-  @Test
-  void aFrameThatIsRepeatedChangedOrMissingEndsTheConnection() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void aFrameThatIsRepeatedChangedOrMissingEndsTheConnection(Handshake handshake) throws Exception {
     for (int how = 0; how < 3; how++) {
-      Line line = new Line(members).greet(members);
+      Line line = new Line(members).greet(handshake, members);
       heard.clear();
-      byte[] frame = line.session.encrypt(ControlFrames.message(Role.SENTINEL, MESSAGE));
+      byte[] bytes = line.encode(ControlFrames.message(Role.SENTINEL, MESSAGE));
       switch (how) {
         case 0 -> {
-          line.frame(frame);
+          line.send(bytes);
           heard.clear();
-          line.frame(frame);
+          line.send(bytes);
         }
         case 1 -> {
-          frame[3] ^= 1;
-          line.frame(frame);
+          bytes[7] ^= 1;
+          line.send(bytes);
         }
-        default -> line.frame(line.session.encrypt(ControlFrames.message(Role.SENTINEL, MESSAGE)));
+        default -> line.frame(ControlFrames.message(Role.SENTINEL, MESSAGE));
       }
       assertThat(line.isOpen()).isFalse();
       assertThat(heard).isEmpty();
     }
   }
 
-  @Test
-  void aRecordedConnectionCannotBePlayedAgain() throws Exception {
-    PeerAuthentication.Offer offer = members.offer(THERE);
-    Line first = new Line(members);
-    first.frame(offer.greeting());
-    EncryptedSession session = PeerAuthentication.session(offer, first.answer()).orElseThrow();
-    byte[] proof = session.encrypt(ControlFrames.proof());
-    byte[] message = session.encrypt(ControlFrames.message(Role.SENTINEL, MESSAGE));
-    first.frame(proof);
-    first.frame(message);
+  @ParameterizedTest
+  @EnumSource
+  void aRecordedConnectionCannotBePlayedAgain(Handshake handshake) throws Exception {
+    Line first = new Line(members).greet(handshake, members);
+    first.frame(ControlFrames.message(Role.SENTINEL, MESSAGE));
     assertThat(heard).hasSize(2);
     heard.clear();
-    Line again = new Line(members);
-    again.frame(offer.greeting());
-    again.frame(proof);
-    again.frame(message);
-    assertThat(again.isOpen()).isFalse();
+    assertThat(new Line(members).send(first.sent.toByteArray()).isOpen()).isFalse();
     assertThat(heard).isEmpty();
   }
 
-  @Test
-  void oneSecretFollowsAnotherWhileAllRun() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void oneSecretFollowsAnotherWhileAllRun(Handshake handshake) throws Exception {
     PeerAuthentication both = admission("db", false, OTHER_SECRET, SECRET);
-    new Line(both).greet(members);
-    new Line(both).greet(admission("db", false, OTHER_SECRET));
+    new Line(both).greet(handshake, members);
+    new Line(both).greet(handshake, admission("db", false, OTHER_SECRET));
     assertThat(heard).hasSize(2);
   }
 
-  @Test
-  void anOpenPortHearsThoseWithoutASecretToo() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void anOpenPortHearsThoseWithoutASecretToo(Handshake handshake) throws Exception {
     PeerAuthentication open = admission("db", true, SECRET);
-    new Line(open)
-        .greet(PeerAuthentication.ALL)
-        .frame(ControlFrames.message(Role.SENTINEL, MESSAGE));
-    new Line(open).greet(members);
-    new Line(PeerAuthentication.ALL).greet(open);
-    assertThat(heard).hasSize(4);
+    new Line(open).greetUnencrypted().frame(ControlFrames.message(Role.SENTINEL, MESSAGE));
+    new Line(open).greet(handshake, members);
+    assertThat(heard).hasSize(3);
   }
 
   @Test
   void noBytesOfAStrangerHaveAnEffect() throws Exception {
     long seed = Long.getLong("vedette.seed", System.nanoTime());
     Random random = new Random(seed);
-    byte[] greeting = members.offer(THERE).greeting();
+    byte[] greeting = legacyGreeting(THERE, members.secrets().orElseThrow().first(), 1);
     byte[] message = ControlFrames.message(Role.SENTINEL, MESSAGE);
     for (int i = 0; i < 1_000; i++) {
-      Line line = new Line(members);
+      Line line = new Line(members).send(ControlFrames.PREFACE);
       for (int part = 0; part < 4; part++) {
         byte[] frame = (random.nextBoolean() ? greeting : message).clone();
         for (int change = random.nextInt(4); change > 0; change--) {

@@ -1,10 +1,9 @@
 package io.vedette.control.wire;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -18,7 +17,13 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 
 class MemberTlsTest {
   private static final String SECRET = "0123456789abcdef0123456789abcdef";
@@ -45,6 +50,12 @@ class MemberTlsTest {
   @Test
   void whoeverKnowsTheSecretIsBelieved() throws Exception {
     meet(tls(file(SECRET)), tls(file(SECRET)));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void usesBoringSsl() throws Exception {
+    assertThat(tls(file(SECRET)).engine(true)).isInstanceOf(ReferenceCountedOpenSslEngine.class);
   }
 
   @Test
@@ -87,11 +98,11 @@ class MemberTlsTest {
   @Test
   void theFirstRecordTellsMembersFromOthers() throws Exception {
     MemberTls member = tls(file(SECRET));
-    assertThat(member.isMembers(firstRecord(tls(file(SECRET))))).isTrue();
-    assertThat(member.isMembers(firstRecord(tls(file(OTHER_SECRET))))).isFalse();
+    assertThat(member.isRemoting(firstRecord(tls(file(SECRET))))).isTrue();
+    assertThat(member.isRemoting(firstRecord(tls(file(OTHER_SECRET))))).isFalse();
   }
 
-  private static byte[] firstRecord(MemberTls caller) throws Exception {
+  private static String firstRecord(MemberTls caller) throws Exception {
     SSLEngine engine = caller.engine(true);
     ByteBuffer record = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
     engine.wrap(ByteBuffer.allocate(0), record);
@@ -99,7 +110,7 @@ class MemberTlsTest {
     record.get(bytes);
     assertThat(MemberTls.isRecord(bytes)).isTrue();
     assertThat(bytes.length).isLessThan(MemberTls.MAX_RECORD_BYTES);
-    return bytes;
+    return new String(bytes, StandardCharsets.ISO_8859_1);
   }
 
   private static void meet(MemberTls caller, MemberTls called) throws Exception {

@@ -1,17 +1,17 @@
 package io.vedette.control.wire;
 
+import io.vedette.control.wire.PeerState.Action;
+import io.vedette.control.wire.PeerState.Phase;
+import org.junit.jupiter.api.Test;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.control.wire.PeerState.Action;
-import io.vedette.control.wire.PeerState.Step;
-import io.vedette.control.wire.PeerState.Way;
-import org.junit.jupiter.api.Test;
 
 class PeerStateTest {
   private long nowMs = 1_000_000;
   private final PeerState state = new PeerState(nowMs);
 
-  /** Ticks until something else than nothing is wanted, for at most that long. */
+  /** Ticks until there is an action, for at most the given time. */
   private Action within(int ms) {
     for (long endMs = nowMs + ms; nowMs < endMs; ) {
       nowMs += PeerState.TICK_MS;
@@ -24,30 +24,30 @@ class PeerStateTest {
   }
 
   private void open() {
-    state.onMessage(nowMs);
-    assertThat(within(PeerState.MAX_PAUSE_MS + 200)).isEqualTo(Action.DIAL);
-    state.onDialling(nowMs);
+    state.onSend(nowMs);
+    assertThat(within(PeerState.MAX_BACKOFF_MS + 200)).isEqualTo(Action.CONNECT);
+    state.onConnecting(nowMs);
     state.onConnected(nowMs);
-    state.onGreeted(nowMs);
+    state.onOpen(nowMs);
   }
 
   @Test
   void dialsOnlyForSomethingToSay() {
     assertThat(within(5_000)).isEqualTo(Action.NONE);
-    assertThat(state.onMessage(nowMs)).isEqualTo(Way.SOON);
-    assertThat(within(100)).isEqualTo(Action.DIAL);
+    state.onSend(nowMs);
+    assertThat(within(100)).isEqualTo(Action.CONNECT);
   }
 
   @Test
   void aConnectionThatIsNotAnsweredIsGivenUpWithinThreeSecondsAgainAndAgain() {
     open();
     for (int round = 0; round < 3; round++) {
-      assertThat(state.onMessage(nowMs)).isEqualTo(Way.CONNECTION);
+      state.onSend(nowMs);
       long saidMs = nowMs;
-      assertThat(within(1_100)).isEqualTo(Action.ASK);
-      assertThat(within(3_000)).isEqualTo(Action.GIVE_UP);
+      assertThat(within(1_100)).isEqualTo(Action.PING);
+      assertThat(within(3_000)).isEqualTo(Action.DISCONNECT);
       assertThat(nowMs - saidMs).isLessThanOrEqualTo(3_000);
-      state.onLost(false, nowMs);
+      state.onClosed(false, nowMs);
       open();
     }
   }
@@ -56,70 +56,116 @@ class PeerStateTest {
   void aPeerThatAnswersKeepsItsConnection() {
     open();
     for (int i = 0; i < 100; i++) {
-      state.onMessage(nowMs);
-      if (within(200) == Action.ASK) {
-        state.onAnswer();
+      state.onSend(nowMs);
+      if (within(200) == Action.PING) {
+        state.onPong();
       }
-      assertThat(state.step()).isEqualTo(Step.OPEN);
-      assertThat(state.silentMs(nowMs)).isLessThan(PeerState.ASK_EVERY_MS + 300);
+      assertThat(state.phase()).isEqualTo(Phase.OPEN);
+      assertThat(state.silentMs(nowMs)).isLessThan(PeerState.PING_INTERVAL_MS + 300);
     }
   }
 
   @Test
   void anAttemptThatHangsIsReplacedWithinASecond() {
-    state.onMessage(nowMs);
-    assertThat(within(100)).isEqualTo(Action.DIAL);
-    state.onDialling(nowMs);
-    assertThat(within(PeerState.DIAL_MS)).isEqualTo(Action.GIVE_UP);
-    state.onLost(false, nowMs);
-    state.onMessage(nowMs);
-    assertThat(within(100)).isEqualTo(Action.DIAL);
+    state.onSend(nowMs);
+    assertThat(within(100)).isEqualTo(Action.CONNECT);
+    state.onConnecting(nowMs);
+    assertThat(within(PeerState.CONNECT_TIMEOUT_MS)).isEqualTo(Action.DISCONNECT);
+    state.onClosed(false, nowMs);
+    state.onSend(nowMs);
+    assertThat(within(100)).isEqualTo(Action.CONNECT);
   }
 
   @Test
   void aProcessThatWasHeldUpDoesNotBlameItsPeers() {
     open();
-    state.onMessage(nowMs);
-    assertThat(within(1_100)).isEqualTo(Action.ASK);
+    state.onSend(nowMs);
+    assertThat(within(1_100)).isEqualTo(Action.PING);
     nowMs += 60_000;
     assertThat(state.tick(nowMs)).isEqualTo(Action.NONE);
     assertThat(state.silentMs(nowMs)).isLessThan(PeerState.SILENT_MS);
-    state.onAnswer();
+    state.onPong();
     assertThat(state.silentMs(nowMs)).isZero();
   }
 
   @Test
   void aPeerThatConnectsIsDialledWithoutBackoff() {
-    state.onDialling(nowMs);
+    state.onConnecting(nowMs);
     state.onConnected(nowMs);
-    state.onLost(true, nowMs);
+    state.onClosed(true, nowMs);
     state.onPeerGreeting(nowMs);
-    assertThat(state.onMessage(nowMs)).isEqualTo(Way.SOON);
-    assertThat(within(100)).isEqualTo(Action.DIAL);
+    state.onSend(nowMs);
+    assertThat(within(100)).isEqualTo(Action.CONNECT);
   }
 
   @Test
   void pausesBetweenRefusedAttemptsGrowToALimit() {
     long lastMs = nowMs;
     for (int i = 0; i < 10; i++) {
-      state.onMessage(nowMs);
-      assertThat(within(PeerState.MAX_PAUSE_MS + 100)).isEqualTo(Action.DIAL);
+      state.onSend(nowMs);
+      assertThat(within(PeerState.MAX_BACKOFF_MS + 100)).isEqualTo(Action.CONNECT);
       lastMs = nowMs;
-      state.onDialling(nowMs);
-      state.onLost(true, nowMs);
+      state.onConnecting(nowMs);
+      state.onClosed(true, nowMs);
     }
-    state.onMessage(nowMs);
-    assertThat(within(2_000)).isEqualTo(Action.DIAL);
+    state.onSend(nowMs);
+    assertThat(within(2_000)).isEqualTo(Action.CONNECT);
     assertThat(nowMs - lastMs).isBetween(600L, 900L);
   }
 
   @Test
   void aPeerThatNobodyTalksToIsNotSilent() {
-    state.onMessage(nowMs);
+    state.onSend(nowMs);
     within(PeerState.SILENT_MS);
     assertThat(state.silentMs(nowMs)).isPositive();
-    nowMs += PeerState.FORGOTTEN_MS;
-    assertThat(state.isForgotten(nowMs)).isTrue();
+    nowMs += PeerState.IDLE_TIMEOUT_MS;
+    assertThat(state.isIdle(nowMs)).isTrue();
     assertThat(state.silentMs(nowMs)).isZero();
+  }
+
+  /** Exchanges a message in each direction on every tick, and returns the number of pings. */
+  private int exchangeMessages(int ms) {
+    int pings = 0;
+    for (int i = 0; i < ms / PeerState.TICK_MS; i++) {
+      state.onSend(nowMs);
+      state.onReceived(nowMs);
+      if (within(PeerState.TICK_MS) == Action.PING) {
+        pings++;
+        state.onPong();
+      }
+      assertThat(state.silentMs(nowMs)).isLessThan(PeerState.PING_INTERVAL_MS);
+    }
+    return pings;
+  }
+
+  @Test
+  void aPeerThatKeepsSendingIsPingedRarely() {
+    open();
+    assertThat(exchangeMessages(4 * PeerState.MAX_PING_INTERVAL_MS)).isEqualTo(4);
+  }
+
+  @Test
+  void skippedPingsDoNotDelayTheDetectionOfAPartition() {
+    open();
+    assertThat(exchangeMessages(2_000)).isZero();
+    assertThat(within(PeerState.PING_INTERVAL_MS)).isEqualTo(Action.PING);
+    assertThat(within(PeerState.PING_TIMEOUT_MS)).isEqualTo(Action.DISCONNECT);
+  }
+
+  @Test
+  void aPeerThatReconnectsIsPingedAtOnce() {
+    open();
+    assertThat(exchangeMessages(2_000)).isZero();
+    state.onPeerGreeting(nowMs);
+    assertThat(exchangeMessages(PeerState.TICK_MS)).isOne();
+  }
+
+  @Test
+  void incomingTrafficOpensAndKeepsTheConnection() {
+    state.onReceived(nowMs);
+    assertThat(within(PeerState.TICK_MS)).isEqualTo(Action.CONNECT);
+    nowMs += PeerState.IDLE_TIMEOUT_MS;
+    state.onReceived(nowMs);
+    assertThat(state.isIdle(nowMs)).isFalse();
   }
 }

@@ -7,15 +7,13 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encrypts and authenticates the frames of one control connection with AES-GCM. A third party
- * cannot read frames, and the receiver detects forged, modified, replayed, reordered and omitted
- * frames.
+ * Encrypts and authenticates frames with AES-GCM after a {@link LegacyHandshake}.
  *
  * <p>Each direction has its own key, derived from the shared secret and both greetings, each of
  * which contains a random nonce. Frame <i>n</i> is encrypted with <i>n</i> as the GCM nonce.
  * Confined to the event loop.
  */
-final class EncryptedSession {
+final class LegacyFrameCipher {
   private static final String CIPHER = "AES/GCM/NoPadding";
   private static final int TAG_BITS = 128;
   private static final int NUMBER_BYTES = 12;
@@ -28,33 +26,33 @@ final class EncryptedSession {
 
   private final Cipher decryptor = cipher();
   private long encryptedFrames;
-  private long opened;
+  private long decryptedFrames;
 
-  private EncryptedSession(byte[] outward, byte[] inward) {
+  private LegacyFrameCipher(byte[] outward, byte[] inward) {
     this.outward = new SecretKeySpec(outward, "AES");
     this.inward = new SecretKeySpec(inward, "AES");
   }
 
-  /** The end that dialled; greetings are whole frames. */
-  static EncryptedSession ofCaller(
-      MemberSecrets.Secret secret, byte[] callersGreeting, byte[] answer) {
-    return new EncryptedSession(
-        key(secret, "caller", callersGreeting, answer),
-        key(secret, "called", callersGreeting, answer));
+  /** Creates the cipher of the connecting side. Greetings are whole frames. */
+  static LegacyFrameCipher ofClient(
+      MemberSecrets.Secret secret, byte[] clientGreeting, byte[] serverGreeting) {
+    return new LegacyFrameCipher(
+        key(secret, "caller", clientGreeting, serverGreeting),
+        key(secret, "called", clientGreeting, serverGreeting));
   }
 
-  /** The end that was dialled. */
-  static EncryptedSession ofCalled(
-      MemberSecrets.Secret secret, byte[] callersGreeting, byte[] answer) {
-    return new EncryptedSession(
-        key(secret, "called", callersGreeting, answer),
-        key(secret, "caller", callersGreeting, answer));
+  /** Creates the cipher of the accepting side. */
+  static LegacyFrameCipher ofServer(
+      MemberSecrets.Secret secret, byte[] clientGreeting, byte[] serverGreeting) {
+    return new LegacyFrameCipher(
+        key(secret, "called", clientGreeting, serverGreeting),
+        key(secret, "caller", clientGreeting, serverGreeting));
   }
 
   private static byte[] key(
-      MemberSecrets.Secret secret, String writer, byte[] greeting, byte[] answer) {
+      MemberSecrets.Secret secret, String writer, byte[] greeting, byte[] serverGreeting) {
     byte[] length = ByteBuffer.allocate(Integer.BYTES).putInt(greeting.length).array();
-    return MemberSecrets.mac(secret.key(), MemberSecrets.utf8(writer), length, greeting, answer);
+    return MemberSecrets.mac(secret.key(), MemberSecrets.utf8(writer), length, greeting, serverGreeting);
   }
 
   byte[] encrypt(byte[] frame) {
@@ -72,7 +70,7 @@ final class EncryptedSession {
    * @throws GeneralSecurityException if it is not the peer's next authentic frame
    */
   byte[] decrypt(byte[] frame) throws GeneralSecurityException {
-    begin(decryptor, Cipher.DECRYPT_MODE, inward, opened++);
+    begin(decryptor, Cipher.DECRYPT_MODE, inward, decryptedFrames++);
     return decryptor.doFinal(frame);
   }
 
@@ -86,7 +84,7 @@ final class EncryptedSession {
 
   private static void begin(Cipher cipher, int mode, SecretKeySpec key, long number)
       throws GeneralSecurityException {
-    byte[] place = ByteBuffer.allocate(NUMBER_BYTES).putLong(number).array();
-    cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, place));
+    byte[] nonce = ByteBuffer.allocate(NUMBER_BYTES).putLong(number).array();
+    cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
   }
 }
