@@ -112,7 +112,9 @@ final class ControlDialer {
         isAwaitingServerHello = true;
         // Adding the TLS handler starts the handshake, whose failure this handler has to see.
         addTo(connected.pipeline());
-        connected.pipeline().addFirst(new AlertReader(), tls.get().clientHandler(connected.alloc()));
+        connected
+            .pipeline()
+            .addFirst(new AlertReader(), tls.get().clientHandler(connected.alloc()));
       } else {
         connected.write(Unpooled.wrappedBuffer(ControlFrames.PREFACE));
         addTo(connected.pipeline());
@@ -150,7 +152,8 @@ final class ControlDialer {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       Throwable reason = cause.getCause() instanceof SSLException tls ? tls : cause;
-      onEnd(context.channel(), reason instanceof IOException known ? known : new IOException(cause));
+      onEnd(
+          context.channel(), reason instanceof IOException known ? known : new IOException(cause));
     }
 
     private void onEnd(Channel ended, IOException cause) {

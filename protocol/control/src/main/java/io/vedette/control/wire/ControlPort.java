@@ -63,7 +63,8 @@ final class ControlPort {
     /**
      * Handles a takeover request from a new local process with the same configuration.
      *
-     * @param handoffSocket the path of its socket for client connection handoff; empty if it has none
+     * @param handoffSocket the path of its socket for client connection handoff; empty if it has
+     *     none
      */
     void onSuccessor(Channel successor, long pid, String handoffSocket);
   }
@@ -206,18 +207,21 @@ final class ControlPort {
       } else if (in.readableBytes() >= MemberTls.RECORD_HEADER_BYTES) {
         int length =
             MemberTls.RECORD_HEADER_BYTES
-                + in.getUnsignedShort(in.readerIndex() + MemberTls.RECORD_HEADER_BYTES - Short.BYTES);
+                + in.getUnsignedShort(
+                    in.readerIndex() + MemberTls.RECORD_HEADER_BYTES - Short.BYTES);
         if (length > MemberTls.MAX_RECORD_BYTES) {
           refuse(context, in);
         } else if (in.readableBytes() >= length) {
-          dispatchTls(context, in, in.toString(in.readerIndex(), length, StandardCharsets.ISO_8859_1));
+          dispatchTls(
+              context, in, in.toString(in.readerIndex(), length, StandardCharsets.ISO_8859_1));
         }
       }
     }
 
     private void dispatchTls(ChannelHandlerContext context, ByteBuf in, String clientHello) {
       Optional<MemberTls> tls = peerAuth.controlTls();
-      Optional<SslHandler> handler = tls.flatMap(t -> t.serverHandler(clientHello, context.alloc()));
+      Optional<SslHandler> handler =
+          tls.flatMap(t -> t.serverHandler(clientHello, context.alloc()));
       if (handler.isPresent()) {
         new Caller(context.channel()).addTo(context.pipeline().addLast(handler.get()));
         context.pipeline().remove(this);

@@ -52,7 +52,8 @@ final class LegacyFrameCipher {
   private static byte[] key(
       MemberSecrets.Secret secret, String writer, byte[] greeting, byte[] serverGreeting) {
     byte[] length = ByteBuffer.allocate(Integer.BYTES).putInt(greeting.length).array();
-    return MemberSecrets.mac(secret.key(), MemberSecrets.utf8(writer), length, greeting, serverGreeting);
+    return MemberSecrets.mac(
+        secret.key(), MemberSecrets.utf8(writer), length, greeting, serverGreeting);
   }
 
   byte[] encrypt(byte[] frame) {

@@ -60,7 +60,9 @@ abstract class LegacyHandshake extends ChannelDuplexHandler {
   }
 
   private static void add(Channel channel, LegacyHandshake handler) {
-    channel.pipeline().addAfter(channel.pipeline().context(FrameDecoder.class).name(), null, handler);
+    channel
+        .pipeline()
+        .addAfter(channel.pipeline().context(FrameDecoder.class).name(), null, handler);
   }
 
   static boolean isInUse(Channel channel) {

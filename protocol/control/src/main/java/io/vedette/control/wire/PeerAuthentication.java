@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authenticates peers on the control plane. Processes that share a secret prove it to each other with
- * {@link MemberTls}, and peers that cannot are rejected.
+ * Authenticates peers on the control plane. Processes that share a secret prove it to each other
+ * with {@link MemberTls}, and peers that cannot are rejected.
  *
  * <p>With {@code control-open yes}, or without a secret, every peer is admitted. A warning is
  * logged if there is no secret, other machines can reach the port, and {@code control-open yes} is

@@ -22,7 +22,8 @@ public final class TakeoverClient {
    * Takes over the control address from the local process that has it.
    *
    * @param bind local addresses, on the first of which it listens
-   * @param handoffSocket the path of this process's socket for client connection handoff; may be empty
+   * @param handoffSocket the path of this process's socket for client connection handoff; may be
+   *     empty
    * @return that process, which serves its clients until it is stopped; empty if there is none
    * @throws IOException if it refuses; the message is for the operator
    */
@@ -42,7 +43,8 @@ public final class TakeoverClient {
     InetSocketAddress address =
         new InetSocketAddress(BindAddress.parse(bind.getFirst()).host(), control.port());
     try (MemberCall call = MemberCall.open(address, control, peerAuth)) {
-      WireReader reply = new WireReader(call.request(ControlFrames.takeover(successor, handoffSocket)));
+      WireReader reply =
+          new WireReader(call.request(ControlFrames.takeover(successor, handoffSocket)));
       if (reply.readByte() != ControlFrames.TAKEOVER_ACCEPTED) {
         throw new IOException("the process at " + control + " rejected the takeover request");
       }

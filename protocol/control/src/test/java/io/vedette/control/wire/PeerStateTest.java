@@ -1,11 +1,10 @@
 package io.vedette.control.wire;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.vedette.control.wire.PeerState.Action;
 import io.vedette.control.wire.PeerState.Phase;
 import org.junit.jupiter.api.Test;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 class PeerStateTest {
   private long nowMs = 1_000_000;
