@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -308,6 +309,11 @@ class ControlPortTest {
           line.send(bytes);
         }
         default -> line.frame(ControlFrames.message(Role.SENTINEL, MESSAGE));
+      }
+      if (handshake == Handshake.TLS) {
+        // The sender gets a fatal alert. BoringSSL fails on this side at the next record.
+        assertThatThrownBy(line::reply).hasCauseInstanceOf(SSLException.class);
+        line.send(bytes);
       }
       assertThat(line.isOpen()).isFalse();
       assertThat(heard).isEmpty();
