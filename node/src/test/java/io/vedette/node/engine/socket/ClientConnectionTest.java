@@ -87,6 +87,18 @@ class ClientConnectionTest {
   }
 
   @Test
+  void theDisconnectReachesTheShardAfterTheNewOwnersTurn() {
+    handOverAtLastsave();
+    receive("AUTH secret\r\nLASTSAVE\r\n");
+    runShard();
+    channel.eventLoop().execute(() -> shard.getRef().tell(ShardMessage.Tick.INSTANCE));
+    channel.pipeline().fireChannelInactive();
+    channel.runPendingTasks();
+    assertThat(shard.receiveMessage()).isEqualTo(ShardMessage.Tick.INSTANCE);
+    assertThat(shard.receiveMessage()).isInstanceOf(ShardMessage.Disconnected.class);
+  }
+
+  @Test
   void readingPausesWhileTheNewOwnerIsBehind() {
     handOverAtLastsave();
     receive("AUTH secret\r\nLASTSAVE\r\n");
