@@ -1,5 +1,7 @@
 package io.vedette.control.wire;
 
+import java.util.List;
+
 /**
  * Gives the cluster simulation access to the package-private constructor of {@link
  * SettingsReplication}.
@@ -7,8 +9,8 @@ package io.vedette.control.wire;
 public final class SettingsReplicationAccess {
   private SettingsReplicationAccess() {}
 
-  /** Returns an exchange that has no peers. */
+  /** Returns an instance that has no peers. */
   public static SettingsReplication unconnected() {
-    return new SettingsReplication(0, Runnable::run, (_, _) -> {});
+    return new SettingsReplication(0, Runnable::run, (_, _) -> {}, List::of);
   }
 }

@@ -12,8 +12,10 @@ import io.vedette.transport.BindAddress;
 import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +36,9 @@ import java.util.function.Supplier;
  * <p>Thread-safe. It runs on its own thread, so other work in the process does not delay its peers.
  */
 public final class ControlTransport implements AutoCloseable {
-  private static final int QUIET_MS = 0;
-  private static final int CLOSE_MS = 500;
+  private static final int SHUTDOWN_QUIET_PERIOD_MS = 0;
+  private static final int SHUTDOWN_TIMEOUT_MS = 500;
+  private static final int KEEPALIVE_MS = 10_000;
 
   private final ProcessIdentity self;
   private final PeerAuthentication peerAuth;
@@ -49,12 +52,13 @@ public final class ControlTransport implements AutoCloseable {
   private final SettingsReplication settings = newReplication(ControlFrames.SETTINGS);
   private final PeerQueries queries = new PeerQueries(loop, (to, frame) -> peer(to).send(frame));
 
-  /** Belongs to the loop. */
+  /** Confined to the event loop. */
   private final Map<Endpoint, PeerConnection> peers = new HashMap<>();
 
   private final TakeoverServer takeover;
   private final Runnable tick = new PeriodicTask("control plane timer", this::tick);
-  private long comparedMs;
+  private long lastTickMs;
+  private boolean isSettled;
   private volatile Optional<ReachabilityPoller> reachability = Optional.empty();
   private volatile Map<Endpoint, Long> silentPeers = Map.of();
   private volatile Set<Endpoint> openPeers = Set.of();
@@ -72,6 +76,7 @@ public final class ControlTransport implements AutoCloseable {
               @Override
               public void onGreeting(Endpoint peer, long heardIncarnation) {
                 peer(peer).onPeerGreeting(heardIncarnation);
+                onConnectionOpen(peer);
               }
 
               @Override
@@ -94,11 +99,11 @@ public final class ControlTransport implements AutoCloseable {
               }
 
               @Override
-              public void onSuccessor(Channel successor, long pid, String door) {
-                takeover.onSuccessor(successor, pid, door);
+              public void onSuccessor(Channel successor, long pid, String handoffSocket) {
+                takeover.onSuccessor(successor, pid, handoffSocket);
               }
             });
-    this.takeover = new TakeoverServer(loop, port, this::hangUp);
+    this.takeover = new TakeoverServer(loop, port, this::closeConnections);
     queries.answer(
         ReachabilityCheck.SUBJECT,
         _ ->
@@ -106,13 +111,13 @@ public final class ControlTransport implements AutoCloseable {
   }
 
   /**
-   * Opens the control port.
+   * Creates a transport and opens its control port.
    *
-   * @param control under which the others reach this process
-   * @param bind local addresses, of which it listens on the first
-   * @param incarnation random, of this process
-   * @param peerAuth who else may take part
-   * @throws IOException if the port cannot be had; the message is for the operator
+   * @param control the address at which peers reach this process
+   * @param bind local addresses; the port is bound to the first
+   * @param incarnation a random number that identifies this run of the process
+   * @param peerAuth authenticates the peers
+   * @throws IOException if the port cannot be bound; the message is for the operator
    */
   public static ControlTransport open(
       Endpoint control, List<String> bind, long incarnation, PeerAuthentication peerAuth)
@@ -122,7 +127,7 @@ public final class ControlTransport implements AutoCloseable {
     return wire;
   }
 
-  /** The same, but it neither hears nor says anything until it {@linkplain #listen listens}. */
+  /** Creates a transport that neither sends nor receives until {@link #listen} is called. */
   public static ControlTransport create(
       Endpoint control, long incarnation, PeerAuthentication peerAuth) {
     return new ControlTransport(new ProcessIdentity(control, incarnation), peerAuth);
@@ -131,32 +136,28 @@ public final class ControlTransport implements AutoCloseable {
   /**
    * Opens the control port.
    *
-   * @param bind local addresses, of which it listens on the first
-   * @throws IOException if the port cannot be had; the message is for the operator
+   * @param bind local addresses; the port is bound to the first
+   * @throws IOException if the port cannot be bound; the message is for the operator
    */
   public void listen(List<String> bind) throws IOException {
     try {
       takeover.open(BindAddress.parse(bind.getFirst()).host(), self.control().port());
     } catch (IOException e) {
-      loops.shutdownGracefully(QUIET_MS, CLOSE_MS, TimeUnit.MILLISECONDS);
+      loops.shutdownGracefully(
+          SHUTDOWN_QUIET_PERIOD_MS, SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
       throw new IOException(
           "cannot listen on the control address " + self.control() + ": " + e.getMessage(), e);
     }
-    loop.execute(this::awaitTick);
+    loop.execute(this::runTick);
   }
 
-  /** At the moments at which checks come and copies tick, so that one wake-up does for all. */
-  private void awaitTick() {
-    boolean isSettled = users.hasCompared() && openPeers.size() == peers.size();
-    long everyNs =
+  /** Ticks are aligned to the clock, as heartbeats are, so that one wake-up serves both. */
+  private void runTick() {
+    tick.run();
+    long intervalNs =
         TimeUnit.MILLISECONDS.toNanos(isSettled ? PeerState.SETTLED_TICK_MS : PeerState.TICK_MS);
-    loop.schedule(
-        () -> {
-          tick.run();
-          awaitTick();
-        },
-        everyNs - Math.floorMod(System.nanoTime(), everyNs),
-        TimeUnit.NANOSECONDS);
+    long delayNs = intervalNs - Math.floorMod(System.nanoTime(), intervalNs);
+    loop.schedule(this::runTick, delayNs, TimeUnit.NANOSECONDS);
   }
 
   /** Relays incoming Akka connections to this loopback address, where Akka remoting listens. */
@@ -164,7 +165,7 @@ public final class ControlTransport implements AutoCloseable {
     port.relayTo(address);
   }
 
-  /** How remoting has to speak to other processes; empty: plainly. */
+  /** Returns the TLS settings for Akka remoting; empty if the cluster has no secret. */
   public Optional<MemberTls> tls() {
     return peerAuth.tls();
   }
@@ -176,15 +177,56 @@ public final class ControlTransport implements AutoCloseable {
     }
   }
 
-  /** Its address. */
+  /** Returns the control address of this process. */
   public Endpoint control() {
     return self.control();
   }
 
-  /** What is said here while a successor is about to take over, it passes on to all. */
   private SettingsReplication newReplication(int kind) {
-    return new SettingsReplication(
-        kind, loop, (to, frame) -> peer(takeover.hasYielded() ? self.control() : to).send(frame));
+    return new SettingsReplication(kind, loop, this::sendReplicationFrame, this::dependents);
+  }
+
+  /**
+   * During a takeover, two processes have the same control address. The old one sends its changes
+   * to the new one, which forwards them. The new one cannot reply, so the old one keeps repeating.
+   */
+  private void sendReplicationFrame(Endpoint to, byte[] frame) {
+    if (takeover.hasYielded()) {
+      sendOrConnect(self.control(), frame);
+    } else if (takeover.isInPlace() && !to.equals(self.control())) {
+      sendOrConnect(to, frame);
+    }
+  }
+
+  /** Sends a frame if the connection is open. Otherwise drops it and starts to connect. */
+  private void sendOrConnect(Endpoint to, byte[] frame) {
+    PeerConnection peer = peer(to);
+    peer.send(frame);
+    if (!peer.isOpen()) {
+      peer.tick();
+    }
+  }
+
+  /** Returns the running processes that a sentinel must keep up to date; empty on other roles. */
+  private Collection<Endpoint> dependents() {
+    if (!receivers.containsKey(Role.SENTINEL) || !takeover.isInPlace()) {
+      return List.of();
+    }
+    return port.recentCallers();
+  }
+
+  private void onConnectionOpen(Endpoint peer) {
+    if (takeover.hasYielded()) {
+      retryReplication();
+    } else {
+      users.onConnectionOpen(peer);
+      settings.onConnectionOpen(peer);
+    }
+  }
+
+  private void retryReplication() {
+    users.retry();
+    settings.retry();
   }
 
   /**
@@ -199,46 +241,48 @@ public final class ControlTransport implements AutoCloseable {
     takeover.allowTakeover(sharePorts);
   }
 
-  /** Whether a successor has asked for this process's place; from any thread. */
+  /** Returns whether a new process has taken over the control address. */
   public boolean hasYielded() {
     return takeover.hasYielded();
   }
 
-  private void hangUp() {
+  private void closeConnections() {
     peers.values().forEach(PeerConnection::close);
     peers.clear();
+    users.resetAcknowledgements();
+    settings.resetAcknowledgements();
   }
 
   /**
-   * The password by which this process logs in at copies.
+   * Returns the password with which this process authenticates to shard copies.
    *
-   * @param configured for where members prove nothing
+   * @param configured the password to use if the cluster has no secret
    */
   public String loginPassword(String configured) {
     return peerAuth.loginPassword(configured);
   }
 
-  /** The users that all processes of the database share. */
+  /** Returns the users that all processes of the database share. */
   public SettingsReplication users() {
     return users;
   }
 
-  /** The settings that hold for the whole database, by the names of their directives. */
+  /** Returns the database-wide settings, by directive name. */
   public SettingsReplication settings() {
     return settings;
   }
 
-  /** What processes ask each other on behalf of people who look at them. */
+  /** Returns the request-response queries between processes. */
   public PeerQueries queries() {
     return queries;
   }
 
-  /** Whether a password is that of another process of the cluster. */
+  /** Returns whether a password is that of another process of the cluster. */
   public boolean isMember(byte[] password) {
     return peerAuth.isMember(password);
   }
 
-  /** Who takes what is addressed to this role here; called on the wire's own thread. */
+  /** Registers the receiver of a role's messages. It is called on the transport's thread. */
   public void receive(Role role, Consumer<ControlMessage> receiver) {
     receivers.put(role, receiver);
   }
@@ -258,7 +302,7 @@ public final class ControlTransport implements AutoCloseable {
     return silentPeers;
   }
 
-  /** Peers to which there was a connection at the last tick. */
+  /** Returns the peers to which a connection was open at the last tick. */
   public Set<Endpoint> openPeers() {
     return openPeers;
   }
@@ -277,61 +321,94 @@ public final class ControlTransport implements AutoCloseable {
 
   private PeerConnection peer(Endpoint peer) {
     return peers.computeIfAbsent(
-        peer, to -> new PeerConnection(to, self, peerAuth, loop, transport));
+        peer,
+        to ->
+            new PeerConnection(
+                to,
+                self,
+                peerAuth,
+                loop,
+                transport,
+                () -> onConnectionOpen(to),
+                () -> port.lastReceivedMs(to)));
   }
 
   private void tick() {
-    if (takeover.isInPlace()) {
-      reachability.ifPresent(ReachabilityPoller::tick);
+    long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    boolean isStarting = !users.hasCompared();
+    if (takeover.isInPlace() && reachability.isPresent()) {
+      reachability.get().tick();
+      isStarting |= !reachability.get().problems().isEmpty();
+    }
+    // Clients cannot log in until the users are known, so that is retried on every tick.
+    if (isDue(SettingsReplication.RETRY_MS, nowMs) || !users.hasCompared()) {
+      retryReplication();
+    }
+    if (isDue(KEEPALIVE_MS, nowMs)) {
+      // A sentinel has no messages for an idle proxy, but must find a broken connection to it
+      // before a failover does.
+      dependents().forEach(dependent -> sendOrConnect(dependent, ControlFrames.ping()));
     }
     tickPeers();
-    long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-    boolean isDue =
-        Math.floorDiv(nowMs, SettingsReplication.COMPARE_MS)
-            != Math.floorDiv(comparedMs, SettingsReplication.COMPARE_MS);
-    // Retry on every tick until the users are synchronized: clients may be waiting to log in.
-    if (!users.hasCompared() || isDue) {
-      comparedMs = nowMs;
-      if (takeover.hasYielded()) {
-        users.rebroadcast();
-        settings.rebroadcast();
-      } else {
-        users.compare();
-        settings.compare();
-      }
-    }
+    isSettled = !isStarting && openPeers.size() == peers.size();
+    lastTickMs = nowMs;
+  }
+
+  private boolean isDue(int intervalMs, long nowMs) {
+    return Math.floorDiv(nowMs, intervalMs) != Math.floorDiv(lastTickMs, intervalMs);
   }
 
   private void tickPeers() {
+    boolean hasSilentPeer = false;
+    boolean hasNewOpenPeer = false;
+    int openCount = 0;
+    for (Iterator<Map.Entry<Endpoint, PeerConnection>> all = peers.entrySet().iterator();
+        all.hasNext(); ) {
+      Map.Entry<Endpoint, PeerConnection> entry = all.next();
+      PeerConnection peer = entry.getValue();
+      peer.tick();
+      if (peer.isForgotten()) {
+        peer.close();
+        all.remove();
+        continue;
+      }
+      hasSilentPeer |= peer.silentMs() >= PeerState.SILENT_MS;
+      if (peer.isOpen()) {
+        openCount++;
+        hasNewOpenPeer |= !openPeers.contains(entry.getKey());
+      }
+    }
+    if (hasSilentPeer
+        || hasNewOpenPeer
+        || openCount != openPeers.size()
+        || !silentPeers.isEmpty()) {
+      publishPeerStates();
+    }
+  }
+
+  private void publishPeerStates() {
     Map<Endpoint, Long> silent = new HashMap<>();
     Set<Endpoint> open = new HashSet<>();
-    peers
-        .entrySet()
-        .removeIf(
-            entry -> {
-              PeerConnection peer = entry.getValue();
-              peer.tick();
-              if (peer.silentMs() >= PeerState.SILENT_MS) {
-                silent.put(entry.getKey(), peer.silentMs());
-              }
-              if (peer.isOpen()) {
-                open.add(entry.getKey());
-              }
-              if (peer.isForgotten()) {
-                peer.close();
-              }
-              return peer.isForgotten();
-            });
+    peers.forEach(
+        (address, peer) -> {
+          long silentMs = peer.silentMs();
+          if (silentMs >= PeerState.SILENT_MS) {
+            silent.put(address, silentMs);
+          }
+          if (peer.isOpen()) {
+            open.add(address);
+          }
+        });
     silentPeers = Map.copyOf(silent);
     openPeers = Set.copyOf(open);
   }
 
-  /** Its own, on which leases depend. */
+  /** Returns the transport's thread. Leases depend on it, so tasks must not block. */
   public Executor thread() {
     return loop;
   }
 
-  /** Random, of this process. */
+  /** Returns the random number that identifies this run of the process. */
   public long incarnation() {
     return self.incarnation();
   }
@@ -340,7 +417,7 @@ public final class ControlTransport implements AutoCloseable {
   @Override
   public void close() {
     port.close();
-    loops.shutdownGracefully(QUIET_MS, CLOSE_MS, TimeUnit.MILLISECONDS);
+    loops.shutdownGracefully(SHUTDOWN_QUIET_PERIOD_MS, SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * A last-writer-wins (LWW) map of the users or settings that were changed at runtime, in any
@@ -14,82 +15,91 @@ import java.util.TreeMap;
  */
 public final class LwwMap {
   private static final int FIELDS = 3;
+  private static final Pattern VERSION = Pattern.compile("\\d{1,18}");
+  private static final long FNV_PRIME = 0x100000001B3L;
 
   /**
-   * What was said of a thing.
-   *
-   * @param version one more than that of the word before
+   * @param version counts the changes of the name, starting at 1
    */
-  private record Word(long version, String text) {
-    boolean isLaterThan(Word other) {
+  private record Entry(long version, String text) {
+    boolean isNewerThan(Entry other) {
       return other == null
           || version > other.version
           || version == other.version && text.compareTo(other.text) > 0;
     }
   }
 
-  private final Map<String, Word> words = new TreeMap<>();
+  private final Map<String, Entry> entries = new TreeMap<>();
+  private long digest;
 
   /**
-   * Something was changed here.
+   * Applies a local change.
    *
-   * @param name without blanks
-   * @param text in one line
-   * @return whether that is news
+   * @param name must not contain spaces
+   * @param text must not contain line breaks
+   * @return whether the map has changed
    */
   public boolean update(String name, String text) {
-    Word before = words.get(name);
+    Entry before = entries.get(name);
     if (before != null && before.text.equals(text)) {
       return false;
     }
-    words.put(name, new Word(before == null ? 1 : before.version + 1, text));
+    entries.put(name, new Entry(before == null ? 1 : before.version + 1, text));
+    digest = computeDigest();
     return true;
   }
 
   /**
-   * Another process knows this.
+   * Merges the entries of a peer or a file.
    *
-   * @param lines as {@link #lines} gives them; others are passed over
-   * @return whether any of it is news
+   * @param lines in the format of {@link #lines}; malformed lines are ignored
+   * @return whether the map has changed
    */
   public boolean mergeLines(List<String> lines) {
-    boolean isNews = false;
+    boolean isChanged = false;
     for (String line : lines) {
       String[] fields = line.split(" ", FIELDS);
-      if (fields.length == FIELDS && fields[0].matches("\\d{1,18}")) {
-        Word word = new Word(Long.parseLong(fields[0]), fields[2]);
-        if (word.isLaterThan(words.get(fields[1]))) {
-          words.put(fields[1], word);
-          isNews = true;
+      if (fields.length == FIELDS && VERSION.matcher(fields[0]).matches()) {
+        Entry entry = new Entry(Long.parseLong(fields[0]), fields[2]);
+        if (entry.isNewerThan(entries.get(fields[1]))) {
+          entries.put(fields[1], entry);
+          isChanged = true;
         }
       }
     }
-    return isNews;
+    if (isChanged) {
+      digest = computeDigest();
+    }
+    return isChanged;
   }
 
-  /** All that is known, a line each thing. */
+  /** Returns one line for each entry, sorted by name: the version, the name and the value. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
-    words.forEach((name, word) -> lines.add(word.version + " " + name + " " + word.text));
+    entries.forEach((name, entry) -> lines.add(entry.version + " " + name + " " + entry.text));
     return lines;
   }
 
-  /** The texts by name. */
+  /** Returns the values by name. */
   public Map<String, String> texts() {
     Map<String, String> texts = new HashMap<>();
-    words.forEach((name, word) -> texts.put(name, word.text));
+    entries.forEach((name, entry) -> texts.put(name, entry.text));
     return texts;
   }
 
-  /** Equal for processes that know the same, and hardly ever for others. */
+  /** Returns a hash of all entries. Peers compare it, so the algorithm is part of the protocol. */
   public long digest() {
-    long digest = 0;
+    return digest;
+  }
+
+  private long computeDigest() {
+    long hash = 0;
     for (String line : lines()) {
       for (int i = 0; i < line.length(); i++) {
-        digest = (digest ^ line.charAt(i)) * 0x100000001B3L;
+        hash = (hash ^ line.charAt(i)) * FNV_PRIME;
       }
-      digest = (digest ^ '\n') * 0x100000001B3L;
+      hash = (hash ^ '\n') * FNV_PRIME;
     }
-    return digest;
+    return hash;
   }
 }

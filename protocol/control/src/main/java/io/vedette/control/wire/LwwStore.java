@@ -25,10 +25,10 @@ public interface LwwStore {
         public void save(List<String> lines) {}
       };
 
-  /** What was saved last; blocks. */
+  /** Returns the lines that were saved last. Blocks. */
   List<String> load();
 
-  /** Keeps these lines in place of all others; does not wait for the disk. */
+  /** Replaces the stored lines. Does not wait for the disk. */
   void save(List<String> lines);
 
   /**
@@ -38,12 +38,12 @@ public interface LwwStore {
     return new InFile(file);
   }
 
-  /** One line for each word. */
+  /** Stores one line for each entry. */
   final class InFile implements LwwStore {
     private static final Logger LOG = LoggerFactory.getLogger("Control");
 
     private final ExecutorService disk =
-        Executors.newSingleThreadExecutor(Thread.ofVirtual().name("words").factory());
+        Executors.newSingleThreadExecutor(Thread.ofVirtual().name("lww-store").factory());
     private final Path file;
 
     private InFile(Path file) {

@@ -1,179 +1,255 @@
 package io.vedette.control.wire;
 
 import io.vedette.control.message.WireReader;
+import io.vedette.control.message.WireWriter;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * Replicates runtime changes of ACL users or settings between processes, as an {@link LwwMap}. New
- * changes are forwarded immediately. In addition, each process compares a digest with every
- * sentinel every two seconds (anti-entropy), which updates processes that missed a change.
+ * Replicates runtime changes of ACL users or settings between processes, as an {@link LwwMap}.
+ * Every process replicates to the sentinels, and a sentinel also to the processes that are
+ * connected to it.
+ *
+ * <p>A process sends its full map when the map changes and when a connection opens. Frames can be
+ * lost, so it repeats the map until the peer acknowledges it with an equal digest. Peers that are
+ * in sync exchange nothing.
+ *
+ * <pre>
+ *   received digest, after merging   peer is       response
+ *   differs from the local one       out of sync   the full map, requesting a reply
+ *   equals the local one             in sync       the digest, if a reply was requested
+ * </pre>
  *
  * <p>Confined to the {@link ControlTransport} thread, except where a method states otherwise.
  */
 public final class SettingsReplication {
-  static final int COMPARE_MS = 2_000;
-
-  /** A peer that has not compared its entries for this long no longer receives updates. */
-  private static final long GONE_NS = TimeUnit.SECONDS.toNanos(5);
+  /** The interval between calls of {@link #retry}. */
+  static final int RETRY_MS = 2_000;
 
   private final LwwMap entries = new LwwMap();
   private final int kind;
   private final Executor thread;
   private final BiConsumer<Endpoint, byte[]> sender;
-  private final List<Consumer<Map<String, String>>> followers = new ArrayList<>();
-  private final Map<Endpoint, Long> lastSeenNs = new HashMap<>();
+  private final Supplier<Collection<Endpoint>> dependents;
+  private final List<Consumer<Map<String, String>>> listeners = new ArrayList<>();
+
+  /** The peers that have acknowledged the current entries. */
+  private final Set<Endpoint> inSync = new HashSet<>();
+
+  /**
+   * Sentinels that do not request acknowledgements, as in release 78e37f04. They push changes only
+   * to a process that has sent its digest in the last five seconds.
+   */
+  private final Set<Endpoint> polledSentinels = new HashSet<>();
+
+  private final AtomicLong submittedUpdates = new AtomicLong();
+  private long appliedUpdates;
   private List<Endpoint> sentinels = List.of();
   private LwwStore store = LwwStore.NONE;
-
-  /** How often something was said in this process. */
-  private final AtomicLong saying = new AtomicLong();
-
-  /** How much of that is among the words. */
-  private long said;
-
   private volatile boolean hasCompared;
   private volatile Map<String, String> texts = Map.of();
 
   /**
-   * @param kind of its frames
-   * @param thread runs tasks on the wire's thread
-   * @param sender sends a frame to a control address, if that is possible now
+   * @param kind the frame type
+   * @param thread runs tasks on the transport's thread
+   * @param sender sends a frame to a control address, or drops it
+   * @param dependents supplies the running processes that get changes from this one, in addition to
+   *     the sentinels
    */
-  SettingsReplication(int kind, Executor thread, BiConsumer<Endpoint, byte[]> sender) {
+  SettingsReplication(
+      int kind,
+      Executor thread,
+      BiConsumer<Endpoint, byte[]> sender,
+      Supplier<Collection<Endpoint>> dependents) {
     this.kind = kind;
     this.thread = thread;
     this.sender = sender;
+    this.dependents = dependents;
   }
 
   /**
-   * Begins to compare; from any thread.
+   * Loads the stored entries and starts to replicate. Thread-safe.
    *
-   * @param others the other sentinels, or all of them
-   * @param kept where words outlast the process
+   * @param otherSentinels all sentinels except this process
    */
-  public void join(List<Endpoint> others, LwwStore kept) {
-    List<String> lines = kept.load();
+  public void join(List<Endpoint> otherSentinels, LwwStore localStore) {
+    List<String> stored = localStore.load();
     thread.execute(
         () -> {
-          sentinels = List.copyOf(others);
-          store = kept;
-          if (entries.mergeLines(lines)) {
+          sentinels = List.copyOf(otherSentinels);
+          store = localStore;
+          // A peer may have sent entries since the control port was opened.
+          boolean hasUnsavedEntries = !texts.isEmpty();
+          if (entries.mergeLines(stored)) {
+            inSync.clear();
             notifyListeners();
           }
+          if (hasUnsavedEntries) {
+            store.save(entries.lines());
+          }
+          sendToOutOfSyncPeers(peers());
         });
   }
 
-  /** Something was changed in this process; from any thread. */
+  /** Records a local change and sends it to the peers. Thread-safe. */
   public void publish(String name, String text) {
-    saying.incrementAndGet();
+    submittedUpdates.incrementAndGet();
     thread.execute(
         () -> {
-          said++;
+          appliedUpdates++;
           if (entries.update(name, text)) {
-            onNews(null);
+            onChange();
+            sendToOutOfSyncPeers(peers());
           } else {
-            // Followers may have left out texts for want of this.
+            // Listeners may have skipped a notification because this update was pending.
             notifyListeners();
           }
         });
   }
 
   /**
-   * Hands over the {@linkplain LwwMap#texts texts} on all that was ever changed, now and after each
-   * change; from any thread, and called on the wire's.
+   * Calls the listener on the transport's thread with all {@linkplain #texts values}, now and after
+   * each change. Thread-safe.
    */
-  public void subscribe(Consumer<Map<String, String>> follower) {
+  public void subscribe(Consumer<Map<String, String>> listener) {
     thread.execute(
         () -> {
-          followers.add(follower);
-          follower.accept(texts);
+          listeners.add(listener);
+          listener.accept(texts);
         });
   }
 
   /**
-   * The same on a thread of the follower's own. Texts that lack what was said in this process
-   * meanwhile are left out, since they would undo it for a moment; newer ones follow them.
+   * Calls the listener on the given executor with all values, now and after each change. A
+   * notification that lacks a pending local change is skipped, because it would briefly undo that
+   * change; a newer notification follows. Thread-safe.
    */
-  public void subscribe(Executor own, Consumer<Map<String, String>> follower) {
+  public void subscribe(Executor executor, Consumer<Map<String, String>> listener) {
     subscribe(
-        known -> {
-          long contained = said;
-          own.execute(
+        values -> {
+          long includedUpdates = appliedUpdates;
+          executor.execute(
               () -> {
-                if (contained == saying.get()) {
-                  follower.accept(known);
+                if (includedUpdates == submittedUpdates.get()) {
+                  listener.accept(values);
                 }
               });
         });
   }
 
-  /** The same as they are now; from any thread. */
+  /** Returns the current value of every name that was ever changed. Thread-safe. */
   public Map<String, String> texts() {
     return texts;
   }
 
-  /** Whether another process has told what it knows; from any thread. */
+  /** Returns whether this process has had all entries of a peer since it started. Thread-safe. */
   public boolean hasCompared() {
     return hasCompared;
   }
 
-  private void notifyListeners() {
-    texts = Map.copyOf(entries.texts());
-    followers.forEach(follower -> follower.accept(texts));
+  /** Handles a new connection to or from a peer, which may have restarted without its entries. */
+  void onConnectionOpen(Endpoint peer) {
+    inSync.remove(peer);
+    if (peers().contains(peer)) {
+      sender.accept(peer, frame(true, entries.lines()));
+    }
   }
 
-  /** To be called every {@link #COMPARE_MS}. */
-  void compare() {
-    byte[] question = ControlFrames.words(kind, true, entries.digest(), List.of());
-    sentinels.forEach(sentinel -> sender.accept(sentinel, question));
+  /** Forgets all acknowledgements, so that the next {@link #retry} sends to every peer. */
+  void resetAcknowledgements() {
+    inSync.clear();
   }
 
-  /** Sends all entries to every sentinel, including entries that were sent before. */
-  void rebroadcast() {
-    byte[] all = everything();
-    sentinels.forEach(sentinel -> sender.accept(sentinel, all));
+  /** Repeats the entries to the peers that have not acknowledged them. */
+  void retry() {
+    Set<Endpoint> peers = peers();
+    inSync.retainAll(peers);
+    sendToOutOfSyncPeers(peers);
+    for (Endpoint sentinel : polledSentinels) {
+      sender.accept(sentinel, frame(true, List.of()));
+    }
   }
 
-  /** Another process has compared, or told what it knows. */
   void onFrame(Endpoint from, WireReader in) {
-    lastSeenNs.put(from, System.nanoTime());
-    boolean isQuestion = in.readBoolean();
-    long theirs = in.readFixedLong();
-    if (entries.mergeLines(in.readList(WireReader::readString))) {
-      onNews(from);
+    boolean requestsReply = in.readBoolean();
+    long peerDigest = in.readFixedLong();
+    List<String> lines = in.readList(WireReader::readString);
+    boolean retriesUntilAcknowledged = in.hasMore() && in.readBoolean();
+    if (retriesUntilAcknowledged) {
+      polledSentinels.remove(from);
+    } else if (sentinels.contains(from)) {
+      polledSentinels.add(from);
     }
-    if (entries.digest() != theirs) {
-      sender.accept(from, everything());
-    } else if (isQuestion) {
-      sender.accept(from, ControlFrames.words(kind, false, theirs, List.of()));
+    boolean isChanged = entries.mergeLines(lines);
+    if (isChanged) {
+      onChange();
     }
-    hasCompared = true;
+    boolean isEqual = entries.digest() == peerDigest;
+    if (isEqual || !lines.isEmpty()) {
+      hasCompared = true;
+    }
+    if (isEqual) {
+      inSync.add(from);
+      if (requestsReply) {
+        sender.accept(from, frame(false, List.of()));
+      }
+    } else {
+      inSync.remove(from);
+      sender.accept(from, frame(true, entries.lines()));
+    }
+    if (isChanged) {
+      Set<Endpoint> others = peers();
+      others.remove(from);
+      sendToOutOfSyncPeers(others);
+    }
   }
 
-  private void onNews(Endpoint source) {
+  private void onChange() {
+    inSync.clear();
     store.save(entries.lines());
     notifyListeners();
-    long nowNs = System.nanoTime();
-    lastSeenNs.values().removeIf(atNs -> nowNs - atNs > GONE_NS);
-    Set<Endpoint> listeners = new HashSet<>(lastSeenNs.keySet());
-    listeners.addAll(sentinels);
-    listeners.remove(source);
-    byte[] all = everything();
-    listeners.forEach(listener -> sender.accept(listener, all));
   }
 
-  private byte[] everything() {
-    return ControlFrames.words(kind, false, entries.digest(), entries.lines());
+  private void notifyListeners() {
+    texts = Map.copyOf(entries.texts());
+    listeners.forEach(listener -> listener.accept(texts));
+  }
+
+  private Set<Endpoint> peers() {
+    Set<Endpoint> peers = new LinkedHashSet<>(sentinels);
+    peers.addAll(dependents.get());
+    return peers;
+  }
+
+  private void sendToOutOfSyncPeers(Set<Endpoint> peers) {
+    if (!inSync.containsAll(peers)) {
+      byte[] frame = frame(true, entries.lines());
+      peers.stream().filter(peer -> !inSync.contains(peer)).forEach(p -> sender.accept(p, frame));
+    }
+  }
+
+  /**
+   * @param lines all entries, or none to send only the digest
+   */
+  private byte[] frame(boolean requestsReply, List<String> lines) {
+    WireWriter out = new WireWriter();
+    out.writeByte(kind);
+    out.writeBoolean(requestsReply);
+    out.writeFixedLong(entries.digest());
+    out.writeList(lines, WireWriter::writeString);
+    // This process retries until acknowledged, so its peers need not poll it.
+    out.writeBoolean(true);
+    return out.toByteArray();
   }
 }

@@ -3,6 +3,7 @@ package io.vedette.control.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.WireReader;
+import io.vedette.control.message.WireWriter;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests replication among two sentinels, two nodes and a proxy over a simulated lossy network. */
@@ -19,107 +21,226 @@ class SettingsReplicationTest {
   private record Frame(int from, int to, byte[] bytes) {}
 
   private static final int PROCESSES = 5;
-  private static final List<Endpoint> SENTINELS = List.of(endpoint(0), endpoint(1));
+  private static final int SENTINELS = 2;
+  private static final int NODE = 2;
+  private static final int OTHER_NODE = 3;
+  private static final int PROXY = 4;
 
   private final Deque<Frame> network = new ArrayDeque<>();
-  private final List<SettingsReplication> processes = new ArrayList<>();
-  private final List<Map<String, String>> known = new ArrayList<>();
-  private final Set<Integer> cut = new HashSet<>();
+  private final SettingsReplication[] processes = new SettingsReplication[PROCESSES];
+  private final MemoryStore[] stores = new MemoryStore[PROCESSES];
+  private final Set<Integer> isolated = new HashSet<>();
 
-  SettingsReplicationTest() {
-    for (int i = 0; i < PROCESSES; i++) {
-      int self = i;
-      known.add(Map.of());
-      SettingsReplication exchange =
-          new SettingsReplication(
-              ControlFrames.USERS,
-              Runnable::run,
-              (to, bytes) -> network.add(new Frame(self, to.port(), bytes)));
-      exchange.join(
-          SENTINELS.stream().filter(other -> !other.equals(endpoint(self))).toList(),
-          LwwStore.NONE);
-      exchange.subscribe(rules -> known.set(self, rules));
-      processes.add(exchange);
+  private static final class MemoryStore implements LwwStore {
+    private List<String> lines = List.of();
+
+    @Override
+    public List<String> load() {
+      return lines;
+    }
+
+    @Override
+    public void save(List<String> newLines) {
+      lines = newLines;
     }
   }
 
-  /** A client that changes a user twice must not meet the first change again. */
-  @Test
-  void whatIsOutdatedIsNotHandedOver() {
-    Deque<Runnable> later = new ArrayDeque<>();
-    List<Map<String, String>> heard = new ArrayList<>();
-    processes.getFirst().subscribe(later::add, heard::add);
-    processes.getFirst().publish("ann", "on +get");
-    processes.getFirst().publish("ann", "on");
-    processes.getFirst().publish("ann", "on");
-    later.forEach(Runnable::run);
-    assertThat(heard).containsExactly(Map.of("ann", "on"));
+  SettingsReplicationTest() {
+    startCluster();
+  }
+
+  private void startCluster() {
+    isolated.clear();
+    for (int i = 0; i < PROCESSES; i++) {
+      stores[i] = new MemoryStore();
+      start(i);
+    }
+    retryAll();
   }
 
   private static Endpoint endpoint(int process) {
     return new Endpoint("10.0.0.1", process);
   }
 
-  private void settle() {
+  /** Starts or restarts a process. The frames on its former connections are lost. */
+  private void start(int self) {
+    network.removeIf(frame -> frame.from == self || frame.to == self);
+    processes[self] =
+        new SettingsReplication(
+            ControlFrames.USERS,
+            Runnable::run,
+            (to, bytes) -> network.add(new Frame(self, to.port(), bytes)),
+            () -> self < SENTINELS ? others(self, PROCESSES, isolated) : List.of());
+    processes[self].join(others(self, SENTINELS, Set.of()), stores[self]);
+  }
+
+  private static List<Endpoint> others(int self, int count, Set<Integer> excluded) {
+    return IntStream.range(0, count)
+        .filter(other -> other != self && !excluded.contains(other))
+        .mapToObj(SettingsReplicationTest::endpoint)
+        .toList();
+  }
+
+  private void deliver(Frame frame) {
+    if (!isolated.contains(frame.from) && !isolated.contains(frame.to)) {
+      WireReader in = new WireReader(frame.bytes);
+      assertThat(in.readByte()).isEqualTo(ControlFrames.USERS);
+      processes[frame.to].onFrame(endpoint(frame.from), in);
+    }
+  }
+
+  private void deliverAll() {
     for (int frames = 0; !network.isEmpty(); frames++) {
-      assertThat(frames).as("they come to an end").isLessThan(10_000);
-      Frame frame = network.remove();
-      if (!cut.contains(frame.from) && !cut.contains(frame.to)) {
-        WireReader in = new WireReader(frame.bytes);
-        assertThat(in.readByte()).isEqualTo(ControlFrames.USERS);
-        processes.get(frame.to).onFrame(endpoint(frame.from), in);
-      }
+      assertThat(frames).as("the exchange terminates").isLessThan(10_000);
+      deliver(network.remove());
     }
   }
 
-  private void compare() {
-    processes.forEach(SettingsReplication::compare);
-    settle();
+  private void retryAll() {
+    List.of(processes).forEach(SettingsReplication::retry);
+    deliverAll();
+  }
+
+  private List<Map<String, String>> values() {
+    return List.of(processes).stream().map(SettingsReplication::texts).toList();
+  }
+
+  /** A client that changes a user twice must not see the first change again. */
+  @Test
+  void anOutdatedNotificationIsSkipped() {
+    Deque<Runnable> later = new ArrayDeque<>();
+    List<Map<String, String>> notified = new ArrayList<>();
+    processes[0].subscribe(later::add, notified::add);
+    processes[0].publish("ann", "on +get");
+    processes[0].publish("ann", "on");
+    processes[0].publish("ann", "on");
+    later.forEach(Runnable::run);
+    assertThat(notified).containsExactly(Map.of("ann", "on"));
   }
 
   @Test
-  void aChangeReachesEverybodyAtOnce() {
-    compare();
-    processes.get(3).publish("anna", "on nopass ~* &* +@all");
-    settle();
-    assertThat(known).containsOnly(Map.of("anna", "on nopass ~* &* +@all"));
-    processes.get(4).publish("anna", "deleted");
-    settle();
-    assertThat(known).containsOnly(Map.of("anna", "deleted"));
+  void aChangeReachesAllProcessesWithoutARetry() {
+    processes[NODE].publish("anna", "on nopass ~* &* +@all");
+    deliverAll();
+    assertThat(values()).containsOnly(Map.of("anna", "on nopass ~* &* +@all"));
+    processes[PROXY].publish("anna", "deleted");
+    deliverAll();
+    assertThat(values()).containsOnly(Map.of("anna", "deleted"));
   }
 
   @Test
-  void whoeverWasAwayCatchesUp() {
-    compare();
-    cut.add(0);
-    cut.add(3);
-    processes.get(2).publish("anna", "on");
-    processes.get(3).publish("bert", "off");
-    settle();
-    assertThat(known.get(4)).containsOnlyKeys("anna");
-    cut.clear();
-    compare();
-    compare();
-    assertThat(known).containsOnly(Map.of("anna", "on", "bert", "off"));
+  void processesThatAreInSyncSendNothing() {
+    processes[NODE].publish("anna", "on");
+    deliverAll();
+    List.of(processes).forEach(SettingsReplication::retry);
+    assertThat(network).isEmpty();
   }
 
   @Test
-  void changesAtTheSameMomentEndInTheSameUsers() {
-    Random random = new Random(7);
-    for (int round = 0; round < 50; round++) {
-      for (int i = 0; i < 4; i++) {
-        processes
-            .get(random.nextInt(PROCESSES))
-            .publish("u" + random.nextInt(3), "on >" + round + i);
-      }
-      if (random.nextBoolean()) {
-        network.clear();
-      }
-      settle();
+  void isolatedProcessesCatchUpWithoutANewConnection() {
+    isolated.addAll(Set.of(0, OTHER_NODE));
+    processes[NODE].publish("anna", "on");
+    processes[OTHER_NODE].publish("bert", "off");
+    deliverAll();
+    assertThat(processes[PROXY].texts()).containsOnlyKeys("anna");
+    isolated.clear();
+    retryAll();
+    assertThat(values()).containsOnly(Map.of("anna", "on", "bert", "off"));
+  }
+
+  @Test
+  void aRestartedProxyGetsTheEntriesWhenItsConnectionOpens() {
+    processes[NODE].publish("anna", "on");
+    deliverAll();
+    stores[PROXY] = new MemoryStore();
+    start(PROXY);
+    network.clear();
+    assertThat(processes[PROXY].hasCompared()).isFalse();
+
+    processes[PROXY].onConnectionOpen(endpoint(0));
+    deliverAll();
+    assertThat(processes[PROXY].hasCompared()).isTrue();
+    assertThat(processes[PROXY].texts()).containsOnlyKeys("anna");
+  }
+
+  @Test
+  void aDifferingDigestAloneDoesNotCountAsKnowingTheEntries() {
+    start(PROXY);
+    network.clear();
+    deliver(previousReleaseFrame(0, PROXY, 42));
+    assertThat(processes[PROXY].hasCompared()).isFalse();
+  }
+
+  @Test
+  void aSentinelOfThePreviousReleaseIsPolledUntilItIsUpgraded() {
+    deliver(previousReleaseFrame(0, PROXY, 0));
+    for (int i = 0; i < 3; i++) {
+      processes[PROXY].retry();
+      assertThat(network).extracting(Frame::to).containsExactly(0);
+      network.clear();
     }
-    compare();
-    compare();
-    assertThat(known).containsOnly(known.getFirst());
-    assertThat(known.getFirst()).hasSize(3);
+    start(0);
+    deliverAll();
+    processes[PROXY].retry();
+    assertThat(network).isEmpty();
+  }
+
+  /** Returns a reply with only a digest, in the format of release 78e37f04. */
+  private static Frame previousReleaseFrame(int from, int to, long digest) {
+    WireWriter out = new WireWriter();
+    out.writeByte(ControlFrames.USERS);
+    out.writeBoolean(false);
+    out.writeFixedLong(digest);
+    out.writeList(List.<String>of(), WireWriter::writeString);
+    return new Frame(from, to, out.toByteArray());
+  }
+
+  @Test
+  void allProcessesConvergeAfterLossesPartitionsAndRestarts() {
+    long firstSeed = Long.getLong("vedette.seed", System.nanoTime());
+    for (long seed = firstSeed; seed < firstSeed + 300; seed++) {
+      startCluster();
+      Random random = new Random(seed);
+      for (int step = random.nextInt(200); step >= 0; step--) {
+        takeRandomStep(random);
+      }
+      LwwMap surviving = new LwwMap();
+      List.of(stores).forEach(store -> surviving.mergeLines(store.lines));
+
+      isolated.clear();
+      retryAll();
+      assertThat(values()).as("seed " + seed).containsOnly(surviving.texts());
+      List.of(processes).forEach(SettingsReplication::retry);
+      assertThat(network).as("seed " + seed).isEmpty();
+    }
+  }
+
+  private void takeRandomStep(Random random) {
+    int process = random.nextInt(PROCESSES);
+    switch (random.nextInt(12)) {
+      case 0 -> processes[process].publish("u" + random.nextInt(3), "on >" + random.nextInt(99));
+      case 1 -> processes[process].retry();
+      case 2 -> network.removeIf(_ -> random.nextBoolean());
+      case 3 -> {
+        if (!isolated.remove(process) && random.nextBoolean()) {
+          isolated.add(process);
+        }
+      }
+      case 4 -> {
+        if (process == PROXY || random.nextBoolean()) {
+          stores[process] = new MemoryStore();
+        }
+        start(process);
+      }
+      case 5 -> {
+        int peer = (process + 1 + random.nextInt(PROCESSES - 1)) % PROCESSES;
+        processes[process].onConnectionOpen(endpoint(peer));
+      }
+      default -> {
+        for (int frames = random.nextInt(8); frames > 0 && !network.isEmpty(); frames--) {
+          deliver(network.remove());
+        }
+      }
+    }
   }
 }
