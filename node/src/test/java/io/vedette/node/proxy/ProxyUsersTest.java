@@ -38,12 +38,12 @@ class ProxyUsersTest {
     operator.send("SORT a", "SORT a BY w*");
     assertThat(proxy.link(0).received())
         .isEqualTo("SORT a, VEDETTE FOR anna ~a* resetchannels +@all SORT a BY w*");
-    proxy.link(0).reply("*0", "-ERR unknown subcommand 'FOR'. Try VEDETTE HELP.");
+    proxy.link(0).reply("*0", "-NOPERM No permissions to access a key");
     operator.send("MULTI", "EVAL x 0", "EXEC");
     assertThat(proxy.link(0).received())
         .isEqualTo("MULTI, VEDETTE FOR anna ~a* resetchannels +@all EVAL x 0, EXEC");
     assertThat(operator.replies())
-        .startsWith("+OK|+OK|:1|*0|-NOPERM The master of these keys runs an earlier release");
+        .startsWith("+OK|+OK|:1|*0|-NOPERM No permissions to access a key");
   }
 
   @Test

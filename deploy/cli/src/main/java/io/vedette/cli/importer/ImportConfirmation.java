@@ -48,19 +48,14 @@ final class ImportConfirmation {
     private boolean isFailing;
     private long failingSinceMs;
 
-    /** Takes the replies to a batch, and makes those retryable that a fallback resolves. */
+    /** Inspects the replies to a batch, and falls back if writes stay unconfirmed. */
     void onReplies(List<Reply> replies, long nowMs) {
       Reply unconfirmed = null;
-      for (int i = 0; i < replies.size(); i++) {
-        if (replies.get(i) instanceof Reply.Failure error) {
-          if (error.code().equals("NOPERM") && error.message().contains("write confirmation")) {
-            // The master runs a release that has no policies per connection.
-            fallBack(error);
-            replies.set(i, TargetPipeline.LOST);
-          } else if (error.code().equals("NOREPLICAS")
-              || error.code().equals("UNKNOWN") && error.message().contains("confirm-writes")) {
-            unconfirmed = error;
-          }
+      for (Reply reply : replies) {
+        if (reply instanceof Reply.Failure error
+            && (error.code().equals("NOREPLICAS")
+                || error.code().equals("UNKNOWN") && error.message().contains("confirm-writes"))) {
+          unconfirmed = error;
         }
       }
       if (!isFailing) {

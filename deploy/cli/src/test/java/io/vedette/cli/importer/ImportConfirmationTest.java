@@ -17,10 +17,8 @@ class ImportConfirmationTest {
   private final ImportConfirmation confirmation = new ImportConfirmation(log::add);
   private final ImportConfirmation.Monitor monitor = confirmation.new Monitor();
 
-  private Reply receive(Reply reply, long nowMs) {
-    List<Reply> replies = new ArrayList<>(List.of(OK, reply));
-    monitor.onReplies(replies, nowMs);
-    return replies.getLast();
+  private void receive(Reply reply, long nowMs) {
+    monitor.onReplies(List.of(OK, reply), nowMs);
   }
 
   @Test
@@ -45,13 +43,10 @@ class ImportConfirmationTest {
   }
 
   @Test
-  void aMasterOfAnEarlierReleaseCausesAFallbackAndARetry() {
+  void otherErrorsCauseNoFallback() {
     Reply denied = new Reply.Failure("NOPERM No permissions to access a key");
-    assertThat(receive(denied, 0)).isEqualTo(denied);
+    receive(denied, 0);
+    receive(denied, 2 * MAX_UNCONFIRMED_MS);
     assertThat(confirmation.hasFallenBack()).isFalse();
-
-    Reply unsupported = new Reply.Failure("NOPERM no per-client write confirmation policies");
-    assertThat(receive(unsupported, 0)).matches(KeyWriter::isRetryable);
-    assertThat(confirmation.hasFallenBack()).isTrue();
   }
 }

@@ -23,7 +23,6 @@ import java.util.function.Consumer;
  * not thread-safe.
  */
 final class RollingRestart {
-  /** The proxy first: one of the first release does not find sentinels that were replaced. */
   private static final List<ProcessRole> ORDER =
       List.of(ProcessRole.PROXY, ProcessRole.SENTINEL, ProcessRole.NODE);
 

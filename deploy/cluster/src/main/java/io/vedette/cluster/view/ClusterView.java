@@ -230,13 +230,8 @@ public record ClusterView(
         beforeBytes,
         CopyInfo.ask(master, access),
         replicas,
-        figure(shard.get("bytes")),
-        figure(shard.get("commands-per-second")));
-  }
-
-  /** Sentinels of earlier releases do not tell it. */
-  private static long figure(Reply told) {
-    return told == null ? -1 : Long.parseLong(told.text());
+        Long.parseLong(shard.get("bytes").text()),
+        Long.parseLong(shard.get("commands-per-second").text()));
   }
 
   /**

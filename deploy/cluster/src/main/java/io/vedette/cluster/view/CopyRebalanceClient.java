@@ -28,7 +28,7 @@ public final class CopyRebalanceClient {
 
   private CopyRebalanceClient() {}
 
-  /** One sentinel is enough. Those of earlier releases know no such thing, and do not do it. */
+  /** Sends the request to the first sentinel that is reachable. */
   private static void begin(ClusterInventory inventory) {
     for (Address address : inventory.sentinels()) {
       try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {

@@ -16,20 +16,19 @@ import java.util.Map;
 public record MemberView(String release, String state, long forMs) {
   static final MemberView NONE = new MemberView("", "none", 0);
 
-  /** Whether it has said that it goes, and is not missed by itself. */
+  /** Returns whether the process has announced its shutdown. */
   public boolean hasLeft() {
     return state.equals("left") || state.equals("leaving");
   }
 
-  /** The latest news of each process, by role and name. */
-  static Map<String, MemberView> latest(List<SentinelReport> words) {
+  /** Returns the most recent state of each process, by role and name. */
+  static Map<String, MemberView> latest(List<SentinelReport> reports) {
     Map<String, MemberView> latest = new HashMap<>();
-    for (SentinelReport word : words) {
-      for (Reply process : word.processes()) {
+    for (SentinelReport report : reports) {
+      for (Reply process : report.processes()) {
         Map<String, Reply> fields = process.fields();
-        // Sentinels of earlier releases say nothing of it.
-        if (fields.get("membership-ms") instanceof Reply.Number(long forMs)
-            && !fields.get("membership").is(NONE.state)) {
+        if (!fields.get("membership").is(NONE.state)) {
+          long forMs = Long.parseLong(fields.get("membership-ms").text());
           latest.merge(
               key(fields.get("role").text(), fields.get("name").text()),
               new MemberView(fields.get("release").text(), fields.get("membership").text(), forMs),

@@ -11,6 +11,8 @@ import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.view.CopyInfo;
+import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,15 +42,16 @@ class MixedReleasesIT {
       replace(sentinel(0));
       replace(otherNode(cluster.nodeOfMaster(0)));
       write("replica and a sentinel replaced");
+      createUser("through-the-earlier-proxy");
       failOver("the master of the earlier release was killed", earlier);
       replace(sentinel(1));
       replace(cluster.state().members(ProcessRole.PROXY).getFirst());
       write("proxy and two sentinels replaced");
+      createUser("through-the-current-proxy");
       failOver("the master of this release was killed", current);
-      askForMoreThanItsMasterKnows();
+      writeWithAClientPolicy();
       replace(sentinel(2));
       replace(cluster.nodeOfMaster(0));
-      cluster.awaitReady();
       write("everything replaced");
     } finally {
       cluster.close();
@@ -59,7 +62,7 @@ class MixedReleasesIT {
   private static List<String> up(Path dir) {
     List<String> command = new ArrayList<>(List.of("up", "--dir", dir.toString(), "--port"));
     command.add(Integer.toString(Servers.ports(1)));
-    // So many shards that a proxy of this release asks for trunks.
+    // So many shards that a proxy of this release multiplexes its connections.
     command.addAll(List.of("--nodes", "2", "--replicas", "1", "--shards", "4"));
     command.addAll(List.of("--set", "appendonly=yes"));
     return command;
@@ -76,25 +79,12 @@ class MixedReleasesIT {
         .orElseThrow();
   }
 
-  /** Ends a process as an operator does, and starts this release in its place. */
+  /** Stops a process with SIGTERM, and starts this release in its place. */
   private void replace(Running process) {
     process.id().signal("TERM");
     await().atMost(WAIT_TIMEOUT).until(() -> !process.id().isAlive());
     cluster.restart(process, current);
-    awaitService();
-  }
-
-  /**
-   * Everything serves. A proxy of the earlier release never connects again to a sentinel that was
-   * replaced, so that this pair is missing until the proxy is replaced as well.
-   */
-  private void awaitService() {
-    await()
-        .atMost(WAIT_TIMEOUT)
-        .until(
-            () ->
-                cluster.view().missing().stream()
-                    .allMatch(line -> line.endsWith(" receives no heartbeats from proxy-1")));
+    cluster.awaitReady();
   }
 
   /** Kills the master; afterwards the same release comes back as the replica. */
@@ -104,17 +94,31 @@ class MixedReleasesIT {
     cluster.kill(node);
     await(what).atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(before));
     cluster.restart(node, build);
-    awaitService();
+    cluster.awaitReady();
     write(what);
   }
 
-  /** Who wants more than the earlier release can do for one client gets no less. */
-  private void askForMoreThanItsMasterKnows() throws IOException {
+  /** A master of the earlier release accepts the handshake for a per-client policy. */
+  private void writeWithAClientPolicy() throws IOException {
     try (RespClient client = cluster.connect()) {
       client.require("CLIENT", "CONFIRM", "replica");
-      assertThat(client.call("SET", "policy", "replica").text()).startsWith("NOPERM ");
-      client.require("CLIENT", "CONFIRM", "no");
-      assertThat(client.call("SET", "policy", "no")).isEqualTo(new Reply.Text("OK"));
+      assertThat(client.call("SET", "policy", "replica")).isEqualTo(new Reply.Text("OK"));
+    }
+  }
+
+  /** Creates a user and waits until the nodes of both releases have it. */
+  private void createUser(String name) throws IOException {
+    try (RespClient client = cluster.connect()) {
+      client.require("ACL", "SETUSER", name, "on");
+    }
+    ShardView shard = cluster.view().shards().getFirst();
+    for (CopyInfo copy : List.of(shard.master(), shard.replicas().getFirst())) {
+      try (RespClient node = RespClient.connect(copy.address(), (int) WAIT_TIMEOUT.toMillis())) {
+        await(name)
+            .atMost(WAIT_TIMEOUT)
+            .until(
+                () -> node.call("ACL", "USERS").items().stream().anyMatch(user -> user.is(name)));
+      }
     }
   }
 

@@ -2,7 +2,6 @@ package io.vedette.node.proxy.blocking;
 
 import io.vedette.node.proxy.blocking.MultiShardPop.End;
 import io.vedette.node.proxy.blocking.MultiShardPop.Look;
-import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
@@ -18,7 +17,6 @@ import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientUnblocker;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -31,13 +29,8 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
   /** What a shard answers before the reply to EXEC. */
   private static final int QUEUED_REPLIES = 2;
 
-  private static final byte[] CROSS_SLOT =
-      ("-" + CommandErrors.CROSS_SLOT + "\r\n").getBytes(StandardCharsets.US_ASCII);
-
   private static final byte[] AGAIN =
       ("-" + ProxyCommands.AGAIN).getBytes(StandardCharsets.US_ASCII);
-
-  private static final byte[] NOT_UNDERSTOOD = "-ERR unknown ".getBytes(StandardCharsets.US_ASCII);
 
   private final PopCommand command;
 
@@ -145,9 +138,7 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
     } else if (bytes[from] != '-' || TransientErrors.isTransient(bytes, from, to, false)) {
       look.onLost();
     } else if (!look.isOver()) {
-      boolean isOfEarlierRelease = ReplyBytes.startsWith(NOT_UNDERSTOOD, bytes, from, to);
-      byte[] error = isOfEarlierRelease ? CROSS_SLOT : Arrays.copyOfRange(bytes, from, to);
-      answer(error, 0, error.length);
+      answer(bytes, from, to);
     }
   }
 

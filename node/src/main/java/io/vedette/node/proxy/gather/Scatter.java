@@ -18,7 +18,6 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.ScanOptions;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,12 +29,6 @@ import java.util.Set;
  * replies. A write that is split this way is not atomic across shards.
  */
 public final class Scatter {
-  private static final byte[] UNKNOWN =
-      ("-ERR unknown subcommand '" + ProxyCommands.FOR + "'").getBytes(StandardCharsets.US_ASCII);
-  private static final String OF_EARLIER_RELEASE =
-      "NOPERM The master of these keys runs an earlier release, which allows scripts and"
-          + " SORT with patterns only for users with the rules ~* &* +@all";
-
   /** They may be repeated, and are if keys move meanwhile. */
   private static final Set<String> ABOUT_ALL_KEYS =
       Set.of("keys", "dbsize", "randomkey", "flushall", "flushdb");
@@ -254,9 +247,9 @@ public final class Scatter {
   }
 
   /**
-   * A command that the shard judges.
+   * Sends a command whose ACL check the shard performs.
    *
-   * @param batch has it as {@code VEDETTE FOR} carries it
+   * @param batch holds the command, wrapped in {@code VEDETTE FOR}
    */
   public void judged(ProxySession session, CommandBatch batch, Kind kind, int shard) {
     ReplyBuffer request = core.request(batch, 0);
@@ -264,14 +257,7 @@ public final class Scatter {
     PendingCommand part = core.pool().take(session, kind);
     part.db = session.db();
     part.whole = place;
-    part.gather =
-        (index, bytes, from, to) -> {
-          if (Arrays.mismatch(bytes, from, to, UNKNOWN, 0, UNKNOWN.length) == UNKNOWN.length) {
-            core.fail(place, OF_EARLIER_RELEASE);
-          } else {
-            core.answer(place, bytes, from, to);
-          }
-        };
+    part.gather = (_, bytes, from, to) -> core.answer(place, bytes, from, to);
     add(session, part, shard, request);
   }
 

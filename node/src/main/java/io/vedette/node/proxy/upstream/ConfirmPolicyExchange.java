@@ -13,11 +13,11 @@ import java.util.Map;
  * Exchanges write confirmation policies between an upstream connection and its shard. The shard
  * reports which users have their own policy, in the handshake and after each change. The connection
  * sets the policy for all of its commands, and also announces that it retries commands whose keys
- * are locked. A shard copy of an earlier release supports none of this.
+ * are locked.
  */
 final class ConfirmPolicyExchange {
   private static final byte[] UNKNOWN = "-ERR unknown ".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] NEWS =
+  private static final byte[] POLICIES_PUSH =
       (">2\r\n$7\r\n" + ProxyCommands.CONFIRM_PUSH + "\r\n").getBytes(StandardCharsets.US_ASCII);
 
   private final ShardState shard;
@@ -25,22 +25,18 @@ final class ConfirmPolicyExchange {
   /** Null: the upstream connection is for clients without a policy of their own. */
   private final ConfirmPolicy policy;
 
-  private boolean toldOfLocks;
-  private boolean toldOfUsers;
-
-  /** Whether the shard cannot do for this upstream connection what it is for. */
-  private boolean isPolicyUnsupported;
+  private boolean hasLocksReply;
+  private boolean hasUsersReply;
 
   ConfirmPolicyExchange(ShardState shard, ConfirmPolicy policy) {
     this.shard = shard;
     this.policy = policy;
   }
 
-  /** Writes what is to be said at first; answers the number of lines. */
+  /** Writes the handshake commands and returns their number. */
   int write(ReplyBuffer out) {
-    toldOfLocks = false;
-    toldOfUsers = false;
-    isPolicyUnsupported = false;
+    hasLocksReply = false;
+    hasUsersReply = false;
     out.array(2);
     out.bulk(ProxyCommands.VEDETTE);
     out.bulk(ProxyCommands.LOCKS);
@@ -57,36 +53,31 @@ final class ConfirmPolicyExchange {
     return 3;
   }
 
-  /** Takes the next answer to that; says whether the connection is of use. */
+  /** Handles the next handshake reply and returns whether the connection is usable. */
   boolean onReply(byte[] bytes, int from, int to) {
-    boolean isUnknown = ReplyBytes.startsWith(UNKNOWN, bytes, from, to);
-    if (!toldOfLocks) {
-      toldOfLocks = true;
-      return bytes[from] != '-' || isUnknown;
+    // A plain Redis server knows neither VEDETTE command, and release 78e37f04 lacks LOCKS.
+    boolean isAccepted = bytes[from] != '-';
+    boolean isAcceptedOrUnknown = isAccepted || ReplyBytes.startsWith(UNKNOWN, bytes, from, to);
+    if (!hasLocksReply) {
+      hasLocksReply = true;
+      return isAcceptedOrUnknown;
     }
-    if (!toldOfUsers) {
-      toldOfUsers = true;
+    if (!hasUsersReply) {
+      hasUsersReply = true;
       if (bytes[from] == '$') {
         shard.users(policies(bytes, from));
       }
-      return bytes[from] != '-' || isUnknown;
+      return isAcceptedOrUnknown;
     }
-    // Who asks for less than the database may get more.
-    isPolicyUnsupported = isUnknown && policy != ConfirmPolicy.NO;
-    return bytes[from] != '-' || isUnknown && !isPolicyUnsupported;
+    return isAccepted;
   }
 
-  /** Why commands need not wait for a connection; null if they may. */
-  String refusal() {
-    return isPolicyUnsupported ? UpstreamErrors.knowsNoPolicies(shard.name()) : null;
-  }
-
-  /** Takes a push frame about users; false if it is another one. */
+  /** Handles a push message with user policies; returns false for any other message. */
   boolean onPush(byte[] bytes, int from, int to) {
-    if (!ReplyBytes.startsWith(NEWS, bytes, from, to)) {
+    if (!ReplyBytes.startsWith(POLICIES_PUSH, bytes, from, to)) {
       return false;
     }
-    shard.users(policies(bytes, from + NEWS.length));
+    shard.users(policies(bytes, from + POLICIES_PUSH.length));
     return true;
   }
 

@@ -58,7 +58,7 @@ public final class SubscriptionConnection implements SocketOwner {
   /** Answers that these counts will get; push frames come between them. */
   private int countsToCome;
 
-  /** Whether the shard takes such counts; a Redis, or an earlier release, does not. */
+  /** Whether the shard accepts subscriber counts. A plain Redis server does not. */
   private boolean supportsSubscriberCounts = true;
 
   private final SubscriptionAcks confirmations = new SubscriptionAcks();

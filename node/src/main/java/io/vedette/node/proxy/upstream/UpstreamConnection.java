@@ -519,9 +519,6 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       } else {
         transitionTo(UpstreamState.DISCONNECTED);
       }
-      if (policyExchange.refusal() != null) {
-        failAll(policyExchange.refusal());
-      }
       retry.failed(core.nowMs());
       core.scheduleTick();
     }
@@ -631,10 +628,6 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       old.close();
     }
     inFlightCommands.resolveUnknown();
-    failAll(error);
-  }
-
-  private void failAll(String error) {
     while (queue.size() > 0) {
       fail(queue.removeFirst(), error);
     }

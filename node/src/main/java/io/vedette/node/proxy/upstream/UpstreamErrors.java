@@ -99,13 +99,6 @@ final class UpstreamErrors {
         + " ms: the command was not executed.";
   }
 
-  static String knowsNoPolicies(String shard) {
-    return "NOPERM The master of "
-        + shard
-        + " runs an earlier release, which does not support per-client write confirmation"
-        + " policies: the command was not executed.";
-  }
-
   static String parkingFull(String shard, long bytes) {
     return "MASTERDOWN The master of "
         + shard

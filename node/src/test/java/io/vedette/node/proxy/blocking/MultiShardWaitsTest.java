@@ -250,12 +250,11 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void shardsOfAnEarlierReleaseRefuseIt() {
+  void anErrorFromOneShardEndsTheWaitOnAll() {
     client.send("BLPOP foo bar 0");
     proxy.accept();
-    proxy.link(0).reply("-ERR unknown subcommand 'AWAIT'. Try VEDETTE HELP.");
-    assertThat(client.replies())
-        .isEqualTo("-CROSSSLOT Keys in request don't hash to the same slot");
+    proxy.link(0).reply("-ERR syntax error");
+    assertThat(client.replies()).isEqualTo("-ERR syntax error");
     proxy.link(1).received();
     proxy.link(1).reply("+WAITING");
     assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 3 TIMEOUT");

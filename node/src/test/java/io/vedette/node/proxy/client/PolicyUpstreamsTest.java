@@ -88,24 +88,17 @@ class PolicyUpstreamsTest {
   }
 
   @Test
-  void aShardOfAnEarlierReleaseGivesNoLessThanWasAskedFor() {
+  void aConnectionIsUsableWithoutLocksButNotWithoutItsPolicy() {
     client.send("CLIENT CONFIRM majority", "SET a 1");
-    greetEarlier(ConfirmPolicy.MAJORITY, false);
-    assertThat(client.replies())
-        .startsWith("+OK|-NOPERM The master of shard-0 runs an earlier release");
-    client.send("CLIENT CONFIRM no", "SET a 1");
-    greetEarlier(ConfirmPolicy.NO, true);
+    ProxyHarness.FakeLink link = link(ConfirmPolicy.MAJORITY);
+    assertThat(link.upstream.writeSetup(new ReplyBuffer())).isEqualTo(3);
+    assertThat(accepts(link, "-ERR unknown subcommand 'LOCKS'.\r\n")).isTrue();
+    assertThat(accepts(link, "$0\r\n\r\n")).isTrue();
+    assertThat(accepts(link, "-ERR unknown subcommand 'CONFIRM'.\r\n")).isFalse();
   }
 
-  private void greetEarlier(ConfirmPolicy policy, boolean isOfUse) {
-    ProxyHarness.FakeLink link = link(policy);
-    ReplyBuffer said = new ReplyBuffer();
-    assertThat(link.upstream.writeSetup(said)).isEqualTo(3);
-    byte[] unknown = "-ERR unknown subcommand 'CONFIRM'.\r\n".getBytes(StandardCharsets.US_ASCII);
-    assertThat(link.upstream.onSetupReply(unknown, 0, unknown.length)).isTrue();
-    assertThat(link.upstream.onSetupReply(unknown, 0, unknown.length)).isTrue();
-
-    assertThat(link.upstream.onSetupReply(unknown, 0, unknown.length)).isEqualTo(isOfUse);
-    link.lose();
+  private static boolean accepts(ProxyHarness.FakeLink link, String reply) {
+    byte[] bytes = reply.getBytes(StandardCharsets.US_ASCII);
+    return link.upstream.onSetupReply(bytes, 0, bytes.length);
   }
 }
