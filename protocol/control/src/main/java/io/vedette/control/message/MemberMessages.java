@@ -40,7 +40,12 @@ final class MemberMessages {
             .withLeaving(in.readBoolean())
             .withTrouble(in.hasMore() ? in.readString() : "");
     MessageCodec.readCapability(in);
-    MessageCodec.readCapability(in);
+    if (announce.role() == Role.NODE) {
+      MessageCodec.readCapability(in);
+    } else {
+      // Only nodes remove shard copies, so proxies of release 78e37f04 send false.
+      in.readBoolean();
+    }
     Announce sized = announce.withCapacity(in.readLong());
     return in.hasMore() && in.readBoolean()
         ? sized.withClientAddress(Optional.of(AnnouncedAddress.read(in)))

@@ -8,7 +8,6 @@ import io.vedette.control.message.WireReader;
 import io.vedette.control.message.WireWriter;
 import io.vedette.protocol.topology.Endpoint;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /**
  * Defines the wire format of control connections. A connection starts with a TLS handshake or,
@@ -139,21 +138,6 @@ final class ControlFrames {
   static byte[] takeoverAccepted(long pid) {
     WireWriter out = start(TAKEOVER_ACCEPTED);
     out.writeFixedLong(pid);
-    return out.toByteArray();
-  }
-
-  /**
-   * Builds a frame with the users or settings of this process.
-   *
-   * @param kind {@link #USERS} or {@link #SETTINGS}
-   * @param isQuestion whether the peer has to reply with its own
-   * @param lines all entries, or none if only the digests are compared
-   */
-  static byte[] words(int kind, boolean isQuestion, long digest, List<String> lines) {
-    WireWriter out = start(kind);
-    out.writeBoolean(isQuestion);
-    out.writeFixedLong(digest);
-    out.writeList(lines, WireWriter::writeString);
     return out.toByteArray();
   }
 

@@ -55,15 +55,6 @@ final class PeerConnection {
   private boolean isSilenceLogged;
   private boolean isFailureLogged;
 
-  PeerConnection(
-      Endpoint peer,
-      ProcessIdentity self,
-      PeerAuthentication peerAuth,
-      EventLoop loop,
-      Transport transport) {
-    this(peer, self, peerAuth, loop, transport, () -> {}, () -> PeerState.NEVER);
-  }
-
   /**
    * @param onOpen runs on the event loop after each successful handshake
    * @param lastReceivedMs supplies {@link ControlPort#lastReceivedMs} for the peer

@@ -20,7 +20,7 @@ final class PeerState {
   static final int TICK_MS = 100;
 
   /** The interval that suffices while the connection is open. */
-  static final int SETTLED_TICK_MS = 2 * TICK_MS;
+  static final int SETTLED_TICK_MS = 5 * TICK_MS;
 
   /** The kernel retransmits a SYN after a second and then backs off. A new attempt is faster. */
   static final int CONNECT_TIMEOUT_MS = 1_000;
