@@ -15,7 +15,6 @@ import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.process.Watchdog;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The proxy's actor on the control plane, at the well-known address. It announces the proxy to the
@@ -30,9 +29,6 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
   /** Until a topology is known, clients are waiting. */
   private static final Duration ANNOUNCE_EVERY_AT_START = Duration.ofMillis(200);
 
-  /** Nobody is let in as a user whom others may have changed, before they were asked. */
-  private static final long USERS_NS = TimeUnit.SECONDS.toNanos(3);
-
   private enum Tick implements WireMessage {
     ANNOUNCE
   }
@@ -42,9 +38,6 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
   private final long incarnation;
   private final ControlTransport wire;
   private final TimerScheduler<WireMessage> timers;
-
-  /** When the first topology was heard of; 0: none was. */
-  private long heardNs;
 
   private Topology topology = Topology.none();
 
@@ -94,8 +87,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
   }
 
   private void onTopology(Topology published) {
-    heardNs = heardNs == 0 ? System.nanoTime() : heardNs;
-    if (!published.version().isNewerThan(topology.version()) || mustHearOfUsersFirst()) {
+    if (!published.version().isNewerThan(topology.version()) || isWaitingForUsers()) {
       return;
     }
     if (topology.isNone()) {
@@ -111,11 +103,10 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
     announce();
   }
 
-  /** The topology comes again. Sentinels of earlier releases have nothing to say of users. */
-  private boolean mustHearOfUsersFirst() {
+  /** A deleted user must not log in, so the proxy waits for the users. The topology is resent. */
+  private boolean isWaitingForUsers() {
     return topology.isNone()
-        && !wire.users().hasCompared()
-        && System.nanoTime() - heardNs < USERS_NS;
+        && !wire.users().hasCompared();
   }
 
   private void announce() {

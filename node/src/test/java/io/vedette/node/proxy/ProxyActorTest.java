@@ -9,6 +9,7 @@ import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.message.WireMessage;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.LwwStore;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
@@ -23,11 +24,14 @@ class ProxyActorTest {
   void passesOnATopologyAfterAFailure() throws Exception {
     ProxyConfig config = ProxyPorts.config(0, 1, "");
     Endpoint control = new Endpoint("127.0.0.1", ProxyPorts.free());
+    Endpoint sentinel = new Endpoint("127.0.0.1", ProxyPorts.free());
     PeerAuthentication peers =
         PeerAuthentication.of("", Openness.YES, config.database(), config.bind());
     try (ScriptedShard shard = new ScriptedShard();
         ProxyPort port = ProxyPorts.open(0, 1);
-        ControlTransport wire = ControlTransport.open(control, config.bind(), 1, peers)) {
+        ControlTransport wire = ControlTransport.open(control, config.bind(), 1, peers);
+        ControlTransport _ = ControlTransport.open(sentinel, config.bind(), 2, peers)) {
+      wire.users().join(List.of(sentinel), LwwStore.NONE);
       ActorRef<WireMessage> actor = kit.spawn(ProxyActor.create(config, port, 1, wire));
       assertThat(port.readinessProblems()).isNotEmpty();
       actor.tell(new TopologyUpdate(config.control(), null));

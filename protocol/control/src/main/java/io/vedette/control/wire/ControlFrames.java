@@ -117,6 +117,11 @@ final class ControlFrames {
     return new byte[] {PING};
   }
 
+  /** Builds a ping that also reports that the sender has received nothing recently. */
+  static byte[] pingAfterSilence() {
+    return new byte[] {PING, 1};
+  }
+
   static byte[] pong() {
     return new byte[] {PONG};
   }

@@ -48,6 +48,9 @@ final class ControlPort {
 
     void onMessage(Role to, ControlMessage message);
 
+    /** A peer reports that it has received nothing from this process recently. */
+    default void onPeerMissesTraffic(Endpoint peer) {}
+
     /** Handles a frame with users, settings, a query or a reply. */
     void onPeerFrame(int kind, Endpoint peer, WireReader in);
 
@@ -290,6 +293,9 @@ final class ControlPort {
     /** Null until the peer is admitted. */
     private ControlFrames.Greeting peer;
 
+    /** Whether the peer uses the connection. It does not if it meant to reach another process. */
+    private boolean isConfirmed;
+
     private long lastReceivedMs = PeerState.NEVER;
 
     Caller(Channel channel) {
@@ -301,6 +307,10 @@ final class ControlPort {
       if (peer == null) {
         onGreeting(frame);
         return;
+      }
+      if (!isConfirmed) {
+        isConfirmed = true;
+        replaceFormer();
       }
       WireReader in = new WireReader(frame);
       int kind = in.readByte();
@@ -323,7 +333,12 @@ final class ControlPort {
         case ControlFrames.INQUIRY ->
             listener.onInquiry(
                 in.readString(), isEncrypted(channel), reply -> write(channel, reply));
-        case ControlFrames.PING -> write(channel, ControlFrames.pong());
+        case ControlFrames.PING -> {
+          write(channel, ControlFrames.pong());
+          if (in.hasMore() && in.readBoolean()) {
+            listener.onPeerMissesTraffic(peer.control());
+          }
+        }
         case ControlFrames.TAKEOVER -> {
           if (peer.control().equals(identity.control()) && isLocal()) {
             listener.onSuccessor(channel, in.readFixedLong(), in.readString());
@@ -357,7 +372,6 @@ final class ControlPort {
       markAuthenticated(channel);
       unauthenticated.markAuthenticated(channel);
       write(channel, ControlFrames.greeting(identity));
-      replaceFormer();
       listener.onGreeting(peer.control(), peer.incarnation());
     }
 
@@ -370,7 +384,8 @@ final class ControlPort {
       channel.closeFuture().addListener(_ -> callers.remove(peer.control(), this));
       if (former != null) {
         former.channel.close();
-        if (former.peer.incarnation() == peer.incarnation()) {
+        if (former.peer.incarnation() == peer.incarnation()
+            && former.lastReceivedMs != PeerState.NEVER) {
           resetRelayedConnections();
         }
       }

@@ -80,6 +80,11 @@ public final class ControlTransport implements AutoCloseable {
               }
 
               @Override
+              public void onPeerMissesTraffic(Endpoint peer) {
+                peer(peer).onPeerMissesTraffic();
+              }
+
+              @Override
               public void onPeerFrame(int kind, Endpoint peer, WireReader in) {
                 switch (kind) {
                   case ControlFrames.USERS -> users.onFrame(peer, in);
@@ -330,7 +335,8 @@ public final class ControlTransport implements AutoCloseable {
                 loop,
                 transport,
                 () -> onConnectionOpen(to),
-                () -> port.lastReceivedMs(to)));
+                // Frames from this address come from a predecessor, not from a peer to connect to.
+                () -> to.equals(self.control()) ? PeerState.NEVER : port.lastReceivedMs(to)));
   }
 
   private void tick() {
@@ -340,9 +346,11 @@ public final class ControlTransport implements AutoCloseable {
       reachability.get().tick();
       isStarting |= !reachability.get().problems().isEmpty();
     }
-    // Clients cannot log in until the users are known, so that is retried on every tick.
-    if (isDue(SettingsReplication.RETRY_MS, nowMs) || !users.hasCompared()) {
+    if (isDue(SettingsReplication.RETRY_MS, nowMs)) {
       retryReplication();
+    } else if (!users.hasCompared()) {
+      // Clients cannot log in until the users are known.
+      users.requestEntries();
     }
     if (isDue(KEEPALIVE_MS, nowMs)) {
       // A sentinel has no messages for an idle proxy, but must find a broken connection to it

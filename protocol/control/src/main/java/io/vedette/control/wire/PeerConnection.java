@@ -164,7 +164,7 @@ final class PeerConnection {
         state.onConnecting(nowMs);
         dialer.connect();
       }
-      case PING -> FrameHandler.write(channel, ControlFrames.ping());
+      case PING -> FrameHandler.write(channel, state.isPeerSending(nowMs) ? ControlFrames.ping() : ControlFrames.pingAfterSilence());
       case DISCONNECT -> close();
     }
     logSilence(state.silentMs(nowMs));
@@ -198,6 +198,11 @@ final class PeerConnection {
       close();
     }
     state.onPeerGreeting(nowMs());
+  }
+
+  /** Reports that the peer has received nothing from this process recently. */
+  void onPeerMissesTraffic() {
+    state.onPeerMissesTraffic();
   }
 
   /** Returns for how long the peer has not responded; 0 if it responds. */
@@ -237,6 +242,8 @@ final class PeerConnection {
       incarnation = greeting.incarnation();
       isFailureLogged = false;
       state.onOpen(nowMs());
+      // The first frame makes the peer close this process's previous connection.
+      FrameHandler.write(opened, ControlFrames.ping());
       writeWaiting();
       onOpen.run();
     }

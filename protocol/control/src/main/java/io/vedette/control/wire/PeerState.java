@@ -133,9 +133,17 @@ final class PeerState {
     return isTimedOut ? Action.DISCONNECT : Action.NONE;
   }
 
+  boolean isPeerSending(long nowMs) {
+    return nowMs - lastReceivedMs < PING_INTERVAL_MS;
+  }
+
+  /** Records that the peer receives nothing, so this connection may have failed on its own. */
+  void onPeerMissesTraffic() {
+    isPingUrgent = phase == Phase.OPEN;
+  }
+
   private Action pingIfDue(long nowMs) {
-    boolean isPeerSending = !isPingUrgent && nowMs - lastReceivedMs < PING_INTERVAL_MS;
-    int intervalMs = isPeerSending ? MAX_PING_INTERVAL_MS : PING_INTERVAL_MS;
+    int intervalMs = isPeerSending(nowMs) && !isPingUrgent ? MAX_PING_INTERVAL_MS : PING_INTERVAL_MS;
     if (!hasSentSincePing || nowMs - lastPingMs < intervalMs) {
       return Action.NONE;
     }

@@ -181,6 +181,12 @@ public final class SettingsReplication {
     }
   }
 
+  /** Sends only the digest to the sentinels, which reply with their entries if they differ. */
+  void requestEntries() {
+    byte[] digest = frame(true, List.of());
+    sentinels.forEach(sentinel -> sender.accept(sentinel, digest));
+  }
+
   void onFrame(Endpoint from, WireReader in) {
     boolean requestsReply = in.readBoolean();
     long peerDigest = in.readFixedLong();

@@ -119,6 +119,7 @@ class PeerConnectionTest {
         assertThat(cipher.decrypt(readFrame(legacy))).isEqualTo(ControlPortTest.PROOF);
         assertThat(opened).hasValue(0);
         writeFrame(legacy, cipher.encrypt(ControlPortTest.PROOF));
+        assertThat(cipher.decrypt(readFrame(legacy))).isEqualTo(ControlFrames.ping());
         assertThat(cipher.decrypt(readFrame(legacy))).isEqualTo(ControlFrames.pong());
         assertThat(opened).hasValue(1);
       }
@@ -205,10 +206,13 @@ class PeerConnectionTest {
       relayed.getOutputStream().write(ControlFrames.REMOTING_PREFACE);
       relayed.setSoTimeout(10_000);
       try (Socket accepted = akka.accept();
-          MemberCall _ = call(peer, PeerAuthentication.ALL)) {
+          MemberCall first = call(peer, PeerAuthentication.ALL);
+          MemberCall second = call(peer, PeerAuthentication.ALL)) {
+        // A greeting alone replaces nothing: its sender may have meant to reach another process.
+        assertThat(first.request(ControlFrames.ping())).isEqualTo(ControlFrames.pong());
         accepted.getOutputStream().write(7);
         assertThat(relayed.getInputStream().read()).isEqualTo(7);
-        call(peer, PeerAuthentication.ALL).close();
+        second.request(ControlFrames.ping());
         assertThatThrownBy(() -> relayed.getInputStream().read()).hasMessageContaining("reset");
       }
     }

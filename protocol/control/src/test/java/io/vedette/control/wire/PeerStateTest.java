@@ -152,6 +152,14 @@ class PeerStateTest {
   }
 
   @Test
+  void aPeerThatReceivesNothingIsPingedAtOnce() {
+    open();
+    assertThat(exchangeMessages(2_000)).isZero();
+    state.onPeerMissesTraffic();
+    assertThat(exchangeMessages(PeerState.TICK_MS)).isOne();
+  }
+
+  @Test
   void aPeerThatReconnectsIsPingedAtOnce() {
     open();
     assertThat(exchangeMessages(2_000)).isZero();
