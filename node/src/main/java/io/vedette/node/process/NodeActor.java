@@ -1,24 +1,27 @@
 package io.vedette.node.process;
 
+import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.ClusterStatus;
+import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
+import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.TopologyUpdate;
-import io.vedette.control.message.WireMessage;
 import io.vedette.node.engine.ShardClock;
-import io.vedette.node.engine.ShardMessage;
-import io.vedette.node.subsystem.control.ControlSubsystem;
+import io.vedette.node.subsystem.control.CopyControlMessage;
 import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
@@ -34,35 +37,48 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * The control plane actor of a node. It announces the node to the sentinels, starts the shard
  * copies that the topology assigns to it, and routes control messages to them.
+ *
+ * <p>Supervision: the actor stops on any failure, and its guardian then stops the process. A
+ * restart would forget copies that are still running, whereas the sentinels handle a dead node.
  */
-public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
-  private static final Duration ANNOUNCE_EVERY = Duration.ofSeconds(1);
+public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command> {
+  private static final int ANNOUNCE_MS = 1_000;
 
   /** Short, because until a topology is known, shard placement may be waiting for this node. */
-  private static final Duration ANNOUNCE_EVERY_AT_START = Duration.ofMillis(200);
+  private static final int ANNOUNCE_AT_START_MS = 200;
+
+  /** Half a tick of the scheduler, which rounds a timer up to its next tick. */
+  private static final int TIMER_ROUNDING_MS = 25;
 
   private static final Duration ASK_TO_LEAVE_EVERY = Duration.ofMillis(100);
+  private static final Duration LEAVE_REPLY_MARGIN = Duration.ofSeconds(5);
 
-  private enum Tick implements WireMessage {
+  /** A message that this actor accepts. */
+  sealed interface Command {}
+
+  /** A sentinel or another node has sent a message. */
+  record Received(ToMember message) implements Command {}
+
+  /**
+   * The process is about to stop, so its masters should be handed over to other nodes.
+   *
+   * @param timeoutMs how long to wait for replicas that can take over
+   * @param replyTo notified when no master is left here, or none can be handed over
+   */
+  record Leave(long timeoutMs, ActorRef<Done> replyTo) implements Command {}
+
+  private enum Tick implements Command {
     ANNOUNCE,
     LEAVE
   }
-
-  /**
-   * The node is about to end, and its masters shall go to others.
-   *
-   * @param timeoutMs how long others may take to be ready for them
-   * @param reached sentinels that can be told something
-   * @param mayGo run when no master is left here, or none can go
-   */
-  record Leave(long timeoutMs, Supplier<Set<Endpoint>> reached, Runnable mayGo)
-      implements WireMessage {}
 
   /** What the database has decided about this very process. */
   interface Stay {
@@ -81,18 +97,20 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
      * @param role what the copy is to know before its port listens
      * @throws Exception if its port cannot be bound
      */
-    HostedCopy start(ActorContext<WireMessage> context, Shard shard, int index, TopologyUpdate role)
+    HostedCopy start(ActorContext<Command> context, Shard shard, int index, TopologyUpdate role)
         throws Exception;
   }
 
   private final NodeIdentity identity;
   private final List<Endpoint> sentinels;
+  private final Supplier<Set<Endpoint>> connectedPeers;
   private final HeartbeatResponders outbox;
   private final CopyStarter starter;
   private final Stay stay;
   private final EndpointDirectory directory;
   private final Consumer<Topology> topologyListener;
-  private final TimerScheduler<WireMessage> timers;
+  private final TimerScheduler<Command> timers;
+  private final NodeCapacity capacity = new NodeCapacity();
   private final Map<String, HostedCopy> copies = new HashMap<>();
 
   /** Those that the topology does not name any more. */
@@ -106,16 +124,17 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
 
   private String loggedAddressWarning = "";
 
-  /** Null unless the node is about to end, like {@link #handOver}. */
+  /** Null unless the node is about to stop, like {@link #handOver}. */
   private Leave leave;
 
   private ShutdownHandover handOver;
 
   private NodeActor(
-      ActorContext<WireMessage> context,
-      TimerScheduler<WireMessage> timers,
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
       NodeIdentity identity,
       List<Endpoint> sentinels,
+      Supplier<Set<Endpoint>> connectedPeers,
       HeartbeatResponders outbox,
       CopyStarter starter,
       Stay stay,
@@ -128,16 +147,18 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
     this.timers = timers;
     this.identity = identity;
     this.sentinels = List.copyOf(sentinels);
+    this.connectedPeers = connectedPeers;
     this.outbox = outbox;
     this.starter = starter;
-    timers.startTimerWithFixedDelay(Tick.ANNOUNCE, Duration.ZERO, ANNOUNCE_EVERY_AT_START);
-    ActorRef<WireMessage> self = context.getSelf();
+    ActorRef<Command> self = context.getSelf();
+    self.tell(Tick.ANNOUNCE);
     directory.onOwnAddressChange(() -> self.tell(Tick.ANNOUNCE));
   }
 
-  static Behavior<WireMessage> create(
+  static Behavior<Command> create(
       NodeIdentity identity,
       List<Endpoint> sentinels,
+      Supplier<Set<Endpoint>> connectedPeers,
       HeartbeatResponders outbox,
       CopyStarter starter,
       Stay stay,
@@ -152,6 +173,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
                         timers,
                         identity,
                         sentinels,
+                        connectedPeers,
                         outbox,
                         starter,
                         stay,
@@ -160,8 +182,53 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
   }
 
   @Override
-  public Behavior<WireMessage> onMessage(WireMessage message) throws Exception {
+  public Behavior<Command> onMessage(Command command) throws Exception {
+    switch (command) {
+      case Received(ToMember message) -> onReceived(message);
+      case Tick.ANNOUNCE -> onAnnounceTick();
+      case Tick.LEAVE -> askToLeave();
+      case Leave asked -> {
+        leave = asked;
+        handOver =
+            new ShutdownHandover(
+                identity.name(),
+                identity.control(),
+                sentinels,
+                asked.timeoutMs(),
+                ShardClock.SYSTEM.monotonicMs());
+        timers.startTimerWithFixedDelay(Tick.LEAVE, Duration.ZERO, ASK_TO_LEAVE_EVERY);
+      }
+    }
+    return this;
+  }
+
+  /**
+   * Returns the receiver of the node's control messages. It answers heartbeats on the calling
+   * thread, which saves the wake-up of a dispatcher, and passes all other messages to the actor.
+   */
+  static Consumer<ControlMessage> receiver(ActorRef<Command> node, HeartbeatResponders responders) {
+    return message -> {
+      if (message instanceof Heartbeat heartbeat) {
+        responders.onHeartbeat(heartbeat, ShardClock.SYSTEM.leaseMs());
+      } else if (message instanceof ToMember forActor) {
+        node.tell(new Received(forActor));
+      }
+    };
+  }
+
+  /** Sends {@link Leave}. The result fails if the actor has not replied soon after the timeout. */
+  static CompletionStage<Done> askToHandOver(
+      ActorRef<Command> node, long timeoutMs, Scheduler scheduler) {
+    return AskPattern.ask(
+        node,
+        replyTo -> new Leave(timeoutMs, replyTo),
+        Duration.ofMillis(timeoutMs).plus(LEAVE_REPLY_MARGIN),
+        scheduler);
+  }
+
+  private void onReceived(ToMember message) throws Exception {
     switch (message) {
+      case Heartbeat _ -> throw new IllegalArgumentException("the receiver answers heartbeats");
       case HealthCheck check -> {
         outbox.onCheck(check, ShardClock.SYSTEM.leaseMs());
         tell(check.shard(), check);
@@ -174,52 +241,35 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
               .forEach(shard -> tell(shard, published));
       case ClusterStatus status -> directory.onStatus(status);
       case TopologyUpdate update -> onTopology(update);
-      case Tick tick when tick == Tick.LEAVE -> askToLeave();
-      case Tick _ -> {
-        if (!trouble.isEmpty()) {
-          startOrTell(newest, false);
-        }
-        announce();
-        if (!topology.isNone() && topology.shardsOn(identity.name()).isEmpty() && stay.isOver()) {
-          stay.end();
-        }
-      }
-      case Leave asked -> {
-        leave = asked;
-        handOver =
-            new ShutdownHandover(
-                identity.name(),
-                identity.control(),
-                sentinels,
-                asked.timeoutMs(),
-                ShardClock.SYSTEM.monotonicMs());
-        timers.startTimerWithFixedDelay(Tick.LEAVE, Duration.ZERO, ASK_TO_LEAVE_EVERY);
-      }
-      default -> {
-        return Behaviors.unhandled();
-      }
     }
-    return this;
+  }
+
+  private void onAnnounceTick() throws IOException {
+    // Aligned to the clock like heartbeats and ticks, so that processes on one host wake together.
+    int intervalMs = topology.isNone() ? ANNOUNCE_AT_START_MS : ANNOUNCE_MS;
+    long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    timers.startSingleTimer(
+        Tick.ANNOUNCE,
+        Duration.ofMillis(intervalMs - Math.floorMod(nowMs + TIMER_ROUNDING_MS, intervalMs)));
+    if (!trouble.isEmpty()) {
+      startOrTell(newest, false);
+    }
+    announce();
+    if (!topology.isNone() && topology.shardsOn(identity.name()).isEmpty() && stay.isOver()) {
+      stay.end();
+    }
   }
 
   private void tell(String shard, ToMember message) {
     HostedCopy copy = copies.get(shard);
     if (copy != null) {
-      copy.inbox().tell(toShardMessage(message));
+      copy.inbox().tell(new CopyControlMessage.Received(message));
     }
-  }
-
-  /** What a copy is told by a sentinel. */
-  static ShardMessage toShardMessage(ToMember message) {
-    return new ShardMessage.ToSubsystem<>(ControlSubsystem.class, control -> control.on(message));
   }
 
   private void onTopology(TopologyUpdate update) throws Exception {
     if (!update.topology().version().isNewerThan(topology.version())) {
       return;
-    }
-    if (topology.isNone()) {
-      timers.startTimerWithFixedDelay(Tick.ANNOUNCE, ANNOUNCE_EVERY);
     }
     boolean isFirst = topology.isNone();
     topology = update.topology();
@@ -292,12 +342,12 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
 
   private void askToLeave() {
     Optional<Endpoint> sentinel =
-        handOver.sentinelToAsk(topology, leave.reached().get(), ShardClock.SYSTEM.monotonicMs());
+        handOver.sentinelToAsk(topology, connectedPeers.get(), ShardClock.SYSTEM.monotonicMs());
     if (sentinel.isPresent()) {
       outbox.send(sentinel.get(), announcement().withLeaving(true));
     } else {
       timers.cancel(Tick.LEAVE);
-      leave.mayGo().run();
+      leave.replyTo().tell(Done.getInstance());
     }
   }
 
@@ -323,7 +373,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
             ProcessHandle.current().pid(),
             topology.version())
         .withTrouble(trouble.isEmpty() ? Watchdog.ofProcess().trouble() : trouble)
-        .withCapacity(NodeCapacity.bytes())
+        .withCapacity(capacity.bytes(ShardClock.SYSTEM.monotonicMs()))
         .withClientAddress(directory.ownAddress());
   }
 }

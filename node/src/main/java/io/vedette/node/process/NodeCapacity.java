@@ -8,14 +8,22 @@ import io.vedette.node.subsystem.memory.HeapCapacity;
  * regardless of {@code maxmemory}.
  */
 final class NodeCapacity {
-  private NodeCapacity() {}
+  /** Reading the kernel's statistics costs more CPU time than the announcement that needs them. */
+  private static final int REFRESH_MS = 10_000;
 
-  /**
-   * Asks the machine.
-   *
-   * @return bytes; no more than the heap has room for, and no more than the machine could give
-   */
-  static long bytes() {
+  private long bytes;
+  private long refreshDueMs = Long.MIN_VALUE;
+
+  /** Returns the capacity, as measured within the last {@link #REFRESH_MS} milliseconds. */
+  long bytes(long nowMs) {
+    if (nowMs >= refreshDueMs) {
+      refreshDueMs = nowMs + REFRESH_MS;
+      bytes = measureBytes();
+    }
+    return bytes;
+  }
+
+  private static long measureBytes() {
     Runtime heap = Runtime.getRuntime();
     long machineBytes = heap.totalMemory() + JvmProcessInfo.availableMemoryBytes();
     return Math.min(

@@ -2,11 +2,13 @@ package io.vedette.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.Done;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
-import io.vedette.control.message.WireMessage;
 import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
@@ -19,7 +21,10 @@ import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directives;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -28,9 +33,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class NodeActorTest {
   private static final Endpoint CONTROL = new Endpoint("127.0.0.1", 17000);
+  private static final Endpoint SENTINEL = new Endpoint("127.0.0.1", 36379);
 
   private final ActorTestKit kit = ActorTestKit.create("node");
   private final TestProbe<String> happened = kit.createTestProbe(String.class);
+  private final TestProbe<ToSentinel> sent = kit.createTestProbe(ToSentinel.class);
   private volatile boolean isTaken;
   private volatile boolean isLeaving;
 
@@ -76,39 +83,63 @@ class NodeActorTest {
     return new TopologyUpdate(CONTROL, new Topology(new TopologyVersion(epoch, 1), shards));
   }
 
+  private ActorRef<NodeActor.Command> spawn() {
+    return kit.spawn(
+        NodeActor.create(
+            new NodeIdentity(CONTROL, "db", "node-0", 1, "127.0.0.1", 7000),
+            List.of(SENTINEL),
+            () -> Set.of(SENTINEL),
+            new HeartbeatResponders((_, message) -> sent.getRef().tell(message)),
+            (context, shard, index, role) -> {
+              happened.getRef().tell(shard.name() + " started");
+              return copy(shard.name());
+            },
+            new NodeActor.Stay() {
+              @Override
+              public boolean isOver() {
+                return isLeaving;
+              }
+
+              @Override
+              public void end() {
+                happened.getRef().tell("end");
+              }
+            },
+            new EndpointDirectory("node-0", new ConfigSet(Directives.of())),
+            _ -> {}));
+  }
+
+  @Test
+  void aStoppingNodeAsksForAHandoverAndRepliesWhenItHasNoMaster() {
+    ActorRef<NodeActor.Command> node = spawn();
+    Topology alone = shards(1, 1).topology();
+    CopyLocation other = new CopyLocation("node-1", new Endpoint("127.0.0.1", 7100), CONTROL);
+    Topology replicated = alone.with(alone.shards().getFirst().withCopy(other));
+    node.tell(new NodeActor.Received(new TopologyUpdate(SENTINEL, replicated)));
+
+    CompletableFuture<Done> handedOver =
+        NodeActor.askToHandOver(node, 60_000, kit.scheduler()).toCompletableFuture();
+    ToSentinel message;
+    do {
+      message = sent.receiveMessage();
+    } while (!(message instanceof Announce announce && announce.leaving()));
+    assertThat(handedOver).isNotDone();
+
+    node.tell(new NodeActor.Received(new TopologyUpdate(SENTINEL, withoutThisNode(2))));
+    assertThat(handedOver).succeedsWithin(Duration.ofSeconds(30));
+  }
+
   @Test
   void aCopyRestsWhileItsShardIsGone() {
-    ActorRef<WireMessage> node =
-        kit.spawn(
-            NodeActor.create(
-                new NodeIdentity(CONTROL, "db", "node-0", 1, "127.0.0.1", 7000),
-                List.of(),
-                new HeartbeatResponders((sentinel, message) -> {}),
-                (context, shard, index, role) -> {
-                  happened.getRef().tell(shard.name() + " started");
-                  return copy(shard.name());
-                },
-                new NodeActor.Stay() {
-                  @Override
-                  public boolean isOver() {
-                    return isLeaving;
-                  }
-
-                  @Override
-                  public void end() {
-                    happened.getRef().tell("end");
-                  }
-                },
-                new EndpointDirectory("node-0", new ConfigSet(Directives.of())),
-                _ -> {}));
-    node.tell(shards(2, 1));
+    ActorRef<NodeActor.Command> node = spawn();
+    node.tell(new NodeActor.Received(shards(2, 1)));
     expect("shard-0 started", "shard-1 started");
-    node.tell(shards(1, 2));
+    node.tell(new NodeActor.Received(shards(1, 2)));
     expect("shard-0 told", "shard-1 told", "shard-1 closed");
-    node.tell(shards(1, 3));
+    node.tell(new NodeActor.Received(shards(1, 3)));
     expect("shard-0 told");
     isTaken = true;
-    node.tell(shards(2, 4));
+    node.tell(new NodeActor.Received(shards(2, 4)));
     expect("shard-0 told");
     isTaken = false;
     // It tries again by itself, and tells the others again, too.
@@ -118,11 +149,11 @@ class NodeActorTest {
     }
     assertThat(event).isEqualTo("shard-1 opened");
     expect("shard-1 told");
-    node.tell(shards(2, 5));
+    node.tell(new NodeActor.Received(shards(2, 5)));
     expect("shard-0 told", "shard-1 told");
     isLeaving = true;
     Topology without = withoutThisNode(6);
-    node.tell(new TopologyUpdate(CONTROL, without));
+    node.tell(new NodeActor.Received(new TopologyUpdate(CONTROL, without)));
     expect("shard-0 told", "shard-0 closed", "shard-1 told", "shard-1 closed", "end");
   }
 

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.monitor;
 
 import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
@@ -24,6 +25,7 @@ public final class CopyFailureDetector {
   private CopyLocation copy;
   private long seq;
   private long lastCheckMs = Long.MIN_VALUE;
+  private long skippedMs = Long.MIN_VALUE;
 
   /** On the {@link AwakeClock}, as everything that measures silence. */
   private long lastSeenAwakeMs;
@@ -86,14 +88,15 @@ public final class CopyFailureDetector {
    * travel together, and wake this sentinel and each node once.
    */
   boolean isCheckDue(int intervalMs, long nowMs) {
-    return lastCheckMs == Long.MIN_VALUE
-        || Math.floorDiv(nowMs, intervalMs) != Math.floorDiv(lastCheckMs, intervalMs);
+    long lastRoundMs = Math.max(lastCheckMs, skippedMs);
+    return lastRoundMs == Long.MIN_VALUE
+        || Math.floorDiv(nowMs, intervalMs) != Math.floorDiv(lastRoundMs, intervalMs);
   }
 
-  /** Whether it does its work, and has missed no check. */
+  /** Whether the copy is a leased master or a connected replica, and has missed no check. */
   boolean isWell(int intervalMs, long nowMs) {
     return !isDown()
-        && nowMs - reportedMs < intervalMs + intervalMs / 2
+        && nowMs - Math.max(reportedMs, skippedMs) < intervalMs + intervalMs / 2
         && report.isPresent()
         && (report.get().leaseHeld() || report.get().linkUp());
   }
@@ -101,6 +104,21 @@ public final class CopyFailureDetector {
   long nextSeq(long nowMs) {
     lastCheckMs = nowMs;
     return ++seq;
+  }
+
+  /** Lets a round pass without a check. The round still counts toward the next weight. */
+  void skipCheck(long nowMs) {
+    seq++;
+    skippedMs = nowMs;
+  }
+
+  /** Whether the next check asks for the weight, which only the copy's thread can compute. */
+  boolean isWeightDue() {
+    return HealthCheck.asksForWeight(seq + 1);
+  }
+
+  long revision() {
+    return report.isPresent() ? report.get().revision() : HealthReport.NO_REVISION;
   }
 
   /** Another check at once, as long as the allowance lasts. */

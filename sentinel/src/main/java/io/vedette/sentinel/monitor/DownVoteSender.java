@@ -18,6 +18,7 @@ import java.util.Optional;
  * and periodically.
  */
 final class DownVoteSender {
+  /** How often votes are repeated while a copy is down. */
   static final int INTERVAL_MS = 500;
 
   private final SentinelConfig config;
@@ -50,7 +51,8 @@ final class DownVoteSender {
       return;
     }
     sent = down;
-    dueMs = nowMs + INTERVAL_MS;
+    // An empty list waits for the next review, so that it shares a wake-up with the heartbeats.
+    dueMs = down.isEmpty() ? TickScheduler.nextReviewMs(nowMs) : nowMs + INTERVAL_MS;
     DownVotes votes =
         new DownVotes(
             config.control(),

@@ -3,8 +3,8 @@ package io.vedette.sentinel.monitor;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.DownVotes;
-import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.HeartbeatReply;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.protocol.topology.CopyLocation;
@@ -49,6 +49,7 @@ public final class HealthMonitor {
   private final Map<String, Map<String, CopyFailureDetector>> copies = new HashMap<>();
   private final DownQuorum detector;
   private final DownVoteSender downVoteSender;
+  private final HealthCheckSender checks;
   private final ClusterStatusSender statusSender;
   private final AdvertisedProxy advertisedProxy;
   private final Set<Endpoint> downedMembers = new HashSet<>();
@@ -63,6 +64,7 @@ public final class HealthMonitor {
     this.advertisedProxy = new AdvertisedProxy(config.database());
     this.detector = new DownQuorum(config.quorum());
     this.downVoteSender = new DownVoteSender(config, ledger);
+    this.checks = new HealthCheckSender(config, ledger, leaseGrants, downVoteSender);
     this.statusSender = new ClusterStatusSender(config.control(), members, copies.values());
     this.desiredState = new DesiredState(config);
     config.peers().forEach(peer -> peers.put(peer, new PeerObservation(peer)));
@@ -147,6 +149,19 @@ public final class HealthMonitor {
     return ledger.committed().version().isNewerThan(known);
   }
 
+  /** Handles each answer in the reply as if the copy had sent a full report. */
+  public void onHeartbeatReply(HeartbeatReply reply, long nowMs, Outbox out) {
+    for (HeartbeatReply.Unchanged answer : reply.unchanged()) {
+      CopyFailureDetector copy = copy(answer.shard(), reply.node()).orElse(null);
+      if (copy != null && copy.report().isPresent() && copy.revision() == answer.revision()) {
+        onReport(copy.report().get().at(answer.seq(), reply.clockMs()), nowMs, out);
+      }
+    }
+    for (HealthReport report : reply.changed()) {
+      onReport(report, nowMs, out);
+    }
+  }
+
   public void onReport(HealthReport report, long nowMs, Outbox out) {
     Optional<CopyFailureDetector> known = copy(report.shard(), report.node());
     Optional<Shard> shard = ledger.committed().shard(report.shard());
@@ -175,7 +190,7 @@ public final class HealthMonitor {
     } else if (report.role() == CopyRole.MASTER
         && !report.leaseHeld()
         && (!wasMaster || copy.takeEagerCheck())) {
-      check(shard.get(), copy, nowMs, out);
+      checks.send(shard.get(), copy, nowMs, out);
     }
     if (report.leaseHeld()) {
       copy.renewEagerChecks();
@@ -216,7 +231,10 @@ public final class HealthMonitor {
   /** Sends an immediate health check to find out whether the copy's process is still alive. */
   public void onLivenessConnectionClosed(Endpoint endpoint, long nowMs, Outbox out) {
     for (CopyFailureDetector copy : at(endpoint)) {
-      ledger.committed().shard(copy.shard()).ifPresent(shard -> check(shard, copy, nowMs, out));
+      ledger
+          .committed()
+          .shard(copy.shard())
+          .ifPresent(shard -> checks.send(shard, copy, nowMs, out));
     }
   }
 
@@ -249,6 +267,7 @@ public final class HealthMonitor {
       }
     }
     copies.keySet().retainAll(names);
+    checks.follow(topology);
   }
 
   private void follow(
@@ -269,7 +288,7 @@ public final class HealthMonitor {
     }
     if (place.node().equals(shard.master()) && copy.isReappointed(shard.epoch())) {
       copy.renewEagerChecks();
-      check(shard, copy, nowMs, out);
+      checks.send(shard, copy, nowMs, out);
     }
   }
 
@@ -281,58 +300,24 @@ public final class HealthMonitor {
   /**
    * Sends the health checks that are due.
    *
+   * @param isIdle whether nothing has happened recently and no work is pending
    * @return whether all copies are healthy and have answered the previous checks
    */
-  public boolean tick(long nowMs, Outbox out) {
-    boolean areWell = true;
+  public boolean tick(boolean isIdle, long nowMs, Outbox out) {
     awake.tick(nowMs);
     advertisedProxy.tick(members, nowMs, out);
     if (!desiredState.leaving().incarnations().isEmpty()) {
       Topology topology = ledger.committed();
       members.forgetNodes(node -> isLeaving(node) && topology.shardsOn(node).isEmpty(), nowMs);
     }
-    for (Shard shard : ledger.committed().shards()) {
-      for (CopyFailureDetector copy : copies.getOrDefault(shard.name(), Map.of()).values()) {
+    boolean areWell = true;
+    for (Map<String, CopyFailureDetector> byNode : copies.values()) {
+      for (CopyFailureDetector copy : byNode.values()) {
         areWell &= copy.isWell(config.checkIntervalMs(), nowMs);
-        if (copy.isCheckDue(config.checkIntervalMs(), nowMs)) {
-          check(shard, copy, nowMs, out);
-        }
       }
     }
+    checks.sendRound(copies, isIdle && areWell, nowMs, out);
     return areWell;
-  }
-
-  private void check(Shard shard, CopyFailureDetector copy, long nowMs, Outbox out) {
-    long echoMs = -1;
-    if (mayGrant(shard, copy, nowMs)) {
-      echoMs = copy.report().orElseThrow().clockMs();
-      leaseGrants.recordGrant(shard, copy.reportedMs() + config.downAfterMs(), nowMs);
-    }
-    out.toNode(
-        copy.copy().control(),
-        new HealthCheck(
-            config.control(),
-            shard.name(),
-            copy.nextSeq(nowMs),
-            shard.epoch(),
-            echoMs,
-            config.downAfterMs(),
-            downVoteSender.latest()));
-  }
-
-  /**
-   * Returns whether to grant a lease to this copy. It must be the committed master, and no topology
-   * that this sentinel has accepted may replace it.
-   */
-  private boolean mayGrant(Shard shard, CopyFailureDetector copy, long nowMs) {
-    if (copy.report().isEmpty()
-        || !leaseGrants.mayGrant(shard, ledger.committed().version().epoch(), nowMs)) {
-      return false;
-    }
-    Optional<Shard> accepted = ledger.accepted().shard(shard.name());
-    return shard.isMaster(copy.copy().node(), copy.report().get().incarnation())
-        && accepted.isPresent()
-        && accepted.get().epoch() == shard.epoch();
   }
 
   /** Reevaluates which copies and sentinels are down, and sends the down votes to the peers. */

@@ -162,9 +162,16 @@ class ChaosSimTest {
 
   private static long run(Scenario scenario, long seed) {
     Cluster cluster = scenario.cluster(seed);
+    for (SimNode node : cluster.nodes.values()) {
+      node.mixesReleases = seed % 3 == 2;
+    }
     try {
       cluster.startAll();
       assertThat(cluster.awaitHealthy(10_000)).as("first placement").isNotNegative();
+      if (seed % 4 < 2) {
+        // The first fault then finds the sentinels idle and sending heartbeats.
+        cluster.world.runFor(3_000);
+      }
       new Chaos(cluster, scenario.faults).strike(FAULTS);
       cluster.heal();
       assertThat(cluster.awaitHealthy(10_000)).as("recovery").isNotNegative();

@@ -180,15 +180,18 @@ final class SimCopy {
   void onCheck(HealthCheck check) {
     lease.onGrant(
         check.from(), check.epoch(), check.leaseEchoMs(), check.leaseMs(), node.leaseMs());
-    node.toSentinel(
-        check.from(),
+    node.toSentinel(check.from(), publish(check.seq()));
+  }
+
+  HealthReport publish(long seq) {
+    HealthReport report =
         new HealthReport(
             node.control,
             shardName,
             node.name,
             node.incarnation,
             String.format(Locale.ROOT, "%040x", node.incarnation),
-            check.seq(),
+            seq,
             node.leaseMs(),
             role,
             promised,
@@ -203,7 +206,8 @@ final class SimCopy {
             new HealthReport.More(
                 node.announced,
                 role == CopyRole.MASTER ? slots.progress() : List.of(),
-                weight(check.seq()))));
+                weight(seq)));
+    return report.withRevision(node.responder(shardName).publish(report));
   }
 
   /** Told now and then, and at once after a change. */

@@ -8,6 +8,7 @@ import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
@@ -29,6 +30,7 @@ import java.util.Optional;
  */
 final class SimNode extends Process {
   static final String HOST = "node";
+  private static final int TICK_MS = 100;
 
   final Cluster cluster;
   final String name;
@@ -38,11 +40,19 @@ final class SimNode extends Process {
   Topology known = Topology.none();
   long incarnation;
 
+  /** Whether about half of its processes do not understand heartbeats. */
+  boolean mixesReleases;
+
   /** {@code replica-announced} of its copies. */
   boolean announced = true;
 
   /** Connections that copies of this node have made so far. */
   long links;
+
+  /** The numbers of heartbeats and of single health checks received so far. */
+  int heartbeats;
+
+  int checks;
 
   private final SuspendAwareClock leaseClock = new SuspendAwareClock(this::clockMs, world::nowMs);
   private final Map<String, HeartbeatResponder> responders = new HashMap<>();
@@ -67,6 +77,7 @@ final class SimNode extends Process {
     known = Topology.none();
     copies.clear();
     every(1_000, this::announce);
+    every(TICK_MS, () -> whenFree(() -> copies.values().forEach(copy -> copy.publish(0))));
     every(SimCopy.PULL_MS, () -> whenFree(() -> copies.values().forEach(SimCopy::pull)));
     every(
         SimCopy.PULL_MS, () -> whenFree(() -> copies.values().forEach(copy -> copy.slots.work())));
@@ -141,10 +152,16 @@ final class SimNode extends Process {
   }
 
   void toSentinel(Endpoint to, ToSentinel message) {
-    if (message instanceof HealthReport report) {
-      responder(report.shard()).onReport(report);
-    }
-    send(to, message);
+    send(
+        to,
+        message instanceof HealthReport report && isPreviousRelease()
+            ? report.withRevision(HealthReport.NO_REVISION)
+            : message);
+  }
+
+  /** Depends on the incarnation, so a restart can be an upgrade or a rollback. */
+  boolean isPreviousRelease() {
+    return mixesReleases && incarnation % 2 == 0;
   }
 
   private void send(Endpoint to, ToSentinel message) {
@@ -156,10 +173,19 @@ final class SimNode extends Process {
     world.note(message);
     switch (message) {
       case TopologyUpdate(var _, Topology topology) -> obey(topology);
+      case Heartbeat heartbeat -> {
+        heartbeats++;
+        if (!isPreviousRelease()) {
+          heartbeat
+              .reply(check -> responder(check.shard()).onHeartbeat(check, leaseMs()))
+              .ifPresent(reply -> send(heartbeat.from(), reply));
+        }
+      }
       case HealthCheck check -> {
+        checks++;
         responder(check.shard())
             .onCheck(check, leaseMs())
-            .ifPresent(report -> send(check.from(), report));
+            .ifPresent(report -> toSentinel(check.from(), report));
         whenFree(
             () ->
                 Optional.ofNullable(copies.get(check.shard()))

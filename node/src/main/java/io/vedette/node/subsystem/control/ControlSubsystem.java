@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.control;
 
 import io.vedette.auth.acl.UserReplication;
+import io.vedette.control.lease.HeartbeatResponder;
 import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.CopyRole;
@@ -9,6 +10,7 @@ import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
@@ -37,9 +39,6 @@ import java.util.function.Supplier;
  * deferred until it can.
  */
 public final class ControlSubsystem implements Subsystem {
-  /** Each sentinel hears of the copy's weight in one answer of so many: every ten seconds. */
-  private static final int CHECKS_PER_WEIGHT = 50;
-
   private static final int NEWS_MS = 1_000;
 
   private final ShardCopyContext copy;
@@ -50,12 +49,13 @@ public final class ControlSubsystem implements Subsystem {
   private final ShardClock clock;
   private final Replication replication;
   private final ControlOutbox outbox;
+  private final HeartbeatResponder responder;
   private final CopyRoleController control;
   private final DownReports down = new DownReports();
 
   private SlotMigrationControl slots = SlotMigrationControl.NONE;
   private Consumer<Published> listener = published -> {};
-  private Runnable sealed = () -> {};
+  private Runnable fenceListener = () -> {};
   private Consumer<Topology> topologyListener = _ -> {};
 
   /** The newest topology that came too early; null if none did. */
@@ -90,6 +90,7 @@ public final class ControlSubsystem implements Subsystem {
     this.clock = copy.clock();
     this.replication = replicationSubsystem.replication();
     this.outbox = membership.outbox();
+    this.responder = membership.outbox().of(membership.shard());
     this.control =
         new CopyRoleController(
             membership.node().control(),
@@ -98,10 +99,11 @@ public final class ControlSubsystem implements Subsystem {
             membership.node().incarnation(),
             replication.runId(),
             membership.sentinels(),
-            membership.outbox().of(membership.shard()),
+            responder,
             new ClusteredReplication(replication, clock));
     copy.settings().subscribe(ReplicationDirectives.REPLICA_PRIORITY, control::priority);
     copy.settings().subscribe(ReplicationDirectives.REPLICA_ANNOUNCED, control::announced);
+    copy.messages().register(CopyControlMessage.class, this::onMessage);
     join(membership, access, shared);
   }
 
@@ -150,6 +152,7 @@ public final class ControlSubsystem implements Subsystem {
 
   @Override
   public void tick() {
+    publish(control.report(0, clock.leaseMs()), Optional.empty());
     releaseWrites();
   }
 
@@ -182,7 +185,7 @@ public final class ControlSubsystem implements Subsystem {
 
   /** Sets the action to run after each fence. */
   public void onFenceAck(Runnable action) {
-    sealed = action;
+    fenceListener = action;
   }
 
   /** Answers a sentinel. */
@@ -190,7 +193,23 @@ public final class ControlSubsystem implements Subsystem {
     outbox.send(sentinel, message);
   }
 
-  /** A sentinel's word. */
+  /** Completes a report and makes it the answer to the next heartbeats. */
+  private HealthReport publish(HealthReport roleReport, Optional<CopyWeight> weight) {
+    HealthReport report =
+        roleReport.with(new HealthReport.More(roleReport.announced(), slots.progress(), weight));
+    return report.withRevision(responder.publish(report));
+  }
+
+  private void onMessage(CopyControlMessage message) {
+    switch (message) {
+      case CopyControlMessage.Received received -> on(received.message());
+      case CopyControlMessage.DeferredTopologyApplied _ -> {
+        // Only the hooks that follow every message need to run.
+      }
+    }
+  }
+
+  /** Handles a message from a sentinel or another node. */
   public void on(ToMember message) {
     if (isHalfWay() && !(message instanceof HealthCheck)) {
       // Sentinels repeat a fence, and what it would answer now is not what the copy holds.
@@ -205,11 +224,10 @@ public final class ControlSubsystem implements Subsystem {
         down.on(check, clock.monotonicMs());
         HealthReport report = control.onHealthCheck(check, clock.leaseMs());
         boolean isWeighed =
-            check.seq() % CHECKS_PER_WEIGHT == 1 || clock.monotonicMs() < weighedUntilMs;
-        Optional<CopyWeight> weight = isWeighed ? Optional.of(slots.weight()) : Optional.empty();
+            HealthCheck.asksForWeight(check.seq()) || clock.monotonicMs() < weighedUntilMs;
         outbox.send(
             check.from(),
-            report.with(new HealthReport.More(report.announced(), slots.progress(), weight)));
+            publish(report, isWeighed ? Optional.of(slots.weight()) : Optional.empty()));
         releaseWrites();
       }
       case Fence fence -> {
@@ -220,13 +238,13 @@ public final class ControlSubsystem implements Subsystem {
           if (!replication.isReloadPending()) {
             outbox.send(fence.from(), ack);
           }
-          sealed.run();
+          fenceListener.run();
         }
       }
       case CatchUp asked -> slots.onCatchUp(asked);
       case Published published -> listener.accept(published);
-      case ClusterStatus _ -> {
-        // The node keeps it in the EndpointDirectory that its copies share.
+      case ClusterStatus _, Heartbeat _ -> {
+        // The node handles these for all its copies.
       }
       case TopologyUpdate update -> {
         long epoch = control.epoch();
@@ -260,8 +278,7 @@ public final class ControlSubsystem implements Subsystem {
       deferred = null;
       replication.expectMaster(Optional.empty(), clock.monotonicMs());
       on(update);
-      // What the role changed is to be seen to as behind any message.
-      copy.ports().shard().execute(() -> {});
+      copy.ports().inbox().tell(CopyControlMessage.DeferredTopologyApplied.INSTANCE);
     }
   }
 

@@ -79,7 +79,7 @@ public final class CopyRoleController {
    * @param incarnation the incarnation of the node's process
    * @param runId the copy's run ID, 40 hexadecimal digits
    * @param sentinels the number of sentinels
-   * @param responder keeps the lease grants that arrive while the copy is busy
+   * @param responder keeps the lease grants that the copy has not received itself
    */
   public CopyRoleController(
       Endpoint control,
@@ -280,13 +280,18 @@ public final class CopyRoleController {
     if (!retired) {
       lease.onGrant(check.from(), check.epoch(), check.leaseEchoMs(), check.leaseMs(), nowMs);
     }
+    return report(check.seq(), nowMs);
+  }
+
+  /** Returns the copy's health report as the answer to check number {@code seq}. */
+  HealthReport report(long seq, long nowMs) {
     return new HealthReport(
         control,
         shardName,
         node,
         incarnation,
         runId,
-        check.seq(),
+        seq,
         nowMs,
         role,
         promisedEpoch,
@@ -348,9 +353,7 @@ public final class CopyRoleController {
     return role == CopyRole.MASTER && !retired && isLeased(nowMs);
   }
 
-  /**
-   * Also checks the responder: after a long command, newer grants are still in the copy's queue.
-   */
+  /** Collects the grants from heartbeats only when they are needed, which keeps this cheap. */
   private boolean isLeased(long nowMs) {
     if (!lease.isHeld(nowMs)) {
       responder.renew(lease, nowMs);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Records which shard copies each sentinel reports as down in its heartbeats. Confined to the
+ * Records which shard copies each sentinel reports as down in its health checks. Confined to the
  * shard's thread.
  */
 public final class DownReports {

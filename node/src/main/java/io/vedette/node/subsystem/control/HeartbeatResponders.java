@@ -2,16 +2,15 @@ package io.vedette.node.subsystem.control;
 
 import io.vedette.control.lease.HeartbeatResponder;
 import io.vedette.control.message.HealthCheck;
-import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Holds a {@link HeartbeatResponder} for each shard copy of a node, which answers heartbeats while
- * the copy is busy. Messages from the copies to the sentinels pass through this class, so each
- * responder sees its copy's latest health report.
+ * Holds a {@link HeartbeatResponder} for each shard copy of a node, and sends the messages of the
+ * node and its copies to the sentinels. Thread-safe.
  */
 public final class HeartbeatResponders implements ControlOutbox {
   private final ControlOutbox outbox;
@@ -27,14 +26,18 @@ public final class HeartbeatResponders implements ControlOutbox {
 
   @Override
   public void send(Endpoint sentinel, ToSentinel message) {
-    if (message instanceof HealthReport report) {
-      of(report.shard()).onReport(report);
-    }
     outbox.send(sentinel, message);
   }
 
-  /** Answers at once if the copy is busy; the check goes to it all the same. */
+  /** Answers for all copies from their published reports. */
+  public void onHeartbeat(Heartbeat heartbeat, long nowMs) {
+    heartbeat
+        .reply(check -> of(check.shard()).onHeartbeat(check, nowMs))
+        .ifPresent(reply -> send(heartbeat.from(), reply));
+  }
+
+  /** Answers if the copy is busy. The caller must still forward the check to the copy. */
   public void onCheck(HealthCheck check, long nowMs) {
-    of(check.shard()).onCheck(check, nowMs).ifPresent(report -> outbox.send(check.from(), report));
+    of(check.shard()).onCheck(check, nowMs).ifPresent(report -> send(check.from(), report));
   }
 }

@@ -2,67 +2,75 @@ package io.vedette.control.lease;
 
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Heartbeat;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Answers sentinel health checks on behalf of a shard copy whose thread is busy, for example with a
- * command on a large value. This keeps a busy copy from being declared down. The answer is the
- * copy's last report with the current time.
+ * Answers a sentinel's checks of one shard copy without the copy's thread. The copy publishes its
+ * report at every tick, and the answer is that report with the current time. This serves two cases:
+ * routine {@link Heartbeat}s, which should not wake the copy, and single checks that wait behind a
+ * long command.
  *
  * <p>Lease safety is not affected. A grant counts from the echoed timestamp, which is taken before
- * the sentinel receives the report, no matter which thread takes it or how late the copy processes
- * the grant. Fence requests and topology updates are never answered here.
- *
- * <p>The responder stops after {@link #LIMIT_MS} milliseconds, so that a hung thread is still
- * detected. Thread-safe.
+ * the sentinel receives the report, no matter which thread takes it or how late the copy collects
+ * the grant. Fence requests and topology updates are never answered here. Thread-safe.
  */
 public final class HeartbeatResponder {
-  /** A copy that has not answered for so long is busy. */
+  /** A copy that has not published for this long is busy. */
   public static final int BUSY_MS = 200;
 
-  /** After this nobody answers for it any more. */
-  public static final int LIMIT_MS = 10_000;
-
-  private static final long NONE = Long.MIN_VALUE;
+  /** A copy that has not published for this long hangs, and its checks stay unanswered. */
+  public static final int MAX_BUSY_MS = 10_000;
 
   /** The newest grant of each sentinel that the copy may not have seen yet. */
   private final Map<Endpoint, HealthCheck> grants = new HashMap<>();
 
-  private HealthReport last;
-  private long unansweredSinceMs = NONE;
+  /** The last published state; null before the first. */
+  private HealthReport state;
 
-  /** The copy has answered a check itself. */
-  public synchronized void onReport(HealthReport report) {
-    last = report;
-    unansweredSinceMs = NONE;
+  /** The same state with its revision. */
+  private HealthReport published;
+
+  private long publishedMs;
+
+  /** Records the copy's current report and returns its revision. */
+  public synchronized long publish(HealthReport report) {
+    publishedMs = report.clockMs();
+    HealthReport current = report.state();
+    if (!current.equals(state)) {
+      // Counting from the random incarnation keeps the revisions of two processes apart.
+      long previous = state == null ? report.incarnation() : published.revision();
+      state = current;
+      published = current.withRevision(previous + 1);
+    }
+    return published.revision();
   }
 
   /**
-   * A check is on its way to the copy.
+   * Handles a check that the copy does not receive, because it is part of a heartbeat.
    *
    * @param nowMs the clock that the copy's own reports carry
-   * @return what to answer in its place; empty while the copy can do so itself, or should have
+   * @return the answer; empty if the copy has not started or hangs
    */
-  public synchronized Optional<HealthReport> onCheck(HealthCheck check, long nowMs) {
+  public synchronized Optional<HealthReport> onHeartbeat(HealthCheck check, long nowMs) {
     if (check.leaseEchoMs() >= 0) {
       grants.put(check.from(), check);
     }
-    if (unansweredSinceMs == NONE) {
-      unansweredSinceMs = nowMs;
-    }
-    long silentMs = nowMs - unansweredSinceMs;
-    return last == null || silentMs < BUSY_MS || silentMs >= LIMIT_MS
+    return state == null || nowMs - publishedMs >= MAX_BUSY_MS
         ? Optional.empty()
-        : Optional.of(last.at(check.seq(), nowMs));
+        : Optional.of(published.at(check.seq(), nowMs));
   }
 
-  /**
-   * Gives a copy the grants that wait in its queue: what it has just executed may be acknowledged
-   * under them.
-   */
+  /** Handles a check that the copy also receives. Returns an answer only if the copy is busy. */
+  public synchronized Optional<HealthReport> onCheck(HealthCheck check, long nowMs) {
+    Optional<HealthReport> answer = onHeartbeat(check, nowMs);
+    return nowMs - publishedMs >= BUSY_MS ? answer : Optional.empty();
+  }
+
+  /** Adds the grants that have arrived since the last call to the copy's lease. */
   public synchronized void renew(Lease lease, long nowMs) {
     for (HealthCheck grant : grants.values()) {
       lease.onGrant(grant.from(), grant.epoch(), grant.leaseEchoMs(), grant.leaseMs(), nowMs);

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * The heartbeat between sentinels, with the complete list of shard copies that the sender considers
- * subjectively down. Sent to every other sentinel every 500 ms and on every change.
+ * subjectively down. Sent to every other sentinel about twice a second and on every change.
  *
  * @param api the address of the sender's Sentinel API
  * @param id the sender's id, 40 hex digits

@@ -4,7 +4,7 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 
 /**
- * A sentinel's heartbeat to one shard copy. It requests a {@link HealthReport} and renews this
+ * A sentinel's check of one shard copy. It requests a {@link HealthReport} and renews this
  * sentinel's grant of the master's lease.
  *
  * @param seq a sequence number per sentinel and copy, incremented for each check and echoed in the
@@ -26,6 +26,9 @@ public record HealthCheck(
     int leaseMs,
     List<DownVote> down)
     implements ToMember {
+  /** Ten seconds at the default check interval. */
+  private static final int CHECKS_PER_WEIGHT = 50;
+
   public HealthCheck {
     down = List.copyOf(down);
   }
@@ -34,6 +37,11 @@ public record HealthCheck(
   public HealthCheck(
       Endpoint from, String shard, long seq, long epoch, long leaseEchoMs, int leaseMs) {
     this(from, shard, seq, epoch, leaseEchoMs, leaseMs, List.of());
+  }
+
+  /** Returns whether the answer to the check with this number includes the {@link CopyWeight}. */
+  public static boolean asksForWeight(long seq) {
+    return seq % CHECKS_PER_WEIGHT == 1;
   }
 
   public HealthCheck with(List<DownVote> nowDown) {

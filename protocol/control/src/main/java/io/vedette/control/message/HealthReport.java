@@ -45,18 +45,28 @@ public record HealthReport(
     List<ReplicaReport> replicas,
     More more)
     implements ToSentinel {
+  /** The revision in the reports of releases that do not understand {@link Heartbeat}. */
+  public static final long NO_REVISION = 0;
+
   /**
    * The parts of a report that do not concern failover.
    *
    * @param announced {@code replica-announced}: whether this replica may be listed to clients
    * @param moves the progress of slot migrations to or from this master
    * @param weight empty in most reports; the last value stays valid until a new one arrives
+   * @param revision equal in two reports of a copy only if they differ in nothing but sequence
+   *     number, clock and weight
    */
-  public record More(boolean announced, List<SlotMoveProgress> moves, Optional<CopyWeight> weight) {
+  public record More(
+      boolean announced, List<SlotMoveProgress> moves, Optional<CopyWeight> weight, long revision) {
     public static final More NOTHING = new More(true, List.of(), Optional.empty());
 
     public More {
       moves = List.copyOf(moves);
+    }
+
+    public More(boolean announced, List<SlotMoveProgress> moves, Optional<CopyWeight> weight) {
+      this(announced, moves, weight, NO_REVISION);
     }
   }
 
@@ -74,6 +84,19 @@ public record HealthReport(
 
   public Optional<CopyWeight> weight() {
     return more.weight;
+  }
+
+  public long revision() {
+    return more.revision;
+  }
+
+  public HealthReport withRevision(long revision) {
+    return with(new More(more.announced, more.moves, more.weight, revision));
+  }
+
+  /** Returns this report without the fields that a revision does not cover, for comparisons. */
+  public HealthReport state() {
+    return with(0, 0, new More(more.announced, more.moves, Optional.empty()));
   }
 
   public HealthReport with(More now) {

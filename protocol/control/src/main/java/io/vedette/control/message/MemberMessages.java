@@ -121,13 +121,15 @@ final class MemberMessages {
     out.writeList(more.moves(), SlotMoveProgress::write);
     out.writeBoolean(more.weight().isPresent());
     more.weight().ifPresent(weight -> CopyWeight.write(out, weight));
+    out.writeLong(more.revision());
   }
 
   static HealthReport.More readMore(WireReader in) {
     return new HealthReport.More(
         in.readBoolean(),
         in.readList(SlotMoveProgress::read),
-        in.readBoolean() ? Optional.of(CopyWeight.read(in)) : Optional.empty());
+        in.readBoolean() ? Optional.of(CopyWeight.read(in)) : Optional.empty(),
+        in.hasMore() ? in.readLong() : HealthReport.NO_REVISION);
   }
 
   static void write(WireWriter out, Fence m) {

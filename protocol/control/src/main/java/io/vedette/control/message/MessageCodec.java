@@ -20,9 +20,9 @@ public final class MessageCodec {
   private static final int ANNOUNCE = 1;
   private static final int HEALTH_CHECK = 2;
   private static final int HEALTH_REPORT = 3;
-  private static final int SEAL = 4;
-  private static final int SEALED = 5;
-  private static final int OPINIONS = 6;
+  private static final int FENCE = 4;
+  private static final int FENCE_ACK = 5;
+  private static final int DOWN_VOTES = 6;
   private static final int REQUEST_VOTE = 7;
   private static final int VOTE = 8;
   private static final int PROPOSE = 9;
@@ -32,6 +32,8 @@ public final class MessageCodec {
   private static final int CAUGHT_UP = 13;
   private static final int PUBLISHED = 14;
   private static final int CLUSTER_STATUS = 15;
+  private static final int HEARTBEAT = 16;
+  private static final int HEARTBEAT_REPLY = 17;
 
   private MessageCodec() {}
 
@@ -40,11 +42,13 @@ public final class MessageCodec {
     out.writeByte(VERSION);
     switch (message) {
       case Announce m -> MemberMessages.write(start(out, ANNOUNCE, m), m);
+      case Heartbeat m -> Heartbeat.write(start(out, HEARTBEAT, m), m);
+      case HeartbeatReply m -> HeartbeatReply.write(start(out, HEARTBEAT_REPLY, m), m);
       case HealthCheck m -> MemberMessages.write(start(out, HEALTH_CHECK, m), m);
       case HealthReport m -> MemberMessages.write(start(out, HEALTH_REPORT, m), m);
-      case Fence m -> MemberMessages.write(start(out, SEAL, m), m);
-      case FenceAck m -> MemberMessages.write(start(out, SEALED, m), m);
-      case DownVotes m -> writeDownVotes(start(out, OPINIONS, m), m);
+      case Fence m -> MemberMessages.write(start(out, FENCE, m), m);
+      case FenceAck m -> MemberMessages.write(start(out, FENCE_ACK, m), m);
+      case DownVotes m -> writeDownVotes(start(out, DOWN_VOTES, m), m);
       case RequestVote m -> {
         start(out, REQUEST_VOTE, m).writeLong(m.epoch());
         TopologyCodec.write(out, m.accepted());
@@ -105,11 +109,13 @@ public final class MessageCodec {
   private static ControlMessage decodeBody(int type, Endpoint from, WireReader in) {
     return switch (type) {
       case ANNOUNCE -> MemberMessages.readAnnounce(from, in);
+      case HEARTBEAT -> Heartbeat.read(from, in);
+      case HEARTBEAT_REPLY -> HeartbeatReply.read(from, in);
       case HEALTH_CHECK -> MemberMessages.readHealthCheck(from, in);
       case HEALTH_REPORT -> MemberMessages.readHealthReport(from, in);
-      case SEAL -> MemberMessages.readFence(from, in);
-      case SEALED -> MemberMessages.readFenceAck(from, in);
-      case OPINIONS -> readDownVotes(from, in);
+      case FENCE -> MemberMessages.readFence(from, in);
+      case FENCE_ACK -> MemberMessages.readFenceAck(from, in);
+      case DOWN_VOTES -> readDownVotes(from, in);
       case REQUEST_VOTE ->
           new RequestVote(
               from,

@@ -5,4 +5,4 @@ package io.vedette.control.message;
  * /user/proxy}). Sentinels send all of these except {@link Published}.
  */
 public sealed interface ToMember extends ControlMessage
-    permits HealthCheck, Fence, CatchUp, TopologyUpdate, ClusterStatus, Published {}
+    permits Heartbeat, HealthCheck, Fence, CatchUp, TopologyUpdate, ClusterStatus, Published {}

@@ -8,8 +8,9 @@
  *
  * <ul>
  *   <li>heartbeats and leases: {@link io.vedette.control.message.Announce}, {@link
- *       io.vedette.control.message.HealthCheck}, {@link io.vedette.control.message.HealthReport}
- *       and {@link io.vedette.control.message.DownVotes};
+ *       io.vedette.control.message.Heartbeat}, {@link io.vedette.control.message.HeartbeatReply},
+ *       {@link io.vedette.control.message.HealthCheck}, {@link
+ *       io.vedette.control.message.HealthReport} and {@link io.vedette.control.message.DownVotes};
  *   <li>Raft-style leader election: {@link io.vedette.control.message.RequestVote} and {@link
  *       io.vedette.control.message.Vote};
  *   <li>topology changes: {@link io.vedette.control.message.Propose}, {@link

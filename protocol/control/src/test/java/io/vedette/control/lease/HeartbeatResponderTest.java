@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Heartbeat;
+import io.vedette.control.message.HeartbeatReply;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -43,22 +45,46 @@ class HeartbeatResponderTest {
         HealthReport.More.NOTHING);
   }
 
-  @Test
-  void nobodyAnswersForACopyThatHasNeverDoneSo() {
-    responder.onCheck(check(1), 0);
-    assertThat(responder.onCheck(check(2), HeartbeatResponder.BUSY_MS)).isEmpty();
+  private Optional<HeartbeatReply> heartbeat(long seq, long knownRevision, long nowMs) {
+    return new Heartbeat(ANY, List.of(new Heartbeat.Entry(check(seq), knownRevision)))
+        .reply(check -> responder.onHeartbeat(check, nowMs));
   }
 
   @Test
-  void aBusyCopyIsAnsweredForUntilItAnswersOrIsGivenUp() {
-    responder.onReport(report(1, 0));
-    assertThat(responder.onCheck(check(2), 100)).isEmpty();
-    assertThat(responder.onCheck(check(3), 100 + HeartbeatResponder.BUSY_MS))
-        .contains(report(3, 100 + HeartbeatResponder.BUSY_MS));
-    assertThat(responder.onCheck(check(4), 100 + HeartbeatResponder.LIMIT_MS)).isEmpty();
-    responder.onReport(report(4, 11_000));
-    assertThat(responder.onCheck(check(5), 12_000)).isEmpty();
-    assertThat(responder.onCheck(check(6), 12_000 + HeartbeatResponder.BUSY_MS)).isPresent();
+  void aCopyThatHasNotPublishedIsNotAnsweredFor() {
+    assertThat(responder.onCheck(check(1), HeartbeatResponder.BUSY_MS)).isEmpty();
+    assertThat(heartbeat(2, 1, HeartbeatResponder.BUSY_MS)).isEmpty();
+  }
+
+  @Test
+  void aBusyCopyIsAnsweredForUntilItPublishesOrHangs() {
+    long revision = responder.publish(report(1, 0));
+    assertThat(responder.onCheck(check(2), HeartbeatResponder.BUSY_MS - 1)).isEmpty();
+    assertThat(responder.onCheck(check(3), HeartbeatResponder.BUSY_MS))
+        .contains(report(3, HeartbeatResponder.BUSY_MS).withRevision(revision));
+    assertThat(responder.onCheck(check(4), HeartbeatResponder.MAX_BUSY_MS)).isEmpty();
+    assertThat(heartbeat(5, revision, HeartbeatResponder.MAX_BUSY_MS)).isEmpty();
+    responder.publish(report(0, 11_000));
+    assertThat(responder.onCheck(check(6), 11_100)).isEmpty();
+    assertThat(heartbeat(7, revision, 11_100)).isPresent();
+  }
+
+  @Test
+  void aReportIsRepeatedUntilTheSentinelHasItsRevision() {
+    long first = responder.publish(report(0, 0));
+    assertThat(responder.publish(report(9, 100))).as("only the clock has changed").isEqualTo(first);
+    HealthReport changed =
+        report(0, 200).with(new HealthReport.More(false, List.of(), Optional.empty()));
+    long second = responder.publish(changed);
+
+    for (long seq = 1; seq <= 2; seq++) {
+      assertThat(heartbeat(seq, first, 210).orElseThrow().changed())
+          .containsExactly(changed.at(seq, 210).withRevision(second));
+    }
+    List<HeartbeatReply.Unchanged> unchanged =
+        List.of(new HeartbeatReply.Unchanged("shard-0", 3, second));
+    assertThat(heartbeat(3, second, 220))
+        .contains(new HeartbeatReply(ANY, "node-1", 220, unchanged, List.of()));
   }
 
   @Test

@@ -62,8 +62,9 @@ class MessageCodecTest {
   void everyCutIsRefused() {
     for (ControlMessage message : new Samples(3).all()) {
       byte[] bytes = MessageCodec.encode(message);
-      // The previous release omits the last byte of an announcement.
-      int required = message instanceof Announce ? bytes.length - 1 : bytes.length;
+      // The previous release omits the last byte of an announcement and of a report.
+      boolean isExtended = message instanceof Announce || message instanceof HealthReport;
+      int required = isExtended ? bytes.length - 1 : bytes.length;
       for (int length = 0; length < required; length++) {
         byte[] cut = Arrays.copyOf(bytes, length);
         assertThatThrownBy(() -> MessageCodec.decode(cut))
@@ -81,7 +82,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void aReportCarriesItsWeight() {
+  void aReportCarriesItsWeightAndRevision() {
     HealthReport report =
         new Samples(1)
             .all().stream()
@@ -94,6 +95,12 @@ class MessageCodecTest {
             7_000_000_000L, 1L << 40, List.of(new SlotBand(17, 1, 2), new SlotBand(16_383, 3, 4)));
     HealthReport more = report.with(new HealthReport.More(false, List.of(), Optional.of(weight)));
     assertThat(MessageCodec.decode(MessageCodec.encode(more))).isEqualTo(more);
+
+    byte[] current = MessageCodec.encode(more.withRevision(7));
+    assertThat(MessageCodec.decode(current)).isEqualTo(more.withRevision(7));
+    assertThat(MessageCodec.decode(Arrays.copyOf(current, current.length - 1)))
+        .as("the previous release sends no revision")
+        .isEqualTo(more);
   }
 
   @Test

@@ -34,25 +34,19 @@ final class Samples {
             random.nextInt(1 << 22),
             version()),
         new HealthCheck(from, text(), number(), number(), -1, 1_000),
-        new HealthReport(
+        report(from),
+        new Heartbeat(
+            from,
+            List.of(
+                new Heartbeat.Entry(
+                    new HealthCheck(from, text(), number(), number(), number(), 1_000),
+                    random.nextLong()))),
+        new HeartbeatReply(
             from,
             text(),
-            text(),
-            random.nextLong(),
-            "f".repeat(40),
             number(),
-            number(),
-            CopyRole.values()[random.nextInt(3)],
-            number(),
-            version(),
-            progress(),
-            random.nextBoolean(),
-            number(),
-            random.nextBoolean() ? Optional.of(endpoint()) : Optional.empty(),
-            100,
-            random.nextBoolean(),
-            List.of(new ReplicaReport(endpoint(), number(), true)),
-            HealthReport.More.NOTHING),
+            List.of(new HeartbeatReply.Unchanged(text(), number(), random.nextLong())),
+            List.of(report(from).withRevision(random.nextLong()), report(from))),
         new Fence(from, text(), number(), random.nextBoolean()),
         new FenceAck(
             from,
@@ -111,6 +105,28 @@ final class Samples {
   }
 
   /** Some slots of the first shard have gone to the second, and others shall. */
+  private HealthReport report(Endpoint from) {
+    return new HealthReport(
+        from,
+        text(),
+        text(),
+        random.nextLong(),
+        "f".repeat(40),
+        number(),
+        number(),
+        CopyRole.values()[random.nextInt(3)],
+        number(),
+        version(),
+        progress(),
+        random.nextBoolean(),
+        number(),
+        random.nextBoolean() ? Optional.of(endpoint()) : Optional.empty(),
+        100,
+        random.nextBoolean(),
+        List.of(new ReplicaReport(endpoint(), number(), true)),
+        HealthReport.More.NOTHING);
+  }
+
   private Topology moving(Topology before) {
     Shard from = before.shards().get(0);
     Shard to = before.shards().get(1);

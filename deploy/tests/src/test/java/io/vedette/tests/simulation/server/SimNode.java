@@ -6,6 +6,8 @@ import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Heartbeat;
+import io.vedette.control.message.HeartbeatReply;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
@@ -125,6 +127,7 @@ public final class SimNode extends SimProcess {
   @Override
   protected void onControlMessage(ControlMessage message) {
     switch (message) {
+      case Heartbeat heartbeat -> outbox.onHeartbeat(heartbeat, monotonicMs());
       case HealthCheck check -> {
         outbox.onCheck(check, monotonicMs());
         forward(check.shard(), check);
@@ -197,9 +200,16 @@ public final class SimNode extends SimProcess {
 
   private void sendToSentinel(Endpoint sentinel, ToSentinel message) {
     if (message instanceof HealthReport health) {
-      reports.put(health.shard(), new Report(health, scheduler.nowMs()));
+      record(health);
+    } else if (message instanceof HeartbeatReply reply) {
+      reply.unchanged().forEach(copy -> record(reports.get(copy.shard()).health()));
+      reply.changed().forEach(this::record);
     }
     network.send(this, sentinel, message);
+  }
+
+  private void record(HealthReport health) {
+    reports.put(health.shard(), new Report(health, scheduler.nowMs()));
   }
 
   private void announce() {
