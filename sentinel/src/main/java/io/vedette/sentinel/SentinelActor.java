@@ -1,5 +1,7 @@
 package io.vedette.sentinel;
 
+import java.util.ArrayList;
+import io.vedette.control.MembershipEvent;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.eventstream.EventStream;
@@ -44,6 +46,9 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   private enum Tick implements Input {
     INSTANCE
   }
+
+  /** A member event. It is not repeated, so it is kept until the ledger has been recovered. */
+  record MembershipChanged(MembershipEvent event) implements Input {}
 
   record LivenessConnectionOpened(Endpoint endpoint) implements Input {}
 
@@ -103,6 +108,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   private final World world;
   private final TimerScheduler<Command> timers;
   private final ActorRef<LedgerActor.Write> ledger;
+  private final List<MembershipChanged> earlyEvents = new ArrayList<>();
   private SentinelCore core;
 
   /** The time for which the tick timer is set. */
@@ -162,6 +168,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Input input when core != null -> onInput(input, clockMs.getAsLong());
+      case MembershipChanged early -> earlyEvents.add(early);
       case Input early ->
           getContext()
               .getLog()
@@ -169,6 +176,8 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
       case LedgerActor.Recovered(LedgerState state) -> {
         core = new SentinelCore(config, random, state, clockMs.getAsLong());
         world.onRecovered(state);
+        earlyEvents.forEach(event -> onInput(event, clockMs.getAsLong()));
+        earlyEvents.clear();
       }
       case LedgerActor.Written _ -> perform(core.onPersisted(clockMs.getAsLong()));
       case LedgerActor.Unrecoverable(Throwable cause) -> {
@@ -185,6 +194,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   private void onInput(Input input, long nowMs) {
     switch (input) {
       case Received(ToSentinel message) -> perform(core.onMessage(message, nowMs));
+      case MembershipChanged(MembershipEvent event) -> perform(core.onMembership(event, nowMs));
       case Tick _ -> {
         tickAtMs = Long.MAX_VALUE;
         perform(core.tick(nowMs));

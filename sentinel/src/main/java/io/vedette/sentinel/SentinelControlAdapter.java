@@ -4,8 +4,6 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import io.netty.channel.EventLoop;
-import io.vedette.control.KnownMember;
-import io.vedette.control.MembershipAdapter;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.Endpoint;
@@ -29,7 +27,6 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   private final ActorRef<SentinelActor.Command> sentinel;
   private final ActorSystem<?> system;
   private final ControlTransport wire;
-  private final MembershipAdapter membership;
   private final EventLoop loop;
   private final Transport transport;
   private final String copiesPassword;
@@ -42,14 +39,12 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
       ActorRef<SentinelActor.Command> sentinel,
       ActorSystem<?> system,
       ControlTransport wire,
-      MembershipAdapter membership,
       EventLoop loop,
       Transport transport,
       String copiesPassword) {
     this.sentinel = sentinel;
     this.system = system;
     this.wire = wire;
-    this.membership = membership;
     this.loop = loop;
     this.transport = transport;
     this.copiesPassword = copiesPassword;
@@ -110,11 +105,6 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   @Override
   public Map<Endpoint, Long> silentPeers() {
     return wire.silentPeers();
-  }
-
-  @Override
-  public Map<Endpoint, KnownMember> members() {
-    return membership.members();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.vedette.sentinel;
 
+import io.vedette.control.message.Role;
+import io.vedette.control.MembershipEvent;
 import io.vedette.control.message.Accepted;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CaughtUp;
@@ -99,17 +101,13 @@ public final class SentinelCore {
     resyncTracker = new ReplicaResyncTracker(config.failoverTimeoutMs());
     publisher = new TopologyPublisher(config, monitor);
     monitor.follow(ledger.committed(), nowMs, out);
+    monitor.members().follow(ledger.committed(), nowMs);
   }
 
   public List<Effect> onMessage(ToSentinel message, long nowMs) {
     passTime(nowMs);
     switch (message) {
-      case Announce m -> {
-        monitor.onAnnounce(m, nowMs, out);
-        if (m.leaving() && m.database().equals(config.database())) {
-          relieve(m.name(), nowMs);
-        }
-      }
+      case Announce m -> onAnnounce(m, nowMs);
       case HealthReport m -> monitor.onReport(m, nowMs, out);
       case DownVotes m -> monitor.onDownVotes(m, nowMs, out);
       case RequestVote m -> election.onRequestVote(m, unfit(), nowMs, out);
@@ -131,6 +129,25 @@ public final class SentinelCore {
     return message instanceof HealthReport || message instanceof Announce
         ? effects(nowMs)
         : act(nowMs);
+  }
+
+  private void onAnnounce(Announce heartbeat, long nowMs) {
+    if (!heartbeat.database().equals(config.database())) {
+      return;
+    }
+    monitor.onAnnounce(heartbeat, nowMs, out);
+    if (heartbeat.leaving()) {
+      relieve(heartbeat.name(), nowMs);
+    } else if (heartbeat.role() == Role.NODE
+        && monitor.members().isAwaitingAdmission(heartbeat.name(), nowMs)) {
+      out.add(new Effect.InviteMember(heartbeat.from()));
+    }
+  }
+
+  /** Handles a member event, and updates the advertised proxy and the placement immediately. */
+  public List<Effect> onMembership(MembershipEvent event, long nowMs) {
+    monitor.members().onEvent(event, nowMs);
+    return tick(nowMs);
   }
 
   /** Handles the opening of the liveness connection to a shard copy. */
@@ -158,6 +175,7 @@ public final class SentinelCore {
   public List<Effect> tick(long nowMs) {
     passTime(nowMs);
     writeAhead.tick(nowMs);
+    monitor.members().forgetRemoved(nowMs);
     if (!monitor.tick(nowMs, out)) {
       tickScheduler.alert(nowMs);
     }
@@ -411,6 +429,7 @@ public final class SentinelCore {
     }
     publisher.emit(before, topology, from, out);
     monitor.follow(topology, nowMs, out);
+    monitor.members().follow(topology, nowMs);
     out.persist(event);
   }
 }

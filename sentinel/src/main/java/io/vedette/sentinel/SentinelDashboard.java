@@ -1,6 +1,5 @@
 package io.vedette.sentinel;
 
-import io.vedette.control.KnownMember;
 import io.vedette.control.ProcessDescriptor;
 import io.vedette.control.message.Role;
 import io.vedette.control.wire.PeerQueries;
@@ -94,9 +93,8 @@ final class SentinelDashboard implements DashboardSource {
   @Override
   public CompletionStage<String> stats(DashboardViewer viewer) {
     record Seen(Map<String, Object> stats, Map<String, Endpoint> nodes) {}
-    Map<Endpoint, KnownMember> members = control.members();
     return SentinelRoutes.look(
-            control, views -> new Seen(ClusterStatsJson.of(views, members), nodes(views)))
+            control, views -> new Seen(ClusterStatsJson.of(views), nodes(views)))
         .thenCompose(
             seen ->
                 use.look(seen.nodes())

@@ -83,8 +83,8 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
       case Effect.Send(Role role, Endpoint to, ControlMessage message) ->
           wire.send(role, to, message);
       case Effect.OpenLivenessConnection(Endpoint copy) ->
-          livenessConnections.computeIfAbsent(copy, this::stretchLivenessConnection);
-      case Effect.CloseLivenessConnection(Endpoint copy) -> cutLivenessConnection(copy);
+          livenessConnections.computeIfAbsent(copy, this::openLivenessConnection);
+      case Effect.CloseLivenessConnection(Endpoint copy) -> closeLivenessConnection(copy);
       case Effect.Publish(Topology topology) -> logTopology(topology);
       case Effect.Emit(SentinelEvent event) -> {
         LOG.info("{}", event);
@@ -93,19 +93,20 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
       }
       case Effect.Explain(String text) -> LOG.info("{}", text);
       case Effect.DownMember(Endpoint control) -> membership.down(control);
+      case Effect.InviteMember(Endpoint control) -> membership.invite(control);
       case Effect.Persist persist ->
           throw new IllegalArgumentException("unexpected persistence effect: " + persist);
     }
   }
 
-  private LivenessConnection stretchLivenessConnection(Endpoint copy) {
+  private LivenessConnection openLivenessConnection(Endpoint copy) {
     LivenessConnection livenessConnection =
         new LivenessConnection(loop, transport, copy, greeting, listener);
     livenessConnection.connect();
     return livenessConnection;
   }
 
-  private void cutLivenessConnection(Endpoint copy) {
+  private void closeLivenessConnection(Endpoint copy) {
     LivenessConnection livenessConnection = livenessConnections.remove(copy);
     if (livenessConnection != null) {
       livenessConnection.disconnect();
@@ -115,8 +116,8 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
   @Override
   public void reconnect(Endpoint copy) {
     if (livenessConnections.containsKey(copy)) {
-      cutLivenessConnection(copy);
-      livenessConnections.put(copy, stretchLivenessConnection(copy));
+      closeLivenessConnection(copy);
+      livenessConnections.put(copy, openLivenessConnection(copy));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.vedette.sentinel;
 
+import io.vedette.control.wire.ControlDirectives;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
@@ -120,13 +121,13 @@ final class SentinelGuardian {
         settings.get(SentinelSettings.SENTINELS).stream().map(Endpoint::parse).toList();
     MembershipAdapter membership =
         MembershipAdapter.join(
-            system, wire, config.name(), List.of(ControlPlane.SENTINEL_ACTOR), sentinels);
+            system, wire, config.name(), List.of(Role.SENTINEL), settings.get(ControlDirectives.ZONE), sentinels);
+    membership.subscribe(event -> sentinel.tell(new SentinelActor.MembershipChanged(event)));
     SentinelControlAdapter control =
         new SentinelControlAdapter(
             sentinel,
             system,
             wire,
-            membership,
             loop,
             transport,
             settings.get(SentinelSettings.AUTH_PASS));

@@ -63,6 +63,7 @@ public final class SentinelSettings {
           CONTROL_PORT,
           ControlDirectives.SECRET_FILE,
           ControlDirectives.OPEN,
+          ControlDirectives.ZONE,
           SENTINELS,
           QUORUM,
           NODES,

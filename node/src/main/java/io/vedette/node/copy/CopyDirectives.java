@@ -1,5 +1,6 @@
 package io.vedette.node.copy;
 
+import io.vedette.control.wire.ControlDirectives;
 import io.vedette.http.WebDirectives;
 import io.vedette.node.subsystem.acl.AccessDirectives;
 import io.vedette.node.subsystem.control.ClusterDirectives;
@@ -49,6 +50,8 @@ public final class CopyDirectives {
     for (Directive<?> directive : ClusterDirectives.dependent()) {
       all.add(isNode ? directive : directive.noOp("a standalone server has no cluster clients"));
     }
+    Directive<String> zone = ControlDirectives.ZONE;
+    all.add(isNode ? zone : Directive.text(zone.name(), "").noOp("a standalone server is not a cluster member"));
     all.addAll(more);
     return Directives.of(all).alsoNamed(NewerDirectives.NAMES);
   }

@@ -116,7 +116,6 @@ final class NewerDirectives {
         number("stream-idmp-maxsize", 100, NO_FEATURE),
         yesNo("vset-force-single-threaded-execution", false, NO_FEATURE),
         yesNo("key-memory-histograms", false, NO_FEATURE),
-        text("availability-zone", "", NO_FEATURE),
         Directive.texts("rdma-bind").noOp(NO_FEATURE),
         number("rdma-completion-vector", -1, NO_FEATURE),
         bytes("rdma-rx-size", 1 << 20, NO_FEATURE),

@@ -1,5 +1,6 @@
 package io.vedette.node.process;
 
+import io.vedette.control.wire.ControlDirectives;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -152,8 +153,9 @@ public final class NodeProcess {
         controlTransport,
         identity.name(),
         proxy.isPresent()
-            ? List.of(Role.NODE.actorName(), Role.PROXY.actorName())
-            : List.of(Role.NODE.actorName()),
+            ? List.of(Role.NODE, Role.PROXY)
+            : List.of(Role.NODE),
+        config.get(ControlDirectives.ZONE),
         sentinels);
     end.installHooks(
         signal -> ShutdownDirectives.onSignal(config, signal),

@@ -80,6 +80,7 @@ public final class ProxyDirectives {
           ControlDirectives.OPEN,
           SENTINELS,
           ControlDirectives.JOIN,
+          ControlDirectives.ZONE,
           DIR,
           PASSWORD,
           MASTER_AUTH,

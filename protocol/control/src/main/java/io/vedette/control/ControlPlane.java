@@ -4,9 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.protocol.topology.Endpoint;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -21,12 +18,9 @@ public final class ControlPlane {
   /** Name of the well-known actor of a sentinel process. */
   public static final String SENTINEL_ACTOR = "sentinel";
 
-  /** For processes whose actors are in no hurry: timers of about the same time ring together. */
+  /** Rounds timers up to 50 ms, so that timers that are close together share a wake-up. */
   public static final Config COARSE_TIMERS =
       ConfigFactory.parseString("akka.scheduler.tick-duration = 50ms");
-
-  /** Begins the role that is a process's name. */
-  static final String NAME_ROLE = "name:";
 
   private static final String RESOURCE = "vedette-control-plane.conf";
   private static final String MEMBERSHIP = "vedette-membership.conf";
@@ -34,9 +28,9 @@ public final class ControlPlane {
   private ControlPlane() {}
 
   /**
-   * The Akka configuration of a process's own actors, which nobody reaches from outside.
+   * Returns the Akka configuration of a process's local actors.
    *
-   * @param additions settings of the process's own, over the shared ones
+   * @param additions settings that override the shared ones
    * @return settings for {@link BootstrapAdapter}
    */
   public static Config config(Config additions) {
@@ -48,29 +42,20 @@ public final class ControlPlane {
   }
 
   /**
-   * The configuration of its place in the membership.
+   * Returns the Akka configuration of the membership's actor system.
    *
-   * @param control address that the other processes use for this one
-   * @param listenOn where Akka's remoting listens, and the control port leads to
-   * @param isClosed whether it speaks to members alone
-   * @param name of the process
-   * @param roles cluster roles: {@code node}, {@code proxy}, {@code sentinel}
+   * @param control the address that the other processes use for this one
+   * @param listenOn the address of Akka remoting, to which the control port relays connections
    */
   static Config membership(
-      Endpoint control,
-      InetSocketAddress listenOn,
-      boolean isClosed,
-      String name,
-      Collection<String> roles) {
-    List<String> all = new ArrayList<>(roles);
-    all.add(NAME_ROLE + name);
+      Endpoint control, InetSocketAddress listenOn, boolean usesTls, MemberAttributes self) {
     Map<String, Object> own = new TreeMap<>();
-    own.put("akka.remote.artery.transport", isClosed ? "tls-tcp" : "tcp");
+    own.put("akka.remote.artery.transport", usesTls ? "tls-tcp" : "tcp");
     own.put("akka.remote.artery.canonical.hostname", control.host());
     own.put("akka.remote.artery.canonical.port", control.port());
     own.put("akka.remote.artery.bind.hostname", listenOn.getHostString());
     own.put("akka.remote.artery.bind.port", listenOn.getPort());
-    own.put("akka.cluster.roles", all);
+    own.put("akka.cluster.roles", self.toClusterRoles());
     own.put("akka.cluster.app-version", release());
     return config(ConfigFactory.parseMap(own).withFallback(resource(MEMBERSHIP)));
   }

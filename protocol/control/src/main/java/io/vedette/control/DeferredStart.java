@@ -2,35 +2,34 @@ package io.vedette.control;
 
 /**
  * Delays non-urgent work that takes seconds of CPU time until the machine has an idle CPU, for at
- * most {@link #LATEST_MS} milliseconds. Right after startup the CPUs are busy loading data, syncing
+ * most {@link #MAX_DELAY_MS} milliseconds. Right after startup the CPUs are busy loading data, syncing
  * replicas, accepting clients and starting other processes. Does no I/O; all times come from one
  * monotonic clock.
  */
 final class DeferredStart {
-  /** A machine that is always busy is not waited for any longer. */
-  static final int LATEST_MS = 60_000;
+  static final int MAX_DELAY_MS = 60_000;
 
-  /** Of one processor, since the last look. */
-  private static final int SPARE_PERCENT = 75;
+  /** The required idle time since the last poll, in percent of one CPU. */
+  private static final int MIN_IDLE_PERCENT = 75;
 
-  private final long latestMs;
-  private long lookedMs;
+  private final long deadlineMs;
+  private long polledMs;
   private long idleMs;
 
   /**
-   * @param idleMs for how long the machine's processors have been idle so far, all together
+   * @param idleMs the total idle time of all CPUs so far
    */
   DeferredStart(long idleMs, long nowMs) {
-    this.latestMs = nowMs + LATEST_MS;
-    this.lookedMs = nowMs;
+    this.deadlineMs = nowMs + MAX_DELAY_MS;
+    this.polledMs = nowMs;
     this.idleMs = idleMs;
   }
 
-  /** Looks again, and judges the time since the last look. */
-  boolean hasCome(long idleNowMs, long nowMs) {
-    boolean isStable = (idleNowMs - idleMs) * 100 >= (nowMs - lookedMs) * SPARE_PERCENT;
-    lookedMs = nowMs;
+  /** Records a sample, and returns whether the work should start now. */
+  boolean poll(long idleNowMs, long nowMs) {
+    boolean isIdle = (idleNowMs - idleMs) * 100 >= (nowMs - polledMs) * MIN_IDLE_PERCENT;
+    polledMs = nowMs;
     idleMs = idleNowMs;
-    return isStable || nowMs >= latestMs;
+    return isIdle || nowMs >= deadlineMs;
   }
 }

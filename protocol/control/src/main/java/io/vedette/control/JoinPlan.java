@@ -1,6 +1,7 @@
 package io.vedette.control;
 
 import io.vedette.protocol.topology.Endpoint;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,22 +12,32 @@ import java.util.Optional;
  * milliseconds on one monotonic clock.
  */
 final class JoinPlan {
-  /** How long all sentinels are waited for before one of them begins a membership without. */
+  /** How long a sentinel waits for all others to answer before it forms a cluster without them. */
   static final int WAIT_TIMEOUT_MS = 10_000;
 
-  /** So often in a row the first sentinel has to say that it does not count this process. */
-  static final int DENIALS = 3;
+  /** A member rejoins after the leading sentinel has excluded it this many times in a row. */
+  static final int MAX_DENIALS = 3;
 
-  /** What a sentinel says when it is asked for the membership. */
-  enum Word {
-    /** Nothing: it is not there, or of an earlier release. */
-    NOTHING,
-    /** It is no member yet. */
-    APART,
-    /** It is a member, and counts this process. */
-    COUNTED,
-    /** It is a member, and does not. */
-    NOT_COUNTED
+  /** A sentinel's answer to the question whether its membership includes this process. */
+  enum Answer {
+    NO_ANSWER(""),
+    /** The sentinel is not a member itself. */
+    NOT_JOINED("apart"),
+    INCLUDED("counted"),
+    EXCLUDED("not_counted");
+
+    final String wireText;
+
+    Answer(String wireText) {
+      this.wireText = wireText;
+    }
+
+    static Answer parse(String wireText) {
+      return Arrays.stream(values())
+          .filter(answer -> answer.wireText.equals(wireText))
+          .findFirst()
+          .orElse(NO_ANSWER);
+    }
   }
 
   /** What to do now. */
@@ -38,7 +49,7 @@ final class JoinPlan {
     record Join(Endpoint through) implements Step {}
 
     /** Leave the current membership and join again. */
-    record StartOver() implements Step {}
+    record Rejoin() implements Step {}
   }
 
   private final Endpoint self;
@@ -47,7 +58,7 @@ final class JoinPlan {
   private int denials;
 
   /**
-   * @param sentinels all, in the order that is the same everywhere
+   * @param sentinels all sentinels, in the same order in every process
    */
   JoinPlan(Endpoint self, List<Endpoint> sentinels, long nowMs) {
     this.self = self;
@@ -56,62 +67,64 @@ final class JoinPlan {
   }
 
   /**
-   * Goes on.
+   * Returns the next step.
    *
-   * @param isMember whether this process is one
-   * @param words of the sentinels, in their order; this process's own is not looked at
+   * @param answers one for each sentinel, in order; the entry for this process is ignored
    */
-  Step next(boolean isMember, List<Word> words, long nowMs) {
-    Optional<Integer> leading = leading(isMember, words);
+  Step next(boolean isMember, List<Answer> answers, long nowMs) {
+    Optional<Integer> leading = leading(isMember, answers);
     if (isMember) {
-      boolean isDenied = leading.isPresent() && words.get(leading.get()) == Word.NOT_COUNTED;
+      boolean isDenied = leading.isPresent() && answers.get(leading.get()) == Answer.EXCLUDED;
       denials = isDenied ? denials + 1 : 0;
-      return denials >= DENIALS ? new Step.StartOver() : new Step.Wait();
+      return denials >= MAX_DENIALS ? new Step.Rejoin() : new Step.Wait();
     }
     if (leading.isPresent()) {
       return new Step.Join(sentinels.get(leading.get()));
     }
     boolean isComplete = true;
-    for (int i = 0; i < words.size(); i++) {
-      isComplete &= words.get(i) != Word.NOTHING || sentinels.get(i).equals(self);
+    for (int i = 0; i < answers.size(); i++) {
+      isComplete &= answers.get(i) != Answer.NO_ANSWER || sentinels.get(i).equals(self);
     }
-    return isFirstThere(words) && (isComplete || isOverdue(nowMs))
+    return isFirstRunning(answers) && (isComplete || isOverdue(nowMs))
         ? new Step.Join(self)
         : new Step.Wait();
   }
 
-  /**
-   * Whether it has tried for so long that others may never answer: they are of earlier releases.
-   */
+  /** Returns whether the leading sentinel's last answer excluded this member. */
+  boolean isDenied() {
+    return denials > 0;
+  }
+
+  /** Returns whether the time to wait for all sentinels has passed. */
   boolean isOverdue(long nowMs) {
     return nowMs - sinceMs >= WAIT_TIMEOUT_MS;
   }
 
-  /** Whether it is this process, a member, that the others follow. */
-  boolean isLeading(List<Word> words) {
-    return sentinels.contains(self) && leading(true, words).isEmpty();
+  /** Returns whether the other processes follow this one, which must be a member. */
+  boolean isLeading(List<Answer> answers) {
+    return sentinels.contains(self) && leading(true, answers).isEmpty();
   }
 
-  /** Which sentinel's membership counts; empty if there is none, or this process's own does. */
-  private Optional<Integer> leading(boolean isMember, List<Word> words) {
-    for (int i = 0; i < words.size(); i++) {
+  /** Returns the index of the sentinel to follow; empty if there is none or it is this process. */
+  private Optional<Integer> leading(boolean isMember, List<Answer> answers) {
+    for (int i = 0; i < answers.size(); i++) {
       if (sentinels.get(i).equals(self)) {
         if (isMember) {
           return Optional.empty();
         }
-      } else if (words.get(i) == Word.COUNTED || words.get(i) == Word.NOT_COUNTED) {
+      } else if (answers.get(i) == Answer.INCLUDED || answers.get(i) == Answer.EXCLUDED) {
         return Optional.of(i);
       }
     }
     return Optional.empty();
   }
 
-  private boolean isFirstThere(List<Word> words) {
-    for (int i = 0; i < words.size(); i++) {
+  private boolean isFirstRunning(List<Answer> answers) {
+    for (int i = 0; i < answers.size(); i++) {
       if (sentinels.get(i).equals(self)) {
         return true;
       }
-      if (words.get(i) != Word.NOTHING) {
+      if (answers.get(i) != Answer.NO_ANSWER) {
         return false;
       }
     }

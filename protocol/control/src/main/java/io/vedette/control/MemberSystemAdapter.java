@@ -4,18 +4,13 @@ import akka.actor.Address;
 import akka.actor.AddressFromURIString;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.Behaviors;
-import akka.cluster.ClusterEvent.ClusterDomainEvent;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.UniqueAddress;
 import akka.cluster.ddata.ReplicatorSettings;
 import akka.cluster.typed.Cluster;
-import akka.cluster.typed.ClusterCommand;
 import akka.cluster.typed.Down;
 import akka.cluster.typed.Join;
-import akka.cluster.typed.Subscribe;
 import akka.remote.RemoteSettings;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import akka.stream.Materializer;
@@ -27,51 +22,48 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.time.Duration;
-import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * The actor system for one attempt to join the cluster. It runs Akka remoting and Akka Cluster on a
  * loopback address, to which the control port relays connections. Thread-safe.
  */
 final class MemberSystemAdapter {
-  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final int STOP_TIMEOUT_MS = 2_000;
 
-  /** Until the cluster itself finds that a dead member does not answer. */
-  private static final int MAX_ATTEMPTS = 60;
-
-  private static final int END_MS = 2_000;
-
-  private final ActorSystem<Void> system;
+  private final ActorSystem<MembershipActor.Command> system;
   private final Cluster cluster;
 
-  private MemberSystemAdapter(ActorSystem<Void> system) {
+  private MemberSystemAdapter(ActorSystem<MembershipActor.Command> system) {
     this.system = system;
     this.cluster = Cluster.get(system);
   }
 
   /**
-   * Starts it; it is no member yet.
+   * Starts the actor system without joining.
    *
-   * @throws IOException if this machine has no loopback address for it
+   * @throws IOException if no loopback address is available
    */
   static MemberSystemAdapter start(
-      ControlTransport wire, String name, Collection<String> roles, MemberHistory history)
+      ControlTransport wire, MemberAttributes self, Consumer<MembershipEvent> subscriber)
       throws IOException {
     InetSocketAddress address = freeLoopback();
     ActorSystemSetup setup =
-        setup(
-            ControlPlane.membership(wire.control(), address, wire.tls().isPresent(), name, roles));
+        setup(ControlPlane.membership(wire.control(), address, wire.tls().isPresent(), self));
     if (wire.tls().isPresent()) {
       MemberTlsAdapter tls = new MemberTlsAdapter(wire.tls().get());
       setup = setup.and(SSLEngineProviderSetup.create(akka -> tls));
     }
-    ActorSystem<Void> system =
-        ActorSystem.create(guardian(history), ControlPlane.SYSTEM_NAME, setup);
+    ActorSystem<MembershipActor.Command> system =
+        ActorSystem.create(MembershipActor.create(subscriber), ControlPlane.SYSTEM_NAME, setup);
     wire.relayRemotingTo(address);
     return new MemberSystemAdapter(system);
   }
@@ -88,8 +80,8 @@ final class MemberSystemAdapter {
   }
 
   /**
-   * Somewhere on this machine where nobody listens. Connections leave from 127.0.0.1, so that none
-   * takes a port of another loopback address before the remoting does.
+   * Returns an unused loopback address. It avoids 127.0.0.1, where an outgoing connection could take
+   * the port before Akka binds it.
    */
   private static InetSocketAddress freeLoopback() throws IOException {
     ThreadLocalRandom random = ThreadLocalRandom.current();
@@ -100,110 +92,76 @@ final class MemberSystemAdapter {
     }
   }
 
-  private static Behavior<Void> guardian(MemberHistory history) {
-    return Behaviors.setup(
-        context -> {
-          Cluster.get(context.getSystem())
-              .subscriptions()
-              .tell(
-                  Subscribe.create(
-                      context.spawn(MemberHistoryActor.create(history), "history"),
-                      ClusterDomainEvent.class));
-          return Behaviors.empty();
-        });
-  }
-
-  /** Tells this incarnation from others at the same address. */
+  /** Returns Akka's ID for this stay in the membership. */
   long uid() {
     return cluster.selfMember().uniqueAddress().longUid();
   }
 
-  /** Whether it has become a member, as far as is known here. */
   boolean isMember() {
-    return counts(cluster.selfMember().uniqueAddress());
+    return contains(MembershipActor.control(cluster.selfMember()), uid());
   }
 
-  /** Whether that incarnation at a control address is a member. */
-  boolean counts(Endpoint control, long uid) {
-    return counts(new UniqueAddress(address(control), uid));
+  /** Returns whether Akka Cluster has shut down, which it does when this process is downed. */
+  boolean isTerminated() {
+    return cluster.isTerminated();
   }
 
-  private boolean counts(UniqueAddress address) {
-    for (Member member : cluster.state().getMembers()) {
-      if (member.uniqueAddress().equals(address)) {
-        return true;
-      }
-    }
-    return false;
+  boolean contains(Endpoint control, long uid) {
+    return member(control).filter(member -> member.longUid() == uid).isPresent();
+  }
+
+  private Optional<UniqueAddress> member(Endpoint control) {
+    return members()
+        .filter(member -> MembershipActor.control(member).equals(control))
+        .map(Member::uniqueAddress)
+        .findFirst();
+  }
+
+  private Stream<Member> members() {
+    return StreamSupport.stream(cluster.state().getMembers().spliterator(), false);
+  }
+
+  /** Returns whether a join or removal is pending. Both wait while any member is unreachable. */
+  boolean hasPendingChange() {
+    return members().anyMatch(member -> member.status() != MemberStatus.up());
+  }
+
+  /** Returns whether all members are up and reachable, and all sentinels are among them. */
+  boolean isSettled(List<Endpoint> sentinels) {
+    return !hasPendingChange()
+        && unreachable().isEmpty()
+        && sentinels.stream().allMatch(sentinel -> member(sentinel).isPresent());
+  }
+
+  List<Endpoint> unreachable() {
+    return cluster.state().getUnreachable().stream().map(MembershipActor::control).toList();
   }
 
   void join(Endpoint through) {
-    tell(new Join(address(through)));
-  }
-
-  private void tell(ClusterCommand command) {
-    cluster.manager().tell(command);
+    cluster.manager().tell(new Join(address(through)));
   }
 
   private static Address address(Endpoint control) {
     return AddressFromURIString.parse(ControlPlane.systemAddress(control.toString()));
   }
 
-  /**
-   * Takes a process that is dead for certain out of the membership.
-   *
-   * <p>Downing goes by address, and a restarted process comes back under the same one. So a member
-   * is downed only while the cluster itself finds that very incarnation unreachable, for which it
-   * may need some seconds; an incarnation that has been replaced meanwhile is left alone.
-   */
-  void down(Endpoint control) {
-    Address address = address(control);
-    for (Member member : cluster.state().getMembers()) {
-      if (member.address().equals(address)) {
-        attempt(member.uniqueAddress(), MAX_ATTEMPTS);
-      }
+  /** Removes the current member at this address once it is unreachable, but not a successor. */
+  void downWhenUnreachable(Endpoint control) {
+    member(control).map(MembershipActor.DownWhenUnreachable::new).ifPresent(system::tell);
+  }
+
+  /** Removes a member that has announced its shutdown. */
+  void down(Endpoint control, long uid) {
+    if (contains(control, uid)) {
+      cluster.manager().tell(new Down(address(control)));
     }
   }
 
-  private void attempt(UniqueAddress dead, int attemptsLeft) {
-    if (cluster.state().getUnreachable().stream().anyMatch(m -> m.uniqueAddress().equals(dead))) {
-      tell(new Down(dead.address()));
-    } else if (counts(dead) && attemptsLeft > 0) {
-      system
-          .scheduler()
-          .scheduleOnce(RETRY, () -> attempt(dead, attemptsLeft - 1), system.executionContext());
-    }
-  }
-
-  /** That incarnation has said that it goes: the others need not find out. */
-  void dismiss(Endpoint control, long uid) {
-    if (counts(control, uid)) {
-      tell(new Down(address(control)));
-    }
-  }
-
-  /**
-   * Returns whether a member is joining or leaving. Akka cannot complete either while other members
-   * are unreachable.
-   */
-  boolean isAnybodyWaiting() {
-    for (Member member : cluster.state().getMembers()) {
-      if (member.status() != MemberStatus.up()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /**
-   * Ends it without a word to the others.
-   *
-   * @return whether it has come to its end
-   */
-  boolean end() throws InterruptedException {
+  /** Stops the actor system without notifying other members, and returns false on a timeout. */
+  boolean stop() throws InterruptedException {
     system.terminate();
     try {
-      system.getWhenTerminated().toCompletableFuture().get(END_MS, TimeUnit.MILLISECONDS);
+      system.getWhenTerminated().toCompletableFuture().get(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS);
       return true;
     } catch (ExecutionException | TimeoutException e) {
       return false;

@@ -1,28 +1,30 @@
 package io.vedette.control;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
+import io.vedette.control.JoinPlan.Answer;
 import io.vedette.control.JoinPlan.Step;
-import io.vedette.control.JoinPlan.Word;
+import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.process.CpuTimes;
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.HashSet;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,140 +37,157 @@ import org.slf4j.LoggerFactory;
 public final class MembershipAdapter {
   private static final Logger LOG = LoggerFactory.getLogger("Membership");
 
-  /**
-   * What sentinels are asked: whether they count the one who asks. Those that speak TLS and those
-   * that speak plainly cannot be members of one cluster.
-   */
-  private static final String SUBJECT = "membership";
-
-  private static final String SUBJECT_BY_TLS = "membership by TLS";
-
-  /**
-   * A process that starts has more urgent things to do: it looks for a {@link DeferredStart} after
-   * some time between these, again and again, so that those of one machine begin one by one.
-   */
-  private static final int MIN_LOOK_MS = 2_000;
-
-  private static final int MAX_LOOK_MS = 6_000;
-
-  private static final int JOINING_MS = 1_000;
-  private static final int MEMBER_MS = 5_000;
-
-  /** Added to what sentinels are asked. */
+  /** Ends a membership query, {@code CONTROL UID [ATTRIBUTE...]}, that announces a shutdown. */
   private static final String LEAVES = " leaves";
 
-  /** For the word that this process leaves. */
-  private static final int HANDOFF_TIMEOUT_MS = 500;
+  /** The query by which a sentinel asks a process to join without waiting for an idle CPU. */
+  private static final String INVITATION = "membership invitation";
 
-  /**
-   * A member that is unreachable for this long is removed if it blocks others from joining. It must
-   * rejoin later.
-   */
-  private static final int OBSTACLE_MS = 30_000;
+  /** {@link DeferredStart} is polled at random intervals, so that processes start one by one. */
+  private static final int MIN_START_POLL_MS = 2_000;
+
+  private static final int MAX_START_POLL_MS = 6_000;
+  private static final int JOIN_INTERVAL_MS = 1_000;
+  private static final int CHECK_INTERVAL_MS = 5_000;
+  private static final int SETTLED_QUERY_INTERVAL_MS = 120_000;
+  private static final int LEAVE_TIMEOUT_MS = 500;
 
   private final ControlTransport wire;
-  private final String name;
-  private final Collection<String> roles;
+  private final MemberAttributes self;
   private final List<Endpoint> sentinels;
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> Thread.ofPlatform().daemon().name("membership").unstarted(task));
+      new ScheduledThreadPoolExecutor(
+          1, Thread.ofPlatform().daemon().name("membership").factory(), new ThreadPoolExecutor.DiscardPolicy());
 
-  private final MemberHistory history = new MemberHistory();
+  private volatile Consumer<MembershipEvent> subscriber = _ -> {};
 
-  /** Empty until it has begun, and between two attempts. */
+  /** Empty before the start and between two attempts to join. */
   private volatile Optional<MemberSystemAdapter> system = Optional.empty();
 
-  /** Belongs to the thread, as the next. */
+  // Confined to the membership thread.
   private JoinPlan plan;
+  private boolean isStarted;
+  private boolean wasMember;
+  private long queriedMs;
 
-  private boolean isMembershipLogged;
-
-  private MembershipAdapter(
-      ControlTransport wire, String name, Collection<String> roles, List<Endpoint> sentinels) {
+  private MembershipAdapter(ControlTransport wire, MemberAttributes self, List<Endpoint> sentinels) {
     this.wire = wire;
-    this.name = name;
-    this.roles = List.copyOf(roles);
+    this.self = self;
     this.sentinels = List.copyOf(sentinels);
   }
 
   /**
-   * Becomes a member soon, and leaves in order when the process ends.
+   * Joins in the background, and leaves when the process shuts down.
    *
-   * @param process its actor system
-   * @param roles {@code node}, {@code proxy}, {@code sentinel}
-   * @param sentinels control addresses of all, the same order everywhere
+   * @param process the actor system of the process
+   * @param zone the value of {@code availability-zone}
+   * @param sentinels the control addresses of all sentinels, in the same order in every process
    */
   public static MembershipAdapter join(
       ActorSystem<?> process,
       ControlTransport wire,
       String name,
-      Collection<String> roles,
+      List<Role> roles,
+      String zone,
       List<Endpoint> sentinels) {
-    MembershipAdapter membership = new MembershipAdapter(wire, name, roles, sentinels);
+    MemberAttributes self = new MemberAttributes(name, roles, zone, Optional.of(wire.incarnation()));
+    MembershipAdapter membership = new MembershipAdapter(wire, self, sentinels);
+    String addresses = sentinels.stream().map(Endpoint::toString).collect(Collectors.joining(" "));
+    wire.queries().answer(SentinelDiscovery.SUBJECT, _ -> completedFuture(addresses));
+    wire.queries()
+        .answer(membership.subject(), query -> completedFuture(membership.answer(query).wireText));
     wire.queries()
         .answer(
-            membership.subject(),
-            requester -> CompletableFuture.completedFuture(membership.answer(requester)));
-    String all = sentinels.stream().map(Endpoint::toString).collect(Collectors.joining(" "));
-    wire.queries()
-        .answer(SentinelDiscovery.SUBJECT, requester -> CompletableFuture.completedFuture(all));
+            INVITATION,
+            _ -> {
+              membership.thread.execute(membership::start);
+              return completedFuture("");
+            });
     CoordinatedShutdown.get(process)
         .addTask(CoordinatedShutdown.PhaseClusterLeave(), "leave", membership::leave);
-    membership.beginAt(new DeferredStart(CpuTimes.machineIdleMs(), nowMs()));
+    membership.startWhenIdle(new DeferredStart(CpuTimes.machineIdleMs(), nowMs()));
     return membership;
   }
 
-  private void beginAt(DeferredStart moment) {
-    later(
-        ThreadLocalRandom.current().nextInt(MIN_LOOK_MS, MAX_LOOK_MS),
+  /** Sets the receiver of membership events. It is called on several threads and must not block. */
+  public void subscribe(Consumer<MembershipEvent> receiver) {
+    subscriber = receiver;
+  }
+
+  /** Makes this process and the one at the given address join without waiting for an idle CPU. */
+  public void invite(Endpoint control) {
+    thread.execute(this::start);
+    wire.queries().ask(control, INVITATION, "");
+  }
+
+  /** Removes a process that is known to be dead from the membership, unless it has restarted. */
+  public void down(Endpoint control) {
+    system.ifPresent(member -> member.downWhenUnreachable(control));
+  }
+
+  /** Processes with and without TLS cannot form one cluster, so they use different queries. */
+  private String subject() {
+    return wire.tls().isPresent() ? "membership by TLS" : "membership";
+  }
+
+  private void startWhenIdle(DeferredStart deferred) {
+    schedule(
+        ThreadLocalRandom.current().nextInt(MIN_START_POLL_MS, MAX_START_POLL_MS),
         () -> {
-          if (moment.hasCome(CpuTimes.machineIdleMs(), nowMs())) {
-            turn();
+          if (isStarted || deferred.poll(CpuTimes.machineIdleMs(), nowMs())) {
+            start();
           } else {
-            beginAt(moment);
+            startWhenIdle(deferred);
           }
         });
   }
 
-  private String subject() {
-    return wire.tls().isPresent() ? SUBJECT_BY_TLS : SUBJECT;
-  }
-
-  private void again(int afterMs) {
-    later(afterMs, this::turn);
-  }
-
-  private void later(int afterMs, Runnable task) {
-    if (!thread.isShutdown()) {
-      thread.schedule(task, afterMs, TimeUnit.MILLISECONDS);
+  private void start() {
+    if (!isStarted) {
+      isStarted = true;
+      check();
     }
   }
 
-  private void turn() {
+  private void schedule(int delayMs, Runnable task) {
+    thread.schedule(task, delayMs, TimeUnit.MILLISECONDS);
+  }
+
+  /** Starts the actor system if necessary, and queries the sentinels unless all is settled. */
+  private void check() {
     try {
       if (wire.hasYielded()) {
         // The process that took over this control address is now the member.
-        end();
-        again(JOINING_MS);
+        stop();
+        schedule(JOIN_INTERVAL_MS, this::check);
         return;
       }
+      if (system.filter(MemberSystemAdapter::isTerminated).isPresent()) {
+        stopToRejoin();
+      }
       if (system.isEmpty()) {
-        system = Optional.of(MemberSystemAdapter.start(wire, name, roles, history));
+        system = Optional.of(MemberSystemAdapter.start(wire, self, event -> subscriber.accept(event)));
         plan = new JoinPlan(wire.control(), sentinels, nowMs());
       }
-      ask(system.get())
-          .thenAcceptAsync(words -> follow(system.get(), words), thread)
-          .exceptionallyAsync(this::failed, thread);
+      MemberSystemAdapter member = system.get();
+      boolean isSettled = wasMember && !plan.isDenied() && member.isSettled(sentinels);
+      if (isSettled && nowMs() - queriedMs < SETTLED_QUERY_INTERVAL_MS) {
+        schedule(CHECK_INTERVAL_MS, this::check);
+        return;
+      }
+      queriedMs = nowMs();
+      querySentinels(wire.control() + " " + member.uid())
+          .thenAcceptAsync(answers -> onAnswers(member, answers), thread)
+          .exceptionallyAsync(this::onFailure, thread);
     } catch (IOException | RuntimeException e) {
-      failed(e);
+      onFailure(e);
     }
   }
 
-  private Void failed(Throwable cause) {
+  private Void onFailure(Throwable cause) {
     if (!thread.isShutdown()) {
       LOG.warn("Cannot join the cluster membership yet, will retry: {}", cause.toString());
-      again(MEMBER_MS);
+      schedule(CHECK_INTERVAL_MS, this::check);
     }
     return null;
   }
@@ -177,90 +196,68 @@ public final class MembershipAdapter {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  /** What the sentinels say, in their order. */
-  private CompletableFuture<List<Word>> ask(MemberSystemAdapter member) {
-    String self = wire.control() + " " + member.uid();
-    List<CompletableFuture<Word>> words =
-        sentinels.stream().map(sentinel -> ask(sentinel, self)).toList();
-    return CompletableFuture.allOf(words.toArray(CompletableFuture[]::new))
-        .thenApply(done -> words.stream().map(CompletableFuture::join).toList());
+  private CompletableFuture<List<Answer>> querySentinels(String query) {
+    List<CompletableFuture<Answer>> answers =
+        sentinels.stream().map(sentinel -> query(sentinel, query)).toList();
+    return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+        .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
   }
 
-  private CompletableFuture<Word> ask(Endpoint sentinel, String self) {
+  private CompletableFuture<Answer> query(Endpoint sentinel, String query) {
     return sentinel.equals(wire.control())
-        ? CompletableFuture.completedFuture(Word.NOTHING)
-        : wire.queries()
-            .ask(sentinel, subject(), self)
-            .handle((text, failure) -> failure == null ? word(text) : Word.NOTHING);
+        ? completedFuture(Answer.NO_ANSWER)
+        : wire.queries().ask(sentinel, subject(), query).handle((text, _) -> Answer.parse(text));
   }
 
-  private static Word word(String text) {
-    return Arrays.stream(Word.values())
-        .filter(word -> text.equals(text(word)))
-        .findFirst()
-        .orElse(Word.NOTHING);
-  }
-
-  private static String text(Word word) {
-    return word.name().toLowerCase(Locale.ROOT);
-  }
-
-  /**
-   * To a process that gives its control address and the number of its incarnation, and perhaps says
-   * that it leaves.
-   */
-  private String answer(String requester) {
+  private Answer answer(String query) {
+    List<String> fields = List.of(query.split(" "));
+    Endpoint control = Endpoint.parse(fields.get(0));
+    long uid = Long.parseLong(fields.get(1));
     Optional<MemberSystemAdapter> member = system.filter(MemberSystemAdapter::isMember);
-    if (member.isEmpty()) {
-      return text(Word.APART);
+    if (query.endsWith(LEAVES)) {
+      MemberAttributes attributes =
+          MemberAttributes.fromClusterRoles(
+              fields.stream().skip(2).map(field -> URLDecoder.decode(field, UTF_8)).toList());
+      subscriber.accept(new MembershipEvent.Changed(control, uid, attributes, "", MemberState.LEFT));
+      member.ifPresent(local -> local.down(control, uid));
     }
-    String[] parts = requester.split(" ");
-    Endpoint control = Endpoint.parse(parts[0]);
-    long uid = Long.parseLong(parts[1]);
-    if (requester.endsWith(LEAVES)) {
-      history.onHandoff(control, uid, nowMs());
-      member.get().dismiss(control, uid);
-    }
-    return text(member.get().counts(control, uid) ? Word.COUNTED : Word.NOT_COUNTED);
+    return member
+        .map(local -> local.contains(control, uid) ? Answer.INCLUDED : Answer.EXCLUDED)
+        .orElse(Answer.NOT_JOINED);
   }
 
-  private void follow(MemberSystemAdapter member, List<Word> words) {
+  private void onAnswers(MemberSystemAdapter member, List<Answer> answers) {
     boolean isMember = member.isMember();
-    if (isMember && !isMembershipLogged) {
+    if (isMember && !wasMember) {
       LOG.info("Joined the cluster membership");
     }
-    isMembershipLogged = isMember;
-    if (isMember && plan.isLeading(words) && member.isAnybodyWaiting()) {
-      Set<Endpoint> obstacles = new HashSet<>(history.unreachableSince(nowMs() - OBSTACLE_MS));
-      obstacles.removeAll(wire.openPeers());
-      obstacles.forEach(member::down);
+    wasMember = isMember;
+    if (isMember && plan.isLeading(answers) && member.hasPendingChange()) {
+      // Unreachable members block the change. One that is still running rejoins later.
+      member.unreachable().stream()
+          .filter(control -> !wire.openPeers().contains(control))
+          .forEach(member::downWhenUnreachable);
     }
-    switch (plan.next(isMember, words, nowMs())) {
+    switch (plan.next(isMember, answers, nowMs())) {
       case Step.Wait() -> {}
       case Step.Join(Endpoint through) -> member.join(through);
-      case Step.StartOver() -> {
-        LOG.info("This process was removed from the cluster membership; rejoining");
-        end();
-      }
+      case Step.Rejoin() -> stopToRejoin();
     }
-    again(isMember || plan.isOverdue(nowMs()) ? MEMBER_MS : JOINING_MS);
+    schedule(isMember || plan.isOverdue(nowMs()) ? CHECK_INTERVAL_MS : JOIN_INTERVAL_MS, this::check);
   }
 
-  /** Who is a member, and who was one, by control address; times as of {@link System#nanoTime}. */
-  public Map<Endpoint, KnownMember> members() {
-    return history.all();
+  private void stopToRejoin() {
+    LOG.info("This process was removed from the cluster membership; rejoining");
+    stop();
+    subscriber.accept(new MembershipEvent.Reset());
   }
 
-  /** Removes a process that is known to be dead from the membership, unless it has restarted. */
-  public void down(Endpoint control) {
-    system.ifPresent(member -> member.down(control));
-  }
-
-  private void end() {
-    Optional<MemberSystemAdapter> ending = system;
+  private void stop() {
+    Optional<MemberSystemAdapter> stopping = system;
     system = Optional.empty();
+    wasMember = false;
     try {
-      if (ending.isPresent() && !ending.get().end()) {
+      if (stopping.isPresent() && !stopping.get().stop()) {
         LOG.warn("Timed out shutting down the previous cluster membership");
       }
     } catch (InterruptedException e) {
@@ -268,19 +265,26 @@ public final class MembershipAdapter {
     }
   }
 
-  /** The first sentinel that has heard it is enough. */
+  /**
+   * Announces the shutdown to the connected sentinels, even before this process has joined. Akka's
+   * own leave needs several rounds of gossip and never completes while a member is unreachable.
+   */
   private CompletionStage<Done> leave() {
     thread.shutdownNow();
-    if (wire.hasYielded() || system.filter(MemberSystemAdapter::isMember).isEmpty()) {
-      return CompletableFuture.completedFuture(Done.getInstance());
+    if (wire.hasYielded()) {
+      return completedFuture(Done.getInstance());
     }
-    String handoff = wire.control() + " " + system.get().uid() + LEAVES;
-    return CompletableFuture.anyOf(
+    String prefix = wire.control() + " " + system.map(MemberSystemAdapter::uid).orElse(0L) + " ";
+    String query =
+        self.toClusterRoles().stream()
+            .map(attribute -> URLEncoder.encode(attribute, UTF_8))
+            .collect(Collectors.joining(" ", prefix, LEAVES));
+    return CompletableFuture.allOf(
             sentinels.stream()
-                .filter(sentinel -> !sentinel.equals(wire.control()))
-                .map(sentinel -> wire.queries().ask(sentinel, subject(), handoff))
+                .filter(wire.openPeers()::contains)
+                .map(sentinel -> query(sentinel, query))
                 .toArray(CompletableFuture[]::new))
-        .orTimeout(HANDOFF_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-        .handle((heard, failure) -> Done.getInstance());
+        .orTimeout(LEAVE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+        .handle((_, _) -> Done.getInstance());
   }
 }

@@ -5,21 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.BootstrapSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ControlPlaneTest {
+  private static final MemberAttributes NODE =
+      new MemberAttributes("node-1", List.of(Role.NODE), "rack 1", Optional.of(-7L));
+
   private final Config membership =
       MemberSystemAdapter.setup(
               ControlPlane.membership(
                   new Endpoint("10.0.0.1", 7001),
                   new InetSocketAddress("127.0.0.2", 40001),
                   true,
-                  "node-1",
-                  List.of("node")))
+                  NODE))
           .get(BootstrapSetup.class)
           .orElseThrow()
           .config()
@@ -33,7 +37,14 @@ class ControlPlaneTest {
     assertThat(membership.getInt("akka.remote.artery.bind.port")).isEqualTo(40001);
     assertThat(membership.getString("akka.remote.artery.transport")).isEqualTo("tls-tcp");
     assertThat(membership.getStringList("akka.cluster.roles"))
-        .containsExactly("node", "name:node-1");
+        .containsExactly("node", "name:node-1", "zone:rack 1", "incarnation:-7");
+  }
+
+  @Test
+  void readsTheAttributesOfThisAndThePreviousRelease() {
+    assertThat(MemberAttributes.fromClusterRoles(NODE.toClusterRoles())).isEqualTo(NODE);
+    assertThat(MemberAttributes.fromClusterRoles(List.of("dc-default", "name:p", "proxy")))
+        .isEqualTo(new MemberAttributes("p", List.of(Role.PROXY), "", Optional.empty()));
   }
 
   @Test

@@ -9,14 +9,14 @@ class DeferredStartTest {
 
   @Test
   void onlyTheTimeSinceTheLastLookCounts() {
-    assertThat(moment.hasCome(501_000, 11_000)).isFalse();
-    assertThat(moment.hasCome(501_700, 12_000)).isFalse();
-    assertThat(moment.hasCome(502_500, 13_000)).isTrue();
+    assertThat(moment.poll(501_000, 11_000)).isFalse();
+    assertThat(moment.poll(501_700, 12_000)).isFalse();
+    assertThat(moment.poll(502_500, 13_000)).isTrue();
   }
 
   @Test
   void aMachineThatIsAlwaysBusyIsNotWaitedForForEver() {
-    assertThat(moment.hasCome(500_000, DeferredStart.LATEST_MS)).isFalse();
-    assertThat(moment.hasCome(500_000, 1_000 + DeferredStart.LATEST_MS)).isTrue();
+    assertThat(moment.poll(500_000, DeferredStart.MAX_DELAY_MS)).isFalse();
+    assertThat(moment.poll(500_000, 1_000 + DeferredStart.MAX_DELAY_MS)).isTrue();
   }
 }

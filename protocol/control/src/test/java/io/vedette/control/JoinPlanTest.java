@@ -1,9 +1,9 @@
 package io.vedette.control;
 
-import static io.vedette.control.JoinPlan.Word.APART;
-import static io.vedette.control.JoinPlan.Word.COUNTED;
-import static io.vedette.control.JoinPlan.Word.NOTHING;
-import static io.vedette.control.JoinPlan.Word.NOT_COUNTED;
+import static io.vedette.control.JoinPlan.Answer.NOT_JOINED;
+import static io.vedette.control.JoinPlan.Answer.INCLUDED;
+import static io.vedette.control.JoinPlan.Answer.NO_ANSWER;
+import static io.vedette.control.JoinPlan.Answer.EXCLUDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.JoinPlan.Step;
@@ -25,47 +25,47 @@ class JoinPlanTest {
 
   @Test
   void theFirstSentinelBeginsWhenAllAreThere() {
-    assertThat(plan(ONE).next(false, List.of(NOTHING, APART, NOTHING), 1)).isEqualTo(WAIT);
-    assertThat(plan(ONE).next(false, List.of(NOTHING, APART, APART), 1))
+    assertThat(plan(ONE).next(false, List.of(NO_ANSWER, NOT_JOINED, NO_ANSWER), 1)).isEqualTo(WAIT);
+    assertThat(plan(ONE).next(false, List.of(NO_ANSWER, NOT_JOINED, NOT_JOINED), 1))
         .isEqualTo(new Step.Join(ONE));
-    assertThat(plan(TWO).next(false, List.of(APART, NOTHING, APART), 1)).isEqualTo(WAIT);
-    assertThat(plan(NODE).next(false, List.of(APART, APART, APART), 1)).isEqualTo(WAIT);
+    assertThat(plan(TWO).next(false, List.of(NOT_JOINED, NO_ANSWER, NOT_JOINED), 1)).isEqualTo(WAIT);
+    assertThat(plan(NODE).next(false, List.of(NOT_JOINED, NOT_JOINED, NOT_JOINED), 1)).isEqualTo(WAIT);
   }
 
   @Test
   void withoutTheFirstTheNextBeginsAfterAWhile() {
-    List<JoinPlan.Word> words = List.of(NOTHING, NOTHING, APART);
+    List<JoinPlan.Answer> answers = List.of(NO_ANSWER, NO_ANSWER, NOT_JOINED);
     JoinPlan plan = plan(TWO);
-    assertThat(plan.next(false, words, JoinPlan.WAIT_TIMEOUT_MS - 1)).isEqualTo(WAIT);
-    assertThat(plan.next(false, words, JoinPlan.WAIT_TIMEOUT_MS)).isEqualTo(new Step.Join(TWO));
-    assertThat(plan(NODE).next(false, words, JoinPlan.WAIT_TIMEOUT_MS)).isEqualTo(WAIT);
+    assertThat(plan.next(false, answers, JoinPlan.WAIT_TIMEOUT_MS - 1)).isEqualTo(WAIT);
+    assertThat(plan.next(false, answers, JoinPlan.WAIT_TIMEOUT_MS)).isEqualTo(new Step.Join(TWO));
+    assertThat(plan(NODE).next(false, answers, JoinPlan.WAIT_TIMEOUT_MS)).isEqualTo(WAIT);
   }
 
   @Test
   void whoeverStartsAgainJoinsThoseThatAreThere() {
-    assertThat(plan(ONE).next(false, List.of(NOTHING, NOTHING, NOT_COUNTED), 1))
+    assertThat(plan(ONE).next(false, List.of(NO_ANSWER, NO_ANSWER, EXCLUDED), 1))
         .isEqualTo(new Step.Join(THREE));
-    assertThat(plan(NODE).next(false, List.of(APART, NOT_COUNTED, NOT_COUNTED), 1))
+    assertThat(plan(NODE).next(false, List.of(NOT_JOINED, EXCLUDED, EXCLUDED), 1))
         .isEqualTo(new Step.Join(TWO));
   }
 
   @Test
   void whoeverTheFirstSentinelDoesNotCountJoinsAnew() {
     JoinPlan plan = plan(TWO);
-    List<JoinPlan.Word> denied = List.of(NOT_COUNTED, NOTHING, COUNTED);
+    List<JoinPlan.Answer> denied = List.of(EXCLUDED, NO_ANSWER, INCLUDED);
     assertThat(plan.next(true, denied, 1)).isEqualTo(WAIT);
-    assertThat(plan.next(true, List.of(COUNTED, NOTHING, COUNTED), 2)).isEqualTo(WAIT);
-    for (int i = 1; i < JoinPlan.DENIALS; i++) {
+    assertThat(plan.next(true, List.of(INCLUDED, NO_ANSWER, INCLUDED), 2)).isEqualTo(WAIT);
+    for (int i = 1; i < JoinPlan.MAX_DENIALS; i++) {
       assertThat(plan.next(true, denied, 3)).isEqualTo(WAIT);
     }
-    assertThat(plan.next(true, denied, 4)).isEqualTo(new Step.StartOver());
+    assertThat(plan.next(true, denied, 4)).isEqualTo(new Step.Rejoin());
   }
 
   @Test
   void theFirstSentinelStaysWhereItIsAndTheOthersCome() {
     JoinPlan plan = plan(ONE);
-    for (int i = 0; i < 2 * JoinPlan.DENIALS; i++) {
-      assertThat(plan.next(true, List.of(NOTHING, NOT_COUNTED, NOT_COUNTED), i)).isEqualTo(WAIT);
+    for (int i = 0; i < 2 * JoinPlan.MAX_DENIALS; i++) {
+      assertThat(plan.next(true, List.of(NO_ANSWER, EXCLUDED, EXCLUDED), i)).isEqualTo(WAIT);
     }
   }
 }

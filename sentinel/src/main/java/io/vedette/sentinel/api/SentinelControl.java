@@ -1,6 +1,5 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.control.KnownMember;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
@@ -53,9 +52,6 @@ public interface SentinelControl {
 
   /** Control addresses that do not answer this sentinel, and for how many milliseconds. */
   Map<Endpoint, Long> silentPeers();
-
-  /** What the membership knows of the process at each control address. */
-  Map<Endpoint, KnownMember> members();
 
   /** Ends the process in good order. */
   void shutdown();

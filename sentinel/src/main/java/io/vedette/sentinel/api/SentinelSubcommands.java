@@ -1,6 +1,5 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.control.KnownMember;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
@@ -307,8 +306,7 @@ final class SentinelSubcommands {
 
   private void topology(SentinelSession session, String[] args, ReplyBuffer ignored) {
     Map<Endpoint, Long> silent = context.control().silentPeers();
-    Map<Endpoint, KnownMember> members = context.control().members();
     long nowMs = context.clockMs().getAsLong();
-    view(session, (views, out) -> new TopologyReply(silent, members, nowMs, out).write(views));
+    view(session, (views, out) -> new TopologyReply(silent, nowMs, out).write(views));
   }
 }

@@ -1,6 +1,6 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.control.KnownMember;
+import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.control.message.CopyWeight;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.CopyLocation;
@@ -19,7 +19,7 @@ import java.util.Optional;
  * and the known processes.
  *
  * <p>The reply is a map of {@code epoch}, {@code revision}, {@code shards}, {@code processes},
- * {@code moves} and {@code disk}. The last is {@code ok} or the reason why this sentinel cannot
+ * {@code moves}, {@code disk} and {@code members}. {@code disk} is {@code ok} or the reason why this sentinel cannot
  * vote. Maps are flat arrays in RESP2.
  *
  * <ul>
@@ -27,38 +27,33 @@ import java.util.Optional;
  *       two are -1 until the master reports them. Each copy is a map of {@code node ip port
  *       control}.
  *   <li>A process has {@code role name pid ip port control alive silent-ms release membership
- *       membership-ms}. {@code alive} means that this sentinel receives its messages, and {@code
+ *       membership-ms zone}. {@code alive} means that this sentinel receives its messages, and {@code
  *       silent-ms} is how long it has not answered this sentinel. {@code membership} is its
- *       {@linkplain KnownMember.State membership state}, and {@code membership-ms} tells how long
+ *       {@linkplain io.vedette.control.MemberState membership state}, and {@code membership-ms} tells how long
  *       it has had that state.
+ *   <li>A current or former member has {@code roles name control release membership
+ *       membership-ms zone}.
  *   <li>A slot migration has {@code slots from to phase keys expected-keys trouble}.
  * </ul>
  */
 final class TopologyReply {
   private final Map<Endpoint, Long> silentPeers;
-  private final Map<Endpoint, KnownMember> members;
   private final long nowMs;
   private final ReplyBuffer out;
 
   /**
    * @param silentPeers control addresses that do not answer, and for how long
-   * @param members by control address
-   * @param nowMs of the members' clock
+   * @param nowMs the sentinel's monotonic clock
    */
-  TopologyReply(
-      Map<Endpoint, Long> silentPeers,
-      Map<Endpoint, KnownMember> members,
-      long nowMs,
-      ReplyBuffer out) {
+  TopologyReply(Map<Endpoint, Long> silentPeers, long nowMs, ReplyBuffer out) {
     this.silentPeers = silentPeers;
-    this.members = members;
     this.nowMs = nowMs;
     this.out = out;
   }
 
   void write(SentinelViews views) {
     Topology topology = views.topology();
-    out.map(6);
+    out.map(7);
     out.bulk("epoch");
     out.integer(topology.version().epoch());
     out.bulk("revision");
@@ -73,6 +68,9 @@ final class TopologyReply {
     out.array(views.moves().size());
     views.moves().forEach(move -> move(move));
     field("disk", views.diskStall().isEmpty() ? "ok" : "stalled, " + views.diskStall());
+    out.bulk("members");
+    out.array(views.members().size());
+    views.members().forEach(member -> member(member));
   }
 
   private void shard(Shard shard, Optional<CopyWeight> weight) {
@@ -115,8 +113,7 @@ final class TopologyReply {
   }
 
   private void process(ProcessView process) {
-    Optional<KnownMember> member = Optional.ofNullable(members.get(process.control()));
-    out.map(11);
+    out.map(12);
     field("role", process.role().name().toLowerCase(Locale.ROOT));
     field("name", process.name());
     out.bulk("pid");
@@ -129,10 +126,25 @@ final class TopologyReply {
     out.integer(process.alive() ? 1 : 0);
     out.bulk("silent-ms");
     out.integer(silentPeers.getOrDefault(process.control(), 0L));
+    membership(process.member());
+  }
+
+  private void member(KnownMember member) {
+    out.map(7);
+    out.bulk("roles");
+    out.array(member.attributes().roles().size());
+    member.attributes().roles().forEach(role -> out.bulk(role.actorName()));
+    field("name", member.attributes().name());
+    field("control", member.control().toString());
+    membership(Optional.of(member));
+  }
+
+  private void membership(Optional<KnownMember> member) {
     field("release", member.map(KnownMember::release).orElse(""));
     field("membership", member.map(known -> known.state().text()).orElse("none"));
     out.bulk("membership-ms");
-    out.integer(member.map(known -> nowMs - known.sinceMs()).orElse(0L));
+    out.integer(member.map(known -> Math.max(0, nowMs - known.sinceMs())).orElse(0L));
+    field("zone", member.map(known -> known.attributes().zone()).orElse(""));
   }
 
   private void field(String name, String value) {

@@ -1,9 +1,8 @@
 package io.vedette.sentinel.dashboard;
 
-import io.vedette.control.KnownMember;
+import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Role;
-import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.metrics.SentinelMetrics;
 import io.vedette.sentinel.view.CopyView;
@@ -26,20 +25,13 @@ public final class ClusterStatsJson {
   private final List<String> troubles = new ArrayList<>();
   private final Set<String> silentNodes = new HashSet<>();
 
-  private final Map<Endpoint, KnownMember> members;
-
-  private ClusterStatsJson(SentinelViews views, Map<Endpoint, KnownMember> members) {
+  private ClusterStatsJson(SentinelViews views) {
     this.views = views;
-    this.members = members;
   }
 
-  /**
-   * Maps and lists for JSON.
-   *
-   * @param members what the membership knows, by control address
-   */
-  public static Map<String, Object> of(SentinelViews views, Map<Endpoint, KnownMember> members) {
-    ClusterStatsJson stats = new ClusterStatsJson(views, members);
+  /** Returns the description as maps and lists. */
+  public static Map<String, Object> of(SentinelViews views) {
+    ClusterStatsJson stats = new ClusterStatsJson(views);
     stats.troubles.addAll(SentinelMetrics.troubles(views));
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("epoch", views.topology().version().epoch());
@@ -68,9 +60,8 @@ public final class ClusterStatsJson {
     json.put("host", process.endpoint().host());
     json.put("port", process.endpoint().port());
     json.put("alive", process.alive());
-    KnownMember member = members.get(process.control());
-    json.put("release", member == null ? "" : member.release());
-    json.put("membership", member == null ? "none" : member.state().text());
+    json.put("release", process.member().map(KnownMember::release).orElse(""));
+    json.put("membership", process.member().map(member -> member.state().text()).orElse("none"));
     return json;
   }
 

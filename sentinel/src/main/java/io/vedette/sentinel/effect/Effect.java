@@ -44,4 +44,7 @@ public sealed interface Effect {
 
   /** Removes the process at this control address, known to be dead, from the cluster membership. */
   record DownMember(Endpoint control) implements Effect {}
+
+  /** Asks the process at this control address to join the cluster membership without delay. */
+  record InviteMember(Endpoint control) implements Effect {}
 }

@@ -13,33 +13,31 @@ import java.util.Optional;
  */
 final class AdvertisedProxy {
   private final String database;
-  private String name = "";
-  private Optional<Endpoint> told = Optional.empty();
+  private Optional<Member> selected = Optional.empty();
 
   AdvertisedProxy(String database) {
     this.database = database;
   }
 
-  /** The present one, alive or not; empty before the first. */
+  /**
+   * Returns the selected proxy; empty until one is known. The last proxy stays selected after it
+   * has left, so that clients find a master that is down instead of an unknown name.
+   */
   Optional<Member> member(Members members) {
-    return members.proxies().stream()
-        .filter(proxy -> proxy.announce().name().equals(name))
-        .findFirst();
+    return selected.map(last -> members.proxy(last.announce().name()).orElseGet(last::asLeft));
   }
 
   void tick(Members members, long nowMs, Outbox out) {
-    if (member(members).filter(proxy -> proxy.isFresh(nowMs)).isEmpty()) {
-      members.proxies().stream()
-          .filter(proxy -> proxy.isFresh(nowMs))
-          .findFirst()
-          .ifPresent(proxy -> name = proxy.announce().name());
-    }
-    Optional<Endpoint> now = member(members).map(proxy -> address(proxy.announce()));
-    if (!now.equals(told)) {
-      if (told.isPresent() && now.isPresent()) {
-        out.emit("+switch-master", MemberNames.move(database, told.get(), now.get()));
-      }
-      told = now;
+    Optional<Endpoint> before = selected.map(proxy -> address(proxy.announce()));
+    Optional<Member> current = member(members);
+    selected =
+        current
+            .filter(proxy -> proxy.isFresh(nowMs))
+            .or(() -> members.proxies().stream().filter(proxy -> proxy.isFresh(nowMs)).findFirst())
+            .or(() -> current);
+    Optional<Endpoint> now = selected.map(proxy -> address(proxy.announce()));
+    if (before.isPresent() && !now.equals(before)) {
+      out.emit("+switch-master", MemberNames.move(database, before.get(), now.orElseThrow()));
     }
   }
 

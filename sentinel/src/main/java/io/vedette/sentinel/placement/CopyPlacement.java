@@ -236,13 +236,17 @@ public final class CopyPlacement {
       return new Add(shard.name(), InitialPlacement.copyOn(home, topology.shards().indexOf(shard)));
     }
 
-    /** On a host that has no copy of the shard, if there is one; then where the fewest are. */
+    /**
+     * Chooses the node for a missing copy: on a host without a copy of the shard, then a member,
+     * then the emptiest. Redundancy does not wait for a node to become a member.
+     */
     private Optional<Announce> home(Shard shard, Predicate<Announce> isAllowed) {
       return nodes.stream()
           .filter(node -> shard.copy(node.name()).isEmpty())
           .filter(isAllowed)
           .min(
               Comparator.comparing((Announce node) -> isOnHost(shard, node.host()))
+                  .thenComparing(node -> !monitor.members().isAdmitted(node.name(), nowMs))
                   .thenComparing(node -> copies.getOrDefault(node.name(), 0))
                   .thenComparing(Announce::name));
     }
@@ -318,8 +322,8 @@ public final class CopyPlacement {
     }
 
     /**
-     * A node that has at least two copies less than another gets one of that one's; then that shard
-     * has too many. Not while slots move, nor where masters stay where they are.
+     * Adds a copy on a member that has at least two copies fewer than another node. {@link
+     * #surplus} then drops the old copy. Does nothing while slots migrate or rebalancing is off.
      */
     private Optional<Step> uneven() {
       if (config.spreadAfterMs() == 0 || !topology.moves().isEmpty() || nowMs < pausedUntilMs) {
@@ -328,6 +332,7 @@ public final class CopyPlacement {
       Optional<Announce> empty =
           nodes.stream()
               .filter(node -> node.trouble().isEmpty())
+              .filter(node -> monitor.members().isAdmitted(node.name(), nowMs))
               .min(
                   Comparator.comparing((Announce node) -> copies.getOrDefault(node.name(), 0))
                       .thenComparing(Announce::name));

@@ -1,5 +1,6 @@
 package io.vedette.sentinel.view;
 
+import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.Role;
@@ -356,24 +357,24 @@ public final class CoreViews implements SentinelViews {
     List<ProcessView> processes = new ArrayList<>();
     monitor.members().nodes().forEach(node -> processes.add(describe(node)));
     monitor.members().proxies().forEach(proxy -> processes.add(describe(proxy)));
-    processes.add(
-        new ProcessView(
-            Role.SENTINEL, config.name(), config.pid(), config.control(), config.api(), true, ""));
+    processes.add(sentinel(config.name(), config.pid(), config.control(), config.api(), true));
     for (PeerObservation peer : monitor.peers()) {
+      boolean isAlive = nowMs - peer.lastSeenMs() < Members.FRESH_MS;
       peer.last()
-          .ifPresent(
-              last ->
-                  processes.add(
-                      new ProcessView(
-                          Role.SENTINEL,
-                          last.name(),
-                          last.pid(),
-                          last.from(),
-                          last.api(),
-                          nowMs - peer.lastSeenMs() < Members.FRESH_MS,
-                          "")));
+          .map(last -> sentinel(last.name(), last.pid(), last.from(), last.api(), isAlive))
+          .ifPresent(processes::add);
     }
     return processes;
+  }
+
+  @Override
+  public List<KnownMember> members() {
+    return List.copyOf(monitor.members().membership());
+  }
+
+  private ProcessView sentinel(String name, long pid, Endpoint control, Endpoint api, boolean up) {
+    return new ProcessView(
+        Role.SENTINEL, name, pid, control, api, up, "", monitor.members().membership(control));
   }
 
   private ProcessView describe(Member member) {
@@ -385,6 +386,7 @@ public final class CoreViews implements SentinelViews {
         announce.from(),
         endpoint(announce),
         member.isFresh(nowMs),
-        announce.trouble());
+        announce.trouble(),
+        monitor.members().membership(member));
   }
 }

@@ -1,5 +1,7 @@
 package io.vedette.sentinel.view;
 
+import java.util.Optional;
+import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 
@@ -9,6 +11,7 @@ import io.vedette.protocol.topology.Endpoint;
  * @param endpoint a node's host and port-base, a proxy's client port, or a sentinel's API address
  * @param alive whether a message arrived from it within the last three seconds
  * @param trouble its reported reason for not serving; empty if there is none
+ * @param member its membership; empty until it has joined
  */
 public record ProcessView(
     Role role,
@@ -17,4 +20,5 @@ public record ProcessView(
     Endpoint control,
     Endpoint endpoint,
     boolean alive,
-    String trouble) {}
+    String trouble,
+    Optional<KnownMember> member) {}

@@ -1,5 +1,6 @@
 package io.vedette.sentinel.view;
 
+import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.control.message.CopyWeight;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
@@ -72,4 +73,7 @@ public interface SentinelViews {
 
   /** Every process of the database, this sentinel among them. */
   List<ProcessView> processes();
+
+  /** The current and former members, including those that send this sentinel no heartbeats. */
+  List<KnownMember> members();
 }

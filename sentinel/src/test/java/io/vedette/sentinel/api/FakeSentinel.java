@@ -1,6 +1,8 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.control.KnownMember;
+import io.vedette.control.MemberState;
+import io.vedette.control.MemberAttributes;
+import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -111,8 +113,9 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
-  public Map<Endpoint, KnownMember> members() {
-    return Map.of(CONTROL, new KnownMember(1, "node-1", "1.2", KnownMember.State.UNREACHABLE, 0));
+  public List<KnownMember> members() {
+    MemberAttributes node = new MemberAttributes("node-1", List.of(Role.NODE), "a", Optional.empty());
+    return List.of(new KnownMember(CONTROL, 1, node, "1.2", MemberState.UNREACHABLE, 0));
   }
 
   @Override
@@ -202,7 +205,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
 
   @Override
   public List<ProcessView> processes() {
-    return List.of(new ProcessView(Role.NODE, "node-1", 42, CONTROL, master, true, ""));
+    return List.of(new ProcessView(Role.NODE, "node-1", 42, CONTROL, master, true, "", Optional.of(members().getFirst())));
   }
 
   @Override

@@ -28,6 +28,7 @@ final class Cluster {
   final Map<Endpoint, SimSentinel> sentinels = new LinkedHashMap<>();
   final Map<Endpoint, SimNode> nodes = new LinkedHashMap<>();
   final SafetyInvariants invariants;
+  final SimMembership membership;
   final int quorum;
   final int shards;
 
@@ -82,6 +83,7 @@ final class Cluster {
       int balanceAfterMs) {
     this.hasDisks = hasDisks;
     this.world = new World(seed);
+    this.membership = new SimMembership(this, seed);
     this.shards = shards;
     this.quorum = sentinelCount / 2 + 1;
     this.invariants = new SafetyInvariants(this);

@@ -201,7 +201,7 @@ final class LargeCluster {
           case Effect.CloseLivenessConnection(Endpoint copy) ->
               livenessConnections.getOrDefault(copy.host(), new HashSet<>()).remove(copy);
           case Effect.Emit(var event) -> events.add(event.toString());
-          case Effect.Publish _, Effect.Explain _, Effect.DownMember _ -> {}
+          case Effect.Publish _, Effect.Explain _, Effect.DownMember _, Effect.InviteMember _ -> {}
         }
       }
     }

@@ -76,6 +76,7 @@ final class SimSentinel extends Process {
       write();
     }
     writing = List.of();
+    cluster.membership.forget(this);
     livenessConnections.clear();
     deaf.clear();
   }
@@ -141,7 +142,9 @@ final class SimSentinel extends Process {
         world.note(event);
         events.add(event);
       }
-      case Effect.Publish _, Effect.Explain _, Effect.DownMember _ -> {}
+      case Effect.DownMember(var member) -> cluster.membership.downIfDead(member);
+      case Effect.InviteMember(var member) -> cluster.membership.invited.add(member);
+      case Effect.Publish _, Effect.Explain _ -> {}
     }
   }
 

@@ -80,6 +80,7 @@ final class StatusReport {
     json.put("release", member.release());
     json.put("membership", member.state());
     json.put("membershipMs", member.forMs());
+    json.put("zone", member.zone());
     return json;
   }
 

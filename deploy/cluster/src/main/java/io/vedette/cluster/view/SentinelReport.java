@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  *
  * @param isThere whether the sentinel responded, even with an error
  * @param refusal why there is no description; empty on success
- * @param shards the shards as {@code SENTINEL TOPOLOGY} lists them; likewise {@code processes}
+ * @param shards the shards as {@code SENTINEL TOPOLOGY} lists them; likewise {@code processes} and {@code members}
  * @param settings the sentinel's directives
  */
 record SentinelReport(
@@ -35,6 +35,7 @@ record SentinelReport(
     long epoch,
     List<Reply> shards,
     List<Reply> processes,
+    List<Reply> members,
     Map<String, Reply> settings) {
   private static final int TIMEOUT_MS = 2000;
 
@@ -58,6 +59,7 @@ record SentinelReport(
           told.get("epoch") instanceof Reply.Number(long value) ? value : 0,
           told.getOrDefault("shards", new Reply.Nil()).items(),
           told.getOrDefault("processes", new Reply.Nil()).items(),
+          told.getOrDefault("members", new Reply.Nil()).items(),
           client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas").fields());
     } catch (IOException e) {
       return silent(sentinel, !ConnectionFailure.isSilence(e), String.valueOf(e.getMessage()));
@@ -65,7 +67,7 @@ record SentinelReport(
   }
 
   private static SentinelReport silent(Address sentinel, boolean isThere, String refusal) {
-    return new SentinelReport(sentinel, isThere, refusal, 0, List.of(), List.of(), Map.of());
+    return new SentinelReport(sentinel, isThere, refusal, 0, List.of(), List.of(), List.of(), Map.of());
   }
 
   boolean isReachable() {

@@ -4,6 +4,8 @@ import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.vedette.cluster.view.MemberView;
+import java.util.Optional;
 import io.vedette.cluster.NoSentinelReachableException;
 import io.vedette.cluster.PrivateFile;
 import io.vedette.cluster.ProcessRole;
@@ -54,12 +56,10 @@ class JoinIT {
             .orElseThrow();
     configure(contact);
     start();
-    awaitState("member");
+    assertThat(awaitState("member").zone()).isEqualTo("rack 9");
     allowReplicas(2);
     awaitCopy();
 
-    // The sentinel has to know it before, to know that it has left.
-    awaitState("member");
     end("TERM");
     awaitState("left");
     cluster.kill(contact);
@@ -73,6 +73,7 @@ class JoinIT {
         directory.resolve("node.conf"),
         List.of(
             "name " + NAME,
+            "availability-zone \"rack 9\"",
             "port-base " + port,
             "control-port " + (port + 1),
             "dir " + directory.resolve("data"),
@@ -98,17 +99,20 @@ class JoinIT {
     return ClusterView.look(ClusterInventory.of(cluster.sentinels(), cluster.state().access()));
   }
 
-  private void awaitState(String state) {
-    await(state)
+  private MemberView awaitState(String state) {
+    return await(state)
         .atMost(WAIT_TIMEOUT)
         .ignoreException(NoSentinelReachableException.class)
-        .until(
-            () -> {
-              ClusterView view = view();
-              return view.inventory().processes().stream()
-                  .filter(one -> one.name().equals(NAME))
-                  .anyMatch(one -> view.member(one).state().equals(state));
-            });
+        .until(this::member, member -> member.filter(it -> it.state().equals(state)).isPresent())
+        .orElseThrow();
+  }
+
+  private Optional<MemberView> member() {
+    ClusterView view = view();
+    return view.inventory().processes().stream()
+        .filter(one -> one.name().equals(NAME))
+        .findFirst()
+        .map(view::member);
   }
 
   /** The sentinel starts again meanwhile. */

@@ -24,6 +24,9 @@ public final class ControlDirectives {
   /** Members of a cluster, any of which tells where the sentinels are. */
   public static final Directive<List<String>> JOIN = Directive.texts("join").immutable();
 
+  /** A label that status reports show for the process. Placement does not use it. */
+  public static final Directive<String> ZONE = Directive.text("availability-zone", "").immutable();
+
   /** Control ports of nodes, sentinels and proxies where nobody has chosen others. */
   public static final List<Integer> USUAL_PORTS = List.of(17_000, 36_379, 16_379);
 

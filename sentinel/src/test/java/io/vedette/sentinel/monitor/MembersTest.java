@@ -1,0 +1,146 @@
+package io.vedette.sentinel.monitor;
+
+import static io.vedette.control.MemberState.JOINING;
+import static io.vedette.control.MemberState.LEFT;
+import static io.vedette.control.MemberState.MEMBER;
+import static io.vedette.control.MemberState.MISSING;
+import static io.vedette.control.MemberState.UNREACHABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.control.MemberAttributes;
+import io.vedette.control.MemberState;
+import io.vedette.control.MembershipEvent;
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.Role;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.effect.Effect;
+import io.vedette.sentinel.effect.Outbox;
+import io.vedette.sentinel.effect.SentinelEvent;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class MembersTest {
+  private final Members members = new Members();
+  private long nowMs;
+
+  private void heartbeat(int proxy, long incarnation) {
+    members.onAnnounce(
+        new Announce(
+            new Endpoint("h", proxy), "db", Role.PROXY, "p" + proxy, incarnation, "h", 6000 + proxy, 1, Topology.none().version()),
+        nowMs);
+    members.forgetRemoved(nowMs);
+  }
+
+  /** The incarnation is null for a process of the previous release. */
+  private void event(int proxy, long uid, Long incarnation, MemberState state) {
+    MemberAttributes attributes =
+        new MemberAttributes("p" + proxy, List.of(Role.PROXY), "", Optional.ofNullable(incarnation));
+    members.onEvent(
+        new MembershipEvent.Changed(new Endpoint("h", proxy), uid, attributes, "1", state), nowMs);
+    members.forgetRemoved(nowMs);
+  }
+
+  private KnownMember member() {
+    return members.membership(new Endpoint("h", 1)).orElseThrow();
+  }
+
+  @Test
+  void aProxyThatLeftIsForgottenDespiteLateHeartbeatsAndGossip() {
+    heartbeat(1, 10);
+    event(1, 7, 10L, MEMBER);
+    event(1, 7, 10L, LEFT);
+    assertThat(members.proxies()).isEmpty();
+    event(1, 7, 10L, UNREACHABLE);
+    event(1, 7, 10L, MISSING);
+    heartbeat(1, 10);
+    assertThat(members.proxies()).isEmpty();
+    assertThat(member().state()).isEqualTo(LEFT);
+  }
+
+  @Test
+  void eachProcessThatLeavesBeforeItHasJoinedIsForgotten() {
+    for (long incarnation = 10; incarnation < 13; incarnation++) {
+      heartbeat(1, incarnation);
+      assertThat(members.proxies()).hasSize(1);
+      event(1, 0, incarnation, LEFT);
+      assertThat(members.proxies()).isEmpty();
+    }
+  }
+
+  @Test
+  void lateEventsOfAnEarlierProcessDoNotAffectItsSuccessor() {
+    event(1, 7, 10L, MEMBER);
+    heartbeat(1, 11);
+    event(1, 7, 10L, LEFT);
+    assertThat(members.proxies()).singleElement().matches(it -> it.isFresh(nowMs));
+    assertThat(members.membership(members.proxy("p1").orElseThrow())).isEmpty();
+    event(1, 8, 11L, JOINING);
+    event(1, 7, 10L, MISSING);
+    assertThat(member().state()).isEqualTo(JOINING);
+  }
+
+  @Test
+  void aRestartedProcessOfThePreviousReleaseReturnsWithItsFirstHeartbeat() {
+    heartbeat(1, 10);
+    event(1, 7, null, MEMBER);
+    event(1, 7, null, LEFT);
+    assertThat(members.proxies()).isEmpty();
+    heartbeat(1, 11);
+    assertThat(members.proxies()).singleElement().matches(it -> it.isFresh(nowMs));
+  }
+
+  @Test
+  void aSilentProcessIsForgottenOnlyWhenItIsAlsoRemoved() {
+    for (int proxy = 1; proxy <= 2; proxy++) {
+      heartbeat(proxy, 10);
+      event(proxy, 7, 10L, MEMBER);
+    }
+    event(1, 7, 10L, MISSING);
+    assertThat(members.proxies()).hasSize(2);
+    nowMs += Members.FRESH_MS;
+    event(2, 7, 10L, UNREACHABLE);
+    assertThat(members.proxies()).extracting(it -> it.announce().name()).containsExactly("p2");
+  }
+
+  @Test
+  void theTimeOfAStateSurvivesRepeatedEventsButNotAReset() {
+    event(1, 7, 10L, MEMBER);
+    nowMs = 5;
+    event(1, 7, 10L, MEMBER);
+    assertThat(member().sinceMs()).isZero();
+    members.onEvent(new MembershipEvent.Reset(), nowMs);
+    assertThat(members.membership()).isEmpty();
+  }
+
+  @Test
+  void onlyTheOldestFormerMembersAreDropped() {
+    event(1, 7, 10L, MEMBER);
+    for (int proxy = 2; proxy <= Members.MAX_REMOVED + 2; proxy++) {
+      event(proxy, 7, 10L, MEMBER);
+      event(proxy, 7, 10L, MISSING);
+    }
+    assertThat(members.membership())
+        .hasSize(Members.MAX_REMOVED + 1)
+        .extracting(it -> it.control().port())
+        .contains(1)
+        .doesNotContain(2);
+  }
+
+  @Test
+  void clientsMoveAsSoonAsTheAdvertisedProxyLeaves() {
+    AdvertisedProxy advertised = new AdvertisedProxy("db");
+    Outbox out = new Outbox();
+    heartbeat(1, 10);
+    heartbeat(2, 20);
+    advertised.tick(members, nowMs, out);
+    event(1, 0, 10L, LEFT);
+    advertised.tick(members, nowMs, out);
+    event(2, 0, 20L, LEFT);
+    advertised.tick(members, nowMs, out);
+    assertThat(out.drain())
+        .containsExactly(new Effect.Emit(new SentinelEvent("+switch-master", "db h 6001 h 6002")));
+    assertThat(advertised.member(members)).get().matches(last -> !last.isFresh(nowMs));
+  }
+}
