@@ -19,6 +19,9 @@ import java.util.List;
  *
  * <p>It receives one write at a time and therefore never stashes messages. Akka replays stashed
  * messages recursively, so the stack would grow with the length of the queue.
+ *
+ * <p>Supervision: the journal retries a failed write. Any other failure stops this actor and its
+ * parent, {@link SentinelActor}, which must not vote without a ledger.
  */
 final class LedgerActor extends EventSourcedBehavior<LedgerActor.Write, LedgerEvent, LedgerState> {
   private static final int SNAPSHOT_EVERY = 100;
@@ -27,13 +30,13 @@ final class LedgerActor extends EventSourcedBehavior<LedgerActor.Write, LedgerEv
   /** Events to persist; {@link Written} follows. */
   record Write(List<LedgerEvent> events) {}
 
-  /** What the ledger has to say. */
+  /** A message from the ledger to its parent. */
   sealed interface Notice extends SentinelActor.Command {}
 
-  /** Everything that was ever written is read. */
+  /** The journal has been replayed. */
   record Recovered(LedgerState state) implements Notice {}
 
-  /** What was written cannot be read; the actor stops. */
+  /** The journal cannot be read. The actor stops. */
   record Unrecoverable(Throwable cause) implements Notice {}
 
   /** The last {@link Write} is on disk. */

@@ -1,7 +1,5 @@
 package io.vedette.sentinel;
 
-import java.util.ArrayList;
-import io.vedette.control.MembershipEvent;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.eventstream.EventStream;
@@ -9,8 +7,12 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import akka.pattern.StatusReply;
+import io.vedette.control.MembershipEvent;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerEvent;
@@ -18,11 +20,12 @@ import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.journal.JournalDiskEvent;
 import io.vedette.sentinel.view.SentinelViews;
+import io.vedette.sentinel.view.ViewSnapshot;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -33,6 +36,9 @@ import java.util.random.RandomGenerator;
  *
  * <p>This actor never waits for the disk. {@link LedgerActor} does the writing, and the core holds
  * back the messages that depend on a pending write.
+ *
+ * <p>Supervision: a failure stops the actor, and {@link SentinelGuardian} then exits the process. A
+ * restart must begin from the journal, with a new incarnation.
  */
 public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor.Command> {
   /** A message that this actor accepts. */
@@ -56,18 +62,18 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
 
   record LivenessConnectionRefused(Endpoint endpoint) implements Input {}
 
-  /** Applies a read-only query to the state and passes the result to a callback. */
-  record Look<T>(Function<SentinelViews, T> look, Consumer<T> answer) implements Input {
-    void perform(SentinelViews views) {
-      answer.accept(look.apply(views));
-    }
-  }
+  /** Requests a snapshot of the views, limited to one master if a name is given. */
+  record GetViews(Optional<String> master, ActorRef<SentinelViews> replyTo) implements Input {}
 
-  private record Troubled(JournalDiskEvent trouble) implements Input {}
+  /** Asks which nodes would be leaving if this one were removed, or why it cannot be removed. */
+  record PlanRemoval(String node, ActorRef<StatusReply<LeavingNodes>> replyTo) implements Input {}
 
-  record RequestFailover(String shard, Consumer<FailoverResult> answer) implements Input {}
+  private record DiskChanged(JournalDiskEvent event) implements Input {}
 
-  record Reshard(int shards, Consumer<Optional<String>> answer) implements Input {}
+  record RequestFailover(String shard, ActorRef<FailoverResult> replyTo) implements Input {}
+
+  /** Requests resharding. The reply is the reason for a rejection; empty if accepted. */
+  record Reshard(int shards, ActorRef<Optional<String>> replyTo) implements Input {}
 
   enum CancelReshard implements Input {
     INSTANCE
@@ -136,7 +142,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
         .tell(
             new EventStream.Subscribe<>(
                 JournalDiskEvent.class,
-                context.messageAdapter(JournalDiskEvent.class, Troubled::new)));
+                context.messageAdapter(JournalDiskEvent.class, DiskChanged::new)));
   }
 
   /**
@@ -205,14 +211,20 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
           perform(core.onLivenessConnectionClosed(copy, nowMs));
       case LivenessConnectionRefused(Endpoint copy) ->
           perform(core.onLivenessConnectionRefused(copy, nowMs));
-      case Troubled(JournalDiskEvent(String reason)) -> perform(core.onDiskTrouble(reason, nowMs));
-      case Look<?> look -> look.perform(core.views(nowMs));
-      case RequestFailover(String shard, Consumer<FailoverResult> answer) -> {
-        answer.accept(core.requestFailover(shard, nowMs));
+      case DiskChanged(JournalDiskEvent(String reason)) ->
+          perform(core.onDiskTrouble(reason, nowMs));
+      case GetViews(Optional<String> master, ActorRef<SentinelViews> replyTo) ->
+          replyTo.tell(
+              ViewSnapshot.of(
+                  core.views(nowMs), master.map(List::of).orElseGet(this::masterNames)));
+      case PlanRemoval(String node, ActorRef<StatusReply<LeavingNodes>> replyTo) ->
+          replyTo.tell(planRemoval(node, nowMs));
+      case RequestFailover(String shard, ActorRef<FailoverResult> replyTo) -> {
+        replyTo.tell(core.requestFailover(shard, nowMs));
         perform(core.tick(nowMs));
       }
-      case Reshard(int shards, Consumer<Optional<String>> answer) -> {
-        answer.accept(core.requestReshard(shards, nowMs));
+      case Reshard(int shards, ActorRef<Optional<String>> replyTo) -> {
+        replyTo.tell(core.requestReshard(shards, nowMs));
         perform(core.tick(nowMs));
       }
       case CancelReshard _ -> {
@@ -222,6 +234,21 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
       case SpreadCopies _ -> core.spreadCopies(nowMs);
       case Settings(Map<String, String> settings) -> core.onSettings(settings);
       case Reconnect(List<String> shards) -> reconnect(shards, nowMs);
+    }
+  }
+
+  private List<String> masterNames() {
+    List<String> names = new ArrayList<>();
+    core.ledger().committed().shards().stream().map(Shard::name).forEach(names::add);
+    names.add(config.database());
+    return names;
+  }
+
+  private StatusReply<LeavingNodes> planRemoval(String node, long nowMs) {
+    try {
+      return StatusReply.success(core.views(nowMs).leavingWith(node));
+    } catch (IllegalArgumentException e) {
+      return StatusReply.error(e.getMessage());
     }
   }
 

@@ -3,27 +3,35 @@ package io.vedette.sentinel;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.AskPattern;
+import akka.japi.function.Function;
+import akka.pattern.StatusReply;
 import io.netty.channel.EventLoop;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.sentinel.api.CopyQuery;
 import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.transport.Transport;
 import java.io.ByteArrayOutputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import org.slf4j.LoggerFactory;
 
 /**
  * Forwards API requests and {@link LivenessConnection} events to {@link SentinelActor}.
  * Thread-safe.
  */
 final class SentinelControlAdapter implements SentinelControl, LivenessConnection.Listener {
+  /** The actor answers every request while it runs, so this only has to outlast a pause. */
+  private static final Duration ASK_TIMEOUT = Duration.ofHours(1);
+
   private final ActorRef<SentinelActor.Command> sentinel;
   private final ActorSystem<?> system;
   private final ControlTransport wire;
@@ -73,18 +81,41 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   }
 
   @Override
-  public <T> void query(Function<SentinelViews, T> look, Consumer<T> answer) {
-    sentinel.tell(new SentinelActor.Look<>(look, answer));
+  public void snapshot(Optional<String> master, Consumer<SentinelViews> answer) {
+    ask(replyTo -> new SentinelActor.GetViews(master, replyTo), answer);
+  }
+
+  @Override
+  public void planRemoval(String node, Consumer<LeavingNodes> accepted, Consumer<String> rejected) {
+    this.<StatusReply<LeavingNodes>>ask(
+        replyTo -> new SentinelActor.PlanRemoval(node, replyTo),
+        reply -> {
+          if (reply.isSuccess()) {
+            accepted.accept(reply.getValue());
+          } else {
+            rejected.accept(reply.getError().getMessage());
+          }
+        });
   }
 
   @Override
   public void failover(String shard, Consumer<FailoverResult> answer) {
-    sentinel.tell(new SentinelActor.RequestFailover(shard, answer));
+    ask(replyTo -> new SentinelActor.RequestFailover(shard, replyTo), answer);
   }
 
   @Override
   public void reshard(int shards, Consumer<Optional<String>> answer) {
-    sentinel.tell(new SentinelActor.Reshard(shards, answer));
+    ask(replyTo -> new SentinelActor.Reshard(shards, replyTo), answer);
+  }
+
+  private <T> void ask(Function<ActorRef<T>, SentinelActor.Command> request, Consumer<T> answer) {
+    AskPattern.ask(sentinel, request, ASK_TIMEOUT, system.scheduler())
+        .thenAcceptAsync(answer, loop)
+        .exceptionally(
+            failure -> {
+              LoggerFactory.getLogger("Sentinel").warn("Cannot answer a request", failure);
+              return null;
+            });
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.vedette.sentinel;
 
-import io.vedette.control.message.Role;
 import io.vedette.control.MembershipEvent;
 import io.vedette.control.message.Accepted;
 import io.vedette.control.message.Announce;
@@ -11,6 +10,7 @@ import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Propose;
 import io.vedette.control.message.RequestVote;
+import io.vedette.control.message.Role;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.message.Vote;
@@ -43,7 +43,6 @@ import io.vedette.sentinel.placement.MasterRebalancer;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.sentinel.placement.SlotRebalancer;
 import io.vedette.sentinel.view.CoreViews;
-import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -282,7 +281,7 @@ public final class SentinelCore {
     return ledger.state();
   }
 
-  public SentinelViews views(long nowMs) {
+  public CoreViews views(long nowMs) {
     return new CoreViews(
         config,
         ledger,

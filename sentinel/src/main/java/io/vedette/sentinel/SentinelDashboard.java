@@ -93,8 +93,7 @@ final class SentinelDashboard implements DashboardSource {
   @Override
   public CompletionStage<String> stats(DashboardViewer viewer) {
     record Seen(Map<String, Object> stats, Map<String, Endpoint> nodes) {}
-    return SentinelRoutes.look(
-            control, views -> new Seen(ClusterStatsJson.of(views), nodes(views)))
+    return SentinelRoutes.look(control, views -> new Seen(ClusterStatsJson.of(views), nodes(views)))
         .thenCompose(
             seen ->
                 use.look(seen.nodes())

@@ -1,6 +1,5 @@
 package io.vedette.sentinel;
 
-import io.vedette.control.wire.ControlDirectives;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
@@ -16,6 +15,7 @@ import io.vedette.control.LoopDispatchers;
 import io.vedette.control.MembershipAdapter;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToSentinel;
+import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.http.WebRoutes;
 import io.vedette.protocol.topology.Endpoint;
@@ -121,16 +121,16 @@ final class SentinelGuardian {
         settings.get(SentinelSettings.SENTINELS).stream().map(Endpoint::parse).toList();
     MembershipAdapter membership =
         MembershipAdapter.join(
-            system, wire, config.name(), List.of(Role.SENTINEL), settings.get(ControlDirectives.ZONE), sentinels);
+            system,
+            wire,
+            config.name(),
+            List.of(Role.SENTINEL),
+            settings.get(ControlDirectives.ZONE),
+            sentinels);
     membership.subscribe(event -> sentinel.tell(new SentinelActor.MembershipChanged(event)));
     SentinelControlAdapter control =
         new SentinelControlAdapter(
-            sentinel,
-            system,
-            wire,
-            loop,
-            transport,
-            settings.get(SentinelSettings.AUTH_PASS));
+            sentinel, system, wire, loop, transport, settings.get(SentinelSettings.AUTH_PASS));
     SentinelPort port =
         new SentinelPort(
             loop,

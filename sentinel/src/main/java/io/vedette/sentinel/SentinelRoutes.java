@@ -52,7 +52,7 @@ final class SentinelRoutes {
                                     .toList())));
   }
 
-  /** The answer comes on the sentinel's thread, and is worked on elsewhere. */
+  /** Queries a snapshot. Dependent stages do not run on the API's event loop. */
   static <T> CompletableFuture<T> look(
       SentinelControl control, Function<SentinelViews, T> question) {
     CompletableFuture<T> answer = new CompletableFuture<>();

@@ -51,7 +51,10 @@ public final class CopyDirectives {
       all.add(isNode ? directive : directive.noOp("a standalone server has no cluster clients"));
     }
     Directive<String> zone = ControlDirectives.ZONE;
-    all.add(isNode ? zone : Directive.text(zone.name(), "").noOp("a standalone server is not a cluster member"));
+    all.add(
+        isNode
+            ? zone
+            : Directive.text(zone.name(), "").noOp("a standalone server is not a cluster member"));
     all.addAll(more);
     return Directives.of(all).alsoNamed(NewerDirectives.NAMES);
   }

@@ -1,6 +1,5 @@
 package io.vedette.node.process;
 
-import io.vedette.control.wire.ControlDirectives;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -18,6 +17,7 @@ import io.vedette.control.SentinelDiscovery;
 import io.vedette.control.SharedConfiguration;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.WireMessage;
+import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.JoinQuery;
 import io.vedette.control.wire.LwwStore;
@@ -152,9 +152,7 @@ public final class NodeProcess {
         system,
         controlTransport,
         identity.name(),
-        proxy.isPresent()
-            ? List.of(Role.NODE, Role.PROXY)
-            : List.of(Role.NODE),
+        proxy.isPresent() ? List.of(Role.NODE, Role.PROXY) : List.of(Role.NODE),
         config.get(ControlDirectives.ZONE),
         sentinels);
     end.installHooks(

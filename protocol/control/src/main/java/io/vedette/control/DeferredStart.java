@@ -2,9 +2,9 @@ package io.vedette.control;
 
 /**
  * Delays non-urgent work that takes seconds of CPU time until the machine has an idle CPU, for at
- * most {@link #MAX_DELAY_MS} milliseconds. Right after startup the CPUs are busy loading data, syncing
- * replicas, accepting clients and starting other processes. Does no I/O; all times come from one
- * monotonic clock.
+ * most {@link #MAX_DELAY_MS} milliseconds. Right after startup the CPUs are busy loading data,
+ * syncing replicas, accepting clients and starting other processes. Does no I/O; all times come
+ * from one monotonic clock.
  */
 final class DeferredStart {
   static final int MAX_DELAY_MS = 60_000;

@@ -80,8 +80,8 @@ final class MemberSystemAdapter {
   }
 
   /**
-   * Returns an unused loopback address. It avoids 127.0.0.1, where an outgoing connection could take
-   * the port before Akka binds it.
+   * Returns an unused loopback address. It avoids 127.0.0.1, where an outgoing connection could
+   * take the port before Akka binds it.
    */
   private static InetSocketAddress freeLoopback() throws IOException {
     ThreadLocalRandom random = ThreadLocalRandom.current();

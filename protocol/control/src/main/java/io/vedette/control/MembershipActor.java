@@ -67,7 +67,8 @@ final class MembershipActor extends AbstractOnMessageBehavior<MembershipActor.Co
     this.timers = timers;
     this.subscriber = subscriber;
     cluster = Cluster.get(context.getSystem());
-    clusterDaemon = context.getSystem().classicSystem().actorSelection("/system/cluster/core/daemon");
+    clusterDaemon =
+        context.getSystem().classicSystem().actorSelection("/system/cluster/core/daemon");
     cluster
         .subscriptions()
         .tell(

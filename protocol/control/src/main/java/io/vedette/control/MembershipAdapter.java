@@ -57,7 +57,9 @@ public final class MembershipAdapter {
   private final List<Endpoint> sentinels;
   private final ScheduledExecutorService thread =
       new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().daemon().name("membership").factory(), new ThreadPoolExecutor.DiscardPolicy());
+          1,
+          Thread.ofPlatform().daemon().name("membership").factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
 
   private volatile Consumer<MembershipEvent> subscriber = _ -> {};
 
@@ -70,7 +72,8 @@ public final class MembershipAdapter {
   private boolean wasMember;
   private long queriedMs;
 
-  private MembershipAdapter(ControlTransport wire, MemberAttributes self, List<Endpoint> sentinels) {
+  private MembershipAdapter(
+      ControlTransport wire, MemberAttributes self, List<Endpoint> sentinels) {
     this.wire = wire;
     this.self = self;
     this.sentinels = List.copyOf(sentinels);
@@ -90,7 +93,8 @@ public final class MembershipAdapter {
       List<Role> roles,
       String zone,
       List<Endpoint> sentinels) {
-    MemberAttributes self = new MemberAttributes(name, roles, zone, Optional.of(wire.incarnation()));
+    MemberAttributes self =
+        new MemberAttributes(name, roles, zone, Optional.of(wire.incarnation()));
     MembershipAdapter membership = new MembershipAdapter(wire, self, sentinels);
     String addresses = sentinels.stream().map(Endpoint::toString).collect(Collectors.joining(" "));
     wire.queries().answer(SentinelDiscovery.SUBJECT, _ -> completedFuture(addresses));
@@ -166,7 +170,8 @@ public final class MembershipAdapter {
         stopToRejoin();
       }
       if (system.isEmpty()) {
-        system = Optional.of(MemberSystemAdapter.start(wire, self, event -> subscriber.accept(event)));
+        system =
+            Optional.of(MemberSystemAdapter.start(wire, self, event -> subscriber.accept(event)));
         plan = new JoinPlan(wire.control(), sentinels, nowMs());
       }
       MemberSystemAdapter member = system.get();
@@ -218,7 +223,8 @@ public final class MembershipAdapter {
       MemberAttributes attributes =
           MemberAttributes.fromClusterRoles(
               fields.stream().skip(2).map(field -> URLDecoder.decode(field, UTF_8)).toList());
-      subscriber.accept(new MembershipEvent.Changed(control, uid, attributes, "", MemberState.LEFT));
+      subscriber.accept(
+          new MembershipEvent.Changed(control, uid, attributes, "", MemberState.LEFT));
       member.ifPresent(local -> local.down(control, uid));
     }
     return member
@@ -243,7 +249,8 @@ public final class MembershipAdapter {
       case Step.Join(Endpoint through) -> member.join(through);
       case Step.Rejoin() -> stopToRejoin();
     }
-    schedule(isMember || plan.isOverdue(nowMs()) ? CHECK_INTERVAL_MS : JOIN_INTERVAL_MS, this::check);
+    schedule(
+        isMember || plan.isOverdue(nowMs()) ? CHECK_INTERVAL_MS : JOIN_INTERVAL_MS, this::check);
   }
 
   private void stopToRejoin() {

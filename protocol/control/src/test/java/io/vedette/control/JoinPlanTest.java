@@ -1,9 +1,9 @@
 package io.vedette.control;
 
-import static io.vedette.control.JoinPlan.Answer.NOT_JOINED;
-import static io.vedette.control.JoinPlan.Answer.INCLUDED;
-import static io.vedette.control.JoinPlan.Answer.NO_ANSWER;
 import static io.vedette.control.JoinPlan.Answer.EXCLUDED;
+import static io.vedette.control.JoinPlan.Answer.INCLUDED;
+import static io.vedette.control.JoinPlan.Answer.NOT_JOINED;
+import static io.vedette.control.JoinPlan.Answer.NO_ANSWER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.JoinPlan.Step;
@@ -28,8 +28,10 @@ class JoinPlanTest {
     assertThat(plan(ONE).next(false, List.of(NO_ANSWER, NOT_JOINED, NO_ANSWER), 1)).isEqualTo(WAIT);
     assertThat(plan(ONE).next(false, List.of(NO_ANSWER, NOT_JOINED, NOT_JOINED), 1))
         .isEqualTo(new Step.Join(ONE));
-    assertThat(plan(TWO).next(false, List.of(NOT_JOINED, NO_ANSWER, NOT_JOINED), 1)).isEqualTo(WAIT);
-    assertThat(plan(NODE).next(false, List.of(NOT_JOINED, NOT_JOINED, NOT_JOINED), 1)).isEqualTo(WAIT);
+    assertThat(plan(TWO).next(false, List.of(NOT_JOINED, NO_ANSWER, NOT_JOINED), 1))
+        .isEqualTo(WAIT);
+    assertThat(plan(NODE).next(false, List.of(NOT_JOINED, NOT_JOINED, NOT_JOINED), 1))
+        .isEqualTo(WAIT);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +12,28 @@ import java.util.function.Function;
 /**
  * The API's interface to the sentinel.
  *
- * <p>Methods can be called from any thread. Callbacks run on the sentinel's thread and must not
+ * <p>Methods can be called from any thread. Callbacks run on the API's event loop and must not
  * block it.
  */
 public interface SentinelControl {
 
-  /** Lets a function look at the newest state, and hands on what it makes of it. */
-  <T> void query(Function<SentinelViews, T> look, Consumer<T> answer);
+  /** Applies a function to a snapshot of the current state, and passes the result to a callback. */
+  default <T> void query(Function<SentinelViews, T> read, Consumer<T> answer) {
+    snapshot(Optional.empty(), views -> answer.accept(read.apply(views)));
+  }
+
+  /**
+   * Takes a snapshot of the current state. Naming one master omits the others, which is cheaper.
+   */
+  void snapshot(Optional<String> master, Consumer<SentinelViews> answer);
+
+  /**
+   * Checks whether a node can be removed.
+   *
+   * @param accepted receives the leaving nodes, including this one
+   * @param rejected receives the error reply
+   */
+  void planRemoval(String node, Consumer<LeavingNodes> accepted, Consumer<String> rejected);
 
   /** Starts a planned failover of a shard. */
   void failover(String shard, Consumer<FailoverResult> answer);

@@ -72,9 +72,14 @@ final class SentinelSubcommands {
     ViewReply.send(context.control(), session, writer);
   }
 
+  private void view(SentinelSession session, String master, ViewReply.Writer writer) {
+    ViewReply.send(context.control(), session, Optional.of(master), writer);
+  }
+
   private void getMasterAddress(SentinelSession session, String[] args, ReplyBuffer ignored) {
     view(
         session,
+        args[2],
         (views, out) -> {
           Optional<Endpoint> address = views.masterAddress(args[2]);
           if (address.isEmpty()) {
@@ -94,6 +99,7 @@ final class SentinelSubcommands {
   private void master(SentinelSession session, String[] args, ReplyBuffer ignored) {
     view(
         session,
+        args[2],
         (views, out) ->
             views
                 .master(args[2])
@@ -105,6 +111,7 @@ final class SentinelSubcommands {
   private void replicas(SentinelSession session, String[] args, ReplyBuffer ignored) {
     view(
         session,
+        args[2],
         (views, out) ->
             views
                 .replicas(args[2])
@@ -116,6 +123,7 @@ final class SentinelSubcommands {
   private void sentinels(SentinelSession session, String[] args, ReplyBuffer ignored) {
     view(
         session,
+        args[2],
         (views, out) ->
             views
                 .sentinels(args[2])
@@ -127,6 +135,7 @@ final class SentinelSubcommands {
   private void checkQuorum(SentinelSession session, String[] args, ReplyBuffer ignored) {
     view(
         session,
+        args[2],
         (views, out) -> {
           String verdict = views.checkQuorum(args[2]).orElse(ViewReply.UNKNOWN_MASTER);
           if (verdict.startsWith("OK")) {
@@ -184,20 +193,13 @@ final class SentinelSubcommands {
     session.defer();
     context
         .control()
-        .query(
-            views -> {
-              try {
-                return "+" + views.leavingWith(args[2]);
-              } catch (IllegalArgumentException e) {
-                return "-" + e.getMessage();
-              }
+        .planRemoval(
+            args[2],
+            leaving -> {
+              context.control().broadcastSetting(LeavingNodes.SETTING, leaving.toString());
+              session.wire.answer(reply("+OK"));
             },
-            found -> {
-              if (found.charAt(0) == '+') {
-                context.control().broadcastSetting(LeavingNodes.SETTING, found.substring(1));
-              }
-              session.wire.answer(reply(found.charAt(0) == '+' ? "+OK" : found));
-            });
+            reason -> session.wire.answer(reply("-" + reason)));
   }
 
   private void spread(SentinelSession session, String[] args, ReplyBuffer out) {

@@ -1,12 +1,12 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.control.message.CopyWeight;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
@@ -19,20 +19,20 @@ import java.util.Optional;
  * and the known processes.
  *
  * <p>The reply is a map of {@code epoch}, {@code revision}, {@code shards}, {@code processes},
- * {@code moves}, {@code disk} and {@code members}. {@code disk} is {@code ok} or the reason why this sentinel cannot
- * vote. Maps are flat arrays in RESP2.
+ * {@code moves}, {@code disk} and {@code members}. {@code disk} is {@code ok} or the reason why
+ * this sentinel cannot vote. Maps are flat arrays in RESP2.
  *
  * <ul>
  *   <li>A shard has {@code name slots epoch master replicas bytes commands-per-second}. The last
  *       two are -1 until the master reports them. Each copy is a map of {@code node ip port
  *       control}.
  *   <li>A process has {@code role name pid ip port control alive silent-ms release membership
- *       membership-ms zone}. {@code alive} means that this sentinel receives its messages, and {@code
- *       silent-ms} is how long it has not answered this sentinel. {@code membership} is its
- *       {@linkplain io.vedette.control.MemberState membership state}, and {@code membership-ms} tells how long
- *       it has had that state.
- *   <li>A current or former member has {@code roles name control release membership
- *       membership-ms zone}.
+ *       membership-ms zone}. {@code alive} means that this sentinel receives its messages, and
+ *       {@code silent-ms} is how long it has not answered this sentinel. {@code membership} is its
+ *       {@linkplain io.vedette.control.MemberState membership state}, and {@code membership-ms}
+ *       tells how long it has had that state.
+ *   <li>A current or former member has {@code roles name control release membership membership-ms
+ *       zone}.
  *   <li>A slot migration has {@code slots from to phase keys expected-keys trouble}.
  * </ul>
  */

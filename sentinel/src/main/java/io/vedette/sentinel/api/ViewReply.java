@@ -4,8 +4,9 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 
-/** Builds a reply from the sentinel's state, on the sentinel's thread. */
+/** Builds a reply from a snapshot of the sentinel's state. */
 final class ViewReply {
   static final String UNKNOWN_MASTER = "ERR No such master with that name";
 
@@ -19,16 +20,22 @@ final class ViewReply {
 
   /** Lets the client wait until the sentinel has written its reply. */
   static void send(SentinelControl control, SentinelSession session, Writer writer) {
+    send(control, session, Optional.empty(), writer);
+  }
+
+  /** Sends a reply from a snapshot that is limited to one master, if a name is given. */
+  static void send(
+      SentinelControl control, SentinelSession session, Optional<String> master, Writer writer) {
     int protocol = session.protocol();
     session.defer();
-    control.query(
+    control.snapshot(
+        master,
         views -> {
           ReplyBuffer out = new ReplyBuffer();
           out.protocol(protocol);
           writer.write(views, out);
-          return out.toByteArray();
-        },
-        session.wire::answer);
+          session.wire.answer(out.toByteArray());
+        });
   }
 
   /** A state: a flat array in RESP2, a map in RESP3; all values are bulk strings. */

@@ -1,10 +1,10 @@
 package io.vedette.sentinel.dashboard;
 
-import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.metrics.SentinelMetrics;
+import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.view.CopyView;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
@@ -17,9 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Builds the JSON description of the cluster for the dashboard. Must run on the sentinel's thread.
- */
+/** Builds the JSON description of the cluster for the dashboard. */
 public final class ClusterStatsJson {
   private final SentinelViews views;
   private final List<String> troubles = new ArrayList<>();

@@ -1,11 +1,14 @@
 package io.vedette.sentinel.redis;
 
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.logging.LogLevel;
 import io.vedette.runtime.logging.ServerLog;
 import io.vedette.runtime.service.ServiceDirectives;
+import io.vedette.sentinel.api.RedisSentinelBackend.Figures;
+import io.vedette.sentinel.redis.core.RedisReply;
 import io.vedette.sentinel.redis.core.RedisSentinelCore;
 import io.vedette.sentinel.redis.core.RedisSentinelEffect;
 import java.io.IOException;
@@ -14,26 +17,58 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a {@link RedisSentinelCore}: delivers its inputs and executes its effects. */
+/**
+ * Runs a {@link RedisSentinelCore}: delivers its inputs and executes its effects.
+ *
+ * <p>Supervision: this is the guardian of its actor system. A failure stops the system, so that the
+ * sentinel does not vote from a partly updated state.
+ */
 final class RedisSentinelActor {
-  /** Something for the watch to know or to answer, with the time that it is. */
-  record Input(Task task) {}
+  /** A message that this actor accepts. */
+  sealed interface Command {}
 
-  @FunctionalInterface
-  interface Task {
-    void run(RedisSentinelActor actor, long nowMs);
-  }
+  private record Tick() implements Command {}
+
+  record LinkConnected(long link, String localHost) implements Command {}
+
+  record LinkClosed(long link) implements Command {}
+
+  record LinkRefused(long link) implements Command {}
+
+  record LinkReplied(long link, RedisReply reply) implements Command {}
+
+  record HelloReceived(String hello) implements Command {}
+
+  /**
+   * The result of a DNS lookup.
+   *
+   * @param address null if the lookup failed
+   * @param waiting the subcommand that needs the address
+   */
+  record HostResolved(String host, String address, Optional<Subcommand> waiting)
+      implements Command {}
+
+  /** Runs a SENTINEL subcommand. The reply is encoded in the given RESP version. */
+  record Subcommand(List<String> args, int protocol, ActorRef<byte[]> replyTo) implements Command {}
+
+  /** The users have changed and must be saved. */
+  record UsersChanged() implements Command {}
+
+  record GetMasterNames(ActorRef<List<String>> replyTo) implements Command {}
+
+  record GetStats(ActorRef<Figures> replyTo) implements Command {}
 
   private static final Logger LOG = LoggerFactory.getLogger("Sentinel");
   private static final Duration TICK = Duration.ofMillis(40);
   private static final int CRASH_STATUS = 99;
 
-  final RedisSentinelCore sentinelCore;
-  final NotificationScripts scripts;
+  private final RedisSentinelCore sentinelCore;
+  private final NotificationScripts scripts;
   private final StateFile file;
   private final RedisSentinelAdapter outside;
   private final Map<Long, ServerLinkAdapter> links = new HashMap<>();
@@ -54,54 +89,80 @@ final class RedisSentinelActor {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  Behavior<Input> behavior() {
+  Behavior<Command> behavior() {
     return Behaviors.withTimers(
         timers -> {
-          timers.startTimerWithFixedDelay(
-              new Input(
-                  (self, nowMs) -> {
-                    self.sentinelCore.tick(nowMs);
-                    self.scripts.tick(nowMs);
-                  }),
-              TICK);
-          return Behaviors.receive(Input.class)
-              .onMessage(
-                  Input.class,
-                  input -> {
-                    input.task.run(this, nowMs());
-                    obey();
-                    return Behaviors.same();
-                  })
-              .build();
+          timers.startTimerWithFixedDelay(new Tick(), TICK);
+          return Behaviors.receiveMessage(
+              message -> {
+                onMessage(message, nowMs());
+                performEffects();
+                return Behaviors.same();
+              });
         });
   }
 
-  /** Answers SENTINEL once all that the answer rests on is done. */
-  byte[] answer(List<String> args, int protocol, long nowMs) {
+  private void onMessage(Command message, long nowMs) {
+    switch (message) {
+      case Tick _ -> {
+        sentinelCore.tick(nowMs);
+        scripts.tick(nowMs);
+      }
+      case LinkConnected(long link, String host) -> sentinelCore.onConnected(link, host, nowMs);
+      case LinkClosed(long link) -> sentinelCore.closed(link, nowMs);
+      case LinkRefused(long link) -> sentinelCore.refused(link, nowMs);
+      case LinkReplied replied -> sentinelCore.onReply(replied.link(), replied.reply(), nowMs);
+      case HelloReceived(String hello) -> sentinelCore.onHello(hello, nowMs);
+      case HostResolved(String host, String address, Optional<Subcommand> waiting) -> {
+        sentinelCore.onResolved(host, address, nowMs);
+        waiting.ifPresent(command -> reply(command, nowMs));
+      }
+      case Subcommand command ->
+          sentinelCore
+              .hostNeededBy(command.args())
+              .ifPresentOrElse(
+                  host -> outside.lookUp(host, Optional.of(command)), () -> reply(command, nowMs));
+      case UsersChanged _ -> saveUsers(outside.takeUnsavedUsers());
+      case GetMasterNames query -> query.replyTo().tell(List.copyOf(sentinelCore.names()));
+      case GetStats query -> query.replyTo().tell(stats(nowMs));
+    }
+  }
+
+  private Figures stats(long nowMs) {
+    return new Figures(
+        sentinelCore.infoLines(),
+        sentinelCore.tiltMs(nowMs),
+        scripts.running(),
+        scripts.queued(),
+        sentinelCore.crashFlags());
+  }
+
+  /** Runs a SENTINEL subcommand, and replies after its effects, such as a save, are complete. */
+  private void reply(Subcommand command, long nowMs) {
+    List<String> args = command.args();
     ReplyBuffer out = new ReplyBuffer();
-    out.protocol(protocol);
+    out.protocol(command.protocol());
     if (args.get(1).equalsIgnoreCase("pending-scripts")) {
       scripts.describe(nowMs, out);
     } else {
       sentinelCore.answer(args, nowMs, out);
     }
-    if (!obey()) {
+    if (!performEffects()) {
       out.clear();
       out.error("ERR Failed to save config file. Check server logs.");
     }
-    return out.toByteArray();
+    command.replyTo().tell(out.toByteArray());
   }
 
-  /** Keeps the users as they are now. */
-  void saveUsers(List<String> lines) {
+  private void saveUsers(List<String> lines) {
     file.change(RedisSentinelSettings.USER, lines);
     save();
   }
 
-  /** False if the state was to be saved, and is not. */
-  private boolean obey() {
+  /** Executes the pending effects, and returns false if a required save failed. */
+  private boolean performEffects() {
     List<RedisSentinelEffect> effects = sentinelCore.drainEffects();
-    effects.forEach(this::carryOut);
+    effects.forEach(this::perform);
     return isSaved || effects.stream().noneMatch(RedisSentinelEffect.Save.class::isInstance);
   }
 
@@ -124,7 +185,7 @@ final class RedisSentinelActor {
     sentinelCore.onSaved(isSaved);
   }
 
-  private void carryOut(RedisSentinelEffect effect) {
+  private void perform(RedisSentinelEffect effect) {
     switch (effect) {
       case RedisSentinelEffect.Connect connect -> {
         ServerLinkAdapter link = outside.link(connect);
@@ -148,7 +209,7 @@ final class RedisSentinelActor {
           LOG.info("{} {}", channel, text);
         }
       }
-      case RedisSentinelEffect.LookUp(String host) -> outside.lookUp(host, (actor, nowMs) -> {});
+      case RedisSentinelEffect.LookUp(String host) -> outside.lookUp(host, Optional.empty());
       case RedisSentinelEffect.Log(LogLevel level) -> {
         ServerLog.level(level);
         String name = ServiceDirectives.LOGLEVEL.name();

@@ -1,16 +1,27 @@
 package io.vedette.sentinel.redis;
 
 import akka.actor.CoordinatedShutdown;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.AskPattern;
+import akka.japi.function.Function;
 import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
 import io.vedette.sentinel.api.ApiIdentity;
 import io.vedette.sentinel.api.RedisSentinelBackend;
 import io.vedette.sentinel.api.SentinelPort;
+import io.vedette.sentinel.redis.RedisSentinelActor.GetMasterNames;
+import io.vedette.sentinel.redis.RedisSentinelActor.GetStats;
+import io.vedette.sentinel.redis.RedisSentinelActor.HelloReceived;
+import io.vedette.sentinel.redis.RedisSentinelActor.HostResolved;
+import io.vedette.sentinel.redis.RedisSentinelActor.Subcommand;
+import io.vedette.sentinel.redis.RedisSentinelActor.UsersChanged;
 import io.vedette.sentinel.redis.core.RedisSentinelEffect;
 import io.vedette.transport.Transport;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -20,10 +31,13 @@ import java.util.function.Consumer;
  * Clients that connect before the actor has started wait for it.
  */
 final class RedisSentinelAdapter implements RedisSentinelBackend {
+  /** The actor answers every request while it runs, so this only has to outlast a pause. */
+  private static final Duration ASK_TIMEOUT = Duration.ofHours(1);
+
   final SentinelPort port;
   private final EventLoop loop;
   private final String clientName;
-  private final CompletableFuture<ActorSystem<RedisSentinelActor.Input>> system =
+  private final CompletableFuture<ActorSystem<RedisSentinelActor.Command>> system =
       new CompletableFuture<>();
   private final AtomicReference<List<String>> unsavedUsers = new AtomicReference<>();
 
@@ -40,31 +54,33 @@ final class RedisSentinelAdapter implements RedisSentinelBackend {
             System::currentTimeMillis);
   }
 
-  /** The watch runs there. */
-  void attach(ActorSystem<RedisSentinelActor.Input> running) {
+  /** Connects this adapter to the running actor. */
+  void attach(ActorSystem<RedisSentinelActor.Command> running) {
     system.complete(running);
   }
 
-  private void tell(RedisSentinelActor.Task task) {
-    system.thenAccept(running -> running.tell(new RedisSentinelActor.Input(task)));
+  private void tell(RedisSentinelActor.Command message) {
+    system.thenAccept(running -> running.tell(message));
+  }
+
+  private <T> void ask(
+      Function<ActorRef<T>, RedisSentinelActor.Command> request, Consumer<T> answer) {
+    system
+        .thenCompose(running -> AskPattern.ask(running, request, ASK_TIMEOUT, running.scheduler()))
+        .thenAccept(answer);
   }
 
   ServerLinkAdapter link(RedisSentinelEffect.Connect effect) {
-    // What a connection brings must stay in order, which tasks that wait do not.
-    system.join();
-    return new ServerLinkAdapter(
-        loop,
-        effect,
-        clientName,
-        task -> tell((actor, nowMs) -> task.accept(actor.sentinelCore, nowMs)));
+    // Connection events must stay in order, which tell() does not guarantee during startup.
+    return new ServerLinkAdapter(loop, effect, clientName, system.join());
   }
 
   void publish(String channel, String message) {
     port.publish(channel, message);
   }
 
-  /** Tells the watch the address that connections to a host go to, and goes on with a task. */
-  void lookUp(String host, RedisSentinelActor.Task then) {
+  /** Resolves a host name and sends the result to the actor. */
+  void lookUp(String host, Optional<Subcommand> waiting) {
     Transport.NIO
         .connector(loop)
         .config()
@@ -77,56 +93,41 @@ final class RedisSentinelAdapter implements RedisSentinelBackend {
                   done.getNow() instanceof InetSocketAddress found
                       ? NetUtil.toAddressString(found.getAddress())
                       : null;
-              tell(
-                  (actor, nowMs) -> {
-                    actor.sentinelCore.onResolved(host, address, nowMs);
-                    then.run(actor, nowMs);
-                  });
+              tell(new HostResolved(host, address, waiting));
             });
   }
 
   @Override
   public void executeSubcommand(List<String> args, int protocol, Consumer<byte[]> answer) {
-    RedisSentinelActor.Task reply =
-        (actor, nowMs) -> answer.accept(actor.answer(args, protocol, nowMs));
-    tell(
-        (actor, nowMs) ->
-            actor
-                .sentinelCore
-                .hostNeededBy(args)
-                .ifPresentOrElse(host -> lookUp(host, reply), () -> reply.run(actor, nowMs)));
+    ask(replyTo -> new Subcommand(args, protocol, replyTo), answer);
   }
 
   @Override
   public void onUsersChanged(List<String> lines) {
-    // Only the newest wait, however many changes come while the disk is busy.
+    // Only the newest version is kept, however many changes arrive while the disk is busy.
     if (unsavedUsers.getAndSet(lines) == null) {
-      tell((actor, nowMs) -> actor.saveUsers(unsavedUsers.getAndSet(null)));
+      tell(new UsersChanged());
     }
+  }
+
+  List<String> takeUnsavedUsers() {
+    return unsavedUsers.getAndSet(null);
   }
 
   @Override
   public void queryMasterNames(Consumer<List<String>> answer) {
-    tell((actor, nowMs) -> answer.accept(List.copyOf(actor.sentinelCore.names())));
+    ask(GetMasterNames::new, answer);
   }
 
   @Override
   public void queryStats(Consumer<Figures> answer) {
-    tell(
-        (actor, nowMs) ->
-            answer.accept(
-                new Figures(
-                    actor.sentinelCore.infoLines(),
-                    actor.sentinelCore.tiltMs(nowMs),
-                    actor.scripts.running(),
-                    actor.scripts.queued(),
-                    actor.sentinelCore.crashFlags())));
+    ask(GetStats::new, answer);
   }
 
   @Override
   public void onHello(String hello) {
     if (system.isDone()) {
-      tell((actor, nowMs) -> actor.sentinelCore.onHello(hello, nowMs));
+      tell(new HelloReceived(hello));
     }
   }
 

@@ -93,7 +93,7 @@ public final class RedisSentinelMain {
     file.write(sentinelCore.lines());
     NotificationScripts scripts =
         new NotificationScripts(settings.dir().toFile(), sentinelCore::ms);
-    ActorSystem<RedisSentinelActor.Input> system =
+    ActorSystem<RedisSentinelActor.Command> system =
         ActorSystem.create(
             new RedisSentinelActor(sentinelCore, scripts, file, outside).behavior(),
             ControlPlane.SYSTEM_NAME,

@@ -1,27 +1,26 @@
 package io.vedette.sentinel.redis;
 
+import akka.actor.typed.ActorRef;
 import io.netty.channel.EventLoop;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.sentinel.redis.RedisSentinelActor.HelloReceived;
+import io.vedette.sentinel.redis.RedisSentinelActor.LinkClosed;
+import io.vedette.sentinel.redis.RedisSentinelActor.LinkConnected;
+import io.vedette.sentinel.redis.RedisSentinelActor.LinkRefused;
+import io.vedette.sentinel.redis.RedisSentinelActor.LinkReplied;
 import io.vedette.sentinel.redis.core.RedisReply;
-import io.vedette.sentinel.redis.core.RedisSentinelCore;
 import io.vedette.sentinel.redis.core.RedisSentinelEffect;
 import io.vedette.sentinel.socket.ReconnectingConnection;
 import io.vedette.transport.Transport;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /**
  * The connections to one monitored process: one for commands and, for a server, one that subscribes
  * to hello messages.
  */
 final class ServerLinkAdapter {
-  /** Takes what the watch shall be told, and on which time. */
-  @FunctionalInterface
-  interface Inlet extends Consumer<BiConsumer<RedisSentinelCore, Long>> {}
-
   private interface Listener extends ReconnectingConnection.Listener {
     void replied(RedisReply reply);
   }
@@ -34,16 +33,20 @@ final class ServerLinkAdapter {
   /**
    * @param name by which operators know the connections
    */
-  ServerLinkAdapter(EventLoop loop, RedisSentinelEffect.Connect effect, String name, Inlet inlet) {
+  ServerLinkAdapter(
+      EventLoop loop,
+      RedisSentinelEffect.Connect effect,
+      String name,
+      ActorRef<RedisSentinelActor.Command> actor) {
     commands =
         connection(
-            loop, effect, greeting(effect, name + "-cmd"), new Commands(effect.link(), inlet));
+            loop, effect, greeting(effect, name + "-cmd"), new Commands(effect.link(), actor));
     if (effect.subscribe() == null) {
       hellos = null;
     } else {
       List<String[]> greeting = greeting(effect, name + "-pubsub");
       greeting.add(new String[] {effect.subscribe(), HELLO_CHANNEL});
-      hellos = connection(loop, effect, greeting, new Hellos(inlet));
+      hellos = connection(loop, effect, greeting, new Hellos(actor));
     }
   }
 
@@ -103,29 +106,30 @@ final class ServerLinkAdapter {
     }
   }
 
-  private record Commands(long link, Inlet inlet) implements Listener {
+  private record Commands(long link, ActorRef<RedisSentinelActor.Command> actor)
+      implements Listener {
     @Override
     public void onConnected(String localHost) {
-      inlet.accept((watch, nowMs) -> watch.onConnected(link, localHost, nowMs));
+      actor.tell(new LinkConnected(link, localHost));
     }
 
     @Override
     public void closed() {
-      inlet.accept((watch, nowMs) -> watch.closed(link, nowMs));
+      actor.tell(new LinkClosed(link));
     }
 
     @Override
     public void refused() {
-      inlet.accept((watch, nowMs) -> watch.refused(link, nowMs));
+      actor.tell(new LinkRefused(link));
     }
 
     @Override
     public void replied(RedisReply reply) {
-      inlet.accept((watch, nowMs) -> watch.onReply(link, reply, nowMs));
+      actor.tell(new LinkReplied(link, reply));
     }
   }
 
-  private record Hellos(Inlet inlet) implements Listener {
+  private record Hellos(ActorRef<RedisSentinelActor.Command> actor) implements Listener {
     @Override
     public void onConnected(String localHost) {}
 
@@ -140,7 +144,7 @@ final class ServerLinkAdapter {
       // message, channel, text
       if (reply.items().size() == 3 && reply.items().get(2).text() != null) {
         String text = reply.items().get(2).text();
-        inlet.accept((watch, nowMs) -> watch.onHello(text, nowMs));
+        actor.tell(new HelloReceived(text));
       }
     }
   }

@@ -1,6 +1,5 @@
 package io.vedette.sentinel.view;
 
-import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.Role;
@@ -19,6 +18,7 @@ import io.vedette.sentinel.failover.Reconciler;
 import io.vedette.sentinel.failover.ReplicaResyncTracker;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.Members;
 import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.monitor.PeerObservation;
@@ -314,7 +314,11 @@ public final class CoreViews implements SentinelViews {
     return monitor.desiredState().leaving();
   }
 
-  @Override
+  /**
+   * Returns the leaving nodes with this one added.
+   *
+   * @throws IllegalArgumentException with the error reply, if the node cannot be removed
+   */
   public LeavingNodes leavingWith(String node) {
     Optional<Announce> told =
         monitor.members().node(node).filter(member -> member.isFresh(nowMs)).map(Member::announce);

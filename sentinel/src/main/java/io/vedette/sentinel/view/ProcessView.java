@@ -1,9 +1,9 @@
 package io.vedette.sentinel.view;
 
-import java.util.Optional;
-import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.sentinel.monitor.KnownMember;
+import java.util.Optional;
 
 /**
  * A process of the database as this sentinel sees it.

@@ -1,10 +1,10 @@
 package io.vedette.sentinel.view;
 
-import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.control.message.CopyWeight;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.monitor.KnownMember;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -60,13 +60,6 @@ public interface SentinelViews {
 
   /** Nodes that shall leave the database. */
   LeavingNodes leaving();
-
-  /**
-   * Which nodes are leaving once this one does too; a name that nobody has is one that was lost.
-   *
-   * @throws IllegalArgumentException if it can't, with the error for who asks, code word first
-   */
-  LeavingNodes leavingWith(String node);
 
   /** Slots that move between shards, in the order in which they do. */
   List<MoveView> moves();

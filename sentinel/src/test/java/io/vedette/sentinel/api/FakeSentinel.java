@@ -1,8 +1,7 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.control.MemberState;
 import io.vedette.control.MemberAttributes;
-import io.vedette.sentinel.monitor.KnownMember;
+import io.vedette.control.MemberState;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -11,10 +10,12 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.view.CopyView;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
+import io.vedette.sentinel.view.ViewSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,7 +26,6 @@ import java.util.SequencedMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** A sentinel of one shard with a replica, and a proxy, that answers from a thread of its own. */
 final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseable {
@@ -43,8 +43,9 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   volatile boolean shutDown;
 
   @Override
-  public <T> void query(Function<SentinelViews, T> look, Consumer<T> answer) {
-    thread.execute(() -> answer.accept(look.apply(this)));
+  public void snapshot(Optional<String> name, Consumer<SentinelViews> answer) {
+    thread.execute(
+        () -> answer.accept(name.isEmpty() ? this : ViewSnapshot.of(this, List.of(name.get()))));
   }
 
   @Override
@@ -79,11 +80,12 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
-  public LeavingNodes leavingWith(String node) {
+  public void planRemoval(String node, Consumer<LeavingNodes> accepted, Consumer<String> rejected) {
     if (node.equals("node-1")) {
-      return leaving().with(node, 17);
+      accepted.accept(leaving().with(node, 17));
+    } else {
+      rejected.accept("ERR no such node: " + node);
     }
-    throw new IllegalArgumentException("ERR no such node: " + node);
   }
 
   @Override
@@ -114,7 +116,8 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
 
   @Override
   public List<KnownMember> members() {
-    MemberAttributes node = new MemberAttributes("node-1", List.of(Role.NODE), "a", Optional.empty());
+    MemberAttributes node =
+        new MemberAttributes("node-1", List.of(Role.NODE), "a", Optional.empty());
     return List.of(new KnownMember(CONTROL, 1, node, "1.2", MemberState.UNREACHABLE, 0));
   }
 
@@ -205,7 +208,9 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
 
   @Override
   public List<ProcessView> processes() {
-    return List.of(new ProcessView(Role.NODE, "node-1", 42, CONTROL, master, true, "", Optional.of(members().getFirst())));
+    return List.of(
+        new ProcessView(
+            Role.NODE, "node-1", 42, CONTROL, master, true, "", Optional.of(members().getFirst())));
   }
 
   @Override

@@ -164,8 +164,9 @@ class SentinelApiTest {
         .contains("\"slots\", \"0-16383\", \"epoch\", :3, \"master\", [\"node\", \"node-1\"")
         .contains("\"processes\", [[\"role\", \"node\", \"name\", \"node-1\", \"pid\", :42")
         .contains("\"alive\", :1, \"silent-ms\", :4000, \"release\", \"1.2\"")
-        .containsPattern("\"membership\", \"unreachable\", \"membership-ms\", :[0-9]+, \"zone\", \"a\"]")
-.contains("\"members\", [[\"roles\", [\"node\"], \"name\", \"node-1\"");
+        .containsPattern(
+            "\"membership\", \"unreachable\", \"membership-ms\", :[0-9]+, \"zone\", \"a\"]")
+        .contains("\"members\", [[\"roles\", [\"node\"], \"name\", \"node-1\"");
   }
 
   @Test

@@ -28,7 +28,15 @@ class MembersTest {
   private void heartbeat(int proxy, long incarnation) {
     members.onAnnounce(
         new Announce(
-            new Endpoint("h", proxy), "db", Role.PROXY, "p" + proxy, incarnation, "h", 6000 + proxy, 1, Topology.none().version()),
+            new Endpoint("h", proxy),
+            "db",
+            Role.PROXY,
+            "p" + proxy,
+            incarnation,
+            "h",
+            6000 + proxy,
+            1,
+            Topology.none().version()),
         nowMs);
     members.forgetRemoved(nowMs);
   }
@@ -36,7 +44,8 @@ class MembersTest {
   /** The incarnation is null for a process of the previous release. */
   private void event(int proxy, long uid, Long incarnation, MemberState state) {
     MemberAttributes attributes =
-        new MemberAttributes("p" + proxy, List.of(Role.PROXY), "", Optional.ofNullable(incarnation));
+        new MemberAttributes(
+            "p" + proxy, List.of(Role.PROXY), "", Optional.ofNullable(incarnation));
     members.onEvent(
         new MembershipEvent.Changed(new Endpoint("h", proxy), uid, attributes, "1", state), nowMs);
     members.forgetRemoved(nowMs);

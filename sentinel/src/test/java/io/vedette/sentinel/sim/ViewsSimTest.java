@@ -7,6 +7,7 @@ import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.effect.SentinelEvent;
 import io.vedette.sentinel.view.SentinelViews;
+import io.vedette.sentinel.view.ViewSnapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -167,6 +168,22 @@ class ViewsSimTest {
     assertThat(views().master(Cluster.DATABASE).orElseThrow()).containsEntry("num-slaves", "2");
     assertThat(views().infoLines().getLast())
         .isEqualTo("name=sim,status=ok,address=proxy:6001,slaves=2,sentinels=3");
+  }
+
+  @Test
+  void aSnapshotAnswersLikeTheLiveViewsAndDoesNotChange() {
+    start();
+    SentinelViews live = views();
+    List<String> names = live.masters().stream().map(master -> master.get("name")).toList();
+    SentinelViews snapshot = ViewSnapshot.of(live, names);
+    assertThat(snapshot.masters()).isNotEmpty().isEqualTo(live.masters());
+    assertThat(snapshot.replicas("shard-0")).isEqualTo(live.replicas("shard-0"));
+    assertThat(snapshot.sentinels("shard-0")).isEqualTo(live.sentinels("shard-0"));
+    assertThat(ViewSnapshot.of(live, List.of("unknown")).master("unknown")).isEmpty();
+    String before = snapshot.toString();
+    cluster.masterNode("shard-0").crash();
+    cluster.world.runFor(2_000);
+    assertThat(snapshot).hasToString(before);
   }
 
   private List<String> portsOfStandIns() {

@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
  *
  * @param isThere whether the sentinel responded, even with an error
  * @param refusal why there is no description; empty on success
- * @param shards the shards as {@code SENTINEL TOPOLOGY} lists them; likewise {@code processes} and {@code members}
+ * @param shards the shards as {@code SENTINEL TOPOLOGY} lists them; likewise {@code processes} and
+ *     {@code members}
  * @param settings the sentinel's directives
  */
 record SentinelReport(
@@ -67,7 +68,8 @@ record SentinelReport(
   }
 
   private static SentinelReport silent(Address sentinel, boolean isThere, String refusal) {
-    return new SentinelReport(sentinel, isThere, refusal, 0, List.of(), List.of(), List.of(), Map.of());
+    return new SentinelReport(
+        sentinel, isThere, refusal, 0, List.of(), List.of(), List.of(), Map.of());
   }
 
   boolean isReachable() {

@@ -4,8 +4,6 @@ import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.vedette.cluster.view.MemberView;
-import java.util.Optional;
 import io.vedette.cluster.NoSentinelReachableException;
 import io.vedette.cluster.PrivateFile;
 import io.vedette.cluster.ProcessRole;
@@ -17,10 +15,12 @@ import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.MemberView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

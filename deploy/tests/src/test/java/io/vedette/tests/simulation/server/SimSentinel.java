@@ -121,7 +121,11 @@ public final class SimSentinel extends SimProcess {
       case Effect.CloseLivenessConnection close ->
           Optional.ofNullable(connections.remove(close.endpoint()))
               .ifPresent(connection -> connection.socket.close());
-      case Effect.Emit _, Effect.Explain _, Effect.Publish _, Effect.DownMember _, Effect.InviteMember _ ->
+      case Effect.Emit _,
+          Effect.Explain _,
+          Effect.Publish _,
+          Effect.DownMember _,
+          Effect.InviteMember _ ->
           scheduler.trace(() -> host() + " " + effect);
     }
   }
