@@ -21,6 +21,9 @@ public final class NodeLeave {
   private static final int POLL_MS = 100;
   private static final int TIMEOUT_MS = 2_000;
 
+  /** A process announces its shutdown shortly before it exits and releases its ports. */
+  private static final int EXIT_GRACE_MS = 3_000;
+
   private final ClusterInventory inventory;
   private final Timeout timeout;
   private final Consumer<String> progress;
@@ -63,7 +66,7 @@ public final class NodeLeave {
     while (true) {
       Map<String, Reply> topology = topology();
       List<String> left = shardsOn(node, topology);
-      if (left.isEmpty() && !isAlive(node, topology)) {
+      if (left.isEmpty() && !isAlive(node, topology) && !isExiting(node, topology)) {
         if (isLost) {
           // Nobody may know which process it was: the next one of its name shall be welcome.
           cancel(node);
@@ -116,6 +119,13 @@ public final class NodeLeave {
         .filter(process -> process.get("role").text().equals("node"))
         .filter(process -> process.get("name").text().equals(node))
         .anyMatch(process -> process.get("alive").equals(new Reply.Number(1)));
+  }
+
+  private static boolean isExiting(String node, Map<String, Reply> topology) {
+    return topology.getOrDefault("members", new Reply.Nil()).items().stream()
+        .map(Reply::fields)
+        .filter(member -> member.get("name").is(node) && member.get("membership").is("left"))
+        .anyMatch(member -> Long.parseLong(member.get("membership-ms").text()) < EXIT_GRACE_MS);
   }
 
   private interface Question<T> {
