@@ -1,5 +1,6 @@
 package io.vedette.sentinel;
 
+import io.vedette.control.MembershipEvent;
 import io.vedette.control.message.Accepted;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CaughtUp;
@@ -9,6 +10,7 @@ import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Propose;
 import io.vedette.control.message.RequestVote;
+import io.vedette.control.message.Role;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.message.Vote;
@@ -41,7 +43,6 @@ import io.vedette.sentinel.placement.MasterRebalancer;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.sentinel.placement.SlotRebalancer;
 import io.vedette.sentinel.view.CoreViews;
-import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,17 +100,13 @@ public final class SentinelCore {
     resyncTracker = new ReplicaResyncTracker(config.failoverTimeoutMs());
     publisher = new TopologyPublisher(config, monitor);
     monitor.follow(ledger.committed(), nowMs, out);
+    monitor.members().follow(ledger.committed(), nowMs);
   }
 
   public List<Effect> onMessage(ToSentinel message, long nowMs) {
     passTime(nowMs);
     switch (message) {
-      case Announce m -> {
-        monitor.onAnnounce(m, nowMs, out);
-        if (m.leaving() && m.database().equals(config.database())) {
-          relieve(m.name(), nowMs);
-        }
-      }
+      case Announce m -> onAnnounce(m, nowMs);
       case HealthReport m -> monitor.onReport(m, nowMs, out);
       case DownVotes m -> monitor.onDownVotes(m, nowMs, out);
       case RequestVote m -> election.onRequestVote(m, unfit(), nowMs, out);
@@ -131,6 +128,25 @@ public final class SentinelCore {
     return message instanceof HealthReport || message instanceof Announce
         ? effects(nowMs)
         : act(nowMs);
+  }
+
+  private void onAnnounce(Announce heartbeat, long nowMs) {
+    if (!heartbeat.database().equals(config.database())) {
+      return;
+    }
+    monitor.onAnnounce(heartbeat, nowMs, out);
+    if (heartbeat.leaving()) {
+      relieve(heartbeat.name(), nowMs);
+    } else if (heartbeat.role() == Role.NODE
+        && monitor.members().isAwaitingAdmission(heartbeat.name(), nowMs)) {
+      out.add(new Effect.InviteMember(heartbeat.from()));
+    }
+  }
+
+  /** Handles a member event, and updates the advertised proxy and the placement immediately. */
+  public List<Effect> onMembership(MembershipEvent event, long nowMs) {
+    monitor.members().onEvent(event, nowMs);
+    return tick(nowMs);
   }
 
   /** Handles the opening of the liveness connection to a shard copy. */
@@ -158,6 +174,7 @@ public final class SentinelCore {
   public List<Effect> tick(long nowMs) {
     passTime(nowMs);
     writeAhead.tick(nowMs);
+    monitor.members().forgetRemoved(nowMs);
     if (!monitor.tick(nowMs, out)) {
       tickScheduler.alert(nowMs);
     }
@@ -264,7 +281,7 @@ public final class SentinelCore {
     return ledger.state();
   }
 
-  public SentinelViews views(long nowMs) {
+  public CoreViews views(long nowMs) {
     return new CoreViews(
         config,
         ledger,
@@ -411,6 +428,7 @@ public final class SentinelCore {
     }
     publisher.emit(before, topology, from, out);
     monitor.follow(topology, nowMs, out);
+    monitor.members().follow(topology, nowMs);
     out.persist(event);
   }
 }

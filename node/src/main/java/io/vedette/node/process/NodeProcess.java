@@ -17,6 +17,7 @@ import io.vedette.control.SentinelDiscovery;
 import io.vedette.control.SharedConfiguration;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.WireMessage;
+import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.JoinQuery;
 import io.vedette.control.wire.LwwStore;
@@ -151,9 +152,8 @@ public final class NodeProcess {
         system,
         controlTransport,
         identity.name(),
-        proxy.isPresent()
-            ? List.of(Role.NODE.actorName(), Role.PROXY.actorName())
-            : List.of(Role.NODE.actorName()),
+        proxy.isPresent() ? List.of(Role.NODE, Role.PROXY) : List.of(Role.NODE),
+        config.get(ControlDirectives.ZONE),
         sentinels);
     end.installHooks(
         signal -> ShutdownDirectives.onSignal(config, signal),

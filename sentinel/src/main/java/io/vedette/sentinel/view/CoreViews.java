@@ -18,6 +18,7 @@ import io.vedette.sentinel.failover.Reconciler;
 import io.vedette.sentinel.failover.ReplicaResyncTracker;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.Members;
 import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.monitor.PeerObservation;
@@ -313,7 +314,11 @@ public final class CoreViews implements SentinelViews {
     return monitor.desiredState().leaving();
   }
 
-  @Override
+  /**
+   * Returns the leaving nodes with this one added.
+   *
+   * @throws IllegalArgumentException with the error reply, if the node cannot be removed
+   */
   public LeavingNodes leavingWith(String node) {
     Optional<Announce> told =
         monitor.members().node(node).filter(member -> member.isFresh(nowMs)).map(Member::announce);
@@ -356,24 +361,24 @@ public final class CoreViews implements SentinelViews {
     List<ProcessView> processes = new ArrayList<>();
     monitor.members().nodes().forEach(node -> processes.add(describe(node)));
     monitor.members().proxies().forEach(proxy -> processes.add(describe(proxy)));
-    processes.add(
-        new ProcessView(
-            Role.SENTINEL, config.name(), config.pid(), config.control(), config.api(), true, ""));
+    processes.add(sentinel(config.name(), config.pid(), config.control(), config.api(), true));
     for (PeerObservation peer : monitor.peers()) {
+      boolean isAlive = nowMs - peer.lastSeenMs() < Members.FRESH_MS;
       peer.last()
-          .ifPresent(
-              last ->
-                  processes.add(
-                      new ProcessView(
-                          Role.SENTINEL,
-                          last.name(),
-                          last.pid(),
-                          last.from(),
-                          last.api(),
-                          nowMs - peer.lastSeenMs() < Members.FRESH_MS,
-                          "")));
+          .map(last -> sentinel(last.name(), last.pid(), last.from(), last.api(), isAlive))
+          .ifPresent(processes::add);
     }
     return processes;
+  }
+
+  @Override
+  public List<KnownMember> members() {
+    return List.copyOf(monitor.members().membership());
+  }
+
+  private ProcessView sentinel(String name, long pid, Endpoint control, Endpoint api, boolean up) {
+    return new ProcessView(
+        Role.SENTINEL, name, pid, control, api, up, "", monitor.members().membership(control));
   }
 
   private ProcessView describe(Member member) {
@@ -385,6 +390,7 @@ public final class CoreViews implements SentinelViews {
         announce.from(),
         endpoint(announce),
         member.isFresh(nowMs),
-        announce.trouble());
+        announce.trouble(),
+        monitor.members().membership(member));
   }
 }
