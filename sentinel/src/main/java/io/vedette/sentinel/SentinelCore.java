@@ -6,8 +6,8 @@ import io.vedette.control.message.Announce;
 import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.FenceAck;
-import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.HeartbeatReply;
 import io.vedette.control.message.Propose;
 import io.vedette.control.message.RequestVote;
 import io.vedette.control.message.Role;
@@ -107,6 +107,7 @@ public final class SentinelCore {
     passTime(nowMs);
     switch (message) {
       case Announce m -> onAnnounce(m, nowMs);
+      case HeartbeatReply m -> monitor.onHeartbeatReply(m, nowMs, out);
       case HealthReport m -> monitor.onReport(m, nowMs, out);
       case DownVotes m -> monitor.onDownVotes(m, nowMs, out);
       case RequestVote m -> election.onRequestVote(m, unfit(), nowMs, out);
@@ -125,9 +126,11 @@ public final class SentinelCore {
       case TopologyUpdate m -> learn(m.topology(), Optional.of(m.from()), nowMs);
     }
     // With many shards, thousands of these arrive per second. The next tick acts on them soon.
-    return message instanceof HealthReport || message instanceof Announce
-        ? effects(nowMs)
-        : act(nowMs);
+    return switch (message) {
+      case HeartbeatReply _, HealthReport _, Announce _ -> effects(nowMs);
+      case DownVotes m when tickScheduler.isIdle(nowMs) && m.down().isEmpty() -> effects(nowMs);
+      default -> act(nowMs);
+    };
   }
 
   private void onAnnounce(Announce heartbeat, long nowMs) {
@@ -175,11 +178,13 @@ public final class SentinelCore {
     passTime(nowMs);
     writeAhead.tick(nowMs);
     monitor.members().forgetRemoved(nowMs);
-    if (!monitor.tick(nowMs, out)) {
+    if (!monitor.tick(tickScheduler.isIdle(nowMs), nowMs, out)) {
       tickScheduler.alert(nowMs);
     }
     resyncTracker.tick(ledger.committed(), monitor, nowMs, out);
-    List<Effect> effects = act(nowMs);
+    boolean mustAct =
+        tickScheduler.isReviewDue(nowMs) || reconciler.isAsked() || unfit().isPresent();
+    List<Effect> effects = mustAct ? act(nowMs) : effects(nowMs);
     tickScheduler.ticked(nowMs);
     monitor.expectSleep(tickScheduler.dueMs() - nowMs);
     return effects;
@@ -334,10 +339,7 @@ public final class SentinelCore {
   private List<Effect> effects(long nowMs) {
     List<Effect> effects = out.drain();
     for (Effect effect : effects) {
-      boolean isRoutine =
-          effect instanceof Effect.Send send
-              && (send.message() instanceof HealthCheck || send.message() instanceof DownVotes);
-      if (!isRoutine) {
+      if (!(effect instanceof Effect.Send send && TickScheduler.isRoutine(send.message()))) {
         tickScheduler.alert(nowMs);
       }
     }

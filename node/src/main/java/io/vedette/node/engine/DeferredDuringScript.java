@@ -35,9 +35,6 @@ final class DeferredDuringScript {
   }
 
   private static long streamBytes(ShardMessage message) {
-    if (message instanceof SubsystemMessage addressed) {
-      return addressed.streamBytes();
-    }
-    return message instanceof ShardMessage.DataTask task ? task.streamBytes() : 0;
+    return message instanceof SubsystemMessage addressed ? addressed.streamBytes() : 0;
   }
 }

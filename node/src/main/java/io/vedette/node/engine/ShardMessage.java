@@ -1,7 +1,5 @@
 package io.vedette.node.engine;
 
-import java.util.function.Consumer;
-
 /**
  * A message to a shard copy. The cases here belong to the engine; each subsystem adds its own
  * protocol through {@link SubsystemMessage}.
@@ -13,9 +11,6 @@ public sealed interface ShardMessage
         ShardMessage.Connected,
         ShardMessage.Ended,
         ShardMessage.Disconnected,
-        ShardMessage.Task,
-        ShardMessage.DataTask,
-        ShardMessage.ToSubsystem,
         ShardMessage.BlockTimeout,
         ShardMessage.ResumeScript,
         ShardMessage.FlushPushes,
@@ -36,24 +31,6 @@ public sealed interface ShardMessage
 
   /** A client's connection is closed. */
   record Disconnected(ClientInputQueue client) implements ShardMessage {}
-
-  /** A task to run on the shard's thread, in order with the other messages. */
-  record Task(Runnable task) implements ShardMessage {}
-
-  /**
-   * A task that reads or changes the whole data set, and therefore waits while a script is paused.
-   *
-   * @param streamBytes the bytes of the master's stream that the task holds while it waits
-   */
-  record DataTask(long streamBytes, Runnable task) implements ShardMessage {}
-
-  /**
-   * A message for the subsystem of the given class.
-   *
-   * @param <P> the subsystem's type
-   */
-  record ToSubsystem<P extends Subsystem>(Class<P> subsystem, Consumer<P> what)
-      implements ShardMessage {}
 
   /**
    * The earliest timeout of a blocked client has expired.

@@ -21,7 +21,6 @@ public final class ShardMessageHandler {
   private final Clients clients;
   private final WriteStream stream;
   private final List<Subsystem> subsystems;
-  private final Map<Class<?>, Subsystem> recipients = new HashMap<>();
   private final Runnable[] behindEach;
   private int ticksToCheck = TICKS_A_SECOND;
 
@@ -42,7 +41,6 @@ public final class ShardMessageHandler {
     this.clients = copy.clients();
     this.stream = stream;
     this.subsystems = copy.subsystems();
-    subsystems.forEach(subsystem -> recipients.put(subsystem.getClass(), subsystem));
     this.behindEach =
         subsystems.stream()
             .map(Subsystem::afterMessageHook)
@@ -75,7 +73,6 @@ public final class ShardMessageHandler {
   private boolean waitsForScript(ShardMessage message) {
     return scriptScheduler.isPaused()
         && switch (message) {
-          case ShardMessage.DataTask _ -> true;
           case SubsystemMessage addressed -> addressed.accessesData();
           case ShardMessage.Ended ended -> scriptScheduler.isRunningFor(ended.client());
           case ShardMessage.Disconnected gone -> scriptScheduler.isRunningFor(gone.client());
@@ -88,9 +85,6 @@ public final class ShardMessageHandler {
       case ShardMessage.Input input -> run(input.client());
       case ShardMessage.Writable writable -> run(writable.client());
       case SubsystemMessage addressed -> copy.messages().dispatch(addressed);
-      case ShardMessage.Task task -> task.task().run();
-      case ShardMessage.DataTask task -> task.task().run();
-      case ShardMessage.ToSubsystem<?> told -> tell(told);
       case ShardMessage.Connected connected -> clients.onConnected(connected.client());
       case ShardMessage.Ended ended -> run(ended.client().ended());
       case ShardMessage.Disconnected gone -> run(clients.onDisconnected(gone.client()));
@@ -119,10 +113,6 @@ public final class ShardMessageHandler {
     for (Runnable each : behindEach) {
       each.run();
     }
-  }
-
-  private <P extends Subsystem> void tell(ShardMessage.ToSubsystem<P> told) {
-    told.what().accept(told.subsystem().cast(recipients.get(told.subsystem())));
   }
 
   private void run(ClientInputQueue client) {

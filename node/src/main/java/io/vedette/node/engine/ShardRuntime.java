@@ -37,9 +37,4 @@ public record ShardRuntime(
   public Runnable schedule(long delayMs, ShardMessage message) {
     return timer.schedule(delayMs, message);
   }
-
-  /** Runs tasks on the shard's thread, each as a message of its own. */
-  public Executor shard() {
-    return task -> inbox.tell(new ShardMessage.Task(task));
-  }
 }

@@ -4,6 +4,7 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.Scheduler;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
@@ -16,7 +17,6 @@ import io.vedette.control.MembershipAdapter;
 import io.vedette.control.SentinelDiscovery;
 import io.vedette.control.SharedConfiguration;
 import io.vedette.control.message.Role;
-import io.vedette.control.message.WireMessage;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.JoinQuery;
@@ -28,6 +28,7 @@ import io.vedette.node.engine.ShardActor;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.proxy.ProxyActor;
 import io.vedette.node.subsystem.client.ClientDirectives;
+import io.vedette.node.subsystem.control.CopyControlMessage;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
@@ -301,7 +302,7 @@ public final class NodeProcess {
                         loop,
                         (port, copy) -> {
                           ShardActor.begin(parent, copy, shard.name(), LoopDispatchers.name(loop));
-                          copy.tell(NodeActor.toShardMessage(role));
+                          copy.tell(new CopyControlMessage.Received(role));
                           listener.begin(port);
                         },
                         number,
@@ -319,11 +320,12 @@ public final class NodeProcess {
                         () -> {}),
                     listener);
               };
-          ActorRef<WireMessage> node =
+          ActorRef<NodeActor.Command> node =
               context.spawn(
                   NodeActor.create(
                       identity,
                       sentinels,
+                      controlTransport::openPeers,
                       outbox,
                       starter,
                       stay(identity, host.gracefulShutdown(), controlTransport),
@@ -331,28 +333,28 @@ public final class NodeProcess {
                       host.web()::onTopology),
                   Role.NODE.actorName());
           context.watch(node);
-          controlTransport.receive(Role.NODE, node::tell);
+          controlTransport.receive(Role.NODE, NodeActor.receiver(node, outbox));
+          Scheduler scheduler = context.getSystem().scheduler();
           host.gracefulShutdown()
               .setHandover(
                   mayGo ->
-                      node.tell(
-                          new NodeActor.Leave(
+                      NodeActor.askToHandOver(
+                              node,
                               TimeUnit.SECONDS.toMillis(
                                   host.config().get(ShutdownDirectives.SHUTDOWN_TIMEOUT)),
-                              controlTransport::openPeers,
-                              mayGo)));
+                              scheduler)
+                          .whenComplete((_, _) -> mayGo.run()));
           proxy.ifPresent(
               open ->
                   controlTransport.receive(
                       Role.PROXY,
-                      context.spawn(
+                      ProxyActor.receiver(context.spawn(
                               ProxyActor.create(
                                   open.config(),
                                   open.port(),
                                   identity.incarnation(),
                                   controlTransport),
-                              Role.PROXY.actorName())
-                          ::tell));
+                              Role.PROXY.actorName()))));
           return Behaviors.receive(Void.class)
               .onSignal(Terminated.class, NodeProcess::fail)
               .build();

@@ -1,5 +1,8 @@
 package io.vedette.node.proxy;
 
+import io.vedette.control.message.ControlMessage;
+import akka.actor.typed.ActorRef;
+import java.util.function.Consumer;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
@@ -10,7 +13,6 @@ import io.vedette.control.ControlPlane;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.TopologyUpdate;
-import io.vedette.control.message.WireMessage;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.process.Watchdog;
@@ -23,13 +25,19 @@ import java.time.Duration;
  * <p>Supervision: after a non-fatal failure the actor resumes, because a stopped actor would miss every later
  * failover, and a restarted one could accept an older topology than the port already has.
  */
-public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
+public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Command> {
   private static final Duration ANNOUNCE_EVERY = Duration.ofSeconds(1);
 
   /** Until a topology is known, clients are waiting. */
   private static final Duration ANNOUNCE_EVERY_AT_START = Duration.ofMillis(200);
 
-  private enum Tick implements WireMessage {
+  /** A message to this actor. */
+  public sealed interface Command {}
+
+  /** A sentinel has published a topology. */
+  record TopologyReceived(Topology topology) implements Command {}
+
+  private enum Tick implements Command {
     ANNOUNCE
   }
 
@@ -37,13 +45,13 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
   private final ProxyPort port;
   private final long incarnation;
   private final ControlTransport wire;
-  private final TimerScheduler<WireMessage> timers;
+  private final TimerScheduler<Command> timers;
 
   private Topology topology = Topology.none();
 
   private ProxyActor(
-      ActorContext<WireMessage> context,
-      TimerScheduler<WireMessage> timers,
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
       ProxyConfig config,
       ProxyPort port,
       long incarnation,
@@ -64,9 +72,9 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
    * @param incarnation random, of this process
    * @param wire to the sentinels
    */
-  public static Behavior<WireMessage> create(
+  public static Behavior<Command> create(
       ProxyConfig config, ProxyPort port, long incarnation, ControlTransport wire) {
-    Behavior<WireMessage> actor =
+    Behavior<Command> actor =
         Behaviors.setup(
             context ->
                 Behaviors.withTimers(
@@ -74,14 +82,20 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
     return Behaviors.supervise(actor).onFailure(Throwable.class, SupervisorStrategy.resume());
   }
 
-  @Override
-  public Behavior<WireMessage> onMessage(WireMessage message) {
-    switch (message) {
-      case TopologyUpdate update -> onTopology(update.topology());
-      case Tick tick -> announce();
-      default -> {
-        return Behaviors.unhandled();
+  /** Returns the receiver that passes the proxy's control messages to its actor. */
+  public static Consumer<ControlMessage> receiver(ActorRef<Command> actor) {
+    return message -> {
+      if (message instanceof TopologyUpdate update) {
+        actor.tell(new TopologyReceived(update.topology()));
       }
+    };
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command message) {
+    switch (message) {
+      case TopologyReceived(Topology published) -> onTopology(published);
+      case Tick _ -> announce();
     }
     return this;
   }

@@ -12,6 +12,7 @@ import io.vedette.control.ControlPlane;
 import io.vedette.control.MembershipAdapter;
 import io.vedette.control.SharedConfiguration;
 import io.vedette.control.message.Role;
+import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.LwwStore;
 import io.vedette.control.wire.PeerAuthentication;
@@ -97,7 +98,12 @@ public final class ProxyGuardian {
       listen(config, port, web, wire);
     }
     MembershipAdapter.join(
-        system, wire, config.name(), List.of(ControlPlane.PROXY_ACTOR), config.sentinels());
+        system,
+        wire,
+        config.name(),
+        List.of(Role.PROXY),
+        values.get(ControlDirectives.ZONE),
+        config.sentinels());
     wire.allowTakeover(
         takeoverListener -> {
           port.share(takeoverListener);
@@ -180,10 +186,9 @@ public final class ProxyGuardian {
           context.getSystem().getWhenTerminated().thenRun(wire::close);
           wire.receive(
               Role.PROXY,
-              context.spawn(
+              ProxyActor.receiver(context.spawn(
                       ProxyActor.create(config, port, wire.incarnation(), wire),
-                      ControlPlane.PROXY_ACTOR)
-                  ::tell);
+                      ControlPlane.PROXY_ACTOR)));
           return Behaviors.empty();
         });
   }

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import io.vedette.control.message.TopologyUpdate;
-import io.vedette.control.message.WireMessage;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.LwwStore;
@@ -32,11 +31,11 @@ class ProxyActorTest {
         ControlTransport wire = ControlTransport.open(control, config.bind(), 1, peers);
         ControlTransport _ = ControlTransport.open(sentinel, config.bind(), 2, peers)) {
       wire.users().join(List.of(sentinel), LwwStore.NONE);
-      ActorRef<WireMessage> actor = kit.spawn(ProxyActor.create(config, port, 1, wire));
+      ActorRef<ProxyActor.Command> actor = kit.spawn(ProxyActor.create(config, port, 1, wire));
       assertThat(port.readinessProblems()).isNotEmpty();
-      actor.tell(new TopologyUpdate(config.control(), null));
-      TopologyUpdate update =
-          new TopologyUpdate(config.control(), ProxyPorts.topology(List.of(shard), 1));
+      actor.tell(new ProxyActor.TopologyReceived(null));
+      ProxyActor.Command update =
+          new ProxyActor.TopologyReceived(ProxyPorts.topology(List.of(shard), 1));
       // Sentinels repeat the update until the proxy announces its version.
       await()
           .until(

@@ -11,6 +11,7 @@ import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.control.message.Role;
@@ -293,6 +294,7 @@ final class LargeCluster {
             copy(check.shard()).ifPresent(copy -> send(check.from(), copy.onCheck(check)));
         case Fence fence ->
             copy(fence.shard()).ifPresent(copy -> send(fence.from(), copy.onFence(fence)));
+        case Heartbeat _ -> throw new AssertionError("these copies report no revision");
         case Published _, ClusterStatus _ -> {
           // Nobody listens.
         }

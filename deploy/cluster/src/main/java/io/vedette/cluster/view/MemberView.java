@@ -12,31 +12,50 @@ import java.util.Map;
  * @param state {@code joining}, {@code member}, {@code unreachable}, {@code leaving}, {@code left},
  *     {@code missing}, or {@code none}
  * @param forMs how long it has been in that state
+ * @param zone its {@code availability-zone}; empty if not set
  */
-public record MemberView(String release, String state, long forMs) {
-  static final MemberView NONE = new MemberView("", "none", 0);
+public record MemberView(String release, String state, long forMs, String zone) {
+  static final MemberView NONE = new MemberView("", "none", 0, "");
 
   /** Returns whether the process has announced its shutdown. */
   public boolean hasLeft() {
     return state.equals("left") || state.equals("leaving");
   }
 
-  /** Returns the most recent state of each process, by role and name. */
+  /** Returns the most recent state of each process that any sentinel reports, by role and name. */
   static Map<String, MemberView> latest(List<SentinelReport> reports) {
     Map<String, MemberView> latest = new HashMap<>();
     for (SentinelReport report : reports) {
-      for (Reply process : report.processes()) {
-        Map<String, Reply> fields = process.fields();
-        if (!fields.get("membership").is(NONE.state)) {
-          long forMs = Long.parseLong(fields.get("membership-ms").text());
-          latest.merge(
-              key(fields.get("role").text(), fields.get("name").text()),
-              new MemberView(fields.get("release").text(), fields.get("membership").text(), forMs),
-              (one, other) -> one.forMs <= other.forMs ? one : other);
+      Map<String, MemberView> views = new HashMap<>();
+      for (Reply member : report.members()) {
+        Map<String, Reply> fields = member.fields();
+        for (Reply role : fields.get("roles").items()) {
+          views.merge(key(role.text(), fields.get("name").text()), of(fields), MemberView::newer);
         }
       }
+      // A restarted process replaces the former member of the same name.
+      for (Reply process : report.processes()) {
+        Map<String, Reply> fields = process.fields();
+        views.put(key(fields.get("role").text(), fields.get("name").text()), of(fields));
+      }
+      views.values().removeIf(view -> view.state.equals(NONE.state));
+      views.forEach((key, view) -> latest.merge(key, view, MemberView::newer));
     }
     return latest;
+  }
+
+  /** Sentinels of earlier releases omit some or all of these fields. */
+  private static MemberView of(Map<String, Reply> fields) {
+    if (!(fields.get("membership-ms") instanceof Reply.Number(long forMs))) {
+      return NONE;
+    }
+    String zone = fields.containsKey("zone") ? fields.get("zone").text() : "";
+    return new MemberView(
+        fields.get("release").text(), fields.get("membership").text(), forMs, zone);
+  }
+
+  private MemberView newer(MemberView other) {
+    return forMs <= other.forMs ? this : other;
   }
 
   static String key(String role, String name) {

@@ -210,7 +210,7 @@ public final class ControlSubsystem implements Subsystem {
   }
 
   /** Handles a message from a sentinel or another node. */
-  public void on(ToMember message) {
+  private void on(ToMember message) {
     if (isHalfWay() && !(message instanceof HealthCheck)) {
       // Sentinels repeat a fence, and what it would answer now is not what the copy holds.
       if (message instanceof TopologyUpdate update) {

@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation.server;
 
+import io.vedette.node.subsystem.control.CopyControlMessage;
 import io.vedette.auth.acl.UserReplication;
 import io.vedette.auth.acl.Users;
 import io.vedette.auth.login.AuthRateLimiter;
@@ -178,7 +179,7 @@ final class SimCopy implements ShardClock, CopyHost {
   }
 
   void onControlMessage(ToMember message) {
-    execute(() -> parts.control().on(message));
+    tell(new CopyControlMessage.Received(message));
   }
 
   // ---- the RESP port
