@@ -1,8 +1,6 @@
 package io.vedette.node.engine;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /**

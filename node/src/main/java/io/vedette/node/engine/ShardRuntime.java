@@ -1,6 +1,5 @@
 package io.vedette.node.engine;
 
-import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 

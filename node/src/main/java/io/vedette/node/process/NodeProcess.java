@@ -348,7 +348,8 @@ public final class NodeProcess {
               open ->
                   controlTransport.receive(
                       Role.PROXY,
-                      ProxyActor.receiver(context.spawn(
+                      ProxyActor.receiver(
+                          context.spawn(
                               ProxyActor.create(
                                   open.config(),
                                   open.port(),

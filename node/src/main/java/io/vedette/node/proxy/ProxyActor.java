@@ -1,8 +1,6 @@
 package io.vedette.node.proxy;
 
-import io.vedette.control.message.ControlMessage;
 import akka.actor.typed.ActorRef;
-import java.util.function.Consumer;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
@@ -11,19 +9,22 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.vedette.control.ControlPlane;
 import io.vedette.control.message.Announce;
+import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.process.Watchdog;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * The proxy's actor on the control plane, at the well-known address. It announces the proxy to the
  * sentinels periodically and passes the topologies that they publish to the {@link ProxyPort}.
  *
- * <p>Supervision: after a non-fatal failure the actor resumes, because a stopped actor would miss every later
- * failover, and a restarted one could accept an older topology than the port already has.
+ * <p>Supervision: after a non-fatal failure the actor resumes, because a stopped actor would miss
+ * every later failover, and a restarted one could accept an older topology than the port already
+ * has.
  */
 public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Command> {
   private static final Duration ANNOUNCE_EVERY = Duration.ofSeconds(1);
@@ -119,8 +120,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
 
   /** A deleted user must not log in, so the proxy waits for the users. The topology is resent. */
   private boolean isWaitingForUsers() {
-    return topology.isNone()
-        && !wire.users().hasCompared();
+    return topology.isNone() && !wire.users().hasCompared();
   }
 
   private void announce() {

@@ -186,7 +186,8 @@ public final class ProxyGuardian {
           context.getSystem().getWhenTerminated().thenRun(wire::close);
           wire.receive(
               Role.PROXY,
-              ProxyActor.receiver(context.spawn(
+              ProxyActor.receiver(
+                  context.spawn(
                       ProxyActor.create(config, port, wire.incarnation(), wire),
                       ControlPlane.PROXY_ACTOR)));
           return Behaviors.empty();

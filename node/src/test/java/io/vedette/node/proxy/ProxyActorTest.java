@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
-import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.LwwStore;

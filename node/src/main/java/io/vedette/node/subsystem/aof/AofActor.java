@@ -15,8 +15,8 @@ import java.util.function.Consumer;
  * Performs the I/O of an append-only file on a dedicated disk thread. It executes {@link AofTask}s
  * in order and returns a result for each. {@link AofCleanupActor} deletes obsolete files.
  *
- * <p>Supervision: a failed task is reported in its result, and after any other non-fatal failure the
- * actor resumes with its open file, because the shard waits for the results of later tasks.
+ * <p>Supervision: a failed task is reported in its result, and after any other non-fatal failure
+ * the actor resumes with its open file, because the shard waits for the results of later tasks.
  */
 public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> {
   /** A message to the actor. */

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.offheap.PagedBytes;
 import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.log.LogReader;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.store.command.ClientSocket;
 
 /** The shard's view of one replica: its progress, and the address of its {@link ReplicaLink}. */

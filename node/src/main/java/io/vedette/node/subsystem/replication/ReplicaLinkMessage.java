@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.offheap.PagedBytes;
 import io.vedette.node.log.LogReader;
+import io.vedette.offheap.PagedBytes;
 
 /**
  * A message to a {@link ReplicaLink}, the master's end of the connection to one replica. The link

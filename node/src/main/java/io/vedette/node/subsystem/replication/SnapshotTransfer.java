@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.replication;
 
-import java.nio.charset.StandardCharsets;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.psync.PayloadHeader;
 import io.vedette.protocol.rdb.RdbDialect;
@@ -8,6 +7,7 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotSource;
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -67,7 +67,8 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   }
 
   private ChildActorsAdapter.Child<MasterLink.Message> spawn(MasterTarget target, String name) {
-    MasterLink.Environment environment = ReplicationPortAdapter.links(copy, sockets, SlotsMessage.FromSource::new);
+    MasterLink.Environment environment =
+        ReplicationPortAdapter.links(copy, sockets, SlotsMessage.FromSource::new);
     return copy.ports()
         .children()
         .spawn(MasterLink.create(environment, target), name, DispatcherSelector.sameAsParent());

@@ -268,13 +268,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     return new SlotImport(
         move,
         master,
-        new ImportLinkAdapter(
-            copy,
-            replication,
-            memory,
-            sockets,
-            connector,
-            migrationState),
+        new ImportLinkAdapter(copy, replication, memory, sockets, connector, migrationState),
         new UnownedKeyCleaner(copy, replication, commandPath::isScriptPaused),
         new ImportedKeys(copy, replication),
         copy.commands(),

@@ -3,7 +3,6 @@ package io.vedette.node.subsystem.replication;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.offheap.PagedBytes;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.vedette.node.engine.ShardMessage;
@@ -22,6 +21,7 @@ import io.vedette.node.subsystem.replication.ReplicaLinkMessage.Writable;
 import io.vedette.node.subsystem.replication.ReplicationMessage.PayloadSent;
 import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
 import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaLinkDown;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.store.command.ClientSocket;
 import java.util.Optional;

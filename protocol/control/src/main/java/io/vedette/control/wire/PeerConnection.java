@@ -164,7 +164,10 @@ final class PeerConnection {
         state.onConnecting(nowMs);
         dialer.connect();
       }
-      case PING -> FrameHandler.write(channel, state.isPeerSending(nowMs) ? ControlFrames.ping() : ControlFrames.pingAfterSilence());
+      case PING ->
+          FrameHandler.write(
+              channel,
+              state.isPeerSending(nowMs) ? ControlFrames.ping() : ControlFrames.pingAfterSilence());
       case DISCONNECT -> close();
     }
     logSilence(state.silentMs(nowMs));

@@ -143,7 +143,8 @@ final class PeerState {
   }
 
   private Action pingIfDue(long nowMs) {
-    int intervalMs = isPeerSending(nowMs) && !isPingUrgent ? MAX_PING_INTERVAL_MS : PING_INTERVAL_MS;
+    int intervalMs =
+        isPeerSending(nowMs) && !isPingUrgent ? MAX_PING_INTERVAL_MS : PING_INTERVAL_MS;
     if (!hasSentSincePing || nowMs - lastPingMs < intervalMs) {
       return Action.NONE;
     }

@@ -1,6 +1,5 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.node.subsystem.control.CopyControlMessage;
 import io.vedette.auth.acl.UserReplication;
 import io.vedette.auth.acl.Users;
 import io.vedette.auth.login.AuthRateLimiter;
@@ -23,6 +22,7 @@ import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.metrics.JvmProcessInfo;
 import io.vedette.node.stats.ProcessInfo;
+import io.vedette.node.subsystem.control.CopyControlMessage;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.replication.MasterConnector;
 import io.vedette.node.subsystem.shutdown.ShutdownCoordinator;
