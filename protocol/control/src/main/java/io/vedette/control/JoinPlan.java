@@ -2,6 +2,7 @@ package io.vedette.control;
 
 import io.vedette.protocol.topology.Endpoint;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,6 +57,7 @@ final class JoinPlan {
   private final List<Endpoint> sentinels;
   private final long sinceMs;
   private int denials;
+  private boolean hasUnreachable;
 
   /**
    * @param sentinels all sentinels, in the same order in every process
@@ -74,7 +76,11 @@ final class JoinPlan {
   Step next(boolean isMember, List<Answer> answers, long nowMs) {
     Optional<Integer> leading = leading(isMember, answers);
     if (isMember) {
-      boolean isDenied = leading.isPresent() && answers.get(leading.get()) == Answer.EXCLUDED;
+      boolean isDenied =
+          leading.isPresent()
+              ? answers.get(leading.get()) == Answer.EXCLUDED
+              : hasUnreachable
+                  && Collections.frequency(answers, Answer.EXCLUDED) > answers.size() / 2;
       denials = isDenied ? denials + 1 : 0;
       return denials >= MAX_DENIALS ? new Step.Rejoin() : new Step.Wait();
     }
@@ -90,7 +96,16 @@ final class JoinPlan {
         : new Step.Wait();
   }
 
-  /** Returns whether the leading sentinel's last answer excluded this member. */
+  /**
+   * Records whether this member lists unreachable members. If a majority of the sentinels has also
+   * excluded the leading one, the others have removed it during a partition. It still counts them
+   * as members, so they would never rejoin, and it has to rejoin itself.
+   */
+  void setHasUnreachable(boolean value) {
+    hasUnreachable = value;
+  }
+
+  /** Returns whether the last answers excluded this member. */
   boolean isDenied() {
     return denials > 0;
   }

@@ -9,7 +9,6 @@ import akka.cluster.MemberStatus;
 import akka.cluster.UniqueAddress;
 import akka.cluster.ddata.ReplicatorSettings;
 import akka.cluster.typed.Cluster;
-import akka.cluster.typed.Down;
 import akka.cluster.typed.Join;
 import akka.remote.RemoteSettings;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
@@ -56,15 +55,18 @@ final class MemberSystemAdapter {
       ControlTransport wire, MemberAttributes self, Consumer<MembershipEvent> subscriber)
       throws IOException {
     InetSocketAddress address = freeLoopback();
+    MembershipPause pause = new MembershipPause();
     ActorSystemSetup setup =
-        setup(ControlPlane.membership(wire.control(), address, wire.tls().isPresent(), self));
+        setup(ControlPlane.membership(wire.control(), address, wire.tls().isPresent(), self))
+            .and(new PausableExecutorConfigurator.PauseSetup(pause));
     if (wire.tls().isPresent()) {
       MemberTlsAdapter tls = new MemberTlsAdapter(wire.tls().get());
       setup = setup.and(SSLEngineProviderSetup.create(akka -> tls));
     }
     ActorSystem<MembershipActor.Command> system =
         ActorSystem.create(MembershipActor.create(subscriber), ControlPlane.SYSTEM_NAME, setup);
-    wire.relayRemotingTo(address);
+    wire.relayRemotingTo(
+        address, () -> pause.onConnectionLost(TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
     return new MemberSystemAdapter(system);
   }
 
@@ -150,10 +152,13 @@ final class MemberSystemAdapter {
     member(control).map(MembershipActor.DownWhenUnreachable::new).ifPresent(system::tell);
   }
 
-  /** Removes a member that has announced its shutdown. */
-  void down(Endpoint control, long uid) {
+  /**
+   * Removes a member that has announced its shutdown, once it is unreachable. A successor at its
+   * address replaces it sooner, but only if it has not been downed already.
+   */
+  void downWhenUnreachable(Endpoint control, long uid) {
     if (contains(control, uid)) {
-      cluster.manager().tell(new Down(address(control)));
+      downWhenUnreachable(control);
     }
   }
 

@@ -225,7 +225,7 @@ public final class MembershipAdapter {
               fields.stream().skip(2).map(field -> URLDecoder.decode(field, UTF_8)).toList());
       subscriber.accept(
           new MembershipEvent.Changed(control, uid, attributes, "", MemberState.LEFT));
-      member.ifPresent(local -> local.down(control, uid));
+      member.ifPresent(local -> local.downWhenUnreachable(control, uid));
     }
     return member
         .map(local -> local.contains(control, uid) ? Answer.INCLUDED : Answer.EXCLUDED)
@@ -244,6 +244,7 @@ public final class MembershipAdapter {
           .filter(control -> !wire.openPeers().contains(control))
           .forEach(member::downWhenUnreachable);
     }
+    plan.setHasUnreachable(!member.unreachable().isEmpty());
     switch (plan.next(isMember, answers, nowMs())) {
       case Step.Wait() -> {}
       case Step.Join(Endpoint through) -> member.join(through);

@@ -64,6 +64,18 @@ class JoinPlanTest {
   }
 
   @Test
+  void theFirstSentinelRejoinsIfTheOthersRemovedItDuringAPartition() {
+    JoinPlan plan = plan(ONE);
+    plan.setHasUnreachable(true);
+    for (int i = 1; i < JoinPlan.MAX_DENIALS; i++) {
+      assertThat(plan.next(true, List.of(NO_ANSWER, EXCLUDED, EXCLUDED), i)).isEqualTo(WAIT);
+    }
+    assertThat(plan.next(true, List.of(NO_ANSWER, EXCLUDED, EXCLUDED), 9))
+        .isEqualTo(new Step.Rejoin());
+    assertThat(plan.next(true, List.of(NO_ANSWER, INCLUDED, EXCLUDED), 10)).isEqualTo(WAIT);
+  }
+
+  @Test
   void theFirstSentinelStaysWhereItIsAndTheOthersCome() {
     JoinPlan plan = plan(ONE);
     for (int i = 0; i < 2 * JoinPlan.MAX_DENIALS; i++) {

@@ -149,6 +149,9 @@ final class CopyRemoval {
     return other.node().equals(copy.node())
         || held.dataEpoch() < shard.epoch()
         || report(other)
+            // An idle sentinel's last report may predate the loss of the copy's data.
+            .filter(
+                _ -> monitor.copy(shard.name(), other.node()).orElseThrow().reportedMs() >= sinceMs)
             .map(HealthReport::progress)
             .filter(has -> has.intact() && has.dataEpoch() == held.dataEpoch())
             .filter(has -> has.appliedOffset() >= held.appliedOffset())

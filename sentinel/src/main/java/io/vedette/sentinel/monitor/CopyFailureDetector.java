@@ -1,5 +1,6 @@
 package io.vedette.sentinel.monitor;
 
+import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
@@ -34,6 +35,7 @@ public final class CopyFailureDetector {
   private long reportedMs = -1;
   private long roleSinceMs;
   private boolean seenAlive;
+  private boolean isReplicating;
   private boolean keptFiles;
   private boolean refused;
   private long refusedAtSeq;
@@ -98,12 +100,19 @@ public final class CopyFailureDetector {
     return !isDown()
         && nowMs - Math.max(reportedMs, skippedMs) < intervalMs + intervalMs / 2
         && report.isPresent()
-        && (report.get().leaseHeld() || report.get().linkUp());
+        && (report.get().role() == CopyRole.MASTER
+            ? report.get().leaseHeld()
+            : report.get().linkUp());
   }
 
   long nextSeq(long nowMs) {
     lastCheckMs = nowMs;
     return ++seq;
+  }
+
+  /** Whether the copy's offset changed with its last report, so that its lag is worth tracking. */
+  boolean isReplicating() {
+    return isReplicating;
   }
 
   /** Lets a round pass without a check. The round still counts toward the next weight. */
@@ -155,6 +164,9 @@ public final class CopyFailureDetector {
     if (report.isEmpty() || report.get().role() != news.role()) {
       roleSinceMs = nowMs;
     }
+    isReplicating =
+        report.isPresent()
+            && report.get().progress().appliedOffset() != news.progress().appliedOffset();
     seenAlive = true;
     keptFiles |= news.progress().fsyncedOffset() > 0;
     report = Optional.of(news);

@@ -21,8 +21,9 @@ import java.util.Set;
  * Sends health checks and the lease grants that they carry.
  *
  * <p>While the sentinel is idle, each node gets one {@link Heartbeat} for all its copies, and a
- * node without masters gets one only in every second round. Otherwise each copy gets its own check
- * and answers it on its own thread, so that failover and placement work with current reports.
+ * node without masters or writes gets one only in every second round. Otherwise each copy gets its
+ * own check and answers it on its own thread, so that failover and placement work with current
+ * reports.
  */
 final class HealthCheckSender {
   /** Limits the size of a reply in which every report has changed. */
@@ -69,7 +70,9 @@ final class HealthCheckSender {
         }
         if (!isIdle || copy.revision() == HealthReport.NO_REVISION || copy.isWeightDue()) {
           send(shard, copy, nowMs, out);
-        } else if (includesAllNodes || nodesWithMasters.contains(copy.copy().node())) {
+        } else if (includesAllNodes
+            || nodesWithMasters.contains(copy.copy().node())
+            || copy.isReplicating()) {
           byNode
               .computeIfAbsent(copy.copy().control(), _ -> new ArrayList<>())
               .add(new Heartbeat.Entry(nextCheck(shard, copy, nowMs), copy.revision()));

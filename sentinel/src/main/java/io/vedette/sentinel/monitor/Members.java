@@ -125,14 +125,17 @@ public final class Members {
 
   /**
    * Forgets the processes that are no longer members. Akka can down a running process by mistake,
-   * so one that still sends heartbeats stays.
+   * so one that still sends heartbeats stays. Proxies also stay while none is running, so that
+   * status and metrics report the outage.
    */
   public void forgetRemoved(long nowMs) {
     Predicate<Member> isGone =
         it ->
             !it.isFresh(nowMs)
                 && (it.hasLeft() || membership(it).filter(m -> m.state().isRemoved()).isPresent());
-    proxies.values().removeIf(isGone);
+    if (proxies.values().stream().anyMatch(proxy -> proxy.isFresh(nowMs))) {
+      proxies.values().removeIf(isGone);
+    }
     nodes.values().removeIf(isGone.and(node -> !holdsCopies(node)));
   }
 

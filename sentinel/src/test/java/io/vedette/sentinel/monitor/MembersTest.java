@@ -22,6 +22,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MembersTest {
+  /** A proxy that keeps running, so that the others can be forgotten. */
+  private static final int SPARE = 999;
+
   private final Members members = new Members();
   private long nowMs;
 
@@ -55,35 +58,51 @@ class MembersTest {
     return members.membership(new Endpoint("h", 1)).orElseThrow();
   }
 
+  private List<Members.Member> proxies() {
+    return members.proxies().stream().filter(it -> it.announce().from().port() != SPARE).toList();
+  }
+
+  @Test
+  void theLastProxyStaysListedUntilAnotherRuns() {
+    heartbeat(1, 10);
+    event(1, 7, 10L, LEFT);
+    assertThat(proxies()).singleElement().matches(it -> !it.isFresh(nowMs));
+    heartbeat(SPARE, 1);
+    assertThat(proxies()).isEmpty();
+  }
+
   @Test
   void aProxyThatLeftIsForgottenDespiteLateHeartbeatsAndGossip() {
+    heartbeat(SPARE, 1);
     heartbeat(1, 10);
     event(1, 7, 10L, MEMBER);
     event(1, 7, 10L, LEFT);
-    assertThat(members.proxies()).isEmpty();
+    assertThat(proxies()).isEmpty();
     event(1, 7, 10L, UNREACHABLE);
     event(1, 7, 10L, MISSING);
     heartbeat(1, 10);
-    assertThat(members.proxies()).isEmpty();
+    assertThat(proxies()).isEmpty();
     assertThat(member().state()).isEqualTo(LEFT);
   }
 
   @Test
   void eachProcessThatLeavesBeforeItHasJoinedIsForgotten() {
+    heartbeat(SPARE, 1);
     for (long incarnation = 10; incarnation < 13; incarnation++) {
       heartbeat(1, incarnation);
-      assertThat(members.proxies()).hasSize(1);
+      assertThat(proxies()).hasSize(1);
       event(1, 0, incarnation, LEFT);
-      assertThat(members.proxies()).isEmpty();
+      assertThat(proxies()).isEmpty();
     }
   }
 
   @Test
   void lateEventsOfAnEarlierProcessDoNotAffectItsSuccessor() {
+    heartbeat(SPARE, 1);
     event(1, 7, 10L, MEMBER);
     heartbeat(1, 11);
     event(1, 7, 10L, LEFT);
-    assertThat(members.proxies()).singleElement().matches(it -> it.isFresh(nowMs));
+    assertThat(proxies()).singleElement().matches(it -> it.isFresh(nowMs));
     assertThat(members.membership(members.proxy("p1").orElseThrow())).isEmpty();
     event(1, 8, 11L, JOINING);
     event(1, 7, 10L, MISSING);
@@ -92,25 +111,28 @@ class MembersTest {
 
   @Test
   void aRestartedProcessOfThePreviousReleaseReturnsWithItsFirstHeartbeat() {
+    heartbeat(SPARE, 1);
     heartbeat(1, 10);
     event(1, 7, null, MEMBER);
     event(1, 7, null, LEFT);
-    assertThat(members.proxies()).isEmpty();
+    assertThat(proxies()).isEmpty();
     heartbeat(1, 11);
-    assertThat(members.proxies()).singleElement().matches(it -> it.isFresh(nowMs));
+    assertThat(proxies()).singleElement().matches(it -> it.isFresh(nowMs));
   }
 
   @Test
   void aSilentProcessIsForgottenOnlyWhenItIsAlsoRemoved() {
+    heartbeat(SPARE, 1);
     for (int proxy = 1; proxy <= 2; proxy++) {
       heartbeat(proxy, 10);
       event(proxy, 7, 10L, MEMBER);
     }
     event(1, 7, 10L, MISSING);
-    assertThat(members.proxies()).hasSize(2);
+    assertThat(proxies()).hasSize(2);
     nowMs += Members.FRESH_MS;
+    heartbeat(SPARE, 1);
     event(2, 7, 10L, UNREACHABLE);
-    assertThat(members.proxies()).extracting(it -> it.announce().name()).containsExactly("p2");
+    assertThat(proxies()).extracting(it -> it.announce().name()).containsExactly("p2");
   }
 
   @Test

@@ -21,6 +21,8 @@ final class Cluster {
   static final int DOWN_AFTER_MS = 1_000;
   private static final int WRITE_MS = 20;
 
+  boolean isWriting = true;
+
   /** Longer than nodes are away in most schedules. */
   static final int REPLACE_AFTER_MS = 20_000;
 
@@ -148,6 +150,9 @@ final class Cluster {
 
   /** An unfair client: it writes to every copy that takes itself for the master. */
   private void writeEverywhere() {
+    if (!isWriting) {
+      return;
+    }
     for (SimNode node : nodes.values()) {
       if (node.isUp() && !node.isPaused() && !node.isBusy()) {
         List.copyOf(node.copies.values()).forEach(copy -> copy.write(++number));

@@ -72,11 +72,21 @@ class HeartbeatSimTest {
   }
 
   @Test
-  void aNodeWithoutMastersGetsHalfAsMany() {
+  void aNodeWithoutMastersOrWritesGetsHalfAsMany() {
     forIdleClusters(
         1,
         false,
         (cluster, master) -> {
+          cluster.world.runFor(1_000);
+          assertThat(cluster.nodes.values())
+              .as("during writes")
+              .allMatch(it -> it.heartbeats >= 12);
+          cluster.isWriting = false;
+          cluster.world.runFor(1_000);
+          for (SimNode node : cluster.nodes.values()) {
+            node.heartbeats = 0;
+            node.checks = 0;
+          }
           cluster.world.runFor(10_000);
           for (SimNode node : cluster.nodes.values()) {
             if (node != master) {
@@ -94,6 +104,8 @@ class HeartbeatSimTest {
         1,
         false,
         (cluster, _) -> {
+          cluster.isWriting = false;
+          cluster.world.runFor(1_000);
           for (SimSentinel sentinel : cluster.sentinels.values()) {
             assertThat(sentinel.core.views(sentinel.clockMs()).replicas(SHARD).orElseThrow())
                 .hasSize(2)

@@ -45,7 +45,8 @@ class SnapshotTransferTest {
     ReplicaProgress progress = new ReplicaProgress(1, "here", 0);
     progress.announced(new Replconf.Capability("eof"));
     ConnectedReplica replica = new ConnectedReplica(progress, NullSocket.INSTANCE);
-    replica.setLink(message -> sent.writeBytes(((ReplicaLinkMessage.Payload) message).bytes().toByteArray()));
+    replica.setLink(
+        message -> sent.writeBytes(((ReplicaLinkMessage.Payload) message).bytes().toByteArray()));
     return SnapshotTransfer.begin(
             List.of(replica),
             MARK,

@@ -35,6 +35,7 @@ public final class HeartbeatResponder {
   private HealthReport published;
 
   private long publishedMs;
+  private long lastGrantMs = Long.MIN_VALUE;
 
   /** Records the copy's current report and returns its revision. */
   public synchronized long publish(HealthReport report) {
@@ -58,6 +59,7 @@ public final class HeartbeatResponder {
   public synchronized Optional<HealthReport> onHeartbeat(HealthCheck check, long nowMs) {
     if (check.leaseEchoMs() >= 0) {
       grants.put(check.from(), check);
+      lastGrantMs = nowMs;
     }
     return state == null || nowMs - publishedMs >= MAX_BUSY_MS
         ? Optional.empty()
@@ -72,8 +74,10 @@ public final class HeartbeatResponder {
 
   /** Adds the grants that have arrived since the last call to the copy's lease. */
   public synchronized void renew(Lease lease, long nowMs) {
+    // The caller may have read the clock before these grants arrived.
+    long latestMs = Math.max(nowMs, lastGrantMs);
     for (HealthCheck grant : grants.values()) {
-      lease.onGrant(grant.from(), grant.epoch(), grant.leaseEchoMs(), grant.leaseMs(), nowMs);
+      lease.onGrant(grant.from(), grant.epoch(), grant.leaseEchoMs(), grant.leaseMs(), latestMs);
     }
     grants.clear();
   }

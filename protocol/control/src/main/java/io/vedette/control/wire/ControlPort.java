@@ -93,6 +93,7 @@ final class ControlPort {
   private final Set<Channel> relayed = new HashSet<>();
 
   private Channel port;
+  private volatile Runnable onRelayClosed = () -> {};
   private volatile Optional<InetSocketAddress> remoting = Optional.empty();
 
   ControlPort(
@@ -142,7 +143,8 @@ final class ControlPort {
   }
 
   /** Sets the local address of Akka remoting, to which its connections are relayed. */
-  void relayTo(InetSocketAddress address) {
+  void relayTo(InetSocketAddress address, Runnable onClosed) {
+    onRelayClosed = onClosed;
     remoting = Optional.of(address);
   }
 
@@ -266,7 +268,13 @@ final class ControlPort {
       isRelayed = true;
       unauthenticated.markAuthenticated(caller);
       relayed.add(caller);
-      caller.closeFuture().addListener(_ -> relayed.remove(caller));
+      caller
+          .closeFuture()
+          .addListener(
+              _ -> {
+                relayed.remove(caller);
+                onRelayClosed.run();
+              });
       caller.config().setAutoRead(false);
       transport
           .connector(loop)

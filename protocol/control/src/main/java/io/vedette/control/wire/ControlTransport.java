@@ -165,9 +165,13 @@ public final class ControlTransport implements AutoCloseable {
     loop.schedule(this::runTick, delayNs, TimeUnit.NANOSECONDS);
   }
 
-  /** Relays incoming Akka connections to this loopback address, where Akka remoting listens. */
-  public void relayRemotingTo(InetSocketAddress address) {
-    port.relayTo(address);
+  /**
+   * Relays incoming Akka connections to this loopback address, where Akka remoting listens.
+   *
+   * @param onClosed runs on the transport's thread when a relayed connection ends
+   */
+  public void relayRemotingTo(InetSocketAddress address, Runnable onClosed) {
+    port.relayTo(address, onClosed);
   }
 
   /** Returns the TLS settings for Akka remoting; empty if the cluster has no secret. */

@@ -88,6 +88,15 @@ class HeartbeatResponderTest {
   }
 
   @Test
+  void aGrantCountsThatArrivedAfterTheCopyReadTheClock() {
+    Lease lease = new Lease(1);
+    lease.appoint(1);
+    responder.onCheck(new HealthCheck(ANY, "shard-0", 1, 1, 5_000, 1_000), 5_010);
+    responder.renew(lease, 4_990);
+    assertThat(lease.isHeld(5_500)).isTrue();
+  }
+
+  @Test
   void grantsThatWaitInTheQueueOfABusyCopyCount() {
     Lease lease = new Lease(1);
     lease.appoint(1);

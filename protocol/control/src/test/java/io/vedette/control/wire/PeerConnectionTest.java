@@ -202,7 +202,7 @@ class PeerConnectionTest {
     try (ControlTransport transport = ControlTransport.open(peer, BIND, 2, PeerAuthentication.ALL);
         ServerSocket akka = listen();
         Socket relayed = new Socket(peer.host(), peer.port())) {
-      transport.relayRemotingTo((InetSocketAddress) akka.getLocalSocketAddress());
+      transport.relayRemotingTo((InetSocketAddress) akka.getLocalSocketAddress(), () -> {});
       relayed.getOutputStream().write(ControlFrames.REMOTING_PREFACE);
       relayed.setSoTimeout(10_000);
       try (Socket accepted = akka.accept();
