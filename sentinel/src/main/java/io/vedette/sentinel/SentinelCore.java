@@ -149,6 +149,7 @@ public final class SentinelCore {
   /** Handles a member event, and updates the advertised proxy and the placement immediately. */
   public List<Effect> onMembership(MembershipEvent event, long nowMs) {
     monitor.members().onEvent(event, nowMs);
+    tickScheduler.alert(nowMs);
     return tick(nowMs);
   }
 

@@ -80,7 +80,7 @@ final class JoinPlan {
           leading.isPresent()
               ? answers.get(leading.get()) == Answer.EXCLUDED
               : hasUnreachable
-                  && Collections.frequency(answers, Answer.EXCLUDED) > answers.size() / 2;
+                  && Collections.frequency(answers, Answer.EXCLUDED) > Collections.frequency(answers, Answer.INCLUDED);
       denials = isDenied ? denials + 1 : 0;
       return denials >= MAX_DENIALS ? new Step.Rejoin() : new Step.Wait();
     }
@@ -97,7 +97,7 @@ final class JoinPlan {
   }
 
   /**
-   * Records whether this member lists unreachable members. If a majority of the sentinels has also
+   * Records whether this member lists unreachable members. If most running sentinels have also
    * excluded the leading one, the others have removed it during a partition. It still counts them
    * as members, so they would never rejoin, and it has to rejoin itself.
    */

@@ -70,7 +70,7 @@ class JoinPlanTest {
     for (int i = 1; i < JoinPlan.MAX_DENIALS; i++) {
       assertThat(plan.next(true, List.of(NO_ANSWER, EXCLUDED, EXCLUDED), i)).isEqualTo(WAIT);
     }
-    assertThat(plan.next(true, List.of(NO_ANSWER, EXCLUDED, EXCLUDED), 9))
+    assertThat(plan.next(true, List.of(NO_ANSWER, EXCLUDED, NO_ANSWER), 9))
         .isEqualTo(new Step.Rejoin());
     assertThat(plan.next(true, List.of(NO_ANSWER, INCLUDED, EXCLUDED), 10)).isEqualTo(WAIT);
   }

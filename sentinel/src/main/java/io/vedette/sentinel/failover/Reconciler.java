@@ -57,7 +57,7 @@ public final class Reconciler {
     this.config = config;
     this.ledger = ledger;
     this.monitor = monitor;
-    this.resharding = new Resharding(config, monitor);
+    this.resharding = new Resharding(monitor);
     this.reshardRequests = new ReshardRequests(resharding);
     this.copyPlacement = new CopyPlacement(config, monitor);
   }

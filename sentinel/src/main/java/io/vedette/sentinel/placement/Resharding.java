@@ -9,7 +9,6 @@ import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotMove.Phase;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members.Member;
@@ -32,11 +31,9 @@ public final class Resharding {
   /** What a new owner may lack when slots change hands: writes wait until it has that as well. */
   private static final long MAX_BEHIND_BYTES = 4L << 20;
 
-  private final SentinelConfig config;
   private final HealthMonitor monitor;
 
-  public Resharding(SentinelConfig config, HealthMonitor monitor) {
-    this.config = config;
+  public Resharding(HealthMonitor monitor) {
     this.monitor = monitor;
   }
 

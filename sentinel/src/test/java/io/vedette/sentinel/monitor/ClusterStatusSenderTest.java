@@ -112,7 +112,7 @@ class ClusterStatusSenderTest {
             100,
             false,
             List.of(),
-            HealthReport.More.NOTHING);
+            new HealthReport.More(true, List.of(), Optional.empty()));
     Optional<HealthReport> before = copy.report();
     copy.onReport(report, 0, 0);
     sender.onReport(before, report, 0, out);

@@ -97,6 +97,6 @@ class CopyFailureDetectorTest {
         100,
         true,
         List.of(),
-        HealthReport.More.NOTHING);
+        new HealthReport.More(true, List.of(), Optional.empty()));
   }
 }

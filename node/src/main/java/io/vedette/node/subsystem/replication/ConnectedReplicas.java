@@ -142,9 +142,15 @@ public final class ConnectedReplicas {
         catchUp.covered();
       }
       case BacklogEvent.Piece piece -> {
-        if (catchUp.send(piece.bytes())) {
-          member.endCatchUp();
-          member.streamLog(false);
+        try {
+          if (catchUp.send(piece.bytes())) {
+            member.endCatchUp();
+            member.streamLog(false);
+          }
+        } catch (OutOfMemoryError e) {
+          // At the memory limit, the replica has to retry; the process keeps serving.
+          port.logWarning("Not enough memory to send the backlog to " + member.describe());
+          close(member);
         }
       }
       case BacklogEvent.Failed failed -> {

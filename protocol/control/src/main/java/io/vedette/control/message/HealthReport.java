@@ -59,8 +59,6 @@ public record HealthReport(
    */
   public record More(
       boolean announced, List<SlotMoveProgress> moves, Optional<CopyWeight> weight, long revision) {
-    public static final More NOTHING = new More(true, List.of(), Optional.empty());
-
     public More {
       moves = List.copyOf(moves);
     }

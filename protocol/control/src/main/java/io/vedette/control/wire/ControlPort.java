@@ -93,6 +93,7 @@ final class ControlPort {
   private final Set<Channel> relayed = new HashSet<>();
 
   private Channel port;
+  private long acceptedCallers;
   private volatile Runnable onRelayClosed = () -> {};
   private volatile Optional<InetSocketAddress> remoting = Optional.empty();
 
@@ -297,6 +298,7 @@ final class ControlPort {
   /** An incoming control connection. It has no effect until the peer is admitted. */
   private final class Caller extends FrameHandler {
     private final Channel channel;
+    private final long number = ++acceptedCallers;
 
     /** Null until the peer is admitted. */
     private ControlFrames.Greeting peer;
@@ -316,12 +318,19 @@ final class ControlPort {
         onGreeting(frame);
         return;
       }
-      if (!isConfirmed) {
+      WireReader in = new WireReader(frame);
+      int kind = in.readByte();
+      // A process may have several inquiries open at once.
+      if (!isConfirmed && kind != ControlFrames.INQUIRY) {
+        Caller current = callers.get(peer.control());
+        if (current != null && current.number > number) {
+          // The peer abandoned this connection, and TCP delivered its first frame late.
+          channel.close();
+          return;
+        }
         isConfirmed = true;
         replaceFormer();
       }
-      WireReader in = new WireReader(frame);
-      int kind = in.readByte();
       // These two come from a process that does not listen on its control port yet.
       if (kind != ControlFrames.INQUIRY && kind != ControlFrames.TAKEOVER) {
         lastReceivedMs = PeerConnection.nowMs();

@@ -42,7 +42,7 @@ class HeartbeatResponderTest {
         100,
         true,
         List.of(),
-        HealthReport.More.NOTHING);
+        new HealthReport.More(true, List.of(), Optional.empty()));
   }
 
   private Optional<HeartbeatReply> heartbeat(long seq, long knownRevision, long nowMs) {

@@ -124,7 +124,7 @@ final class Samples {
         100,
         random.nextBoolean(),
         List.of(new ReplicaReport(endpoint(), number(), true)),
-        HealthReport.More.NOTHING);
+        new HealthReport.More(true, List.of(), Optional.empty()));
   }
 
   private Topology moving(Topology before) {

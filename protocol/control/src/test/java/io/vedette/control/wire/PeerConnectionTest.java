@@ -197,6 +197,19 @@ class PeerConnectionTest {
   }
 
   @Test
+  void aLateFirstFrameDoesNotReplaceANewerConnection() throws Exception {
+    Endpoint peer = freeAddress();
+    try (ControlTransport _ = ControlTransport.open(peer, BIND, 2, PeerAuthentication.ALL);
+        MemberCall abandoned = call(peer, PeerAuthentication.ALL);
+        MemberCall current = call(peer, PeerAuthentication.ALL)) {
+      current.request(ControlFrames.ping());
+      assertThatThrownBy(() -> abandoned.request(ControlFrames.ping()))
+          .isInstanceOf(IOException.class);
+      assertThat(current.request(ControlFrames.ping())).isEqualTo(ControlFrames.pong());
+    }
+  }
+
+  @Test
   void replacingAControlConnectionResetsTheRelayedConnectionsOfItsHost() throws Exception {
     Endpoint peer = freeAddress();
     try (ControlTransport transport = ControlTransport.open(peer, BIND, 2, PeerAuthentication.ALL);
