@@ -80,7 +80,8 @@ final class JoinPlan {
           leading.isPresent()
               ? answers.get(leading.get()) == Answer.EXCLUDED
               : hasUnreachable
-                  && Collections.frequency(answers, Answer.EXCLUDED) > Collections.frequency(answers, Answer.INCLUDED);
+                  && Collections.frequency(answers, Answer.EXCLUDED)
+                      > Collections.frequency(answers, Answer.INCLUDED);
       denials = isDenied ? denials + 1 : 0;
       return denials >= MAX_DENIALS ? new Step.Rejoin() : new Step.Wait();
     }

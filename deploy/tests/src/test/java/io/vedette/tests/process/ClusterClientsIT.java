@@ -227,7 +227,8 @@ class ClusterClientsIT {
     await()
         .atMost(WAIT_TIMEOUT)
         .until(() -> !Servers.call(asked, "CLUSTER", "NODES").text().contains("localhost"));
-    commands.set("a", "1");
+    // Jedis retries. Lettuce may still be connected to the node that an earlier test killed.
+    jedis.set("a", "1");
     await()
         .atMost(WAIT_TIMEOUT)
         .untilAsserted(

@@ -29,6 +29,7 @@ class AofCatchUpTest {
   private static final String HOST = "127.0.0.1";
 
   private final List<String> calls = new ArrayList<>();
+  private boolean isOutOfMemory;
   private final Replication replication = replication();
 
   private Replication replication() {
@@ -76,7 +77,12 @@ class AofCatchUpTest {
   }
 
   private ChildActorsAdapter.Child<ReplicaLinkMessage> link() {
-    return message -> calls.add(message.getClass().getSimpleName());
+    return message -> {
+      if (isOutOfMemory && message instanceof ReplicaLinkMessage.Payload) {
+        throw new OutOfMemoryError("test");
+      }
+      calls.add(message.getClass().getSimpleName());
+    };
   }
 
   @BeforeEach
@@ -116,6 +122,15 @@ class AofCatchUpTest {
     replication.on(new ReplicationMessage.PayloadSent(SESSION, first), 1_001);
     read(new BacklogEvent.Piece(SESSION, new byte[(int) replication.log().firstOffset() - first]));
     assertThat(calls).containsExactly("Payload", "pull", "Payload", "stop reading", "StreamLog");
+  }
+
+  @Test
+  void aLackOfMemoryClosesOnlyTheLink() {
+    psync();
+    read(new BacklogEvent.Covered(SESSION));
+    isOutOfMemory = true;
+    read(new BacklogEvent.Piece(SESSION, new byte[1]));
+    assertThat(calls).contains("stop reading", "Close");
   }
 
   private void read(BacklogEvent event) {
