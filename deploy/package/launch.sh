@@ -20,7 +20,7 @@ die() { say "$*"; exit 1; }
 # Builds the startup caches: runs each kind of process once and archives the classes that it loaded.
 record_starts() {
   local log=$caches.log reason
-  say "building JVM startup caches (about a minute)"
+  say "building JVM startup caches (one to two minutes)"
   rm -rf "$caches.new" && mkdir -p "$caches.new" || return
   if VEDETTE_BUILD=never VEDETTE_AOT_OUT=$caches.new/deploy.aot "$launcher" train "$caches.new" >"$log" 2>&1 9>&- &&
     archive_both >>"$log" 2>&1 9>&-; then
