@@ -7,7 +7,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.DecoderException;
@@ -26,12 +25,9 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,13 +85,10 @@ final class ControlPort {
   /** The newest connection of each peer. Confined to the event loop. */
   private final Map<Endpoint, Caller> callers = new HashMap<>();
 
-  /** The incoming connections that are relayed to Akka. Confined to the event loop. */
-  private final Set<Channel> relayed = new HashSet<>();
+  private final RelayedConnections relayed;
 
   private Channel port;
   private long acceptedCallers;
-  private volatile Runnable onRelayClosed = () -> {};
-  private volatile Optional<InetSocketAddress> remoting = Optional.empty();
 
   ControlPort(
       Transport transport,
@@ -108,6 +101,7 @@ final class ControlPort {
     this.identity = identity;
     this.peerAuth = peerAuth;
     this.listener = listener;
+    this.relayed = new RelayedConnections(transport, loop);
   }
 
   /**
@@ -145,8 +139,7 @@ final class ControlPort {
 
   /** Sets the local address of Akka remoting, to which its connections are relayed. */
   void relayTo(InetSocketAddress address, Runnable onClosed) {
-    onRelayClosed = onClosed;
-    remoting = Optional.of(address);
+    relayed.relayTo(address, onClosed);
   }
 
   /**
@@ -171,7 +164,9 @@ final class ControlPort {
   }
 
   void close() {
-    port.close().syncUninterruptibly();
+    if (port != null) {
+      port.close().syncUninterruptibly();
+    }
   }
 
   /** Closes the port and all control connections except one. */
@@ -184,7 +179,7 @@ final class ControlPort {
     }
   }
 
-  private static InetAddress remoteHost(Channel channel) {
+  static InetAddress remoteHost(Channel channel) {
     return channel.remoteAddress() instanceof InetSocketAddress from ? from.getAddress() : null;
   }
 
@@ -257,41 +252,16 @@ final class ControlPort {
       context.close();
     }
 
-    /** Connects to Akka remoting. The bytes read so far stay in this decoder until then. */
     private void relay(ChannelHandlerContext context, ByteBuf in) {
-      Channel caller = context.channel();
-      if (remoting.isEmpty()) {
+      if (relayed.hasTarget()) {
+        isRelayed = true;
+        unauthenticated.markAuthenticated(context.channel());
+        relayed.relay(context);
+      } else {
         // Akka has not started yet. The peer retries.
         in.skipBytes(in.readableBytes());
-        caller.close();
-        return;
+        context.close();
       }
-      isRelayed = true;
-      unauthenticated.markAuthenticated(caller);
-      relayed.add(caller);
-      caller
-          .closeFuture()
-          .addListener(
-              _ -> {
-                relayed.remove(caller);
-                onRelayClosed.run();
-              });
-      caller.config().setAutoRead(false);
-      transport
-          .connector(loop)
-          .handler(new RemotingRelay(caller))
-          .connect(remoting.get())
-          .addListener(
-              (ChannelFuture attempt) -> {
-                if (attempt.isSuccess() && caller.isActive()) {
-                  context.pipeline().addLast(new RemotingRelay(attempt.channel()));
-                  context.pipeline().remove(this);
-                  caller.config().setAutoRead(true);
-                } else {
-                  attempt.channel().close();
-                  caller.close();
-                }
-              });
     }
   }
 
@@ -403,20 +373,8 @@ final class ControlPort {
         former.channel.close();
         if (former.peer.incarnation() == peer.incarnation()
             && former.lastReceivedMs != PeerState.NEVER) {
-          resetRelayedConnections();
-        }
-      }
-    }
-
-    /**
-     * The peer timed out a connection, so its Akka connections are probably stalled in TCP backoff
-     * too. A reset makes Akka reconnect. Only the host of a relayed connection is known.
-     */
-    private void resetRelayedConnections() {
-      for (Channel each : List.copyOf(relayed)) {
-        if (each.isActive() && Objects.equals(remoteHost(each), remoteHost(channel))) {
-          each.config().setOption(ChannelOption.SO_LINGER, 0);
-          each.close();
+          // The peer timed out, so its Akka connections are probably stalled in TCP backoff too.
+          relayed.reset(remoteHost(channel));
         }
       }
     }

@@ -13,9 +13,6 @@ import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,20 +45,17 @@ public final class ControlTransport implements AutoCloseable {
   private final ControlPort port;
   private final Map<Role, Consumer<ControlMessage>> receivers = new ConcurrentHashMap<>();
 
+  private final PeerConnections peers = new PeerConnections(this::newConnection);
   private final SettingsReplication users = newReplication(ControlFrames.USERS);
   private final SettingsReplication settings = newReplication(ControlFrames.SETTINGS);
-  private final PeerQueries queries = new PeerQueries(loop, (to, frame) -> peer(to).send(frame));
-
-  /** Confined to the event loop. */
-  private final Map<Endpoint, PeerConnection> peers = new HashMap<>();
+  private final PeerQueries queries =
+      new PeerQueries(loop, (to, frame) -> peers.to(to).send(frame));
 
   private final TakeoverServer takeover;
   private final Runnable tick = new PeriodicTask("control plane timer", this::tick);
   private long lastTickMs;
   private boolean isSettled;
   private volatile Optional<ReachabilityPoller> reachability = Optional.empty();
-  private volatile Map<Endpoint, Long> silentPeers = Map.of();
-  private volatile Set<Endpoint> openPeers = Set.of();
 
   private ControlTransport(ProcessIdentity self, PeerAuthentication peerAuth) {
     this.self = self;
@@ -75,13 +69,13 @@ public final class ControlTransport implements AutoCloseable {
             new ControlPort.Listener() {
               @Override
               public void onGreeting(Endpoint peer, long heardIncarnation) {
-                peer(peer).onPeerGreeting(heardIncarnation);
+                peers.to(peer).onPeerGreeting(heardIncarnation);
                 onConnectionOpen(peer);
               }
 
               @Override
               public void onPeerMissesTraffic(Endpoint peer) {
-                peer(peer).onPeerMissesTraffic();
+                peers.to(peer).onPeerMissesTraffic();
               }
 
               @Override
@@ -209,7 +203,7 @@ public final class ControlTransport implements AutoCloseable {
 
   /** Sends a frame if the connection is open. Otherwise drops it and starts to connect. */
   private void sendOrConnect(Endpoint to, byte[] frame) {
-    PeerConnection peer = peer(to);
+    PeerConnection peer = peers.to(to);
     peer.send(frame);
     if (!peer.isOpen()) {
       peer.tick();
@@ -256,8 +250,7 @@ public final class ControlTransport implements AutoCloseable {
   }
 
   private void closeConnections() {
-    peers.values().forEach(PeerConnection::close);
-    peers.clear();
+    peers.closeAll();
     users.resetAcknowledgements();
     settings.resetAcknowledgements();
   }
@@ -301,19 +294,19 @@ public final class ControlTransport implements AutoCloseable {
     loop.execute(
         () -> {
           if (takeover.isInPlace()) {
-            peer(peer).send(to, message);
+            peers.to(peer).send(to, message);
           }
         });
   }
 
   /** Peers that have not answered for {@value PeerState#SILENT_MS} ms or more, and for how long. */
   public Map<Endpoint, Long> silentPeers() {
-    return silentPeers;
+    return peers.silent();
   }
 
   /** Returns the peers to which a connection was open at the last tick. */
   public Set<Endpoint> openPeers() {
-    return openPeers;
+    return peers.open();
   }
 
   /**
@@ -328,19 +321,16 @@ public final class ControlTransport implements AutoCloseable {
     return poller::problems;
   }
 
-  private PeerConnection peer(Endpoint peer) {
-    return peers.computeIfAbsent(
-        peer,
-        to ->
-            new PeerConnection(
-                to,
-                self,
-                peerAuth,
-                loop,
-                transport,
-                () -> onConnectionOpen(to),
-                // Frames from this address come from a predecessor, not from a peer to connect to.
-                () -> to.equals(self.control()) ? PeerState.NEVER : port.lastReceivedMs(to)));
+  private PeerConnection newConnection(Endpoint to) {
+    return new PeerConnection(
+        to,
+        self,
+        peerAuth,
+        loop,
+        transport,
+        () -> onConnectionOpen(to),
+        // Frames from this address come from a predecessor, not from a peer to connect to.
+        () -> to.equals(self.control()) ? PeerState.NEVER : port.lastReceivedMs(to));
   }
 
   private void tick() {
@@ -361,58 +351,13 @@ public final class ControlTransport implements AutoCloseable {
       // before a failover does.
       dependents().forEach(dependent -> sendOrConnect(dependent, ControlFrames.ping()));
     }
-    tickPeers();
-    isSettled = !isStarting && openPeers.size() == peers.size();
+    peers.tick();
+    isSettled = !isStarting && peers.areAllOpen();
     lastTickMs = nowMs;
   }
 
   private boolean isDue(int intervalMs, long nowMs) {
     return Math.floorDiv(nowMs, intervalMs) != Math.floorDiv(lastTickMs, intervalMs);
-  }
-
-  private void tickPeers() {
-    boolean hasSilentPeer = false;
-    boolean hasNewOpenPeer = false;
-    int openCount = 0;
-    for (Iterator<Map.Entry<Endpoint, PeerConnection>> all = peers.entrySet().iterator();
-        all.hasNext(); ) {
-      Map.Entry<Endpoint, PeerConnection> entry = all.next();
-      PeerConnection peer = entry.getValue();
-      peer.tick();
-      if (peer.isForgotten()) {
-        peer.close();
-        all.remove();
-        continue;
-      }
-      hasSilentPeer |= peer.silentMs() >= PeerState.SILENT_MS;
-      if (peer.isOpen()) {
-        openCount++;
-        hasNewOpenPeer |= !openPeers.contains(entry.getKey());
-      }
-    }
-    if (hasSilentPeer
-        || hasNewOpenPeer
-        || openCount != openPeers.size()
-        || !silentPeers.isEmpty()) {
-      publishPeerStates();
-    }
-  }
-
-  private void publishPeerStates() {
-    Map<Endpoint, Long> silent = new HashMap<>();
-    Set<Endpoint> open = new HashSet<>();
-    peers.forEach(
-        (address, peer) -> {
-          long silentMs = peer.silentMs();
-          if (silentMs >= PeerState.SILENT_MS) {
-            silent.put(address, silentMs);
-          }
-          if (peer.isOpen()) {
-            open.add(address);
-          }
-        });
-    silentPeers = Map.copyOf(silent);
-    openPeers = Set.copyOf(open);
   }
 
   /** Returns the transport's thread. Leases depend on it, so tasks must not block. */
