@@ -43,6 +43,7 @@ import io.vedette.sentinel.placement.MasterRebalancer;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.sentinel.placement.SlotRebalancer;
 import io.vedette.sentinel.view.CoreViews;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -149,8 +150,10 @@ public final class SentinelCore {
   /** Handles a member event, and updates the advertised proxy and the placement immediately. */
   public List<Effect> onMembership(MembershipEvent event, long nowMs) {
     monitor.members().onEvent(event, nowMs);
-    tickScheduler.alert(nowMs);
-    return tick(nowMs);
+    List<Effect> effects = new ArrayList<>(tick(nowMs));
+    // The tick of an idle sentinel may skip the search for work.
+    effects.addAll(act(nowMs));
+    return effects;
   }
 
   /** Handles the opening of the liveness connection to a shard copy. */
@@ -307,6 +310,7 @@ public final class SentinelCore {
       out.emit("+tilt", "#tilt mode entered");
     } else if (tilt.tryExit(nowMs)) {
       out.emit("-tilt", "#tilt mode exited");
+      monitor.peers().forEach(peer -> peer.onTiltEnded(nowMs));
     }
   }
 

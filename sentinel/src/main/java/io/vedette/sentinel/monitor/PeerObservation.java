@@ -15,6 +15,7 @@ public final class PeerObservation {
   private Optional<DownVotes> last = Optional.empty();
   private long lastSeenMs = Long.MIN_VALUE / 2;
   private long lastSeenAwakeMs;
+  private boolean areVotesStale;
   private boolean down;
 
   PeerObservation(Endpoint control) {
@@ -35,8 +36,17 @@ public final class PeerObservation {
 
   void onDownVotes(DownVotes downVotes, long awakeMs, long nowMs) {
     last = Optional.of(downVotes);
+    areVotesStale = false;
     lastSeenMs = nowMs;
     lastSeenAwakeMs = awakeMs;
+  }
+
+  /**
+   * Discards votes that were not repeated during the tilt that has just ended. They were queued
+   * while this process was paused, so they are older than their time of arrival suggests.
+   */
+  public void onTiltEnded(long nowMs) {
+    areVotesStale = nowMs - lastSeenMs > FRESH_MS / 2;
   }
 
   public boolean isFresh(long nowMs) {
@@ -45,7 +55,7 @@ public final class PeerObservation {
 
   /** Agrees, freshly, that the shard's present master is down. */
   public boolean findsMasterDown(Shard shard, long nowMs) {
-    if (last.isEmpty() || !isFresh(nowMs)) {
+    if (last.isEmpty() || areVotesStale || !isFresh(nowMs)) {
       return false;
     }
     for (DownVote opinion : last.get().down()) {
