@@ -16,11 +16,13 @@
     <module>protocol</module>
     <module>protocol/auth</module>
     <module>protocol/transport</module>
+    <module>protocol/client</module>
     <module>protocol/control</module>
     <module>protocol/http</module>
     <module>node/store</module>
     <module>node/lua</module>
     <module>node</module>
+    <module>sentinel/backup</module>
     <module>sentinel</module>
     <module>deploy/cluster</module>
     <module>deploy/bench</module>
@@ -42,6 +44,7 @@
     <netty.version>4.2.18.Final</netty.version>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.21</logback.version>
+    <aws-lightweight-client.version>0.1.24</aws-lightweight-client.version>
     <hash4j.version>0.31.0</hash4j.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -141,6 +144,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.davidmoten</groupId>
+        <artifactId>aws-lightweight-client-java</artifactId>
+        <version>${aws-lightweight-client.version}</version>
       </dependency>
       <dependency>
         <groupId>com.dynatrace.hash4j</groupId>

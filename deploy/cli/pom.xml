@@ -25,6 +25,11 @@
     </dependency>
     <dependency>
       <groupId>io.vedette</groupId>
+      <artifactId>vedette-backup</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.vedette</groupId>
       <artifactId>vedette-cluster</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -20,6 +20,11 @@
     </dependency>
     <dependency>
       <groupId>io.vedette</groupId>
+      <artifactId>vedette-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.vedette</groupId>
       <artifactId>vedette-transport</artifactId>
       <version>${project.version}</version>
     </dependency>

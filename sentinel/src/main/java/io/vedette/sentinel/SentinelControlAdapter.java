@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
@@ -73,6 +74,11 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
     }
     commands.writeBytes(command);
     new CopyQuery(copy, commands.toByteArray(), repliesBefore, answer).ask(loop, transport);
+  }
+
+  @Override
+  public Map<String, String> databaseSettings() {
+    return new TreeMap<>(wire.settings().texts());
   }
 
   @Override

@@ -1,10 +1,10 @@
 package io.vedette.bench;
 
 import io.vedette.bench.result.Latencies;
+import io.vedette.client.Address;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.text.TextTable;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;

@@ -3,7 +3,7 @@ package io.vedette.bench;
 import io.vedette.bench.load.RedisBenchmark;
 import io.vedette.bench.result.Median;
 import io.vedette.bench.server.BenchServer;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

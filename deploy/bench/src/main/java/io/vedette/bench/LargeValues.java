@@ -5,7 +5,7 @@ import io.vedette.bench.load.RedisBenchmark;
 import io.vedette.bench.result.ResultTable.Bound;
 import io.vedette.bench.result.ResultTable.Row;
 import io.vedette.bench.server.BenchServer;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

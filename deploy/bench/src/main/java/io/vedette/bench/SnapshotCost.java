@@ -3,7 +3,7 @@ package io.vedette.bench;
 import io.vedette.bench.load.ClientThreads;
 import io.vedette.bench.result.Latencies;
 import io.vedette.bench.server.BenchServer;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.vedette.drill;
 
+import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;

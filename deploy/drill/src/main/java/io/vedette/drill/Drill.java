@@ -1,11 +1,11 @@
 package io.vedette.drill;
 
+import io.vedette.client.Address;
+import io.vedette.client.Await;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Await;
-import io.vedette.cluster.client.ClientAccess;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;

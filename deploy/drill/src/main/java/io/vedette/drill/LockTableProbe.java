@@ -1,8 +1,8 @@
 package io.vedette.drill;
 
+import io.vedette.client.ClientAccess;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.client.ClientAccess;
-import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
 import io.vedette.drill.check.Check;

@@ -22,6 +22,8 @@ import io.vedette.node.subsystem.cluster.ClusterSubsystem;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
 import io.vedette.node.subsystem.control.ControlSubsystem;
 import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.cut.CutHolds;
+import io.vedette.node.subsystem.cut.CutSubsystem;
 import io.vedette.node.subsystem.debug.DebugSubsystem;
 import io.vedette.node.subsystem.diagnostics.CommandRecorder;
 import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
@@ -176,6 +178,7 @@ public final class CopyAssembly {
     }
 
     // The command path.
+    CutHolds cutHolds = new CutHolds();
     ServingState state =
         add(
             new ServingState(
@@ -190,7 +193,8 @@ public final class CopyAssembly {
                 saves,
                 debug.reload(),
                 shutdown.shutdown(),
-                memory));
+                memory,
+                cutHolds));
     copy.bindState(state);
     KeyIsolation isolation = new KeyIsolation(copy, replication, pubSub);
     AccessGuard acl = access.guard();
@@ -220,6 +224,8 @@ public final class CopyAssembly {
       ClusterSubsystem cluster =
           new ClusterSubsystem(
               copy, membership, replication, control, slots.migrationState(), pubSub);
+      InternalCommands internal =
+          new InternalCommands(copy, core, pipeline, replication, pause, scriptScheduler);
       transactions =
           new TransactionSubsystem(
               copy,
@@ -229,10 +235,24 @@ public final class CopyAssembly {
               confirm,
               memory,
               isolation,
-              new InternalCommands(copy, core, pipeline, replication, pause, scriptScheduler),
+              internal,
+              cutHolds,
               adapters.peers().orElseGet(this::peerConnector),
               () -> control.control().role() == CopyRole.MASTER);
-      control.onTopology(transactions::onTopology);
+      CutSubsystem cuts =
+          add(
+              new CutSubsystem(
+                  copy,
+                  cutHolds,
+                  replication,
+                  slots.migrationState(),
+                  internal,
+                  replicationSubsystem.snapshots()::isTaken));
+      control.onTopology(
+          topology -> {
+            cuts.onTopology(topology);
+            transactions.onTopology(topology);
+          });
       // Their hooks run before those of the command path.
       subsystems.addAll(subsystems.indexOf(slots) + 1, List.of(cluster, transactions));
     }

@@ -9,6 +9,7 @@ import io.vedette.node.engine.Subsystem;
 import io.vedette.node.subsystem.aof.AppendOnlyFile;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
 import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.node.subsystem.cut.CutHolds;
 import io.vedette.node.subsystem.debug.Reload;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.recovery.LoadingState;
@@ -46,6 +47,7 @@ public final class ServingState implements CopyState, Subsystem {
   private final Reload reload;
   private final CopyShutdown shutdown;
   private final MaxMemoryEnforcer memory;
+  private final CutHolds cuts;
   private final ShardClock clock;
   private final Runnable resumeAll;
   private boolean hasHeld;
@@ -65,7 +67,8 @@ public final class ServingState implements CopyState, Subsystem {
       RdbSaver saves,
       Reload reload,
       CopyShutdown shutdown,
-      MaxMemoryEnforcer memory) {
+      MaxMemoryEnforcer memory,
+      CutHolds cuts) {
     this.replication = replication;
     this.control = control;
     this.slots = slots;
@@ -77,6 +80,7 @@ public final class ServingState implements CopyState, Subsystem {
     this.reload = reload;
     this.shutdown = shutdown;
     this.memory = memory;
+    this.cuts = cuts;
     this.clock = copy.clock();
     this.resumeAll = copy.ports().resumeAll();
   }
@@ -87,7 +91,8 @@ public final class ServingState implements CopyState, Subsystem {
   }
 
   private void resumeIfFree() {
-    boolean holds = diskHoldsWrites() || diskHoldsCommands() || awaitsSuccessor();
+    boolean holds =
+        diskHoldsWrites() || diskHoldsCommands() || awaitsSuccessor() || cuts.pausesWrites();
     if (hasHeld && !holds) {
       resumeAll.run();
     }
@@ -185,6 +190,7 @@ public final class ServingState implements CopyState, Subsystem {
   @Override
   public boolean holdsWrites() {
     return diskHoldsWrites()
+        || cuts.pausesWrites()
         || shutdown.holdsWrites()
         || replication.failover().pausesWrites()
         || control != null && control.awaitsFirstLease(clock);

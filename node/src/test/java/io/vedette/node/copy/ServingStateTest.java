@@ -18,6 +18,7 @@ import io.vedette.node.subsystem.aof.AppendOnlyFile;
 import io.vedette.node.subsystem.aof.BaseSnapshots;
 import io.vedette.node.subsystem.control.ClusteredReplication;
 import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.node.subsystem.cut.CutHolds;
 import io.vedette.node.subsystem.debug.Reload;
 import io.vedette.node.subsystem.recovery.LoadEvent;
 import io.vedette.node.subsystem.recovery.LoadingState;
@@ -93,7 +94,8 @@ class ServingStateTest {
             saves,
             new Reload(loading, saves, aof),
             shutdown,
-            rig.memory);
+            rig.memory,
+            new CutHolds());
     rig.copy.bindState(serving);
     return serving;
   }

@@ -16,6 +16,7 @@ import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.subsystem.acl.AccessSubsystem;
 import io.vedette.node.subsystem.client.ClientSubsystem;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
+import io.vedette.node.subsystem.cut.CutHolds;
 import io.vedette.node.subsystem.diagnostics.CommandRecorder;
 import io.vedette.node.subsystem.diagnostics.DiagnosticsSettings;
 import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
@@ -195,6 +196,7 @@ public final class ShardRig {
               memory,
               isolation,
               new InternalCommands(copy, core, serving, replication, pause, turn),
+              new CutHolds(),
               peers,
               () -> true);
       parts.add(transactions);

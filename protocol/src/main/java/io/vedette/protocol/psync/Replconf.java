@@ -43,6 +43,9 @@ public sealed interface Replconf {
   /** {@code vedette-slots}: the peer wants keys of these slots only, and is no replica. */
   record Slots(SlotSet slots) implements Replconf {}
 
+  /** {@code vedette-cut}: the snapshot is for the cut at this Unix time, and cannot wait. */
+  record AtCut(long timeMs) implements Replconf {}
+
   /** {@code vedette-history}: the histories that the replica's data come from, with their ends. */
   record KnownHistory(String path) implements Replconf {}
 
@@ -66,6 +69,9 @@ public sealed interface Replconf {
 
   /** Name of the option by which a master asks another one for some of its slots. */
   String SLOTS_OPTION = "vedette-slots";
+
+  /** Name of the option that requests a snapshot for a consistent backup. */
+  String CUT_OPTION = "vedette-cut";
 
   /** The answer to {@link #COPY_OPTION}, before the run ids of the master and those above it. */
   String UPSTREAM_REPLY = "+UPSTREAM ";
@@ -135,6 +141,7 @@ public sealed interface Replconf {
         case "rdb-filter-only" -> filter(value);
         case COPY_OPTION -> new CopyId(value);
         case SLOTS_OPTION -> slots(value);
+        case CUT_OPTION -> new AtCut(Long.parseLong(value));
         case HISTORY_OPTION -> new KnownHistory(value);
         case EPOCH_OPTION -> new KnownEpoch(Long.parseLong(value));
         default -> new Refused("ERR Unrecognized REPLCONF option: " + spelling);

@@ -1,5 +1,6 @@
 package io.vedette.protocol.topology;
 
+import io.vedette.protocol.slot.Slots;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -45,6 +46,12 @@ public final class SlotSet {
               Integer.parseInt(range.substring(dash + 1))));
     }
     return of(ranges);
+  }
+
+  /** Whether each slot is in exactly one of the sets. */
+  public static boolean isPartition(List<SlotSet> sets) {
+    return sets.stream().mapToInt(SlotSet::size).sum() == Slots.COUNT
+        && sets.stream().reduce(NONE, SlotSet::with).size() == Slots.COUNT;
   }
 
   public boolean contains(int slot) {

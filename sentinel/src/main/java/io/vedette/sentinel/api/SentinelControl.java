@@ -66,6 +66,9 @@ public interface SentinelControl {
   /** Tells all processes of a setting that holds for the whole database. */
   void broadcastSetting(String directive, String value);
 
+  /** Returns the database-wide settings that have been set, by directive. */
+  Map<String, String> databaseSettings();
+
   /** Control addresses that do not answer this sentinel, and for how many milliseconds. */
   Map<Endpoint, Long> silentPeers();
 

@@ -45,6 +45,8 @@ final class SentinelHelp {
         "    Reconnect to the copies of the shards whose names match <pattern>.",
         "SENTINELS <master-name>",
         "    Show a list of the other sentinels and their state.",
+        "SETTINGS",
+        "    Show the database-wide settings that have been set.",
         "SPREAD",
         "    Place shard copies on newly joined nodes immediately.",
         "STAY <node>",

@@ -46,6 +46,9 @@ final class SentinelSubcommands {
                 sub("reset", this::reset),
                 sub("myid", (s, args, out) -> out.bulk(context.identity().id())),
                 sub("config", this::config),
+                sub(
+                    "settings",
+                    (s, args, out) -> ViewReply.state(context.control().databaseSettings(), out)),
                 // Nobody hears of a decision before it is on the disk, and no scripts are called.
                 sub("flushconfig", (s, args, out) -> out.ok()),
                 sub("pending-scripts", (s, args, out) -> out.array(0)),

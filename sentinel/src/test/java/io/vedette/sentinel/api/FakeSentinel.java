@@ -105,6 +105,11 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
+  public Map<String, String> databaseSettings() {
+    return Map.of("maxmemory", "1gb");
+  }
+
+  @Override
   public void broadcastSetting(String directive, String value) {
     told = directive + " " + value;
   }

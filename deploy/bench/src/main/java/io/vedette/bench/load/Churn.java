@@ -1,8 +1,8 @@
 package io.vedette.bench.load;
 
 import io.vedette.bench.server.BenchServer;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

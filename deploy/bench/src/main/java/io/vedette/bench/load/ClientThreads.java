@@ -1,8 +1,8 @@
 package io.vedette.bench.load;
 
 import io.vedette.bench.server.BenchServer;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.vedette.bench.load;
 
 import io.vedette.bench.result.Latencies;
 import io.vedette.bench.server.BenchServer;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;

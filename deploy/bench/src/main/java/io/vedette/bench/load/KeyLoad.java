@@ -1,7 +1,7 @@
 package io.vedette.bench.load;
 
 import io.vedette.bench.result.Latencies;
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;

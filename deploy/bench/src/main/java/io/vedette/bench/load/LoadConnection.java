@@ -1,6 +1,6 @@
 package io.vedette.bench.load;
 
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package io.vedette.bench.load;
 
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import java.io.IOException;
 
 /**

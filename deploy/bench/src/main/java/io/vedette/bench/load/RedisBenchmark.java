@@ -2,8 +2,8 @@ package io.vedette.bench.load;
 
 import io.vedette.bench.result.BenchWorkload;
 import io.vedette.bench.result.Round;
+import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.ProcessId;
 import java.time.Duration;

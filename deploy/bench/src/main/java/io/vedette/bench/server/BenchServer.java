@@ -1,9 +1,9 @@
 package io.vedette.bench.server;
 
+import io.vedette.client.Address;
+import io.vedette.client.Await;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Await;
-import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.process.FreePorts;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;

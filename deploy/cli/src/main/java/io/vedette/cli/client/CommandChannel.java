@@ -1,6 +1,6 @@
 package io.vedette.cli.client;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import java.util.List;
 
 /**

@@ -1,5 +1,5 @@
 /**
- * The connections that command-line tools use: {@link io.vedette.cli.client.DatabaseClient} acts as
- * a client, and {@link io.vedette.cli.client.ReplicaConnection} as a replica.
+ * The client connection that command-line tools use. Start with {@link
+ * io.vedette.cli.client.DatabaseClient}.
  */
 package io.vedette.cli.client;

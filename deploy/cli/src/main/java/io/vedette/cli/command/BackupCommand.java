@@ -1,17 +1,22 @@
 package io.vedette.cli.command;
 
-import io.vedette.cli.backup.Backup;
-import io.vedette.cli.backup.Backup.Source;
-import io.vedette.cli.backup.BackupException;
+import io.vedette.backup.BackupException;
+import io.vedette.backup.BackupFile;
+import io.vedette.backup.BackupManifest;
+import io.vedette.backup.BackupWriter;
+import io.vedette.backup.BackupWriter.Source;
+import io.vedette.backup.StoredBackup;
+import io.vedette.backup.cut.CutClient;
+import io.vedette.backup.storage.BackupStorage;
+import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -24,16 +29,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description =
-        "Back up a cluster or a single server. Writes one point-in-time RDB file per"
-            + " shard, and a manifest with SHA-256 checksums.",
+        "Back up a cluster or a single server. Writes one RDB file per shard, all of the same"
+            + " instant, and a manifest with SHA-256 checksums.",
     mixinStandardHelpOptions = true)
 final class BackupCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "DIR", description = "Backup directory.")
-  private Path directory;
+  @Parameters(paramLabel = "BACKUP", description = "Backup directory, or s3://BUCKET/PREFIX.")
+  private String location;
 
   @Option(
       names = "--verify",
-      description = "Verify the backup in DIR against its checksums instead of creating one.")
+      description = "Verify the checksums and the cut of BACKUP instead of creating it.")
   private boolean verify;
 
   @Option(
@@ -42,37 +47,73 @@ final class BackupCommand implements Callable<Integer> {
       description = "Back up a single server (Vedette or Redis) instead of a cluster.")
   private String from;
 
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      defaultValue = "60",
+      description = "How long to retry while a shard is unavailable (default: ${DEFAULT-VALUE}).")
+  private long timeoutSeconds;
+
   @Mixin private ClusterSelection cluster;
 
   @Override
   public Integer call() {
-    Backup backup = new Backup(directory, line -> System.out.println("  " + line));
     try {
+      BackupStorage storage = BackupStorage.at(location);
       if (verify) {
-        int files = backup.verify().files().size();
-        System.out.println("the backup in " + directory + " is valid: " + files + " files");
-      } else if (from != null) {
-        List<Source> server = List.of(new Source("-", "-", Address.parse(from)));
-        backup.make(server, cluster.access());
-        System.out.println("backed up to " + directory);
-      } else {
-        ClusterInventory roster = cluster.inventory();
-        backup.make(shards(roster), roster.access());
-        System.out.println("backed up to " + directory);
+        verify(StoredBackup.open(storage));
+        return 0;
       }
+      BackupWriter writer = new BackupWriter(storage, BackupCommand::print);
+      if (from != null) {
+        Source server = new Source(BackupFile.NONE, BackupFile.NONE, Address.parse(from));
+        writer.writeEach(List.of(server), cluster.access());
+      } else {
+        backUp(cluster.inventory(), writer);
+      }
+      System.out.println("backed up to " + location);
       return 0;
     } catch (IOException | BackupException | IllegalArgumentException e) {
       throw new ClusterException(e.getMessage() == null ? e.toString() : e.getMessage(), e);
     }
   }
 
-  private static List<Source> shards(ClusterInventory roster) {
-    List<Source> sources = new ArrayList<>();
-    List<ShardView> shards = ClusterView.look(roster).shards();
-    if (shards.isEmpty()) {
-      throw new ClusterException("0 of " + roster.shards() + " shards have a master");
+  private static void print(String line) {
+    System.out.println("  " + line);
+  }
+
+  private void verify(StoredBackup backup) throws IOException, BackupException {
+    backup.verify(BackupCommand::print);
+    BackupManifest manifest = backup.manifest();
+    if (manifest.cutTime().isPresent()) {
+      print("all files show the database at " + manifest.cutTime().get());
+    } else if (manifest.files().size() > 1) {
+      print("warning: the files were taken one after another and can split a transaction");
     }
-    if (!new ReshardClient(roster, line -> {}).currentMoves().isEmpty()) {
+    System.out.println(
+        "the backup in " + location + " is valid: " + manifest.files().size() + " files");
+  }
+
+  private void backUp(ClusterInventory inventory, BackupWriter writer)
+      throws IOException, BackupException {
+    try {
+      SentinelSource source = new SentinelSource(inventory);
+      writer.writeCut(source, source.settings(), Duration.ofSeconds(timeoutSeconds));
+    } catch (CutClient.UnsupportedException e) {
+      System.err.println(
+          "warning: copying the shards one after another, which can split a transaction: "
+              + e.getMessage());
+      writer.writeEach(shards(inventory), inventory.access());
+    }
+  }
+
+  private static List<Source> shards(ClusterInventory inventory) {
+    List<Source> sources = new ArrayList<>();
+    List<ShardView> shards = ClusterView.look(inventory).shards();
+    if (shards.isEmpty()) {
+      throw new ClusterException("0 of " + inventory.shards() + " shards have a master");
+    }
+    if (!new ReshardClient(inventory, line -> {}).currentMoves().isEmpty()) {
       throw new ClusterException(
           "cannot back up during a slot migration, because some keys exist on two shards;"
               + " wait for the reshard to finish, or run 'vedette reshard --cancel'");
@@ -81,7 +122,7 @@ final class BackupCommand implements Callable<Integer> {
       sources.add(
           new Source(
               shard.name(),
-              shard.slots().isEmpty() ? "-" : shard.slots(),
+              shard.slots().isEmpty() ? BackupFile.NONE : shard.slots(),
               shard.master().address()));
     }
     return sources;

@@ -1,10 +1,10 @@
 package io.vedette.cli.command;
 
+import io.vedette.client.Address;
+import io.vedette.client.Await;
 import io.vedette.cluster.NoSentinelReachableException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Await;
 import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.cluster.local.ClusterStateFile;

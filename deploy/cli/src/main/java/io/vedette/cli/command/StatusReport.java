@@ -1,7 +1,7 @@
 package io.vedette.cli.command;
 
+import io.vedette.client.Address;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.client.Address;
 import io.vedette.cluster.text.TextTable;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.cluster.view.ClusterView;

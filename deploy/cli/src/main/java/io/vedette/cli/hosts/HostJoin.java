@@ -1,9 +1,9 @@
 package io.vedette.cli.hosts;
 
+import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PrivateFile;
 import io.vedette.cluster.certificate.CertificateDirectories;
-import io.vedette.cluster.client.Address;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.control.ProcessDescriptor;
 import io.vedette.control.SentinelDiscovery;

@@ -1,6 +1,6 @@
 package io.vedette.cli.hosts;
 
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import io.vedette.cluster.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.vedette.cli.hosts;
 
+import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
 import io.vedette.runtime.config.ConfigTokenizer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.vedette.cli.hosts;
 
 import io.vedette.cli.hosts.HostJoin.Joined;
+import io.vedette.client.ClientAccess;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.local.MemberConfiguration;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;

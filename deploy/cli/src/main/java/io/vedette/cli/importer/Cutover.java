@@ -1,9 +1,9 @@
 package io.vedette.cli.importer;
 
 import io.vedette.cli.client.CommandChannel;
+import io.vedette.client.Address;
+import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Reply;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.vedette.cli.importer;
 
+import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.client.Reply;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 

@@ -1,7 +1,7 @@
 package io.vedette.cli.importer;
 
+import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Reply;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

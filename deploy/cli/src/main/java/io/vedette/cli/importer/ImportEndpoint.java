@@ -1,8 +1,8 @@
 package io.vedette.cli.importer;
 
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.RespClient;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.function.Consumer;

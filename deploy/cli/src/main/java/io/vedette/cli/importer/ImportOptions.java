@@ -1,6 +1,6 @@
 package io.vedette.cli.importer;
 
-import io.vedette.cluster.client.ClientAccess.Login;
+import io.vedette.client.ClientAccess.Login;
 import java.nio.file.Path;
 import java.util.Optional;
 

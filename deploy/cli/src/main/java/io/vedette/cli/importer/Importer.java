@@ -1,9 +1,9 @@
 package io.vedette.cli.importer;
 
 import io.vedette.cli.importer.ImportOptions.End;
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;

@@ -2,8 +2,8 @@ package io.vedette.cli.importer;
 
 import io.vedette.cli.client.CommandChannel;
 import io.vedette.cli.importer.DumpedKey.Content;
+import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Reply;
 import io.vedette.protocol.rdb.RdbFormat;
 import java.util.ArrayList;
 import java.util.HashMap;

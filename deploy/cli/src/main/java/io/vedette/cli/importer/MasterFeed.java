@@ -1,6 +1,6 @@
 package io.vedette.cli.importer;
 
-import io.vedette.cli.client.ReplicaConnection;
+import io.vedette.client.ReplicaConnection;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.protocol.psync.PayloadHeader;

@@ -1,7 +1,7 @@
 package io.vedette.cli.importer;
 
+import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Reply;
 import io.vedette.protocol.rdb.ModuleValue;
 import io.vedette.protocol.rdb.RdbFormat;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.vedette.cli.importer;
 
 import io.vedette.cli.client.CommandChannel;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.vedette.cli.importer;
 
 import io.vedette.cli.importer.StaleKeys.Key;
+import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Reply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

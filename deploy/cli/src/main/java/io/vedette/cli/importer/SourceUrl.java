@@ -1,8 +1,8 @@
 package io.vedette.cli.importer;
 
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess.Login;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess.Login;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

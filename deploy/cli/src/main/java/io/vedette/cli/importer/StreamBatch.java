@@ -1,6 +1,6 @@
 package io.vedette.cli.importer;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.vedette.cli.importer;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import io.vedette.protocol.rdb.RdbFormat;
 
 /**

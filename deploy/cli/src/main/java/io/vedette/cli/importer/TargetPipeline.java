@@ -1,9 +1,9 @@
 package io.vedette.cli.importer;
 
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
 import io.vedette.protocol.resp.CommandText;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.vedette.cli.lostwrites;
 
 import io.vedette.cli.client.CommandChannel;
+import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Reply;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.HashMap;

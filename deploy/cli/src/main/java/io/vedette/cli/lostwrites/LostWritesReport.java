@@ -2,8 +2,8 @@ package io.vedette.cli.lostwrites;
 
 import io.vedette.cli.client.CommandChannel;
 import io.vedette.cli.lostwrites.LostWriteCheck.Finding;
+import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Reply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.vedette.cli.lostwrites;
 
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.RespClient;
 import io.vedette.protocol.aof.AofCommandSplitter;
 import io.vedette.protocol.aof.AofException;
 import io.vedette.protocol.aof.AofScanner;

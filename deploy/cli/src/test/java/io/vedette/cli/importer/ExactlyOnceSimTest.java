@@ -3,7 +3,7 @@ package io.vedette.cli.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cli.importer.StaleKeys.Key;
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import io.vedette.protocol.resp.CommandText;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.vedette.cli.importer;
 import static io.vedette.cli.importer.ImportConfirmation.MAX_UNCONFIRMED_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.cli.client.CommandChannel;
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbException;
 import java.util.ArrayList;

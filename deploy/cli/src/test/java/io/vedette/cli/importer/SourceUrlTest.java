@@ -3,9 +3,9 @@ package io.vedette.cli.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess.Login;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess.Login;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.cli.importer.StaleKeys.Key;
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import io.vedette.protocol.resp.CommandText;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;

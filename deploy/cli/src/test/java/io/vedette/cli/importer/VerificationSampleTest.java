@@ -3,7 +3,7 @@ package io.vedette.cli.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cli.client.CommandChannel;
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.vedette.cli.lostwrites;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cli.lostwrites.LostWriteCheck.Finding;
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

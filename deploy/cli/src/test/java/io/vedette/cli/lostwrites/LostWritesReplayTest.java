@@ -3,7 +3,7 @@ package io.vedette.cli.lostwrites;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cli.client.CommandChannel;
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import io.vedette.protocol.aof.LostWritesHeader;
 import io.vedette.protocol.resp.CommandText;
 import java.io.ByteArrayOutputStream;

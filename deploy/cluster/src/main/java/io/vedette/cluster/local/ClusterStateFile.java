@@ -1,10 +1,10 @@
 package io.vedette.cluster.local;
 
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PrivateFile;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.ClusterProcesses;
 import io.vedette.cluster.process.ProcessId;

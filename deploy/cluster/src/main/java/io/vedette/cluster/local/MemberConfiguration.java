@@ -1,9 +1,9 @@
 package io.vedette.cluster.local;
 
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.ClientAccess.Login;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
-import io.vedette.cluster.client.ClientAccess.Login;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.runtime.config.ConfigException;

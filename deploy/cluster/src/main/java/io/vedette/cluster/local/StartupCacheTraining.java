@@ -1,11 +1,11 @@
 package io.vedette.cluster.local;
 
+import io.vedette.client.Address;
+import io.vedette.client.Await;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.Directories;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Await;
-import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.process.FreePorts;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;

@@ -1,8 +1,8 @@
 package io.vedette.cluster.option;
 
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.local.MemberConfiguration;
 import io.vedette.cluster.view.ClusterInventory;

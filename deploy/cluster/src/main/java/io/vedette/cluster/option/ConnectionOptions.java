@@ -1,8 +1,8 @@
 package io.vedette.cluster.option;
 
+import io.vedette.client.ClientAccess;
+import io.vedette.client.ClientAccess.Login;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.ClientAccess;
-import io.vedette.cluster.client.ClientAccess.Login;
 import java.io.Console;
 import java.nio.file.Path;
 import java.util.List;

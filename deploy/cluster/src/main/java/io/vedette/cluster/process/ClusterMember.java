@@ -1,7 +1,7 @@
 package io.vedette.cluster.process;
 
+import io.vedette.client.Address;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.client.Address;
 import java.nio.file.Path;
 
 /**

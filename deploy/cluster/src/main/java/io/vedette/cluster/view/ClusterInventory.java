@@ -1,8 +1,8 @@
 package io.vedette.cluster.view;
 
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.vedette.cluster.view;
 
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.Parallel;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.protocol.slot.Slots;

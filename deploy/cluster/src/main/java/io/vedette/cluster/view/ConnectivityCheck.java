@@ -1,6 +1,6 @@
 package io.vedette.cluster.view;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

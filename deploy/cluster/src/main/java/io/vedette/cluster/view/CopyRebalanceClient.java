@@ -1,9 +1,9 @@
 package io.vedette.cluster.view;
 
+import io.vedette.client.Address;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import java.io.IOException;

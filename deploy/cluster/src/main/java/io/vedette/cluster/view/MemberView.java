@@ -1,6 +1,6 @@
 package io.vedette.cluster.view;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.vedette.cluster.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.client.Address;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.ProcessId;

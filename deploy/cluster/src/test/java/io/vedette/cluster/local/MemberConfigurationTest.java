@@ -3,12 +3,12 @@ package io.vedette.cluster.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.ClientAccess.Login;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PrivateFile;
 import io.vedette.cluster.certificate.CertificateDirectories;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
-import io.vedette.cluster.client.ClientAccess.Login;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

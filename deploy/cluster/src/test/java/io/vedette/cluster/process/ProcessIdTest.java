@@ -3,7 +3,7 @@ package io.vedette.cluster.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vedette.cluster.client.Await;
+import io.vedette.client.Await;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

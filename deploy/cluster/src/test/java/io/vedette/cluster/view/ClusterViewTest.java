@@ -2,9 +2,9 @@ package io.vedette.cluster.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.cluster.view.ClusterView.ProxyView;

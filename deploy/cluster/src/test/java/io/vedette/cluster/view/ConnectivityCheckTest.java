@@ -2,7 +2,7 @@ package io.vedette.cluster.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

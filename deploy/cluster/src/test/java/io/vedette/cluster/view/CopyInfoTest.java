@@ -2,8 +2,8 @@ package io.vedette.cluster.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Address;
+import io.vedette.client.Reply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

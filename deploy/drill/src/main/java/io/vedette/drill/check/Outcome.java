@@ -1,6 +1,6 @@
 package io.vedette.drill.check;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import java.util.Set;
 
 /** What a client can conclude about an operation from its reply. */

@@ -1,10 +1,10 @@
 package io.vedette.drill.fault;
 
+import io.vedette.client.Address;
+import io.vedette.client.Await;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Await;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.view.ClusterInventory;
 import java.io.IOException;
 import java.time.Duration;

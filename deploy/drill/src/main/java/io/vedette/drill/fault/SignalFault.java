@@ -1,7 +1,7 @@
 package io.vedette.drill.fault;
 
+import io.vedette.client.Await;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Await;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.vedette.drill.load;
 
-import io.vedette.cluster.client.ClientAccess;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.drill.load.WriteLog.ClientError;
 import io.vedette.drill.load.WriteLog.Page;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.vedette.drill.load;
 
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

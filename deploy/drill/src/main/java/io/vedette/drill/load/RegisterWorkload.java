@@ -1,7 +1,7 @@
 package io.vedette.drill.load;
 
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.vedette.drill.load;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import java.util.Set;
 
 /**

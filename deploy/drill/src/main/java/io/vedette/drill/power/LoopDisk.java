@@ -1,7 +1,7 @@
 package io.vedette.drill.power;
 
+import io.vedette.client.Await;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Await;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.ExternalProgram.Output;
 import java.io.IOException;

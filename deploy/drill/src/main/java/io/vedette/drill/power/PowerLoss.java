@@ -1,8 +1,8 @@
 package io.vedette.drill.power;
 
+import io.vedette.client.Await;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Timeout;
-import io.vedette.cluster.client.Await;
 import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;

@@ -1,11 +1,11 @@
 package io.vedette.drill.workload;
 
+import io.vedette.client.Address;
+import io.vedette.client.Await;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.Reply;
 import io.vedette.cluster.Parallel;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Await;
-import io.vedette.cluster.client.ClientAccess;
-import io.vedette.cluster.client.Reply;
 import io.vedette.drill.check.Check;
 import io.vedette.drill.check.Findings;
 import io.vedette.drill.check.Outcome;

@@ -1,6 +1,6 @@
 package io.vedette.drill.workload;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import io.vedette.drill.check.Findings;
 import io.vedette.drill.check.Outcome;
 import io.vedette.drill.check.Receipts;

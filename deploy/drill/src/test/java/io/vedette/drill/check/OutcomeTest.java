@@ -2,7 +2,7 @@ package io.vedette.drill.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

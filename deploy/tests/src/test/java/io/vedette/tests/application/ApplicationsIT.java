@@ -4,8 +4,8 @@ import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Address;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.tests.process.TestDeployment;

@@ -2,7 +2,7 @@ package io.vedette.tests.application;
 
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;

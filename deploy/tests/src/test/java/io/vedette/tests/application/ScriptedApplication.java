@@ -2,7 +2,7 @@ package io.vedette.tests.application;
 
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.tests.process.RealTools;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.vedette.tests.application;
 
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;

@@ -2,7 +2,7 @@ package io.vedette.tests.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;

@@ -87,6 +87,8 @@ class ArchitectureTest {
                 "io.vedette.protocol..",
                 "io.vedette.auth..",
                 "io.vedette.transport..",
+                "io.vedette.client..",
+                "io.vedette.backup..",
                 "io.vedette.control..",
                 "io.vedette.http..")
             .should()

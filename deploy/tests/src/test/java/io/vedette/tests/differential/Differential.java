@@ -1,7 +1,7 @@
 package io.vedette.tests.differential;
 
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Await;
+import io.vedette.client.Address;
+import io.vedette.client.Await;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package io.vedette.tests.differential;
 
 import static io.vedette.tests.process.Servers.TIMEOUT_MS;
 
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;

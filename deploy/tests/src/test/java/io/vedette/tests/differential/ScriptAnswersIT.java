@@ -2,7 +2,7 @@ package io.vedette.tests.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import io.vedette.tests.process.RealRedis;
 import io.vedette.tests.process.TestServer;
 import java.io.IOException;

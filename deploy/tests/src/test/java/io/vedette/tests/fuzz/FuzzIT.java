@@ -3,7 +3,7 @@ package io.vedette.tests.fuzz;
 import static io.vedette.tests.process.Servers.TIMEOUT_MS;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import io.vedette.tests.process.RealRedis;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.vedette.tests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Await;
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Await;
+import io.vedette.client.Reply;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.tests.process.RealTools;
 import io.vedette.tests.process.TestDirectory;

@@ -2,7 +2,7 @@ package io.vedette.tests.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.view.ShardView;

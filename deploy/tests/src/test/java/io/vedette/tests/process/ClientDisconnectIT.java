@@ -6,8 +6,8 @@ import static io.vedette.tests.process.Servers.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Address;
+import io.vedette.client.Reply;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

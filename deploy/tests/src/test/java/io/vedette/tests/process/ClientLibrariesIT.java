@@ -12,7 +12,7 @@ import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.masterreplica.MasterReplica;
 import io.lettuce.core.masterreplica.StatefulRedisMasterReplicaConnection;
 import io.lettuce.core.protocol.ProtocolVersion;
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.view.ShardView;
 import java.io.BufferedReader;

@@ -2,7 +2,7 @@ package io.vedette.tests.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package io.vedette.tests.process;
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Await;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Address;
+import io.vedette.client.Await;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import java.io.IOException;

@@ -8,9 +8,9 @@ import static io.vedette.tests.process.Servers.info;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Address;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,8 +1,8 @@
 package io.vedette.tests.process;
 
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.Directories;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.vedette.tests.process;
 import static io.vedette.tests.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Address;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

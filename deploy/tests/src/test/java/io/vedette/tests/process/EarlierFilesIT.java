@@ -4,9 +4,9 @@ import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.vedette.client.Address;
+import io.vedette.client.Reply;
 import io.vedette.cluster.Directories;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.ExternalProgram;

@@ -2,8 +2,8 @@ package io.vedette.tests.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.PeerAuthentication;

@@ -3,7 +3,7 @@ package io.vedette.tests.process;
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

@@ -14,7 +14,7 @@ import io.lettuce.core.TransactionResult;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.lettuce.core.protocol.ProtocolVersion;
-import io.vedette.cluster.client.Address;
+import io.vedette.client.Address;
 import java.util.List;
 import java.util.stream.IntStream;
 import redis.clients.jedis.AbstractTransaction;

@@ -2,7 +2,7 @@ package io.vedette.tests.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.api.AutoClose;

@@ -5,7 +5,7 @@ import static io.vedette.tests.process.Servers.follow;
 import static io.vedette.tests.process.Servers.info;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Random;

@@ -4,8 +4,8 @@ import static io.vedette.tests.process.Servers.rewrite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cli.command.VedetteCommand;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Address;
+import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

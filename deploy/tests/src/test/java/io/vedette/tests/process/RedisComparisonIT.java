@@ -2,8 +2,8 @@ package io.vedette.tests.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static io.vedette.tests.process.Servers.info;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.transport.Transport;
 import java.io.IOException;

@@ -6,9 +6,9 @@ import static io.vedette.tests.process.Servers.info;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.vedette.client.Await;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.Directories;
-import io.vedette.cluster.client.Await;
-import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

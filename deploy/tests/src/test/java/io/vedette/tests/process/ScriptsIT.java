@@ -8,10 +8,10 @@ import static io.vedette.tests.process.Servers.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.vedette.client.Address;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import java.io.IOException;
 import java.nio.file.Path;

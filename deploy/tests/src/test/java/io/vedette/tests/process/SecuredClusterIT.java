@@ -5,13 +5,14 @@ import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vedette.cli.backup.Backup;
+import io.vedette.backup.StoredBackup;
+import io.vedette.backup.storage.DirectoryStorage;
 import io.vedette.cli.command.VedetteCommand;
+import io.vedette.client.Address;
+import io.vedette.client.Await;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.Directories;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Await;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.drill.Drill;
@@ -220,6 +221,9 @@ class SecuredClusterIT {
     Path backup = DIRECTORY.resolve("backup");
     String dir = cluster.cluster().dir().toString();
     assertThat(VedetteCommand.execute("backup", backup.toString(), "--dir", dir)).isZero();
-    assertThat(new Backup(backup, _ -> {}).verify().files()).hasSize(SHARDS);
+    StoredBackup stored = StoredBackup.open(new DirectoryStorage(backup));
+    stored.verify(_ -> {});
+    assertThat(stored.manifest().files()).hasSize(SHARDS);
+    assertThat(stored.manifest().cutTime()).isPresent();
   }
 }

@@ -3,7 +3,7 @@ package io.vedette.tests.process;
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Await;
+import io.vedette.client.Await;
 import io.vedette.cluster.process.ProcessId;
 import java.io.File;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.vedette.cluster.client.Await;
-import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.client.RespClient;
+import io.vedette.client.Await;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.tests.process.CountingWriter.Acknowledged;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.vedette.cli.command.VedetteCommand;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Address;
+import io.vedette.client.Reply;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.transport.tls.ClientIdentity;

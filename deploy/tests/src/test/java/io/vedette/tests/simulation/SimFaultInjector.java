@@ -1,6 +1,6 @@
 package io.vedette.tests.simulation;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.server.SimCluster;

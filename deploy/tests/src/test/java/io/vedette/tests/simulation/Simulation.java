@@ -1,6 +1,6 @@
 package io.vedette.tests.simulation;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimProxy;
 import io.vedette.tests.simulation.workload.AppendWorkload;

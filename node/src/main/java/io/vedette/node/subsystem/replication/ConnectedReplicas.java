@@ -105,6 +105,17 @@ public final class ConnectedReplicas {
     }
   }
 
+  /** Starts the snapshot of a backup; returns false while another snapshot is in progress. */
+  boolean snapshotAtCut(long sessionId, ClientSocket socket, CutSnapshot cut, long nowMs) {
+    if (!fullResyncs.isIdle()) {
+      return false;
+    }
+    ConnectedReplica member = members.get(sessionId);
+    member.setLink(port.openReplicaLink(sessionId, socket));
+    fullResyncs.beginAtCut(member, cut, nowMs);
+    return true;
+  }
+
   /** A copy that reconnects has abandoned its earlier connection, even if TCP still has it open. */
   private void replaceEarlier(ConnectedReplica member) {
     String runId = member.progress.runId();

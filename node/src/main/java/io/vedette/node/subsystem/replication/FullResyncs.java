@@ -9,7 +9,6 @@ import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -70,6 +69,25 @@ final class FullResyncs {
     }
   }
 
+  /** Whether a snapshot could begin right now. */
+  boolean isIdle() {
+    return transfer == null && !snapshots.isTaken();
+  }
+
+  /** Begins a master's snapshot for a backup at the current offset. Requires {@link #isIdle}. */
+  void beginAtCut(ConnectedReplica member, CutSnapshot cut, long nowMs) {
+    member.progress.markWaitingForSnapshot();
+    SnapshotIdentity identity =
+        new SnapshotIdentity(history.id(), log.offset(), 0, 0, cut.fields());
+    try {
+      start(List.of(member), identity, cut.slots(), true, nowMs);
+    } catch (RuntimeException | Error e) {
+      port.logInfo("Could not create a snapshot for a backup: " + e);
+      abort();
+      member.close();
+    }
+  }
+
   /**
    * Begins the next snapshot when it is time, or goes on with the present one.
    *
@@ -115,24 +133,35 @@ final class FullResyncs {
                         member.progress.slots().isEmpty() && member.progress.dialect() == dialect)
                 .toList()
             : waiting.subList(0, 1);
-    Optional<SnapshotTransfer> next =
-        SnapshotTransfer.begin(
-            together, ReplicationHistory.newId(random), snapshots, identity, slots, dialect);
-    if (next.isEmpty()) {
-      // Another snapshot is under way; the next tick tries again.
-      return;
+    // While another snapshot is under way, the next tick tries again.
+    if (start(together, identity, slots, streamIsOurs, nowMs)) {
+      dueMs = 0;
+      if (!slots.isEmpty()) {
+        slotSnapshotStarted.run();
+      }
     }
-    dueMs = 0;
-    transfer = next.get();
+  }
+
+  private boolean start(
+      List<ConnectedReplica> recipients,
+      SnapshotIdentity identity,
+      SlotSet slots,
+      boolean streamIsOurs,
+      long nowMs) {
+    RdbDialect dialect = recipients.getFirst().progress.dialect();
+    String mark = ReplicationHistory.newId(random);
+    transfer =
+        SnapshotTransfer.begin(recipients, mark, snapshots, identity, slots, dialect).orElse(null);
+    if (transfer == null) {
+      return false;
+    }
     if (streamIsOurs) {
       log.forgetDatabase();
     }
-    together.forEach(member -> begins(member, identity, nowMs));
+    recipients.forEach(member -> begins(member, identity, nowMs));
     transfer.announce();
-    if (!slots.isEmpty()) {
-      slotSnapshotStarted.run();
-    }
     port.requestTick(0);
+    return true;
   }
 
   private void begins(ConnectedReplica member, SnapshotIdentity identity, long nowMs) {

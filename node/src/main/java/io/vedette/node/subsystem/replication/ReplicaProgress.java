@@ -58,6 +58,7 @@ public final class ReplicaProgress {
   private boolean readsValkey9;
   private SlotSet slots = SlotSet.NONE;
   private boolean wantsSnapshotOnly;
+  private long cutTimeMs;
   private Replconf.RdbFilter filter;
   private long knownEpoch;
   private String runId = "";
@@ -73,6 +74,11 @@ public final class ReplicaProgress {
     this.sessionId = sessionId;
     this.remoteHost = remoteHost;
     this.lastAckMs = nowMs;
+  }
+
+  /** Returns the time of the cut for which a backup wants its snapshot; 0 for any other peer. */
+  long cutTimeMs() {
+    return cutTimeMs;
   }
 
   /** Takes in what the replica said of itself. */
@@ -92,6 +98,7 @@ public final class ReplicaProgress {
       case Replconf.KnownEpoch e -> knownEpoch = Math.max(knownEpoch, e.epoch());
       case Replconf.CopyId c -> runId = c.runId();
       case Replconf.Slots s -> slots = s.slots();
+      case Replconf.AtCut c -> cutTimeMs = c.timeMs();
       case Replconf.KnownHistory _ -> {
         // A question, which tells nothing of the replica.
       }

@@ -6,13 +6,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /** Handles a replica's handshake, up to its PSYNC. Confined to the shard's thread. */
 public final class ReplicaRequests {
   private final Replication replication;
 
+  /** Null outside a cluster. */
+  private LongFunction<CutSnapshot> cutSnapshots;
+
   ReplicaRequests(Replication replication) {
     this.replication = replication;
+  }
+
+  /** Sets how to describe a backup's snapshot, given the time of its cut. */
+  public void setCutSnapshots(LongFunction<CutSnapshot> describe) {
+    cutSnapshots = describe;
   }
 
   /**
@@ -82,6 +91,15 @@ public final class ReplicaRequests {
       return Optional.of("NOMASTERLINK Can't SYNC while not connected with my master");
     }
     ReplicaProgress progress = replication.replicas().member(sessionId, host, socket, nowMs);
+    if (progress.cutTimeMs() != 0) {
+      if (cutSnapshots == null || master.isPresent() || !progress.wantsSnapshotOnly()) {
+        return Optional.of("ERR a snapshot at a cut needs rdb-only and the master of a shard");
+      }
+      CutSnapshot cut = cutSnapshots.apply(progress.cutTimeMs());
+      return replication.replicas().snapshotAtCut(sessionId, socket, cut, nowMs)
+          ? Optional.empty()
+          : Optional.of("TRYAGAIN another snapshot is in progress");
+    }
     if (!replication.mayExport(progress.slots())) {
       return Optional.of(
           "NOMASTERLINK Can't SYNC: this copy has not been told about the slot migration yet");

@@ -58,7 +58,7 @@ public final class SlotMigrationState {
   }
 
   /** The move that brings slots here at present. */
-  Optional<SlotMove> arriving() {
+  public Optional<SlotMove> arriving() {
     return topology.moves().stream()
         .filter(move -> move.phase() == Phase.COPYING && move.to().equals(shard))
         .findFirst();

@@ -11,6 +11,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ final class RunningTransactions {
   private final WriteConfirmation confirmation;
 
   private final Map<String, TransactionCoordinator> running = new LinkedHashMap<>();
+
+  /** The attempts that hold all their locks and wait for the end of a cut, by ID. */
+  private final ArrayDeque<String> blockedByCut = new ArrayDeque<>();
 
   /** Makes ids unique across shards and restarts. */
   private final String idPrefix;
@@ -121,6 +125,22 @@ final class RunningTransactions {
 
   void unregister(String id) {
     running.remove(id);
+  }
+
+  void awaitEndOfCut(String id) {
+    blockedByCut.add(id);
+  }
+
+  boolean mayResumeCommits() {
+    return !blockedByCut.isEmpty() && !context.cuts.blocksCommits();
+  }
+
+  /** Resumes one attempt, because its script may pause. */
+  void resumeCommit() {
+    TransactionCoordinator transaction = running.get(blockedByCut.remove());
+    if (transaction != null) {
+      transaction.on(new Event.CutEnded());
+    }
   }
 
   boolean isIdle() {

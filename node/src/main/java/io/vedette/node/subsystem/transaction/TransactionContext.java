@@ -5,6 +5,7 @@ import io.vedette.node.engine.InternalCommands;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.subsystem.confirm.ConfirmDirectives;
+import io.vedette.node.subsystem.cut.CutHolds;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.RespArrayBuilder;
@@ -31,6 +32,7 @@ final class TransactionContext {
   final LockQueue queue;
   final SpeculativeExecution speculation;
   final InternalCommands commands;
+  final CutHolds cuts;
   final DurabilityWaits durability;
   final WatchTokens watches = new WatchTokens();
   final PeerLinks peers;
@@ -58,6 +60,7 @@ final class TransactionContext {
       Durability disk,
       KeyIsolation isolation,
       InternalCommands commands,
+      CutHolds cuts,
       PeerLinks peers,
       Runnable wake) {
     this.copy = copy;
@@ -69,6 +72,7 @@ final class TransactionContext {
     this.queue = isolation.queue();
     this.speculation = isolation.speculation();
     this.commands = commands;
+    this.cuts = cuts;
     this.durability = new DurabilityWaits(copy, replication, disk);
     copy.settings()
         .subscribe(ConfirmDirectives.TIMEOUT, ms -> stepTimeoutMs = Math.max(ms, STEP_TIMEOUT_MS));

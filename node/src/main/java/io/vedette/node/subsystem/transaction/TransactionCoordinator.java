@@ -30,7 +30,7 @@ import java.util.Set;
  * State machine for one two-phase commit on its coordinator.
  *
  * <pre>
- * NEW --Start--> LOCKING --all locks held--> EXECUTING --complete--> COMMITTING
+ * NEW --Start--> LOCKING --all locks held, no cut--> EXECUTING --complete--> COMMITTING
  * EXECUTING --keys or a query are missing--> LOCKING
  * LOCKING --prefetched values are too large--> NEW
  * COMMITTING --Durable--> COLLECTING --all participants have replied--> DONE
@@ -75,6 +75,9 @@ final class TransactionCoordinator {
     record OwnLockGranted(String id) implements Event {}
 
     record Received(String shard, PeerMessage message) implements Event {}
+
+    /** No backup blocks commits any longer. */
+    record CutEnded() implements Event {}
 
     /** The local steps have run, and the commit record is logged if there is one. */
     record Executed() implements Event {}
@@ -219,7 +222,12 @@ final class TransactionCoordinator {
   private void lockNext() {
     enter(State.LOCKING);
     Event granted = new Event.OwnLockGranted(id);
-    if (!locks.requestNext(steps.topology().handovers(), () -> on(granted))) {
+    if (locks.requestNext(steps.topology().handovers(), () -> on(granted))) {
+      return;
+    }
+    if (context.cuts.blocksCommits() && steps.isWrite() && !locks.participants().isEmpty()) {
+      coordinator.awaitEndOfCut(id);
+    } else {
       execute();
     }
   }
@@ -233,6 +241,7 @@ final class TransactionCoordinator {
         }
         lockNext();
       }
+      case Event.CutEnded _ -> execute();
       case Event.Received(String shard, Prepared vote) when locks.awaits(shard) -> {
         locks.onPrepared(shard, vote);
         lockNext();
@@ -245,6 +254,9 @@ final class TransactionCoordinator {
           fail(TransactionErrors.retry(shard + " is unreachable or runs an earlier release"));
       case Event.Drain _, Event.Demoted _ ->
           fail(TransactionErrors.retry(context.shard() + " is handing over"));
+      case Event.Tick _ when locks.awaited() == null -> {
+        // A cut has its own time limit.
+      }
       case Event.Tick _ when context.nowMs() >= deadlineMs && steps.needsAllShards() ->
           fail(
               "MASTERDOWN "

@@ -10,6 +10,7 @@ import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.node.engine.WriteConfirmation;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.cut.CutHolds;
 import io.vedette.node.subsystem.replication.MasterLink;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationDirectives;
@@ -85,6 +86,7 @@ public final class TransactionSubsystem implements Subsystem {
       EvictionHook evictor,
       KeyIsolation isolation,
       InternalCommands commands,
+      CutHolds cuts,
       PeerConnector connector,
       BooleanSupplier isAppointed) {
     this.copy = copy;
@@ -99,7 +101,7 @@ public final class TransactionSubsystem implements Subsystem {
             this::onUnreachable);
     context =
         new TransactionContext(
-            copy, shard, replication, disk, isolation, commands, peers, this::schedule);
+            copy, shard, replication, disk, isolation, commands, cuts, peers, this::schedule);
     OperationRunner runner = new OperationRunner(context, evictor);
     participant = new TransactionParticipant(context, runner);
     delivery = new CommitDelivery(context);
@@ -316,8 +318,14 @@ public final class TransactionSubsystem implements Subsystem {
     return (context.hasTasks()
             || context.queue.hasWork()
             || context.durability.hasReady()
+            || coordinator.mayResumeCommits()
             || participant.hasDecisions() && context.commands.mayWrite())
-        && !context.commands.isScriptPaused();
+        && !isSuspended();
+  }
+
+  /** During a cut, tasks wait rather than be refused, which would cost their clients a retry. */
+  private boolean isSuspended() {
+    return context.commands.isScriptPaused() || context.cuts.pausesWrites();
   }
 
   private void schedule() {
@@ -330,7 +338,7 @@ public final class TransactionSubsystem implements Subsystem {
   private void process() {
     long untilNs = copy.clock().monotonicNs() + SLICE_NS;
     boolean isCutShort = false;
-    while (!isCutShort && !context.commands.isScriptPaused() && step()) {
+    while (!isCutShort && !isSuspended() && step()) {
       isCutShort = copy.clock().monotonicNs() - untilNs >= 0;
     }
     context.durability.ask();
@@ -348,6 +356,8 @@ public final class TransactionSubsystem implements Subsystem {
   private boolean step() {
     if (participant.hasDecisions() && context.commands.mayWrite()) {
       participant.applyDecision();
+    } else if (coordinator.mayResumeCommits()) {
+      coordinator.resumeCommit();
     } else if (context.hasTasks()) {
       context.pollTask().run();
     } else if (context.queue.hasWork()) {

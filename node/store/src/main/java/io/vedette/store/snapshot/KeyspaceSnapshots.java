@@ -13,6 +13,7 @@ import io.vedette.store.keyspace.SnapshotCursor;
 import io.vedette.store.transaction.TransactionRecords;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -67,6 +68,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
     out.writeAux("repl-stream-db", Integer.toString(identity.database()));
     out.writeAux("repl-id", identity.replicationId());
     out.writeAux("repl-offset", Long.toString(identity.offsetBytes()));
+    new TreeMap<>(identity.fields()).forEach(out::writeAux);
   }
 
   private void writeLibraries(RdbWriter out) {
@@ -88,7 +90,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
         .map(w -> w);
   }
 
-  /** Whether a snapshot is being taken, so that none can begin. */
+  @Override
   public boolean isTaken() {
     return keyspace.hasSnapshot() || held.getAsBoolean();
   }

@@ -1,5 +1,6 @@
 package io.vedette.store.snapshot;
 
+import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.rdb.RdbDecoder;
 import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
@@ -85,7 +86,7 @@ public final class SnapshotLoader implements RdbVisitor {
     } else if (name.equals(TransactionRecords.FIELD)) {
       TransactionRecords.apply(
           value.getBytes(StandardCharsets.ISO_8859_1), keyspace.locks(), keyspace.commitRecords());
-    } else if (!DESCRIPTIVE_FIELDS.contains(name)) {
+    } else if (!DESCRIPTIVE_FIELDS.contains(name) && !name.startsWith(CutFields.TIME)) {
       keyspace.dropped().record("an unknown auxiliary RDB field", quote(name));
     }
   }

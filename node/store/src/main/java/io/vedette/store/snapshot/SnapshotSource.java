@@ -31,6 +31,9 @@ public interface SnapshotSource {
    */
   Optional<Walk> begin(SnapshotIdentity identity, RdbSink sink, SlotSet slots, RdbDialect dialect);
 
+  /** Whether a snapshot is being taken, so that none can begin. */
+  boolean isTaken();
+
   /** A whole RDB that holds no keys, but perhaps the libraries of functions. */
   byte[] withoutKeys(SnapshotIdentity identity, boolean functions);
 }

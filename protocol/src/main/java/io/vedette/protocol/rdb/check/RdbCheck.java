@@ -14,7 +14,7 @@ public final class RdbCheck implements RdbVisitor {
     void aux(String name, String value);
 
     /** Entries of this database follow. */
-    void database(int index);
+    default void database(int index) {}
   }
 
   private final Listener listener;

@@ -2,7 +2,7 @@ package io.vedette.tests.simulation.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import io.vedette.node.subsystem.memory.MemoryShareAccess;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.workload.SimClients;

@@ -2,7 +2,7 @@ package io.vedette.tests.simulation.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.vedette.tests.simulation.workload;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 
 /** One command, script or transaction of a client, with its real-time interval and its result. */
 public final class SimOperation {

@@ -1,6 +1,6 @@
 package io.vedette.tests.simulation.workload;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,6 +1,6 @@
 package io.vedette.tests.simulation.workload;
 
-import io.vedette.cluster.client.Reply;
+import io.vedette.client.Reply;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.tests.simulation.world.ReplyReader;

@@ -1,0 +1,72 @@
+package io.vedette.cli.command;
+
+import io.vedette.backup.cut.SourceCluster;
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
+import io.vedette.cluster.view.ClusterInventory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Asks a cluster's sentinels for what a backup needs to know. */
+final class SentinelSource implements SourceCluster {
+  private static final int TIMEOUT_MS = 2_000;
+
+  private final ClientAccess access;
+  private final List<Address> sentinels;
+
+  SentinelSource(ClusterInventory inventory) {
+    this.access = inventory.access();
+    this.sentinels = new ArrayList<>(inventory.sentinels());
+  }
+
+  @Override
+  public ClientAccess access() {
+    return access;
+  }
+
+  @Override
+  public Map<String, Address> masters() throws IOException {
+    Reply reply = ask("SENTINEL", "MASTERS");
+    if (reply instanceof Reply.Failure error) {
+      throw new IOException(error.message());
+    }
+    Map<String, Address> masters = new TreeMap<>();
+    for (Reply master : reply.items()) {
+      Map<String, Reply> fields = master.fields();
+      int port = Integer.parseInt(fields.get("port").text());
+      masters.put(fields.get("name").text(), new Address(fields.get("ip").text(), port));
+    }
+    return masters;
+  }
+
+  /** Returns the database-wide settings; none if the sentinel runs an earlier release. */
+  Map<String, String> settings() throws IOException {
+    Reply reply = ask("SENTINEL", "SETTINGS");
+    if (reply instanceof Reply.Failure error) {
+      System.err.println("warning: the backup contains no settings: " + error.message());
+    }
+    Map<String, String> settings = new TreeMap<>();
+    reply.fields().forEach((name, value) -> settings.put(name, value.text()));
+    return settings;
+  }
+
+  /** Asks the sentinels in turn, because one that is cut off keeps an old topology. */
+  private Reply ask(String... command) throws IOException {
+    IOException failure = new IOException("no sentinel is known");
+    for (int i = 0; i < sentinels.size(); i++) {
+      Collections.rotate(sentinels, -1);
+      try (RespClient client = RespClient.connect(sentinels.getLast(), TIMEOUT_MS, access)) {
+        return client.call(command);
+      } catch (IOException e) {
+        failure = new IOException("cannot reach a sentinel: " + e.getMessage(), e);
+      }
+    }
+    throw failure;
+  }
+}

@@ -1,0 +1,171 @@
+package io.vedette.node.subsystem.cut;
+
+import io.vedette.node.engine.InternalCommands;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.subsystem.replication.CutSnapshot;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.slots.SlotMigrationState;
+import io.vedette.protocol.rdb.CutFields;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
+import io.vedette.store.transaction.CommitRecord;
+import io.vedette.store.transaction.Lock;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Implements {@code VEDETTE CUT}, with which a backup finds one instant on all masters.
+ *
+ * <pre>
+ * STATE       reports the slots, the stream position and the open transactions
+ * BEGIN ms    blocks new commits, until END and for at most this time
+ * PAUSE       also pauses all writes
+ * END         resumes; succeeds only if this copy has been a paused master since PAUSE
+ * </pre>
+ *
+ * <p>Confined to the shard's thread.
+ */
+public final class CutSubsystem implements Subsystem {
+  private static final long MAX_LIMIT_MS = 1_000;
+
+  private record TimeLimit(long session, long number) implements SubsystemMessage {}
+
+  private final ShardCopyContext copy;
+  private final CutHolds holds;
+  private final Replication replication;
+  private final SlotMigrationState migration;
+  private final InternalCommands commands;
+  private final BooleanSupplier isSnapshotInProgress;
+  private TopologyVersion version = Topology.none().version();
+
+  public CutSubsystem(
+      ShardCopyContext copy,
+      CutHolds holds,
+      Replication replication,
+      SlotMigrationState migration,
+      InternalCommands commands,
+      BooleanSupplier isSnapshotInProgress) {
+    this.copy = copy;
+    this.holds = holds;
+    this.replication = replication;
+    this.migration = migration;
+    this.commands = commands;
+    this.isSnapshotInProgress = isSnapshotInProgress;
+    copy.commands().register("vedette|cut", this::run);
+    copy.messages().register(TimeLimit.class, limit -> holds.expire(limit.session, limit.number));
+    copy.clients().onLeave(session -> holds.end(session.id()));
+    replication.requests().setCutSnapshots(this::describeSnapshot);
+  }
+
+  private void run(Execution x) {
+    long session = x.session().id();
+    CutHolds.State state = holds.stateOf(session);
+    try {
+      if (state == CutHolds.State.EXPIRED) {
+        throw new CommandError("TIMEOUT the cut took longer than its time limit");
+      }
+      if (state == CutHolds.State.CANCELED) {
+        throw new CommandError("TRYAGAIN the topology changed during the cut");
+      }
+      if (!commands.mayRead()) {
+        throw new CommandError("TRYAGAIN this copy is not a master that accepts writes");
+      }
+      boolean isBare = x.argumentCount() == 3;
+      if (x.is(2, "BEGIN") && x.argumentCount() == 4 && state == CutHolds.State.NONE) {
+        begin(session, x.integer(3));
+      } else if (x.is(2, "PAUSE") && isBare && state == CutHolds.State.BLOCKING_COMMITS) {
+        holds.pause(session);
+      } else if (x.is(2, "END") && isBare && state == CutHolds.State.PAUSED) {
+        holds.end(session);
+      } else if (!x.is(2, "STATE") || !isBare) {
+        throw new CommandError("ERR VEDETTE CUT takes STATE, or BEGIN ms, PAUSE and END in order");
+      }
+    } catch (CommandError e) {
+      holds.end(session);
+      throw e;
+    }
+    report(x.reply());
+  }
+
+  private void begin(long session, long limitMs) {
+    if (limitMs < 1 || limitMs > MAX_LIMIT_MS) {
+      throw new CommandError("ERR the time limit must be between 1 and " + MAX_LIMIT_MS + " ms");
+    }
+    copy.ports().schedule(limitMs, new TimeLimit(session, holds.begin(session)));
+  }
+
+  /** Cancels the cuts in progress if the role or the slots may have changed. */
+  public void onTopology(Topology topology) {
+    if (topology.version().isNewerThan(version)) {
+      version = topology.version();
+      holds.cancelAll();
+    }
+  }
+
+  private void report(ReplyBuffer out) {
+    Map<String, String> fields =
+        Map.of(
+            "slots",
+            slots().toString(),
+            "hides-other-slots",
+            hidesOtherSlots() ? "1" : "0",
+            "importing",
+            migration.arriving().isPresent() ? "1" : "0",
+            "snapshot-in-progress",
+            isSnapshotInProgress.getAsBoolean() ? "1" : "0",
+            "replication-id",
+            replication.history().id(),
+            "offset",
+            Long.toString(replication.offset()));
+    out.array(2 * (fields.size() + 2));
+    new TreeMap<>(fields)
+        .forEach(
+            (name, value) -> {
+              out.bulk(name);
+              out.bulk(value);
+            });
+    report("locks", locks(), out);
+    report("commits", commits(), out);
+  }
+
+  private static void report(String name, List<String> ids, ReplyBuffer out) {
+    out.bulk(name);
+    out.array(ids.size());
+    ids.forEach(out::bulk);
+  }
+
+  private CutSnapshot describeSnapshot(long timeMs) {
+    return new CutSnapshot(
+        hidesOtherSlots() ? slots() : SlotSet.NONE,
+        Map.of(
+            CutFields.TIME, Long.toString(timeMs),
+            CutFields.SLOTS, slots().toString(),
+            CutFields.LOCKS, String.join("\n", locks()),
+            CutFields.COMMITS, String.join("\n", commits())));
+  }
+
+  private SlotSet slots() {
+    return migration.shard().map(Shard::slots).orElse(SlotSet.NONE);
+  }
+
+  private boolean hidesOtherSlots() {
+    return migration.topology().hasMoved() || !migration.hidden().isEmpty();
+  }
+
+  private List<String> locks() {
+    return copy.keyspace().locks().all().stream().filter(Lock::isPrepared).map(Lock::id).toList();
+  }
+
+  private List<String> commits() {
+    return copy.keyspace().commitRecords().all().stream().map(CommitRecord::id).toList();
+  }
+}

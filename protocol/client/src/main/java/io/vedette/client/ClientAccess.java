@@ -1,0 +1,34 @@
+package io.vedette.client;
+
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * The credentials and TLS settings for connecting to a cluster's servers.
+ *
+ * @param logins tried in order until the server accepts one; empty for no authentication
+ * @param encryption the TLS socket factory; empty for plaintext
+ */
+public record ClientAccess(List<Login> logins, Optional<SSLSocketFactory> encryption) {
+  /** For servers that ask for nothing. */
+  public static final ClientAccess OPEN = new ClientAccess(List.of(), Optional.empty());
+
+  /**
+   * A user.
+   *
+   * @param user empty: the one that is called {@code default}
+   */
+  public record Login(String user, String password) {}
+
+  public ClientAccess {
+    logins = List.copyOf(logins);
+  }
+
+  /** The password of the user {@code default}; empty: none. */
+  public static ClientAccess password(String password) {
+    return password.isEmpty()
+        ? OPEN
+        : new ClientAccess(List.of(new Login("", password)), Optional.empty());
+  }
+}

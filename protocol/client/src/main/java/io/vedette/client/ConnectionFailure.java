@@ -1,0 +1,73 @@
+package io.vedette.client;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import javax.net.ssl.SSLException;
+
+/** Explains a failed connection attempt to the operator. */
+public final class ConnectionFailure {
+  private ConnectionFailure() {}
+
+  /** Returns whether the server was unreachable or silent, as opposed to rejecting the client. */
+  public static boolean isSilence(IOException failure) {
+    for (Throwable at = failure; at != null; at = at.getCause()) {
+      if (at instanceof SocketException
+          || at instanceof SocketTimeoutException
+          || at instanceof UnknownHostException
+          || at instanceof EOFException) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * The same failure with such a message.
+   *
+   * @param inTls whether the connection stood, and TLS had begun there
+   */
+  static IOException explained(IOException failure, boolean inTls) {
+    String said = String.valueOf(failure.getMessage());
+    return switch (failure) {
+      case UnknownHostException _ -> new IOException("unknown host " + said, failure);
+      case SSLException _ -> new IOException(ofTls(said), failure);
+      case SocketTimeoutException timeout -> timeout;
+      case EOFException _ when inTls ->
+          new IOException(
+              "connection closed during the TLS handshake; check that this is a TLS port", failure);
+      case SocketException _ when inTls ->
+          new IOException(
+              "connection closed during the TLS handshake; check that this is a TLS port", failure);
+      default -> failure;
+    };
+  }
+
+  /** The same of one that ends a connection once TLS has begun, and nothing was answered yet. */
+  static IOException beforeFirstAnswer(IOException failure) {
+    return failure instanceof SocketException
+        ? new IOException(
+            "connection closed after the TLS handshake; the server may require a client"
+                + " certificate",
+            failure)
+        : explained(failure, true);
+  }
+
+  private static String ofTls(String said) {
+    if (said.contains("certification path") || said.contains("PKIX")) {
+      return "the server's certificate is not signed by a trusted CA (check --cacert, or"
+          + " --from-cacert for an import source)";
+    }
+    if (said.contains("certificate_required") || said.contains("bad_certificate")) {
+      return "the server requires a client certificate signed by a CA that it trusts ("
+          + said
+          + ")";
+    }
+    if (said.contains("Unsupported or unrecognized SSL message")) {
+      return "the server does not use TLS on this port";
+    }
+    return "TLS failed: " + said;
+  }
+}

@@ -1,0 +1,161 @@
+package io.vedette.client;
+
+import io.vedette.protocol.psync.PayloadHeader;
+import io.vedette.protocol.psync.PsyncReply;
+import io.vedette.protocol.psync.Replconf;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * Requests a server's data over the replication protocol. One thread may read while another sends.
+ */
+public final class ReplicaConnection implements Closeable {
+  /** How long a server may be silent; while it prepares a snapshot it sends empty lines. */
+  private static final int SILENCE_MS = 60_000;
+
+  private static final int CONNECT_MS = 10_000;
+  private static final int MAX_LINE_BYTES = 1024;
+  private static final byte[] EMPTY_LINE = {'\n'};
+
+  /**
+   * The address in the master's list of replicas. Sentinels remember every replica in that list
+   * whose address they can resolve, so this is deliberately not a valid host name.
+   */
+  private static final String ANNOUNCED_HOST = "(vedette)";
+
+  private final Address master;
+  private final RespClient client;
+  private final InputStream in;
+  private boolean hasPendingReplconf;
+
+  /** Connects; the message of an error names the server. */
+  public ReplicaConnection(Address master, ClientAccess access) throws IOException {
+    this.master = master;
+    try {
+      client = RespClient.connect(master, CONNECT_MS, access);
+      client.setReadTimeoutMs(SILENCE_MS);
+      in = client.input();
+    } catch (IOException e) {
+      throw new IOException(master + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Asks for a snapshot, and the stream after it unless only the snapshot is wanted. */
+  public PsyncReply askForAll(boolean snapshotOnly) throws IOException {
+    announce(snapshotOnly);
+    requestSnapshot();
+    return readReply();
+  }
+
+  /** Performs the handshake that precedes a request for a snapshot. */
+  public void announce(boolean snapshotOnly) throws IOException {
+    introduce();
+    client.send(Replconf.valkeyVersion());
+    client.flush();
+    client.read();
+    if (snapshotOnly) {
+      client.call("REPLCONF", "rdb-only", "1");
+    }
+  }
+
+  /** Sends the request for a snapshot without waiting for the reply. */
+  public void requestSnapshot() throws IOException {
+    client.send("PSYNC", "?", "-1");
+    client.flush();
+  }
+
+  /** Like {@link #requestSnapshot}, for a master that is paused for a cut at this Unix time. */
+  public void requestSnapshotAtCut(long timeMs) throws IOException {
+    client.send("REPLCONF", Replconf.CUT_OPTION, Long.toString(timeMs));
+    requestSnapshot();
+    hasPendingReplconf = true;
+  }
+
+  /** Reads the reply to a request for a snapshot. */
+  public PsyncReply readReply() throws IOException {
+    String line = line();
+    if (hasPendingReplconf && line.equals("+OK")) {
+      line = line();
+    }
+    hasPendingReplconf = false;
+    return PsyncReply.parse(line);
+  }
+
+  /** Asks for the stream after what came of a history. */
+  public PsyncReply askToGoOn(String replicationId, long reachedBytes) throws IOException {
+    introduce();
+    return ask(replicationId, reachedBytes + 1);
+  }
+
+  /** A server may reject any of these options; replication works without them. */
+  private void introduce() throws IOException {
+    client.call("REPLCONF", "ip-address", ANNOUNCED_HOST);
+    client.call("REPLCONF", "capa", "eof", "capa", "psync2");
+  }
+
+  private PsyncReply ask(String replicationId, long offset) throws IOException {
+    client.send("PSYNC", replicationId, Long.toString(offset));
+    client.flush();
+    return PsyncReply.parse(line());
+  }
+
+  /** How the snapshot that is coming ends. */
+  public PayloadHeader header() throws IOException {
+    return PayloadHeader.parse(line());
+  }
+
+  /** Tells the master up to where its stream was taken. */
+  public synchronized void acknowledge(long offset) throws IOException {
+    client.send(Replconf.acknowledgement(offset, -1));
+    client.flush();
+  }
+
+  /** Tells the master that its snapshot is still being read. */
+  public synchronized void sayAlive() throws IOException {
+    client.send(EMPTY_LINE);
+    client.flush();
+  }
+
+  /** Snapshot and stream. */
+  public InputStream input() {
+    return in;
+  }
+
+  /** The next line that is not empty, without its end. */
+  private String line() throws IOException {
+    StringBuilder line = new StringBuilder();
+    while (true) {
+      int next = in.read();
+      if (next < 0) {
+        throw new EOFException(master + " closed the connection");
+      }
+      if (next == '\n' && !line.isEmpty()) {
+        return line.toString();
+      }
+      if (next != '\n' && next != '\r') {
+        line.append((char) next);
+      }
+      if (line.length() > MAX_LINE_BYTES) {
+        throw new IOException(
+            master + " sent a reply that is not valid in the replication protocol");
+      }
+    }
+  }
+
+  /** Why an answer is neither a snapshot nor the stream. */
+  public static String reasonOf(PsyncReply reply) {
+    return switch (reply) {
+      case PsyncReply.NotNow r -> r.reason();
+      case PsyncReply.NotSupported r -> r.reason();
+      case PsyncReply.Malformed r -> r.reason();
+      case PsyncReply.FullResync _, PsyncReply.Continue _ -> reply.toString();
+    };
+  }
+
+  @Override
+  public void close() throws IOException {
+    client.close();
+  }
+}

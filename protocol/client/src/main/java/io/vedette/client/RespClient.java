@@ -1,0 +1,271 @@
+package io.vedette.client;
+
+import io.vedette.protocol.resp.CommandText;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * One blocking connection that speaks RESP2. Not for use by two threads at a time, except that one
+ * may {@link #send} while another {@link #read}s, and any may {@link #close}.
+ */
+public final class RespClient implements Closeable {
+  private static final int BUFFER_BYTES = 16 * 1024;
+
+  /** What a server that wants no password answers to one. */
+  private static final String NO_PASSWORD = "without any password configured";
+
+  private final Socket socket;
+  private final InputStream in;
+  private final OutputStream out;
+  private boolean hasAnswered;
+  private Charset charset = StandardCharsets.UTF_8;
+
+  /** Takes no lock for a byte that is there already, since one thread reads. */
+  private static final class Input extends BufferedInputStream {
+    Input(InputStream from) {
+      super(from, BUFFER_BYTES);
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] bytes = buf;
+      return bytes != null && pos < count ? bytes[pos++] & 0xff : super.read();
+    }
+  }
+
+  private RespClient(Socket socket) throws IOException {
+    this.socket = socket;
+    this.in = new Input(socket.getInputStream());
+    this.out = new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES);
+  }
+
+  /**
+   * Connects.
+   *
+   * @param timeoutMs bound for connecting and for each later read; 0 waits for ever
+   */
+  public static RespClient connect(Address at, int timeoutMs) throws IOException {
+    return connect(at, timeoutMs, Optional.empty());
+  }
+
+  private static RespClient connect(
+      Address at, int timeoutMs, Optional<SSLSocketFactory> encryption) throws IOException {
+    Socket socket = new Socket();
+    try {
+      socket.setTcpNoDelay(true);
+      socket.setSoTimeout(timeoutMs);
+      socket.connect(new InetSocketAddress(at.host(), at.port()), timeoutMs);
+      if (encryption.isPresent()) {
+        SSLSocket encrypted =
+            (SSLSocket) encryption.get().createSocket(socket, at.host(), at.port(), true);
+        encrypted.startHandshake();
+        return new RespClient(encrypted);
+      }
+      return new RespClient(socket);
+    } catch (IOException e) {
+      socket.close();
+      throw ConnectionFailure.explained(e, encryption.isPresent() && socket.isConnected());
+    }
+  }
+
+  /** The same as the user {@code default}; an empty password sends no {@code AUTH}. */
+  public static RespClient connect(Address at, int timeoutMs, String password) throws IOException {
+    return connect(at, timeoutMs, ClientAccess.password(password));
+  }
+
+  /**
+   * Connects, encrypts and logs in.
+   *
+   * @throws IOException if any of that fails; the message is for the operator
+   */
+  public static RespClient connect(Address at, int timeoutMs, ClientAccess access)
+      throws IOException {
+    RespClient client = connect(at, timeoutMs, access.encryption());
+    try {
+      client.logIn(access.logins());
+      return client;
+    } catch (IOException e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  private void logIn(List<ClientAccess.Login> logins) throws IOException {
+    String refusal = "";
+    for (ClientAccess.Login login : logins) {
+      Reply reply =
+          login.user().isEmpty()
+              ? call("AUTH", login.password())
+              : call("AUTH", login.user(), login.password());
+      if (!(reply instanceof Reply.Failure(String message)) || message.contains(NO_PASSWORD)) {
+        return;
+      }
+      refusal = message;
+    }
+    if (!refusal.isEmpty()) {
+      throw new IOException(refusal);
+    }
+  }
+
+  /** From now on words and answers have one char a byte, whatever the bytes are. */
+  public RespClient withBytes() {
+    charset = StandardCharsets.ISO_8859_1;
+    return this;
+  }
+
+  /** Bounds each later read; 0 waits for ever. */
+  public void setReadTimeoutMs(int timeoutMs) throws IOException {
+    socket.setSoTimeout(timeoutMs);
+  }
+
+  /** Sends a command and waits for its reply. */
+  public Reply call(String... arguments) throws IOException {
+    send(arguments);
+    flush();
+    return read();
+  }
+
+  /** Sends the commands as one pipeline, and returns their replies in order. */
+  public List<Reply> callAll(List<List<String>> commands) throws IOException {
+    for (List<String> command : commands) {
+      send(command.toArray(String[]::new));
+    }
+    flush();
+    List<Reply> replies = new ArrayList<>();
+    for (int i = 0; i < commands.size(); i++) {
+      replies.add(read());
+    }
+    return replies;
+  }
+
+  /** The same for a command that must succeed: an error is thrown. */
+  public Reply require(String... arguments) throws IOException {
+    Reply reply = call(arguments);
+    if (reply instanceof Reply.Failure(String message)) {
+      throw new IOException(arguments[0] + ": " + message);
+    }
+    return reply;
+  }
+
+  /** Buffers a command; {@link #flush} sends it. */
+  public void send(String... arguments) throws IOException {
+    out.write(
+        charset == StandardCharsets.UTF_8
+            ? CommandText.ofUtf8(arguments)
+            : CommandText.of(arguments));
+  }
+
+  /** The same of a command that is {@linkplain CommandText text} already. */
+  public void send(byte[] command) throws IOException {
+    out.write(command);
+  }
+
+  /** The same of the commands with which an array begins. */
+  public void send(byte[] commands, int length) throws IOException {
+    out.write(commands, 0, length);
+  }
+
+  public void flush() throws IOException {
+    try {
+      out.flush();
+    } catch (IOException e) {
+      throw explained(e);
+    }
+  }
+
+  /** What comes in next, for replies that are more than RESP, such as a snapshot. */
+  public InputStream input() {
+    return in;
+  }
+
+  /** Waits for the next reply. */
+  public Reply read() throws IOException {
+    String line = readLine();
+    String rest = line.substring(1);
+    return switch (line.charAt(0)) {
+      case '+' -> new Reply.Text(rest);
+      case '-' -> new Reply.Failure(rest);
+      case ':' -> new Reply.Number(Long.parseLong(rest));
+      case '$' -> readBulk(Integer.parseInt(rest));
+      case '*' -> readArray(Integer.parseInt(rest));
+      default -> throw new IOException("not a RESP2 reply: " + line);
+    };
+  }
+
+  @Override
+  public void close() throws IOException {
+    socket.close();
+  }
+
+  private Reply readBulk(int length) throws IOException {
+    if (length < 0) {
+      return new Reply.Nil();
+    }
+    byte[] bytes = in.readNBytes(length);
+    if (bytes.length < length || in.read() < 0 || in.read() < 0) {
+      throw closed();
+    }
+    return new Reply.Text(new String(bytes, charset));
+  }
+
+  private Reply readArray(int length) throws IOException {
+    if (length < 0) {
+      return new Reply.Nil();
+    }
+    List<Reply> items = new ArrayList<>(Math.min(length, 1024));
+    for (int i = 0; i < length; i++) {
+      items.add(read());
+    }
+    return new Reply.Many(items);
+  }
+
+  private int readByte() throws IOException {
+    try {
+      int next = in.read();
+      hasAnswered |= next >= 0;
+      return next;
+    } catch (IOException e) {
+      throw explained(e);
+    }
+  }
+
+  /** A server that wants a certificate says so, or hangs up, only once the first reply is due. */
+  private IOException explained(IOException failure) {
+    return socket instanceof SSLSocket && (!hasAnswered || failure instanceof SSLException)
+        ? ConnectionFailure.beforeFirstAnswer(failure)
+        : failure;
+  }
+
+  private String readLine() throws IOException {
+    StringBuilder line = new StringBuilder();
+    for (int next = readByte(); next != '\r'; next = readByte()) {
+      if (next < 0) {
+        throw closed();
+      }
+      line.append((char) next);
+    }
+    if (in.read() != '\n' || line.isEmpty()) {
+      throw new IOException("malformed reply line");
+    }
+    return line.toString();
+  }
+
+  private static EOFException closed() {
+    return new EOFException("connection closed by server");
+  }
+}

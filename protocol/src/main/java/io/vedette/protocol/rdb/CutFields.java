@@ -1,0 +1,18 @@
+package io.vedette.protocol.rdb;
+
+/** The auxiliary fields of a snapshot that was taken at a consistent cut. Redis ignores them. */
+public final class CutFields {
+  /** The Unix time of the cut in milliseconds. The other names begin with this one. */
+  public static final String TIME = "vedette-cut";
+
+  /** The slot ranges that the shard owned. */
+  public static final String SLOTS = TIME + "-slots";
+
+  /** The IDs of the transactions that were prepared and not applied, one per line. */
+  public static final String LOCKS = TIME + "-locks";
+
+  /** The IDs of the transactions that this shard had committed as coordinator, one per line. */
+  public static final String COMMITS = TIME + "-commits";
+
+  private CutFields() {}
+}

@@ -1,0 +1,128 @@
+package io.vedette.backup;
+
+import io.vedette.backup.storage.BackupStorage;
+import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.protocol.rdb.check.RdbCheck;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Reads and verifies a complete backup. */
+public record StoredBackup(BackupStorage storage, BackupManifest manifest) {
+  /** The users, in the format of {@code aclfile}. */
+  static final String USERS = "users.acl";
+
+  /** The database-wide settings, in the format of a configuration file. */
+  static final String SETTINGS = "settings.conf";
+
+  private static final int BUFFER_BYTES = 256 * 1024;
+
+  /** Reads the manifest. */
+  public static StoredBackup open(BackupStorage storage) throws IOException, BackupException {
+    try {
+      return new StoredBackup(storage, BackupManifest.parse(storage.read(BackupManifest.NAME)));
+    } catch (NoSuchFileException _) {
+      throw new BackupException("no backup found in " + storage);
+    }
+  }
+
+  /** Returns one {@code user NAME RULE ...} line per user; none if the backup has no users. */
+  public List<String> users() throws IOException, BackupException {
+    return attachment(USERS).lines().toList();
+  }
+
+  /** Returns the database-wide settings that had been set, by directive. */
+  public Map<String, String> settings() throws IOException, BackupException {
+    Map<String, String> settings = new TreeMap<>();
+    try {
+      ConfigReader.readText(SETTINGS, attachment(SETTINGS))
+          .forEach(line -> settings.put(line.name(), String.join(" ", line.arguments())));
+    } catch (ConfigException e) {
+      throw new BackupException(e.getMessage());
+    }
+    return settings;
+  }
+
+  private String attachment(String name) throws IOException, BackupException {
+    if (!manifest.attachments().containsKey(name)) {
+      return "";
+    }
+    try (InputStream in = open(name)) {
+      byte[] content = in.readAllBytes();
+      requireChecksum(name, Sha256.of(content), manifest.attachments().get(name));
+      return new String(content, StandardCharsets.UTF_8);
+    }
+  }
+
+  /** Reads every file, and checks the checksums, the RDB structure and the cut. */
+  public void verify(Consumer<String> progress) throws IOException, BackupException {
+    CutCheck cut = new CutCheck(manifest);
+    for (BackupFile file : manifest.files()) {
+      verify(file, cut.listenerFor(file));
+      progress.accept(file.name() + ": OK");
+    }
+    for (String name : manifest.attachments().keySet()) {
+      attachment(name);
+    }
+    cut.verify();
+  }
+
+  private void verify(BackupFile file, RdbCheck.Listener listener)
+      throws IOException, BackupException {
+    RdbReader reader = new RdbReader(new RdbCheck(System.currentTimeMillis(), listener));
+    MessageDigest digest = Sha256.begin();
+    String problem = null;
+    long bytes = 0;
+    byte[] buffer = new byte[BUFFER_BYTES];
+    try (InputStream in = open(file.name())) {
+      for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
+        bytes += length;
+        digest.update(buffer, 0, length);
+        problem = problem == null ? feed(reader, buffer, length) : problem;
+      }
+    }
+    if (bytes != file.bytes()) {
+      throw new BackupException(
+          file.name() + " has " + bytes + " bytes instead of " + file.bytes());
+    }
+    requireChecksum(file.name(), Sha256.end(digest), file.sha256());
+    problem = problem == null && !reader.isComplete() ? "unexpected end of file" : problem;
+    if (problem != null) {
+      throw new BackupException(file.name() + " cannot be loaded: " + problem);
+    }
+  }
+
+  private InputStream open(String name) throws IOException, BackupException {
+    try {
+      return storage.open(name);
+    } catch (NoSuchFileException _) {
+      throw new BackupException(name + " is missing");
+    }
+  }
+
+  private static void requireChecksum(String name, String actual, String expected)
+      throws BackupException {
+    if (!actual.equals(expected)) {
+      throw new BackupException("the SHA-256 checksum of " + name + " does not match the manifest");
+    }
+  }
+
+  /** Returns the error in the RDB, or null. */
+  private static String feed(RdbReader reader, byte[] buffer, int length) {
+    try {
+      reader.feed(buffer, 0, length);
+      return null;
+    } catch (RdbException e) {
+      return e.getMessage();
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package io.vedette.backup.cut;
+
+import io.vedette.client.Reply;
+import io.vedette.protocol.topology.SlotSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * State machine for one attempt to find a consistent cut. In each state, the caller sends {@link
+ * #command} to all {@link #shards} and passes their replies to {@link #onReplies}.
+ *
+ * <pre>
+ * PROBING --all slots have a master--> BLOCKING --> DRAINING
+ * DRAINING --every decided transaction is applied--> PAUSING --> RESUMING --> DONE
+ * any --refusal, timeout, other slots--> FAILED
+ * </pre>
+ *
+ * <p>No master is resumed before all have paused, so the positions belong to one instant without
+ * synchronized clocks. A master resumes by itself after the time limit, and then fails the attempt.
+ */
+public final class CutAttempt {
+  /** What the next round of commands does. */
+  public enum State {
+    /** Finds an unavailable shard before any client has to wait for it. */
+    PROBING,
+    /** Keeps coordinators from committing more transactions. Other writes continue. */
+    BLOCKING,
+    DRAINING,
+    PAUSING,
+    /** All masters are paused: this is the instant of the cut, and snapshots start now. */
+    RESUMING,
+    DONE,
+    FAILED
+  }
+
+  /** The error prefix of a master whose time limit has passed. */
+  private static final String TIMEOUT = "TIMEOUT";
+
+  private final long limitMs;
+  private final boolean needsSnapshots;
+  private final Set<String> shards;
+  private final List<ShardPosition> positions = new ArrayList<>();
+  private State state = State.PROBING;
+  private String failure = "";
+  private boolean hasTimedOut;
+  private long timeMs;
+
+  /**
+   * Starts an attempt.
+   *
+   * @param limitMs the longest that a master delays writes
+   */
+  public CutAttempt(Collection<String> shards, long limitMs, boolean needsSnapshots) {
+    this.shards = new TreeSet<>(shards);
+    this.limitMs = limitMs;
+    this.needsSnapshots = needsSnapshots;
+  }
+
+  public State state() {
+    return state;
+  }
+
+  public boolean isOver() {
+    return state == State.DONE || state == State.FAILED;
+  }
+
+  /** Returns the shards that take part. Those without slots leave after the first round. */
+  public List<String> shards() {
+    return List.copyOf(shards);
+  }
+
+  /** Returns the next command. After a failure, it resumes the masters that are still paused. */
+  public List<String> command() {
+    return switch (state) {
+      case PROBING, DRAINING -> List.of("VEDETTE", "CUT", "STATE");
+      case BLOCKING -> List.of("VEDETTE", "CUT", "BEGIN", Long.toString(limitMs));
+      case PAUSING -> List.of("VEDETTE", "CUT", "PAUSE");
+      case RESUMING, DONE, FAILED -> List.of("VEDETTE", "CUT", "END");
+    };
+  }
+
+  /**
+   * Completes a round.
+   *
+   * @param replies by shard; a connection error is a {@link Reply.Failure}
+   * @param nowMs the Unix time
+   */
+  public void onReplies(Map<String, Reply> replies, long nowMs) {
+    Map<String, Map<String, Reply>> reports = new TreeMap<>();
+    for (String shard : shards) {
+      if (replies.get(shard) instanceof Reply.Failure error) {
+        failure = shard + ": " + error.message();
+        hasTimedOut |= error.code().equals(TIMEOUT);
+      } else {
+        reports.put(shard, replies.get(shard).fields());
+      }
+    }
+    if (state == State.PROBING) {
+      onProbed(reports);
+    } else if (reports.size() < shards.size()) {
+      state = State.FAILED;
+    } else {
+      state =
+          switch (state) {
+            case BLOCKING -> State.DRAINING;
+            case DRAINING -> hasPartialTransaction(reports) ? State.DRAINING : State.PAUSING;
+            case PAUSING -> onPaused(reports, nowMs);
+            case RESUMING -> State.DONE;
+            case PROBING, DONE, FAILED -> throw new IllegalStateException(state.name());
+          };
+    }
+  }
+
+  private void onProbed(Map<String, Map<String, Reply>> reports) {
+    reports.values().removeIf(report -> slotsOf(report).isEmpty());
+    shards.retainAll(reports.keySet());
+    state = State.BLOCKING;
+    if (!ownAllSlots(reports)) {
+      fail(failure.isEmpty() ? "slots are moving" : failure);
+    }
+    reports.forEach(
+        (shard, report) -> {
+          if (needsSnapshots && report.get("snapshot-in-progress").text().equals("1")) {
+            fail(shard + " is writing another snapshot");
+          }
+        });
+  }
+
+  private State onPaused(Map<String, Map<String, Reply>> reports, long nowMs) {
+    if (!ownAllSlots(reports) || hasPartialTransaction(reports)) {
+      failure = "the cluster changed during the cut";
+      return State.FAILED;
+    }
+    timeMs = nowMs;
+    reports.forEach(
+        (shard, report) ->
+            positions.add(
+                new ShardPosition(
+                    shard,
+                    slotsOf(report),
+                    report.get("hides-other-slots").text().equals("1"),
+                    report.get("importing").text().equals("1"),
+                    report.get("replication-id").text(),
+                    Long.parseLong(report.get("offset").text()))));
+    return State.RESUMING;
+  }
+
+  private static SlotSet slotsOf(Map<String, Reply> report) {
+    String ranges = report.get("slots").text();
+    return ranges.isEmpty() ? SlotSet.NONE : SlotSet.parse(ranges);
+  }
+
+  private static boolean ownAllSlots(Map<String, Map<String, Reply>> reports) {
+    return SlotSet.isPartition(reports.values().stream().map(CutAttempt::slotsOf).toList());
+  }
+
+  /** A participant releases its lock in the same stream entry in which it applies the writes. */
+  private static boolean hasPartialTransaction(Map<String, Map<String, Reply>> reports) {
+    Set<String> locked = ids(reports, "locks");
+    return ids(reports, "commits").stream().anyMatch(locked::contains);
+  }
+
+  private static Set<String> ids(Map<String, Map<String, Reply>> reports, String field) {
+    return reports.values().stream()
+        .flatMap(report -> report.get(field).items().stream())
+        .map(Reply::text)
+        .collect(Collectors.toSet());
+  }
+
+  /** Ends the attempt without a cut. */
+  public void fail(String reason) {
+    failure = reason;
+    state = State.FAILED;
+  }
+
+  /** Returns why the attempt has failed. */
+  public String failure() {
+    return failure;
+  }
+
+  /** Whether a longer time limit might have helped. */
+  public boolean hasTimedOut() {
+    return hasTimedOut;
+  }
+
+  /** Returns the cut. It is known from RESUMING on, but valid only in DONE. */
+  public Cut cut() {
+    return new Cut(timeMs, positions);
+  }
+}

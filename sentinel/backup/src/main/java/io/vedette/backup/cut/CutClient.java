@@ -1,0 +1,169 @@
+package io.vedette.backup.cut;
+
+import io.vedette.client.Address;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Takes cuts of a cluster over one connection to each master, which it keeps between cuts. Not
+ * thread-safe.
+ */
+public final class CutClient implements Closeable {
+  /** Starts snapshots while the masters are paused. */
+  public interface Snapshots {
+    /** Connects to the masters, before any of them is paused. */
+    void connect(Map<String, Address> masters) throws IOException;
+
+    /** Returns when every snapshot has begun. */
+    void begin(Cut cut) throws IOException;
+  }
+
+  /** Thrown when a master runs a release without cuts, or the user lacks the permission. */
+  public static final class UnsupportedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    UnsupportedException(String reason) {
+      super(reason);
+    }
+  }
+
+  private static final int TIMEOUT_MS = 2_000;
+  private static final long MIN_LIMIT_MS = 40;
+  private static final long MAX_LIMIT_MS = 640;
+
+  /** The time limit doubles after this many timeouts, as on a slow network or disk. */
+  private static final int MAX_TIMEOUTS = 8;
+
+  private final SourceCluster cluster;
+  private final Map<Address, RespClient> connections = new HashMap<>();
+  private Map<String, Address> masters = Map.of();
+  private long limitMs = MIN_LIMIT_MS;
+  private int timeouts;
+
+  public CutClient(SourceCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * Makes one attempt.
+   *
+   * @throws IOException with the reason if it fails, as during a failover; the caller may retry
+   */
+  public Cut take() throws IOException {
+    return take(null);
+  }
+
+  /** Makes one attempt, and starts a snapshot of each shard at the cut. */
+  public Cut take(Snapshots snapshots) throws IOException {
+    if (masters.isEmpty()) {
+      masters = cluster.masters();
+    }
+    CutAttempt attempt = new CutAttempt(masters.keySet(), limitMs, snapshots != null);
+    try {
+      run(attempt, snapshots);
+    } catch (IOException | RuntimeException e) {
+      close();
+      throw e;
+    }
+    if (attempt.state() == CutAttempt.State.DONE) {
+      timeouts = 0;
+      return attempt.cut();
+    }
+    if (attempt.hasTimedOut() && ++timeouts % MAX_TIMEOUTS == 0) {
+      limitMs = Math.min(2 * limitMs, MAX_LIMIT_MS);
+    }
+    // Masters resume when their connection closes.
+    close();
+    throw new IOException(attempt.failure());
+  }
+
+  private void run(CutAttempt attempt, Snapshots snapshots) throws IOException {
+    long startNs = 0;
+    while (!attempt.isOver()) {
+      if (attempt.state() == CutAttempt.State.BLOCKING) {
+        if (snapshots != null) {
+          Map<String, Address> participants = new HashMap<>(masters);
+          participants.keySet().retainAll(attempt.shards());
+          snapshots.connect(participants);
+        }
+        startNs = System.nanoTime();
+      } else if (attempt.state() == CutAttempt.State.RESUMING && snapshots != null) {
+        snapshots.begin(attempt.cut());
+      }
+      attempt.onReplies(exchange(attempt.shards(), attempt.command()), System.currentTimeMillis());
+    }
+    long tookMs = (System.nanoTime() - startNs) / 1_000_000;
+    if (attempt.state() == CutAttempt.State.DONE && tookMs < limitMs / 4) {
+      limitMs = Math.max(limitMs / 2, MIN_LIMIT_MS);
+    }
+  }
+
+  /** Sends to all masters before it reads, so that a round takes one round trip. */
+  private Map<String, Reply> exchange(List<String> shards, List<String> command)
+      throws UnsupportedException {
+    Map<String, Reply> replies = new HashMap<>();
+    for (String shard : shards) {
+      try {
+        RespClient client = connection(masters.get(shard));
+        client.send(command.toArray(String[]::new));
+        client.flush();
+      } catch (IOException e) {
+        replies.put(shard, failure(shard, e));
+      }
+    }
+    for (String shard : shards) {
+      try {
+        if (!replies.containsKey(shard)) {
+          replies.put(shard, connections.get(masters.get(shard)).read());
+        }
+      } catch (IOException e) {
+        replies.put(shard, failure(shard, e));
+      }
+      String error = replies.get(shard).text();
+      if (error.startsWith("ERR unknown subcommand")) {
+        throw new UnsupportedException("the master of " + shard + " runs an earlier release");
+      }
+      if (error.startsWith("NOPERM")) {
+        throw new UnsupportedException(error);
+      }
+    }
+    return replies;
+  }
+
+  private RespClient connection(Address master) throws IOException {
+    RespClient client = connections.get(master);
+    if (client == null) {
+      client = RespClient.connect(master, TIMEOUT_MS, cluster.access());
+      connections.put(master, client);
+    }
+    return client;
+  }
+
+  private Reply failure(String shard, IOException cause) {
+    disconnect(connections.remove(masters.get(shard)));
+    return new Reply.Failure(masters.get(shard) + ": " + cause.getMessage());
+  }
+
+  private static void disconnect(RespClient client) {
+    try {
+      if (client != null) {
+        client.close();
+      }
+    } catch (IOException _) {
+      // The connection is unusable either way.
+    }
+  }
+
+  /** Closes the connections. The next attempt asks for the masters again. */
+  @Override
+  public void close() {
+    connections.values().forEach(CutClient::disconnect);
+    connections.clear();
+    masters = Map.of();
+  }
+}

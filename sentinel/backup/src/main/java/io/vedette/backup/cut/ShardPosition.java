@@ -1,0 +1,21 @@
+package io.vedette.backup.cut;
+
+import io.vedette.protocol.topology.SlotSet;
+
+/**
+ * A shard's position in a {@link Cut}.
+ *
+ * @param slots the slots that the shard owns at this position
+ * @param hidesOtherSlots whether keys of other slots are leftovers of a migration. Until slots have
+ *     moved for the first time, clients that connect directly can store such keys.
+ * @param isImporting whether the shard is receiving slots. A backup leaves out their keys, so the
+ *     stream cannot be replayed on top of it.
+ * @param offset the length of the replication stream up to the cut, in bytes
+ */
+public record ShardPosition(
+    String shard,
+    SlotSet slots,
+    boolean hidesOtherSlots,
+    boolean isImporting,
+    String replicationId,
+    long offset) {}

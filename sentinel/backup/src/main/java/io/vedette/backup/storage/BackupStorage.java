@@ -1,0 +1,64 @@
+package io.vedette.backup.storage;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A directory tree of files that are written once and appear atomically. Names are relative paths
+ * with {@code /} as the separator. All methods block and are thread-safe. {@code toString} returns
+ * the location.
+ */
+public interface BackupStorage {
+  /** A file that is being written. Closing it before {@link #commit} discards it. */
+  abstract class Upload extends OutputStream {
+    /** Makes the file durable and visible. It replaces a file of the same name. */
+    public abstract void commit() throws IOException;
+
+    @Override
+    public void write(int value) throws IOException {
+      write(new byte[] {(byte) value}, 0, 1);
+    }
+  }
+
+  /** Returns the storage at a location that a user has given. Performs no I/O. */
+  static BackupStorage at(String location) {
+    return new DirectoryStorage(Path.of(location));
+  }
+
+  /** Returns a subdirectory, which need not exist yet. */
+  BackupStorage directory(String name);
+
+  Upload create(String name) throws IOException;
+
+  /**
+   * Opens a file.
+   *
+   * @throws java.nio.file.NoSuchFileException if it does not exist
+   */
+  InputStream open(String name) throws IOException;
+
+  /**
+   * Returns the sorted names of the files and subdirectories directly in this directory. The names
+   * of subdirectories end in {@code /}. A missing directory is empty.
+   */
+  List<String> list() throws IOException;
+
+  /** Deletes a file if it exists. A subdirectory disappears with its last file. */
+  void delete(String name) throws IOException;
+
+  default void write(String name, byte[] content) throws IOException {
+    try (Upload upload = create(name)) {
+      upload.write(content);
+      upload.commit();
+    }
+  }
+
+  default byte[] read(String name) throws IOException {
+    try (InputStream in = open(name)) {
+      return in.readAllBytes();
+    }
+  }
+}

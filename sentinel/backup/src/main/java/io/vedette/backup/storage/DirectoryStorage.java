@@ -1,0 +1,122 @@
+package io.vedette.backup.storage;
+
+import io.vedette.runtime.file.DurableFile;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Keeps backups in a file system. A file has a hidden name until it is complete and on disk. */
+public final class DirectoryStorage implements BackupStorage {
+  private static final int BUFFER_BYTES = 64 * 1024;
+
+  private final Path root;
+  private final Path path;
+
+  public DirectoryStorage(Path path) {
+    this(path, path);
+  }
+
+  private DirectoryStorage(Path root, Path path) {
+    this.root = root;
+    this.path = path;
+  }
+
+  @Override
+  public BackupStorage directory(String name) {
+    return new DirectoryStorage(root, path.resolve(name));
+  }
+
+  @Override
+  public Upload create(String name) throws IOException {
+    Path target = path.resolve(name).toAbsolutePath();
+    createDurably(target.getParent());
+    return new FileUpload(target);
+  }
+
+  private static void createDurably(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      createDurably(directory.getParent());
+      Files.createDirectories(directory);
+      DurableFile.syncDirectory(directory.getParent());
+    }
+  }
+
+  @Override
+  public InputStream open(String name) throws IOException {
+    return Files.newInputStream(path.resolve(name));
+  }
+
+  @Override
+  public List<String> list() throws IOException {
+    try (Stream<Path> entries = Files.list(path)) {
+      return entries
+          .map(entry -> entry.getFileName() + (Files.isDirectory(entry) ? "/" : ""))
+          .filter(name -> !name.startsWith("."))
+          .sorted()
+          .toList();
+    } catch (NoSuchFileException _) {
+      return List.of();
+    }
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    Path file = path.resolve(name);
+    Files.deleteIfExists(file);
+    try {
+      for (Path dir = file.getParent(); dir != null && !dir.equals(root); dir = dir.getParent()) {
+        Files.deleteIfExists(dir);
+      }
+    } catch (DirectoryNotEmptyException _) {
+      // It has other files.
+    }
+  }
+
+  @Override
+  public String toString() {
+    return path.toString();
+  }
+
+  private static final class FileUpload extends Upload {
+    private final Path target;
+    private final Path temporary;
+    private final FileChannel channel;
+    private final OutputStream out;
+
+    FileUpload(Path target) throws IOException {
+      this.target = target;
+      // Unique, so that two writers cannot mix their bytes, and readable only by its owner.
+      temporary = Files.createTempFile(target.getParent(), "." + target.getFileName(), ".part");
+      channel = FileChannel.open(temporary, StandardOpenOption.WRITE);
+      out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      out.write(bytes, offset, length);
+    }
+
+    @Override
+    public void commit() throws IOException {
+      out.flush();
+      channel.force(true);
+      DurableFile.install(temporary, target);
+    }
+
+    @Override
+    public void close() throws IOException {
+      channel.close();
+      Files.deleteIfExists(temporary);
+    }
+  }
+}
