@@ -68,6 +68,8 @@ final class Simulation {
   private final AppendWorkload appends;
   private final List<SimWorkload> workloads;
   private final SimFaultInjector faults;
+  private final List<String> keys;
+  private final SimBackups backups;
 
   private Simulation(long seed) {
     scheduler = new Scheduler(seed);
@@ -83,6 +85,8 @@ final class Simulation {
             new QueueWorkload(scheduler, history),
             TransferWorkload.moves(scheduler, history),
             TransferWorkload.renames(scheduler, history));
+    keys = workloads.stream().flatMap(workload -> workload.keys().stream()).toList();
+    backups = new SimBackups(cluster, clients, keys);
     AvailabilityProbe probe = new AvailabilityProbe(cluster, clients, appends, history);
     faults = new SimFaultInjector(scenario, cluster, clients, probe);
   }
@@ -130,6 +134,7 @@ final class Simulation {
     List<SimWorkload> mix = new ArrayList<>(workloads);
     mix.addAll(List.of(appends, appends));
     clients.run(cluster.proxies().stream().map(SimProxy::address).toList(), mix);
+    backups.start();
     scheduler.runFor(200);
   }
 
@@ -156,6 +161,11 @@ final class Simulation {
       history.report(
           SimViolation.Kind.NO_PROGRESS, history.crossShardCommits() + " cross-shard commits");
     }
+    int taken = backups.backups().size();
+    if (!scheduler.runUntil(() -> backups.backups().size() > taken, TIMEOUT_MS)) {
+      history.report(SimViolation.Kind.NO_PROGRESS, "no backup of the healed cluster succeeds");
+    }
+    backups.stop();
     if (!clients.finish(TIMEOUT_MS)) {
       history.report(
           SimViolation.Kind.CLIENT_HANGS,
@@ -166,11 +176,13 @@ final class Simulation {
   }
 
   private void check() {
-    List<String> keys = workloads.stream().flatMap(workload -> workload.keys().stream()).toList();
     FinalState state = new FinalState(cluster, clients, history, keys);
     state.checkTablesEmpty();
     Map<String, List<String>> lists = state.readLists();
     workloads.forEach(workload -> workload.check(lists, faults.isLossless()));
+    for (Map<String, List<String>> backup : backups.backups()) {
+      workloads.forEach(workload -> workload.checkBackup(backup, faults.isLossless()));
+    }
     state.checkKeysWritable();
     state.checkCopies(lists);
   }

@@ -1,5 +1,10 @@
 package io.vedette.tests.simulation.server;
 
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import java.util.List;
+import io.vedette.store.type.list.ListValue;
+import io.vedette.store.keyspace.Keyspace;
 import io.vedette.auth.acl.UserReplication;
 import io.vedette.auth.acl.Users;
 import io.vedette.auth.login.AuthRateLimiter;
@@ -53,6 +58,7 @@ final class SimCopy implements ShardClock, CopyHost {
 
   private final SimNode node;
   private final Endpoint port;
+  private final Keyspace keyspace;
   private final CopyAssembly parts;
   private final ShardMessageHandler duties;
   private boolean isPortOpen;
@@ -60,6 +66,7 @@ final class SimCopy implements ShardClock, CopyHost {
   SimCopy(SimNode node, Endpoint port, Path directory, CopyMembership membership) {
     this.node = node;
     this.port = port;
+    this.keyspace = node.newKeyspace();
     Users users = new Users();
     ShardCopyContext copy =
         new ShardCopyContext(
@@ -67,7 +74,7 @@ final class SimCopy implements ShardClock, CopyHost {
             this,
             node.scheduler().random().split(),
             ports(),
-            node.newKeyspace(),
+            keyspace,
             new Authenticator(users, new AuthRateLimiter()));
     copy.messages().register(Step.class, step -> step.action().run());
     MasterConnector masters = (target, toMessage) -> new SimMasterLink(this, target, toMessage);
@@ -153,6 +160,19 @@ final class SimCopy implements ShardClock, CopyHost {
 
   SimNode node() {
     return node;
+  }
+
+  /** Reads a list from memory, ignoring locks and the copy's role. */
+  List<String> list(String key) {
+    byte[] name = key.getBytes(StandardCharsets.US_ASCII);
+    Object entry = keyspace.database(0).peek(name, 0, name.length);
+    if (entry == null) {
+      return List.of();
+    }
+    ListValue list = ListValue.KIND.of(entry);
+    return Stream.of(list.texts(0, (int) list.elements(), false))
+        .map(text -> new String(text, StandardCharsets.US_ASCII))
+        .toList();
   }
 
   CopyAssembly parts() {

@@ -90,6 +90,15 @@ public final class SimNode extends SimProcess {
     return copies.get(shard).parts().replication();
   }
 
+  /** Reads lists from a copy's memory; none if this node does not host the shard. */
+  public Map<String, List<String>> lists(String shard, List<String> keys) {
+    Map<String, List<String>> lists = new HashMap<>();
+    if (copies.containsKey(shard)) {
+      keys.forEach(key -> lists.put(key, copies.get(shard).list(key)));
+    }
+    return lists;
+  }
+
   /** Draws the duration of one fsync. */
   long fsyncUs() {
     return scheduler.random().nextInt(100, layout.maxDiskLatencyUs());

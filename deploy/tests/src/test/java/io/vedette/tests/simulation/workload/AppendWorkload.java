@@ -190,4 +190,31 @@ public final class AppendWorkload implements SimWorkload {
     keys.forEach(key -> own.put(key, lists.get(key)));
     new AppendChecker(transactions, own, history::report).check(isLossless);
   }
+
+  @Override
+  public void checkBackup(Map<String, List<String>> lists, boolean isLossless) {
+    long latestStartUs = Long.MIN_VALUE;
+    List<SimOperation> absent = new ArrayList<>();
+    for (ListTransaction transaction : transactions) {
+      SimOperation operation = transaction.operation();
+      long present =
+          transaction.appends().entrySet().stream()
+              .filter(append -> lists.get(append.getKey()).contains(append.getValue()))
+              .count();
+      if (present > 0) {
+        latestStartUs = Math.max(latestStartUs, operation.startUs());
+        if (present < transaction.appends().size()) {
+          history.report(SimViolation.Kind.TORN_TRANSACTION, "a backup has part of " + operation);
+        }
+      } else if (!transaction.appends().isEmpty() && operation.outcome() == SimOutcome.EXECUTED) {
+        absent.add(operation);
+      }
+    }
+    for (SimOperation operation : absent) {
+      if (isLossless && operation.endUs() < latestStartUs) {
+        history.report(
+            SimViolation.Kind.LOST_WRITE, "a backup lacks " + operation + " but has a later write");
+      }
+    }
+  }
 }

@@ -26,6 +26,9 @@ public interface SimWorkload {
    */
   void check(Map<String, List<String>> lists, boolean isLossless);
 
+  /** Reports to the history if the content of a backup is not one instant of this workload. */
+  default void checkBackup(Map<String, List<String>> lists, boolean isLossless) {}
+
   /** Returns key names with a random suffix, so that their slots differ from seed to seed. */
   static List<String> keyNames(String prefix, int count, RandomGenerator random) {
     int suffix = random.nextInt(1000);

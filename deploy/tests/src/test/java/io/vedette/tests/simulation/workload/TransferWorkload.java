@@ -96,6 +96,14 @@ public final class TransferWorkload implements SimWorkload {
     }
   }
 
+  @Override
+  public void checkBackup(Map<String, List<String>> lists, boolean isLossless) {
+    List<List<String>> content = keys.stream().map(lists::get).toList();
+    if (!hasEachItemOnce(content)) {
+      history.report(SimViolation.Kind.TORN_TRANSACTION, "a backup has " + keys + " = " + content);
+    }
+  }
+
   private boolean hasEachItemOnce(List<List<String>> content) {
     return content.stream().flatMap(List::stream).sorted().toList().equals(items);
   }
