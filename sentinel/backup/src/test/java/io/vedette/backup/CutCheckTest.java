@@ -39,14 +39,16 @@ class CutCheckTest {
   private void verify(BackupFile... files) throws IOException, BackupException {
     BackupStorage storage = new DirectoryStorage(directory);
     Optional<Instant> time = Optional.of(Instant.ofEpochMilli(5));
-    storage.write(BackupManifest.NAME, new BackupManifest(time, List.of(files), Map.of()).toBytes());
+    storage.write(
+        BackupManifest.NAME, new BackupManifest(time, List.of(files), Map.of()).toBytes());
     StoredBackup.open(storage).verify(_ -> {});
   }
 
   @Test
   void acceptsTransactionsThatAreFullyAppliedOrUndecided() {
     assertThatNoException()
-        .isThrownBy(() -> verify(file("a", 5, "0-9", "", "t1"), file("b", 5, "10-16383", "t2", "")));
+        .isThrownBy(
+            () -> verify(file("a", 5, "0-9", "", "t1"), file("b", 5, "10-16383", "t2", "")));
   }
 
   @Test

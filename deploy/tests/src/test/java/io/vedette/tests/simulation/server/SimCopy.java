@@ -1,10 +1,5 @@
 package io.vedette.tests.simulation.server;
 
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import java.util.List;
-import io.vedette.store.type.list.ListValue;
-import io.vedette.store.keyspace.Keyspace;
 import io.vedette.auth.acl.UserReplication;
 import io.vedette.auth.acl.Users;
 import io.vedette.auth.login.AuthRateLimiter;
@@ -33,13 +28,18 @@ import io.vedette.node.subsystem.replication.MasterConnector;
 import io.vedette.node.subsystem.shutdown.ShutdownCoordinator;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.service.Supervision;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.type.list.ListValue;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
  * A shard copy with all the real subsystems of a {@link CopyAssembly}. Only the adapters to actors,
