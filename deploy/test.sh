@@ -30,6 +30,19 @@ install_test_tools() {
   [ ${#missing[@]} = 0 ] || say "not installed: ${missing[*]}. Tests that need them are skipped, or fail if CI=true."
 }
 
+# SeaweedFS is the S3 server for the backup tests. Debian does not package it, so it comes from conda-forge.
+install_s3_server() {
+  local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/vedette-seaweedfs
+  [ ! -x "$prefix/bin/weed" ] && ! type -P weed >/dev/null || return 0
+  if [ "${VEDETTE_INSTALL:-}" = never ]; then
+    say "not installed: seaweedfs. The S3 tests are skipped."
+  elif ! type -P micromamba >/dev/null; then
+    say "micromamba is not on the PATH, so SeaweedFS cannot be installed. The S3 tests are skipped."
+  elif ! micromamba create -q -y -p "$prefix" -c conda-forge seaweedfs >&2; then
+    say "could not install SeaweedFS. The S3 tests are skipped, or fail if CI=true."
+  fi
+}
+
 run_tests() {
   local suite=quick argument options=()
   for argument in "$@"; do
@@ -45,6 +58,7 @@ run_tests() {
   esac
   need_maven
   install_test_tools $suite
+  [ $suite = quick ] || install_s3_server
   cd "$home" || exit 1
   mkdir -p "$target"
   exec 9>"$build_lock"

@@ -49,8 +49,11 @@ public final class BackupWriter {
   /** Each transfer costs the masters a snapshot, and a full destination fails every one. */
   private static final int MAX_TRANSFERS = 3;
 
+  private static final Duration MAX_BACKGROUND_STALL = Duration.ofSeconds(60);
+
   private final BackupStorage storage;
   private final Consumer<String> progress;
+  private final boolean isInBackground;
 
   /**
    * Creates a writer.
@@ -58,8 +61,21 @@ public final class BackupWriter {
    * @param progress called by several threads
    */
   public BackupWriter(BackupStorage storage, Consumer<String> progress) {
+    this(storage, progress, false);
+  }
+
+  private BackupWriter(BackupStorage storage, Consumer<String> progress, boolean isInBackground) {
     this.storage = storage;
     this.progress = progress;
+    this.isInBackground = isInBackground;
+  }
+
+  /**
+   * Returns a writer for use inside a sentinel. It needs little memory whatever the size of the
+   * values, and releases a master's snapshot if the destination stalls.
+   */
+  public static BackupWriter inBackground(BackupStorage storage) {
+    return new BackupWriter(storage, _ -> {}, true);
   }
 
   /**
@@ -131,6 +147,9 @@ public final class BackupWriter {
       CompletionService<Boolean> downloads = new ExecutorCompletionService<>(threads);
       for (ShardPosition shard : cut.shards()) {
         SnapshotFetch fetch = snapshots.of(shard.shard());
+        if (isInBackground) {
+          fetch.closeWhenStalled(MAX_BACKGROUND_STALL);
+        }
         downloads.submit(
             () ->
                 shared.add(
@@ -180,7 +199,7 @@ public final class BackupWriter {
     String name = (shard.equals(BackupFile.NONE) ? "dump" : shard) + ".rdb";
     try (BackupStorage.Upload upload = storage.create(name)) {
       SnapshotFetch.Fetched fetched =
-          fetch.copyTo(upload, keys -> progress.accept(name + ": " + keys + " keys so far"));
+          isInBackground ? fetch.copyUnparsedTo(upload) : fetch.copyTo(upload, keys -> progress.accept(name + ": " + keys + " keys so far"));
       upload.commit();
       long offset = fetched.position().offsetBytes();
       progress.accept(

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A directory tree of files that are written once and appear atomically. Names are relative paths
@@ -23,8 +24,18 @@ public interface BackupStorage {
     }
   }
 
-  /** Returns the storage at a location that a user has given. Performs no I/O. */
+  /**
+   * Returns the storage at a directory or at {@code s3://BUCKET/PREFIX}. Performs no I/O.
+   *
+   * @throws IllegalArgumentException if the location is malformed
+   */
   static BackupStorage at(String location) {
+    if (location.startsWith(S3Storage.SCHEME)) {
+      return S3Storage.at(location, System.getenv());
+    }
+    if (location.matches("\\w+://.*")) {
+      throw new IllegalArgumentException("a location must be a directory or s3://BUCKET/PREFIX");
+    }
     return new DirectoryStorage(Path.of(location));
   }
 
@@ -48,6 +59,15 @@ public interface BackupStorage {
 
   /** Deletes a file if it exists. A subdirectory disappears with its last file. */
   void delete(String name) throws IOException;
+
+  /**
+   * Discards uploads that were neither committed nor closed, as after a crash, in this directory
+   * and below. A storage that keeps nothing of such uploads has nothing to do.
+   *
+   * @param names selects uploads by the name that their file would have had
+   * @param beforeMs spares uploads that started at this Unix time or later
+   */
+  default void discardUploads(Predicate<String> names, long beforeMs) throws IOException {}
 
   default void write(String name, byte[] content) throws IOException {
     try (Upload upload = create(name)) {

@@ -8,16 +8,23 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Keeps backups in a file system. A file has a hidden name until it is complete and on disk. */
 public final class DirectoryStorage implements BackupStorage {
   private static final int BUFFER_BYTES = 64 * 1024;
+  private static final Pattern UNFINISHED = Pattern.compile("(.*/)?\\.([^/]+)\\.\\d+\\.part");
 
   private final Path root;
   private final Path path;
@@ -83,6 +90,33 @@ public final class DirectoryStorage implements BackupStorage {
   }
 
   @Override
+  public void discardUploads(Predicate<String> names, long beforeMs) throws IOException {
+    Files.walkFileTree(
+        path,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+              throws IOException {
+            Matcher name = UNFINISHED.matcher(path.relativize(file).toString());
+            if (name.matches()
+                && attributes.lastModifiedTime().toMillis() < beforeMs
+                && names.test(name.replaceFirst("$1$2"))) {
+              delete(path.relativize(file).toString());
+            }
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+            // Other writers rename and delete files during the walk.
+            return e instanceof NoSuchFileException
+                ? FileVisitResult.CONTINUE
+                : super.visitFileFailed(file, e);
+          }
+        });
+  }
+
+  @Override
   public String toString() {
     return path.toString();
   }
@@ -96,7 +130,7 @@ public final class DirectoryStorage implements BackupStorage {
     FileUpload(Path target) throws IOException {
       this.target = target;
       // Unique, so that two writers cannot mix their bytes, and readable only by its owner.
-      temporary = Files.createTempFile(target.getParent(), "." + target.getFileName(), ".part");
+      temporary = Files.createTempFile(target.getParent(), "." + target.getFileName() + ".", ".part");
       channel = FileChannel.open(temporary, StandardOpenOption.WRITE);
       out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
     }

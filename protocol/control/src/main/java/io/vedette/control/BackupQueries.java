@@ -1,0 +1,46 @@
+package io.vedette.control;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** The queries about scheduled backups that sentinels answer. Sentinels own these settings. */
+public final class BackupQueries {
+  public static final List<String> SETTINGS =
+      List.of("backup-destination", "backup-interval", "backup-retention", "backup-archive");
+
+  /** Takes patterns, and returns a {@code name value} line for each matching setting. */
+  public static final String GET = "backup-config-get";
+
+  /** Takes names and values, and returns {@code OK} or an error reply. */
+  public static final String SET = "backup-config-set";
+
+  /** Returns a sentinel's part in the backup job. */
+  public static final String STATUS = "backup-status";
+
+  /** The destination receives all data and password hashes, and sentinels write files to it. */
+  public static final String NO_PERMISSION =
+      "NOPERM changing the backup-* settings requires a user with all permissions";
+
+  private BackupQueries() {}
+
+  /** Whether a name or pattern in CONFIG refers to these settings. */
+  public static boolean isSetting(String name) {
+    return name.toLowerCase(Locale.ROOT).startsWith("backup-");
+  }
+
+  public static String encode(List<String> arguments) {
+    return arguments.stream()
+        .map(argument -> URLEncoder.encode(argument, StandardCharsets.UTF_8))
+        .collect(Collectors.joining(" "));
+  }
+
+  public static List<String> decode(String text) {
+    return List.of(text.split(" ", -1)).stream()
+        .map(argument -> URLDecoder.decode(argument, StandardCharsets.UTF_8))
+        .toList();
+  }
+}

@@ -1,0 +1,171 @@
+package io.vedette.backup.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the failures that a real server does not produce on demand. */
+class S3StorageTest {
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+  private HttpServer server;
+
+  @AfterEach
+  void stop() {
+    if (server != null) {
+      server.stop(0);
+    }
+  }
+
+  private static BackupStorage storageAt(int port, int timeoutMs) {
+    return S3Storage.at(
+        "s3://bucket/db",
+        Map.of(
+            "AWS_ENDPOINT_URL", "http://127.0.0.1:" + port,
+            "AWS_ACCESS_KEY_ID", "key",
+            "AWS_SECRET_ACCESS_KEY", "secret"),
+        timeoutMs);
+  }
+
+  private BackupStorage storage(HttpHandler handler) throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          int bytes = exchange.getRequestBody().readAllBytes().length;
+          requests.add(exchange.getRequestMethod() + " " + bytes);
+          handler.handle(exchange);
+        });
+    server.start();
+    return storageAt(server.getAddress().getPort(), 60_000);
+  }
+
+  private static void reply(HttpExchange exchange, int status, String body) throws IOException {
+    exchange.sendResponseHeaders(status, body.isEmpty() ? -1 : body.length());
+    exchange.getResponseBody().write(body.getBytes(StandardCharsets.US_ASCII));
+    exchange.close();
+  }
+
+  @Test
+  void aTransientErrorIsRetriedWithTheWholeBody() throws IOException {
+    storage(exchange -> reply(exchange, requests.size() == 1 ? 503 : 200, ""))
+        .write("file", new byte[100_000]);
+    assertThat(requests).containsExactly("PUT 100000", "PUT 100000");
+  }
+
+  @Test
+  void aRejectionIsNotRetried() throws IOException {
+    String error = "<Error><Code>AccessDenied</Code><Message>No</Message><Key>id</Key></Error>";
+    BackupStorage storage = storage(exchange -> reply(exchange, 403, error));
+    assertThatThrownBy(() -> storage.write("file", new byte[1]))
+        .hasMessage("s3://bucket/db/file: HTTP 403 AccessDenied: No");
+    assertThat(requests).hasSize(1);
+  }
+
+  @Test
+  void anErrorInASuccessfulCompletionFailsAndAbortsTheUpload() throws IOException {
+    String error = "<Error><Code>InvalidPart</Code></Error>";
+    String created = "<Result><UploadId>1</UploadId></Result>";
+    BackupStorage storage =
+        storage(exchange -> reply(exchange, 200, requests.size() == 4 ? error : created));
+    assertThatThrownBy(() -> storage.write("file", new byte[(int) S3Upload.MIN_PART_BYTES + 1]))
+        .hasMessageContaining("InvalidPart");
+    assertThat(requests).hasSize(5).contains("PUT 5242880", "PUT 1").endsWith("DELETE 0");
+  }
+
+  @Test
+  void aServerThatNeverReadsTimesOut() throws IOException {
+    try (ServerSocket hung = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+      BackupStorage storage = storageAt(hung.getLocalPort(), 50);
+      assertThatThrownBy(() -> storage.write("file", new byte[(int) S3Upload.MIN_PART_BYTES]))
+          .hasMessageContaining("the request to 127.0.0.1:" + hung.getLocalPort() + " failed");
+    }
+  }
+
+  @Test
+  void aListingFollowsAllPages() throws IOException {
+    String first =
+        "<R><IsTruncated>true</IsTruncated><NextContinuationToken>a+b</NextContinuationToken>"
+            + "<Contents><Key>db/</Key></Contents><Contents><Key>db/z</Key></Contents></R>";
+    String second = "<R><CommonPrefixes><Prefix>db/dir/</Prefix></CommonPrefixes></R>";
+    BackupStorage storage =
+        storage(
+            exchange -> {
+              String query = exchange.getRequestURI().getRawQuery();
+              reply(exchange, 200, query.contains("continuation-token=a%2Bb") ? second : first);
+            });
+    assertThat(storage.list()).containsExactly("dir/", "z");
+  }
+
+  @Test
+  void aDownloadResumesAfterALostConnection() throws IOException {
+    BackupStorage storage =
+        storage(
+            exchange -> {
+              exchange.getResponseHeaders().add("ETag", "\"1\"");
+              if ("bytes=3-".equals(exchange.getRequestHeaders().getFirst("Range"))) {
+                reply(exchange, 206, "def");
+                return;
+              }
+              exchange.sendResponseHeaders(200, 6);
+              exchange.getResponseBody().write(new byte[] {'a', 'b', 'c'});
+              exchange.getResponseBody().flush();
+              throw new IOException("closes the connection");
+            });
+    assertThat(storage.read("file")).asString(StandardCharsets.US_ASCII).isEqualTo("abcdef");
+  }
+
+  @Test
+  void partsStayWithinTheLimitsOfS3() {
+    var sizes = IntStream.range(0, S3Upload.MAX_PARTS).mapToLong(S3Upload::partBytes).summaryStatistics();
+    assertThat(sizes.getMin()).isEqualTo(5L << 20);
+    assertThat(sizes.getMax()).isLessThan(5L << 30);
+    assertThat(sizes.getSum()).isGreaterThan(1L << 40);
+  }
+
+  @Test
+  void malformedLocationsAreRejected() {
+    for (String location : List.of("s3://", "s3://key:secret@bucket/x", "s3://bucket/../x", "gs://b")) {
+      assertThatThrownBy(() -> BackupStorage.at(location))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageNotContaining("secret");
+    }
+  }
+
+  @Test
+  void credentialsComeFromTheSelectedProfile(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("credentials");
+    Files.writeString(
+        file,
+        "[default]\naws_access_key_id=a\naws_secret_access_key=b\naws_session_token=c\n"
+            + "[backup]\naws_access_key_id = d\naws_secret_access_key = e=\n");
+    S3Account account =
+        new S3Account(Map.of("AWS_SHARED_CREDENTIALS_FILE", file.toString(), "AWS_PROFILE", "backup"));
+    assertThat(account.keys()).isEqualTo(new S3Account.Keys("d", "e=", ""));
+    assertThatThrownBy(new S3Account(Map.of())::keys).hasMessageContaining("AWS_ACCESS_KEY_ID");
+  }
+
+  @Test
+  void theEndpointOmitsADefaultPortAndRejectsAPassword() throws IOException {
+    assertThat(new S3Account(Map.of("AWS_ENDPOINT_URL", "https://localhost:443/")).bucketUrl("b"))
+        .isEqualTo("https://localhost/b");
+    S3Account account = new S3Account(Map.of("AWS_ENDPOINT_URL", "http://a:secret@localhost"));
+    assertThatThrownBy(() -> account.bucketUrl("b")).hasMessageNotContaining("secret");
+  }
+}
