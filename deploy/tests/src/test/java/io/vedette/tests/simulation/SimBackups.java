@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * the instant of its own reply, so the shards are read at different times, as in a backup.
  */
 final class SimBackups {
-  private static final long LIMIT_MS = 40;
+  private static final long LIMIT_MS = 60;
   private static final long TIMEOUT_US = 500_000;
   private static final int MAX_PAUSE_US = 300_000;
 
@@ -72,10 +72,11 @@ final class SimBackups {
 
     void nextRound() {
       Map<String, Reply> replies = new HashMap<>();
+      // A slow backup client reaches the masters at different times.
+      int spreadUs = attempt.state() == CutAttempt.State.PAUSING ? 40_000 : 3_000;
       for (String shard : attempt.shards()) {
-        // A slow backup client reaches the masters at different times.
         clients.schedule(
-            clients.scheduler().random().nextInt(1, 3_000),
+            clients.scheduler().random().nextInt(1, spreadUs),
             () ->
                 connections
                     .get(shard)
