@@ -56,7 +56,7 @@ class SentinelActorTest {
         10_000,
         0,
         0,
-        0);
+        0, "");
   }
 
   @TempDir Path dir;

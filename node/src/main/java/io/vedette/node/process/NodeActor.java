@@ -374,6 +374,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
             topology.version())
         .withTrouble(trouble.isEmpty() ? Watchdog.ofProcess().trouble() : trouble)
         .withCapacity(capacity.bytes(ShardClock.SYSTEM.monotonicMs()))
-        .withClientAddress(directory.ownAddress());
+        .withClientAddress(directory.ownAddress())
+        .withZone(identity.zone());
   }
 }

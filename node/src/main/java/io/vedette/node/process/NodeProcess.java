@@ -154,7 +154,7 @@ public final class NodeProcess {
         controlTransport,
         identity.name(),
         proxy.isPresent() ? List.of(Role.NODE, Role.PROXY) : List.of(Role.NODE),
-        config.get(ControlDirectives.ZONE),
+        identity.zone(),
         sentinels);
     end.installHooks(
         signal -> ShutdownDirectives.onSignal(config, signal),
@@ -237,7 +237,7 @@ public final class NodeProcess {
         NodeDirectives.required(config, NodeDirectives.NAME),
         new SecureRandom().nextLong(),
         host,
-        NodeDirectives.required(config, NodeDirectives.PORT_BASE));
+        NodeDirectives.required(config, NodeDirectives.PORT_BASE), config.get(ControlDirectives.ZONE));
   }
 
   private static NodeActor.Stay stay(

@@ -135,7 +135,8 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
                 port.port(),
                 ProcessHandle.current().pid(),
                 topology.version())
-            .withTrouble(Watchdog.ofProcess().trouble());
+            .withTrouble(Watchdog.ofProcess().trouble())
+            .withZone(config.zone());
     config.sentinels().forEach(sentinel -> wire.send(Role.SENTINEL, sentinel, announce));
   }
 }

@@ -29,6 +29,7 @@ import java.util.function.Supplier;
  * @param isAtomic whether multi-key commands that could be split by shard also run atomically
  * @param eventLoops the number of event loops, at least 1
  * @param processors the CPUs on which the event loops may run
+ * @param zone the value of {@code availability-zone}; empty if not set
  */
 public record ProxyConfig(
     String name,
@@ -49,7 +50,8 @@ public record ProxyConfig(
     long parkMaxBytes,
     boolean isAtomic,
     int eventLoops,
-    CpuList processors) {
+    CpuList processors,
+    String zone) {
   public ProxyConfig {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(database, "database");

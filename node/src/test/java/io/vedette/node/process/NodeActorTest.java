@@ -86,7 +86,7 @@ class NodeActorTest {
   private ActorRef<NodeActor.Command> spawn() {
     return kit.spawn(
         NodeActor.create(
-            new NodeIdentity(CONTROL, "db", "node-0", 1, "127.0.0.1", 7000),
+            new NodeIdentity(CONTROL, "db", "node-0", 1, "127.0.0.1", 7000, ""),
             List.of(SENTINEL),
             () -> Set.of(SENTINEL),
             new HeartbeatResponders((_, message) -> sent.getRef().tell(message)),

@@ -131,6 +131,16 @@ public record Topology(
     return hosted;
   }
 
+  /** Returns the copies of all shards, in shard order. */
+  public List<CopyLocation> copies() {
+    return shards.stream().flatMap(shard -> shard.copies().stream()).toList();
+  }
+
+  /** Returns whether any copy is on a node with an {@code availability-zone}. */
+  public boolean hasZones() {
+    return copies().stream().anyMatch(copy -> !copy.zone().isEmpty());
+  }
+
   /** Returns a topology in which these shards replace the shards of the same names. */
   public Topology with(Shard... changed) {
     List<Shard> now = new ArrayList<>(shards);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A sentinel's settings. Apart from the identity, they must be the same on all sentinels of a
+ * A sentinel's settings. Apart from the identity and the zone, they must be the same on all sentinels of a
  * database.
  *
  * @param name {@code sentinel-1}, ...
@@ -28,6 +28,7 @@ import java.util.Objects;
  *     never
  * @param balanceAfterMs how long shards must be unbalanced before slots move automatically; 0:
  *     never
+ * @param zone this sentinel's {@code availability-zone}; empty if not set
  */
 public record SentinelConfig(
     String name,
@@ -46,7 +47,8 @@ public record SentinelConfig(
     int failoverTimeoutMs,
     int spreadAfterMs,
     int replaceAfterMs,
-    int balanceAfterMs) {
+    int balanceAfterMs,
+    String zone) {
   public SentinelConfig {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(database, "database");

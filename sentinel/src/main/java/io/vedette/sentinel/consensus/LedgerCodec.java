@@ -4,9 +4,12 @@ import io.vedette.control.message.MalformedMessageException;
 import io.vedette.control.message.TopologyCodec;
 import io.vedette.control.message.WireReader;
 import io.vedette.control.message.WireWriter;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.consensus.LedgerEvent.TopologyAccepted;
 import io.vedette.sentinel.consensus.LedgerEvent.TopologyCommitted;
 import io.vedette.sentinel.consensus.LedgerEvent.VoteCast;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -33,11 +36,13 @@ public final class LedgerCodec {
       case TopologyAccepted(var topology) -> {
         WireWriter out = start(TOPOLOGY_ACCEPTED);
         TopologyCodec.write(out, topology);
+        writeZones(out, topology);
         yield out.toByteArray();
       }
       case TopologyCommitted(var topology) -> {
         WireWriter out = start(TOPOLOGY_COMMITTED);
         TopologyCodec.write(out, topology);
+        writeZones(out, topology);
         yield out.toByteArray();
       }
     };
@@ -50,6 +55,7 @@ public final class LedgerCodec {
     state.votedFor().ifPresent(candidate -> TopologyCodec.write(out, candidate));
     TopologyCodec.write(out, state.accepted());
     TopologyCodec.write(out, state.committed());
+    writeZones(out, state.accepted(), state.committed());
     return out.toByteArray();
   }
 
@@ -64,8 +70,8 @@ public final class LedgerCodec {
       LedgerEvent event =
           switch (type) {
             case VOTE_CAST -> new VoteCast(in.readLong(), TopologyCodec.readEndpoint(in));
-            case TOPOLOGY_ACCEPTED -> new TopologyAccepted(TopologyCodec.readTopology(in));
-            case TOPOLOGY_COMMITTED -> new TopologyCommitted(TopologyCodec.readTopology(in));
+            case TOPOLOGY_ACCEPTED -> new TopologyAccepted(readTopology(in));
+            case TOPOLOGY_COMMITTED -> new TopologyCommitted(readTopology(in));
             default -> throw new MalformedMessageException("ledger event of unknown type " + type);
           };
       in.expectEnd();
@@ -86,17 +92,35 @@ public final class LedgerCodec {
       throw new MalformedMessageException("ledger state of unknown type " + type);
     }
     try {
+      long votedEpoch = in.readLong();
+      Optional<Endpoint> votedFor =
+          in.readBoolean() ? Optional.of(TopologyCodec.readEndpoint(in)) : Optional.empty();
+      Topology accepted = TopologyCodec.readTopology(in);
+      Topology committed = TopologyCodec.readTopology(in);
       LedgerState state =
           new LedgerState(
-              in.readLong(),
-              in.readBoolean() ? Optional.of(TopologyCodec.readEndpoint(in)) : Optional.empty(),
-              TopologyCodec.readTopology(in),
-              TopologyCodec.readTopology(in));
+              votedEpoch,
+              votedFor,
+              TopologyCodec.readZones(in, accepted),
+              TopologyCodec.readZones(in, committed));
       in.expectEnd();
       return state;
     } catch (IllegalArgumentException e) {
       throw new MalformedMessageException("malformed ledger state: " + e, e);
     }
+  }
+
+  /** Writes nothing without zones, because earlier releases reject a record with extra bytes. */
+  private static void writeZones(WireWriter out, Topology... topologies) {
+    if (Arrays.stream(topologies).anyMatch(Topology::hasZones)) {
+      for (Topology topology : topologies) {
+        TopologyCodec.writeZones(out, topology);
+      }
+    }
+  }
+
+  private static Topology readTopology(WireReader in) {
+    return TopologyCodec.readZones(in, TopologyCodec.readTopology(in));
   }
 
   private static WireWriter start(int type) {

@@ -58,7 +58,7 @@ public final class TopologyPublisher {
         out.emit("+monitor", MemberNames.master(shard) + " quorum " + config.quorum());
         emitReplicas(shard, out);
         emitSentinels(shard, out);
-      } else if (!former.get().masterCopy().equals(shard.masterCopy())) {
+      } else if (!former.get().masterCopy().hasSameAddress(shard.masterCopy())) {
         emitSwitch(former.get(), shard, leader, out);
       }
     }

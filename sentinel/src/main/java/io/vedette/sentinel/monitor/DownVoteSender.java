@@ -66,7 +66,7 @@ final class DownVoteSender {
             ledger.committed().version(),
             ledger.state().votedFor(),
             ledger.state().votedEpoch(),
-            down);
+            down, config.zone());
     peers.forEach(peer -> out.toSentinel(peer, votes));
   }
 

@@ -281,7 +281,7 @@ public final class HealthMonitor {
       copy = new CopyFailureDetector(shard.name(), place, awake.ms(), nowMs);
       byNode.put(place.node(), copy);
       out.add(new Effect.OpenLivenessConnection(place.endpoint()));
-    } else if (!copy.copy().equals(place)) {
+    } else if (!copy.copy().hasSameAddress(place)) {
       out.add(new Effect.CloseLivenessConnection(copy.copy().endpoint()));
       copy.readdress(place);
       out.add(new Effect.OpenLivenessConnection(place.endpoint()));

@@ -43,6 +43,6 @@ public final class InitialPlacement {
 
   /** Where a node hosts its copy of the k-th shard. */
   public static CopyLocation copyOn(Announce node, int k) {
-    return new CopyLocation(node.name(), new Endpoint(node.host(), node.port() + k), node.from());
+    return new CopyLocation(node.name(), new Endpoint(node.host(), node.port() + k), node.from(), node.zone());
   }
 }

@@ -107,6 +107,18 @@ class VoteLedgerTest {
   }
 
   @Test
+  void zonesSurviveARestart() {
+    Topology plain = topology(7, 1);
+    Shard shard = plain.shards().getFirst();
+    Topology zoned =
+        plain.with(shard.withCopy(shard.masterCopy().withZone("a"))).at(new TopologyVersion(7, 2));
+    LedgerEvent accepted = new TopologyAccepted(zoned);
+    assertThat(LedgerCodec.decodeEvent(LedgerCodec.encode(accepted))).isEqualTo(accepted);
+    LedgerState state = LedgerState.EMPTY.apply(new TopologyCommitted(plain)).apply(accepted);
+    assertThat(LedgerCodec.decodeState(LedgerCodec.encode(state))).isEqualTo(state);
+  }
+
+  @Test
   void eventsAndStatesComeBackFromBytesAndCutsAreRefused() {
     List<LedgerEvent> events =
         List.of(

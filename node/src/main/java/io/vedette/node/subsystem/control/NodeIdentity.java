@@ -8,9 +8,16 @@ import io.vedette.protocol.topology.Endpoint;
  * @param control its control address
  * @param host the host at which clients reach its shard copies
  * @param portBase the copy of the k-th shard listens on portBase + k
+ * @param zone the value of {@code availability-zone}; empty if not set
  */
 public record NodeIdentity(
-    Endpoint control, String database, String name, long incarnation, String host, int portBase) {
+    Endpoint control, String database, String name, long incarnation, String host, int portBase, String zone) {
+  /** Identifies a node without a zone. */
+  public NodeIdentity(
+      Endpoint control, String database, String name, long incarnation, String host, int portBase) {
+    this(control, database, name, incarnation, host, portBase, "");
+  }
+
   /** Where this process serves its copy of the k-th shard. */
   public Endpoint copy(int k) {
     return new Endpoint(host, portBase + k);

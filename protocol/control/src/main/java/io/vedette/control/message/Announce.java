@@ -23,6 +23,7 @@ import java.util.Optional;
  *     machine; 0 if not reported
  * @param clientAddress present if the node serves Redis Cluster clients; the sentinel then replies
  *     with {@link ClusterStatus}
+ * @param zone the value of {@code availability-zone}; empty if not set
  */
 public record Announce(
     Endpoint from,
@@ -37,10 +38,11 @@ public record Announce(
     boolean leaving,
     String trouble,
     long capacityBytes,
-    Optional<AnnouncedAddress> clientAddress)
+    Optional<AnnouncedAddress> clientAddress,
+    String zone)
     implements ToSentinel {
 
-  /** Of a process that stays. */
+  /** Creates the heartbeat of a healthy process, with defaults for the optional fields. */
   public Announce(
       Endpoint from,
       String database,
@@ -64,27 +66,32 @@ public record Announce(
         false,
         "",
         0,
-        Optional.empty());
+        Optional.empty(),
+        "");
   }
 
   public Announce withLeaving(boolean now) {
-    return with(now, trouble, capacityBytes, clientAddress);
+    return with(now, trouble, capacityBytes, clientAddress, zone);
   }
 
-  public Announce withTrouble(String told) {
-    return with(leaving, told, capacityBytes, clientAddress);
+  public Announce withTrouble(String newTrouble) {
+    return with(leaving, newTrouble, capacityBytes, clientAddress, zone);
   }
 
   public Announce withCapacity(long bytes) {
-    return with(leaving, trouble, bytes, clientAddress);
+    return with(leaving, trouble, bytes, clientAddress, zone);
   }
 
   public Announce withClientAddress(Optional<AnnouncedAddress> address) {
-    return with(leaving, trouble, capacityBytes, address);
+    return with(leaving, trouble, capacityBytes, address, zone);
+  }
+
+  public Announce withZone(String newZone) {
+    return with(leaving, trouble, capacityBytes, clientAddress, newZone);
   }
 
   private Announce with(
-      boolean nowLeaving, String told, long bytes, Optional<AnnouncedAddress> address) {
+      boolean nowLeaving, String newTrouble, long bytes, Optional<AnnouncedAddress> address, String newZone) {
     return new Announce(
         from,
         database,
@@ -96,8 +103,9 @@ public record Announce(
         pid,
         known,
         nowLeaving,
-        told,
+        newTrouble,
         bytes,
-        address);
+        address,
+        newZone);
   }
 }

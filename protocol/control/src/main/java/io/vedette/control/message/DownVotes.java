@@ -16,6 +16,7 @@ import java.util.Optional;
  *     with a newer one replies with {@link TopologyUpdate}
  * @param votedFor the control address of the candidate that the sender last voted for
  * @param votedEpoch the epoch of that vote; 0 before the first vote
+ * @param zone the sender's {@code availability-zone}; empty if not set
  */
 public record DownVotes(
     Endpoint from,
@@ -29,7 +30,8 @@ public record DownVotes(
     TopologyVersion committed,
     Optional<Endpoint> votedFor,
     long votedEpoch,
-    List<DownVote> down)
+    List<DownVote> down,
+    String zone)
     implements ToSentinel {
   public DownVotes {
     down = List.copyOf(down);

@@ -23,6 +23,7 @@ final class MemberMessages {
     out.writeLong(m.capacityBytes());
     out.writeBoolean(m.clientAddress().isPresent());
     m.clientAddress().ifPresent(address -> AnnouncedAddress.write(out, address));
+    out.writeString(m.zone());
   }
 
   static Announce readAnnounce(Endpoint from, WireReader in) {
@@ -46,10 +47,11 @@ final class MemberMessages {
       // Only nodes remove shard copies, so proxies of release 78e37f04 send false.
       in.readBoolean();
     }
-    Announce sized = announce.withCapacity(in.readLong());
-    return in.hasMore() && in.readBoolean()
-        ? sized.withClientAddress(Optional.of(AnnouncedAddress.read(in)))
-        : sized;
+    return announce
+        .withCapacity(in.readLong())
+        .withClientAddress(
+            in.hasMore() && in.readBoolean() ? Optional.of(AnnouncedAddress.read(in)) : Optional.empty())
+        .withZone(in.hasMore() ? in.readString() : "");
   }
 
   static void write(WireWriter out, HealthCheck m) {

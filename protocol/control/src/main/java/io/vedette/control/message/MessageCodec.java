@@ -1,6 +1,7 @@
 package io.vedette.control.message;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 import java.util.Optional;
@@ -62,13 +63,17 @@ public final class MessageCodec {
       case Propose m -> {
         TopologyCodec.write(start(out, PROPOSE, m), m.topology());
         out.writeList(m.released(), WireWriter::writeString);
+        TopologyCodec.writeZones(out, m.topology());
       }
       case Accepted m -> {
         TopologyCodec.write(start(out, ACCEPTED, m), m.version());
         out.writeBoolean(m.granted());
         out.writeLong(m.epoch());
       }
-      case TopologyUpdate m -> TopologyCodec.write(start(out, TOPOLOGY_UPDATE, m), m.topology());
+      case TopologyUpdate m -> {
+        TopologyCodec.write(start(out, TOPOLOGY_UPDATE, m), m.topology());
+        TopologyCodec.writeZones(out, m.topology());
+      }
       case CatchUp m -> MemberMessages.write(start(out, CATCH_UP, m), m);
       case CaughtUp m -> MemberMessages.write(start(out, CAUGHT_UP, m), m);
       case Published m -> MemberMessages.write(start(out, PUBLISHED, m), m);
@@ -123,11 +128,14 @@ public final class MessageCodec {
               TopologyCodec.readVersion(in),
               in.readList(WireReader::readString));
       case VOTE -> new Vote(from, in.readLong(), in.readBoolean(), in.readLong());
-      case PROPOSE ->
-          new Propose(from, TopologyCodec.readTopology(in), in.readList(WireReader::readString));
+      case PROPOSE -> {
+        Topology topology = TopologyCodec.readTopology(in);
+        List<String> released = in.readList(WireReader::readString);
+        yield new Propose(from, TopologyCodec.readZones(in, topology), released);
+      }
       case ACCEPTED ->
           new Accepted(from, TopologyCodec.readVersion(in), in.readBoolean(), in.readLong());
-      case TOPOLOGY_UPDATE -> new TopologyUpdate(from, TopologyCodec.readTopology(in));
+      case TOPOLOGY_UPDATE -> new TopologyUpdate(from, TopologyCodec.readZones(in, TopologyCodec.readTopology(in)));
       case CATCH_UP -> MemberMessages.readCatchUp(from, in);
       case CAUGHT_UP -> MemberMessages.readCaughtUp(from, in);
       case PUBLISHED -> MemberMessages.readPublished(from, in);
@@ -149,6 +157,7 @@ public final class MessageCodec {
     out.writeLong(m.votedEpoch());
     writeDown(out, m.down());
     writeCapability(out);
+    out.writeString(m.zone());
   }
 
   /** Writes a flag for a capability that all supported releases have, and that some still check. */
@@ -205,7 +214,8 @@ public final class MessageCodec {
         committed,
         votedFor,
         votedEpoch,
-        down);
+        down,
+        in.hasMore() ? in.readString() : "");
   }
 
   static void writeOptional(WireWriter out, Optional<Endpoint> endpoint) {

@@ -8,6 +8,8 @@ import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 /** Encodes and decodes topologies for control messages and journal records. */
@@ -75,6 +77,37 @@ public final class TopologyCodec {
         in.readList(TopologyCodec::readExtended),
         in.readList(TopologyCodec::readMove),
         in.readInt());
+  }
+
+  /**
+   * Appends the zone of every copy, or an empty list if none has a zone. Earlier releases do not
+   * know zones, so this must follow all fields that they read.
+   */
+  public static void writeZones(WireWriter out, Topology topology) {
+    List<CopyLocation> copies = topology.hasZones() ? topology.copies() : List.of();
+    out.writeList(copies, (o, copy) -> o.writeString(copy.zone()));
+  }
+
+  /** Returns the topology with the zones that {@link #writeZones} appended, if any. */
+  public static Topology readZones(WireReader in, Topology topology) {
+    List<String> zones = in.hasMore() ? in.readList(WireReader::readString) : List.of();
+    if (zones.isEmpty()) {
+      return topology;
+    }
+    if (zones.size() != topology.copies().size()) {
+      throw new MalformedMessageException(
+          zones.size() + " zones for " + topology.copies().size() + " shard copies");
+    }
+    Iterator<String> next = zones.iterator();
+    List<Shard> shards = new ArrayList<>();
+    for (Shard shard : topology.shards()) {
+      Shard labeled = shard;
+      for (CopyLocation copy : shard.copies()) {
+        labeled = labeled.withCopy(copy.withZone(next.next()));
+      }
+      shards.add(labeled);
+    }
+    return new Topology(topology.version(), shards, topology.moves(), topology.handovers());
   }
 
   private static void writeShard(WireWriter out, Shard shard) {

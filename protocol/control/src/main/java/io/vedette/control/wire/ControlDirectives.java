@@ -24,7 +24,7 @@ public final class ControlDirectives {
   /** Members of a cluster, any of which tells where the sentinels are. */
   public static final Directive<List<String>> JOIN = Directive.texts("join").immutable();
 
-  /** A label that status reports show for the process. Placement does not use it. */
+  /** The failure domain of the process. Placement spreads each shard's copies over zones. */
   public static final Directive<String> ZONE = Directive.text("availability-zone", "").immutable();
 
   /** Control ports of nodes, sentinels and proxies where nobody has chosen others. */

@@ -16,8 +16,8 @@ class AnnounceCompatibilityTest {
 
   private static byte[] withoutCopyRemoval(Announce announce) {
     byte[] bytes = MessageCodec.encode(announce);
-    // The capacity and the presence of a client address follow the flag, one byte each.
-    bytes[bytes.length - 3] = 0;
+    // The capacity, the presence of a client address and the zone follow the flag, one byte each.
+    bytes[bytes.length - 4] = 0;
     return bytes;
   }
 

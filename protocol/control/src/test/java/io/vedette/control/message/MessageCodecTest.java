@@ -62,13 +62,42 @@ class MessageCodecTest {
   void everyCutIsRefused() {
     for (ControlMessage message : new Samples(3).all()) {
       byte[] bytes = MessageCodec.encode(message);
-      // The previous release omits the last byte of an announcement and of a report.
-      boolean isExtended = message instanceof Announce || message instanceof HealthReport;
-      int required = isExtended ? bytes.length - 1 : bytes.length;
+      int required = bytes.length - appendedBytes(message);
       for (int length = 0; length < required; length++) {
         byte[] cut = Arrays.copyOf(bytes, length);
         assertThatThrownBy(() -> MessageCodec.decode(cut))
             .isInstanceOf(MalformedMessageException.class);
+      }
+    }
+  }
+
+  /** Returns the size of the trailing fields that the previous release does not send. */
+  private static int appendedBytes(ControlMessage message) {
+    WireWriter out = new WireWriter();
+    switch (message) {
+      case Announce m -> {
+        out.writeBoolean(false);
+        out.writeString(m.zone());
+      }
+      case HealthReport _ -> out.writeLong(0);
+      case DownVotes m -> out.writeString(m.zone());
+      case Propose m -> TopologyCodec.writeZones(out, m.topology());
+      case TopologyUpdate m -> TopologyCodec.writeZones(out, m.topology());
+      default -> {}
+    }
+    return out.toByteArray().length;
+  }
+
+  @Test
+  void aMessageOfThePreviousReleaseHasNoZones() {
+    for (ControlMessage message : new Samples(3).all()) {
+      byte[] bytes = MessageCodec.encode(message);
+      switch (MessageCodec.decode(Arrays.copyOf(bytes, bytes.length - appendedBytes(message)))) {
+        case Announce m -> assertThat(m.zone()).isEmpty();
+        case DownVotes m -> assertThat(m.zone()).isEmpty();
+        case Propose m -> assertThat(m.topology().hasZones()).isFalse();
+        case TopologyUpdate m -> assertThat(m.topology().hasZones()).isFalse();
+        default -> {}
       }
     }
   }
@@ -105,11 +134,11 @@ class MessageCodecTest {
 
   @Test
   void theClientAddressIsAppendedToWhatThePreviousReleaseSends() {
-    Announce plain = ((Announce) new Samples(2).all().getFirst()).withCapacity(7);
+    Announce plain = ((Announce) new Samples(2).all().getFirst()).withCapacity(7).withZone("");
     Announce addressed =
         plain.withClientAddress(Optional.of(new AnnouncedAddress("a", "b", "c", 1, 2, 3)));
     byte[] current = MessageCodec.encode(plain);
-    byte[] previous = Arrays.copyOf(current, current.length - 1);
+    byte[] previous = Arrays.copyOf(current, current.length - appendedBytes(plain));
     assertThat(MessageCodec.decode(previous)).isEqualTo(plain);
     assertThat(MessageCodec.encode(addressed)).startsWith(previous);
     assertThat(MessageCodec.decode(MessageCodec.encode(addressed))).isEqualTo(addressed);
@@ -124,8 +153,9 @@ class MessageCodecTest {
 
   @Test
   void anAnnouncementOfAnUnsupportedReleaseNamesTheCause() {
-    byte[] current = MessageCodec.encode(new Samples(1).all().getFirst());
-    int capabilitiesAndLaterFields = 4;
+    ControlMessage announce = new Samples(1).all().getFirst();
+    byte[] current = MessageCodec.encode(announce);
+    int capabilitiesAndLaterFields = 3 + appendedBytes(announce);
     byte[] old = Arrays.copyOf(current, current.length - capabilitiesAndLaterFields);
     assertThatThrownBy(() -> MessageCodec.decode(old)).hasMessageContaining("too old");
   }
