@@ -83,6 +83,24 @@ public final class ReplicaConnection implements Closeable {
     return PsyncReply.parse(line);
   }
 
+  /** Declares that this connection only archives the stream and must not count as a replica. */
+  public void announceArchiver() throws IOException {
+    client.require("REPLCONF", "capa", Replconf.ARCHIVER);
+  }
+
+  /**
+   * Returns the offset up to which a Vedette master has the same stream; -1 if it is unrelated.
+   *
+   * @param path the known histories with their ends, as {@code ID:BYTES,ID:BYTES}
+   */
+  public long sharedBytes(String path) throws IOException {
+    String reply = "+" + client.require("REPLCONF", Replconf.HISTORY_OPTION, path).text();
+    if (!reply.startsWith(Replconf.SHARED_REPLY)) {
+      throw new IOException(master + " did not report the shared history: " + reply);
+    }
+    return Long.parseLong(reply.substring(Replconf.SHARED_REPLY.length()));
+  }
+
   /** Asks for the stream after what came of a history. */
   public PsyncReply askToGoOn(String replicationId, long reachedBytes) throws IOException {
     introduce();

@@ -64,6 +64,9 @@ public sealed interface Replconf {
   /** The capability to acknowledge each piece of the stream after {@code GETACK EACH}. */
   String TELLS_EACH = "vedette-each";
 
+  /** The capability by which an archiver declares that it is not a replica. */
+  String ARCHIVER = "vedette-archiver";
+
   /** Name of the option by which Vedette copies tell who they are. */
   String COPY_OPTION = "vedette-copy";
 

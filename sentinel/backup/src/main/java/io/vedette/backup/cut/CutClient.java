@@ -82,6 +82,11 @@ public final class CutClient implements Closeable {
     throw new IOException(attempt.failure());
   }
 
+  /** Returns the master of a shard in the cut that was just taken. */
+  public Address masterOf(String shard) {
+    return masters.get(shard);
+  }
+
   private void run(CutAttempt attempt, Snapshots snapshots) throws IOException {
     long startNs = 0;
     while (!attempt.isOver()) {

@@ -1,0 +1,63 @@
+package io.vedette.backup.archive;
+
+import io.vedette.backup.BackupException;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Collects the archiver's status. Each activity retries by itself, so its error is reported only
+ * when it has lasted longer than a failover does. Thread-safe.
+ */
+final class ArchiveHealth {
+  private static final long GRACE_NS = 3_000_000_000L;
+
+  private final Consumer<String> log;
+  private final Map<String, Long> failingSinceNs = new HashMap<>();
+  private final Map<String, String> errors = new TreeMap<>();
+  private long lastCutMs;
+  private long gaps;
+
+  ArchiveHealth(Consumer<String> log) {
+    this.log = log;
+  }
+
+  void log(String message) {
+    log.accept(message);
+  }
+
+  /** Records a failure of an activity, which completes the sentence "cannot ...". */
+  synchronized void onFailure(String activity, Throwable cause) {
+    long nowNs = System.nanoTime();
+    if (nowNs - failingSinceNs.computeIfAbsent(activity, _ -> nowNs) >= GRACE_NS) {
+      // The message of a file system error is often only the path.
+      boolean isPlain = cause.getClass() == IOException.class || cause instanceof BackupException;
+      String error = "cannot " + activity + ": " + (isPlain ? cause.getMessage() : cause);
+      if (errors.put(activity, error) == null) {
+        log("The archiver " + error);
+      }
+    }
+  }
+
+  synchronized void onSuccess(String activity) {
+    failingSinceNs.remove(activity);
+    if (errors.remove(activity) != null) {
+      log("The archiver no longer fails to " + activity);
+    }
+  }
+
+  synchronized void onGap(String reason) {
+    gaps++;
+    log("The archive has a gap: " + reason);
+  }
+
+  synchronized void onRestorable(long timeMs) {
+    lastCutMs = timeMs;
+  }
+
+  synchronized Archiver.Status status() {
+    return new Archiver.Status(lastCutMs, gaps, errors.values().stream().findFirst().orElse(""));
+  }
+}

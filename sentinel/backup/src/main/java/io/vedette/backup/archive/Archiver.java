@@ -1,0 +1,167 @@
+package io.vedette.backup.archive;
+
+import io.vedette.backup.archive.catalog.ArchivedCut;
+import io.vedette.backup.archive.catalog.ArchivedShard;
+import io.vedette.backup.archive.catalog.StreamPosition;
+import io.vedette.backup.cut.Cut;
+import io.vedette.backup.cut.CutClient;
+import io.vedette.backup.cut.ShardPosition;
+import io.vedette.backup.cut.SourceCluster;
+import io.vedette.backup.storage.BackupStorage;
+import io.vedette.client.Address;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Archives a cluster continuously for point-in-time recovery.
+ *
+ * <p>The calling thread takes cuts and never waits for the destination. Virtual threads do the
+ * rest: a {@link ShardFollower} per shard copies its stream, the {@link CutRecorder} records the
+ * cuts whose streams are stored, and the {@link BaseKeeper} stores missing snapshots.
+ */
+public final class Archiver {
+  /**
+   * The archiver's state for monitoring.
+   *
+   * @param lastCutMs the time of the newest durably restorable cut; 0 if there is none
+   * @param gaps how often this archiver has lost a shard's stream
+   * @param error a failure that persists; empty if there is none
+   */
+  public record Status(long lastCutMs, long gaps, String error) {}
+
+  private interface Task {
+    void run() throws InterruptedException;
+  }
+
+  private static final String READING = "read the archive";
+  private static final String CUTTING = "take a cut";
+  private static final long CUT_INTERVAL_MS = 500;
+  private static final long IDLE_CUT_INTERVAL_NS = 4_000_000_000L;
+  private static final long CUT_RETRY_MS = 200;
+  private static final long READ_RETRY_MS = 1_000;
+
+  /** With overlapping archivers, the log that began last need not have the last cut. */
+  private static final int RESUMED_LOGS = 3;
+
+  private final SourceCluster cluster;
+  private final ArchiveFiles files;
+  private final ArchiveHealth health;
+
+  /** Creates an archiver, which can run once. Several threads call {@code log}. */
+  public Archiver(SourceCluster cluster, BackupStorage destination, Consumer<String> log) {
+    this.cluster = cluster;
+    this.files = new ArchiveFiles(destination);
+    this.health = new ArchiveHealth(log);
+  }
+
+  /** Deletes the archive's files that no restore to {@code keepFromMs} or later needs. */
+  public static void prune(BackupStorage destination, long keepFromMs) throws IOException {
+    ArchivePruner.prune(destination, keepFromMs);
+  }
+
+  /** Thread-safe. */
+  public Status status() {
+    return health.status();
+  }
+
+  /** Archives until the thread is interrupted, and retries after every failure. */
+  public void run() {
+    try {
+      while (true) {
+        try {
+          Optional<ArchivedCut> last = lastCut();
+          ArchiveState state = new ArchiveState(files, health, cluster.access());
+          health.onSuccess(READING);
+          archive(state, last);
+        } catch (IOException | RuntimeException e) {
+          health.onFailure(READING, e);
+          Thread.sleep(READ_RETRY_MS);
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Optional<ArchivedCut> lastCut() throws IOException {
+    List<ArchivedCut> ends = new ArrayList<>();
+    for (String log : files.logs().reversed().stream().limit(RESUMED_LOGS).toList()) {
+      files.readLog(log).filter(cuts -> !cuts.isEmpty()).map(List::getLast).ifPresent(ends::add);
+    }
+    return ends.stream().max(Comparator.comparingLong(ArchivedCut::untilMs));
+  }
+
+  private void archive(ArchiveState state, Optional<ArchivedCut> last) throws InterruptedException {
+    last.ifPresent(cut -> resume(state, cut));
+    CutRecorder recorder = new CutRecorder(state, last);
+    List<Thread> threads =
+        List.of(
+            start("archive-cuts", recorder::run), start("archive-bases", new BaseKeeper(state)::run));
+    try (CutClient cuts = new CutClient(cluster)) {
+      takeCuts(cuts, state, recorder);
+    } finally {
+      threads.forEach(Thread::interrupt);
+      state.followers.values().forEach(ShardFollower::stop);
+    }
+  }
+
+  private static void resume(ArchiveState state, ArchivedCut cut) {
+    for (int i = 0; i < cut.shards().size(); i++) {
+      ArchivedShard shard = cut.shards().get(i);
+      ShardFollower follower = new ShardFollower(shard.name(), state);
+      follower.resume(shard, cut.offsets().get(i));
+      state.followers.put(shard.name(), follower);
+    }
+  }
+
+  private static Thread start(String name, Task task) {
+    return Thread.ofVirtual()
+        .name(name)
+        .start(
+            () -> {
+              try {
+                task.run();
+              } catch (InterruptedException _) {
+                // Stopped.
+              }
+            });
+  }
+
+  private void takeCuts(CutClient cuts, ArchiveState state, CutRecorder recorder)
+      throws InterruptedException {
+    while (true) {
+      try {
+        Cut cut = cuts.take();
+        cut.shards().forEach(shard -> follow(state, shard, cuts.masterOf(shard.shard()), cut));
+        recorder.add(cut);
+        health.onSuccess(CUTTING);
+      } catch (IOException | RuntimeException e) {
+        health.onFailure(CUTTING, e);
+        Thread.sleep(CUT_RETRY_MS);
+        continue;
+      }
+      long takenNs = System.nanoTime();
+      do {
+        Thread.sleep(CUT_INTERVAL_MS);
+      } while (System.nanoTime() - takenNs < IDLE_CUT_INTERVAL_NS
+          && status().lastCutMs() != 0
+          && state.followers.values().stream().allMatch(ShardFollower::isIdle));
+    }
+  }
+
+  /** Atomic, because the recorder removes the followers of shards that it believes to be gone. */
+  private static void follow(ArchiveState state, ShardPosition shard, Address master, Cut cut) {
+    StreamPosition position = new StreamPosition(shard.replicationId(), shard.offset());
+    state.followers.compute(
+        shard.shard(),
+        (name, known) -> {
+          ShardFollower follower = known == null ? new ShardFollower(name, state) : known;
+          follower.follow(new ShardFollower.Target(master, position, cut.timeMs()));
+          return follower;
+        });
+  }
+}

@@ -1,0 +1,72 @@
+package io.vedette.backup.archive;
+
+import io.vedette.backup.BackupException;
+import io.vedette.backup.BackupFile;
+import io.vedette.backup.BackupWriter;
+import io.vedette.client.Address;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Stores a snapshot of each shard whose stream has no usable base: at the first start, for a new
+ * shard, after a gap, and when a failover or a deletion has taken the base away. It transfers one
+ * snapshot at a time.
+ */
+final class BaseKeeper {
+  private static final String ACTIVITY = "store a base snapshot";
+  private static final long CHECK_INTERVAL_MS = 60_000;
+  private static final long MIN_RETRY_MS = 500;
+
+  /** Each attempt costs a master a snapshot, and a full destination fails every one. */
+  private static final long MAX_RETRY_MS = 60_000;
+
+  private final ArchiveState state;
+
+  BaseKeeper(ArchiveState state) {
+    this.state = state;
+  }
+
+  void run() throws InterruptedException {
+    long retryMs = MIN_RETRY_MS;
+    while (true) {
+      state.baseCheck.tryAcquire(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+      state.baseCheck.drainPermits();
+      try {
+        state.reloadBases();
+        for (Map.Entry<String, ShardFollower> shard : state.followers.entrySet()) {
+          storeBaseIfMissing(shard.getKey(), shard.getValue());
+        }
+        state.health.onSuccess(ACTIVITY);
+        retryMs = MIN_RETRY_MS;
+      } catch (IOException | BackupException | RuntimeException | OutOfMemoryError e) {
+        state.health.onFailure(ACTIVITY, e);
+        Thread.sleep(retryMs);
+        retryMs = Math.min(2 * retryMs, MAX_RETRY_MS);
+        state.baseCheck.release();
+      }
+    }
+  }
+
+  private void storeBaseIfMissing(String shard, ShardFollower follower)
+      throws IOException, BackupException {
+    ShardFollower.Progress stream = follower.progress().orElse(null);
+    Address master = follower.target().map(ShardFollower.Target::master).orElse(null);
+    if (stream == null || master == null || !state.baseOffsets(stream.history(), stream.start()).isEmpty()) {
+      return;
+    }
+    String path = state.files.newBaseDirectory();
+    BackupWriter writer = new BackupWriter(state.files.directory(path), _ -> {});
+    List<BackupWriter.Source> source =
+        List.of(new BackupWriter.Source(shard, BackupFile.NONE, master));
+    BackupFile file = writer.writeEach(source, state.access).files().getFirst();
+    if (!file.replicationId().equals(stream.history())) {
+      // The stream after a replica's snapshot does not begin with SELECT.
+      state.files.deleteBase(path);
+      throw new IOException(master + " is no longer the master of " + shard);
+    }
+    state.health.log("Archived a base snapshot of " + shard + " (" + file.bytes() + " bytes)");
+    state.reloadBases();
+  }
+}

@@ -1,0 +1,239 @@
+package io.vedette.backup.archive;
+
+import io.vedette.backup.archive.catalog.ArchivedCut;
+import io.vedette.backup.archive.catalog.ArchivedFlush;
+import io.vedette.backup.archive.catalog.ArchivedShard;
+import io.vedette.backup.archive.catalog.CutLog;
+import io.vedette.backup.archive.catalog.StreamPosition;
+import io.vedette.backup.cut.Cut;
+import io.vedette.backup.cut.ShardPosition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * Stores the streams up to the cuts that were taken, and then records those cuts. While the
+ * database is idle, it only extends the time of the last cut.
+ *
+ * <p>The current log is replaced as it grows, so a day of cuts needs a few hundred files.
+ */
+final class CutRecorder {
+  private static final String ACTIVITY = "write to the destination";
+  private static final long INTERVAL_MS = 2_000;
+  private static final int MAX_LOG_BYTES = 32 << 10;
+
+  /** Bounds the memory of the cuts that wait for a slow destination. */
+  private static final int MAX_PENDING_POSITIONS = 2_048;
+
+  private static final int MIN_PENDING_CUTS = 8;
+
+  private final ArchiveState state;
+  private final Deque<Cut> pending = new ConcurrentLinkedDeque<>();
+  private final List<ArchivedCut> log = new ArrayList<>();
+  private boolean isLogStored = true;
+
+  /** Continues after the last cut of an earlier archiver, if there is one. */
+  CutRecorder(ArchiveState state, Optional<ArchivedCut> last) {
+    this.state = state;
+    last.ifPresent(log::add);
+  }
+
+  /** Queues a cut. Any thread may call it, and it never blocks. */
+  void add(Cut cut) {
+    pending.add(cut);
+    if (pending.size() > Math.max(MIN_PENDING_CUTS, MAX_PENDING_POSITIONS / cut.shards().size())) {
+      pending.poll();
+    }
+  }
+
+  void run() throws InterruptedException {
+    while (true) {
+      long startNs = System.nanoTime();
+      try {
+        record();
+        state.health.onSuccess(ACTIVITY);
+      } catch (IOException | RuntimeException | OutOfMemoryError e) {
+        state.health.onFailure(ACTIVITY, e);
+      }
+      Thread.sleep(Math.max(0, INTERVAL_MS - (System.nanoTime() - startNs) / 1_000_000));
+    }
+  }
+
+  private void record() throws IOException, InterruptedException {
+    // The log must not grow while it cannot be written.
+    storeLog();
+    List<Cut> cuts = List.copyOf(pending);
+    if (!cuts.stream().allMatch(this::isUnchanged)) {
+      storeStreams();
+    }
+    for (Cut cut : cuts) {
+      if (append(cut)) {
+        // An earlier cut that is still not stored has discarded writes or lies in a gap.
+        pending.removeIf(earlier -> earlier.timeMs() <= cut.timeMs());
+        isLogStored = false;
+        stopRemovedShards(cut);
+      }
+    }
+    storeLog();
+    if (!log.isEmpty() && !cuts.isEmpty() && cuts.getLast().timeMs() < log.getLast().untilMs()) {
+      throw new IOException("the archive's last cut is in the future; check the clocks");
+    }
+  }
+
+  private void storeStreams() throws IOException, InterruptedException {
+    List<Callable<Void>> uploads = new ArrayList<>();
+    for (ShardFollower follower : state.followers.values()) {
+      uploads.add(
+          () -> {
+            follower.store();
+            return null;
+          });
+    }
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<Void> upload : threads.invokeAll(uploads)) {
+        upload.get();
+      }
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+    }
+  }
+
+  /** Adds a cut to the log; returns false if its streams are not stored. */
+  private boolean append(Cut cut) {
+    if (!log.isEmpty() && cut.timeMs() <= log.getLast().untilMs()) {
+      return false;
+    }
+    if (isUnchanged(cut)) {
+      log.add(log.removeLast().extendedTo(cut.timeMs()));
+      return true;
+    }
+    List<ArchivedShard> shards = new ArrayList<>();
+    for (ShardPosition shard : cut.shards()) {
+      ShardFollower.Progress stream = progressOf(shard).orElse(null);
+      if (stream == null
+          || shard.offset() < stream.start()
+          || shard.offset() > stream.stored()
+          || !state.timelines().contains(stream.history(), positionOf(shard))) {
+        return false;
+      }
+      shards.add(describe(shard, stream));
+    }
+    log.add(entry(cut, shards));
+    return true;
+  }
+
+  private ArchivedCut entry(Cut cut, List<ArchivedShard> shards) {
+    List<ArchivedFlush> flushes = new ArrayList<>();
+    List<String> gaps = new ArrayList<>();
+    for (ShardPosition shard : cut.shards()) {
+      ShardFollower follower = state.followers.get(shard.shard());
+      flushes.addAll(follower.takeFlushes(positionOf(shard)));
+      gaps.add(follower.takeGap());
+    }
+    gaps.removeIf(String::isEmpty);
+    ArchivedCut previous = log.isEmpty() ? null : log.getLast();
+    return new ArchivedCut(
+        cut.timeMs(),
+        cut.timeMs(),
+        previous == null ? 0 : previous.timeMs(),
+        previous != null && previous.shards().equals(shards) ? previous.shards() : shards,
+        cut.shards().stream().map(ShardPosition::offset).toList(),
+        flushes,
+        String.join(", ", gaps));
+  }
+
+  /**
+   * Whether only heartbeats lie between the last recorded cut and this one. A newer base ends that
+   * cut, because the older base will be deleted.
+   */
+  private boolean isUnchanged(Cut cut) {
+    if (log.isEmpty() || log.getLast().shards().size() != cut.shards().size()) {
+      return false;
+    }
+    for (int i = 0; i < cut.shards().size(); i++) {
+      ShardPosition shard = cut.shards().get(i);
+      long recorded = log.getLast().offsets().get(i);
+      ShardFollower.Progress stream = progressOf(shard).orElse(null);
+      if (stream == null
+          || !stream.history().equals(shard.replicationId())
+          || !describe(shard, stream).equals(log.getLast().shards().get(i))
+          || stream.scanned() < shard.offset()
+          || stream.written() > recorded
+          || state.baseOffsets(stream.history(), stream.start()).higher(recorded) != null) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private Optional<ShardFollower.Progress> progressOf(ShardPosition shard) {
+    return Optional.ofNullable(state.followers.get(shard.shard())).flatMap(ShardFollower::progress);
+  }
+
+  private static StreamPosition positionOf(ShardPosition shard) {
+    return new StreamPosition(shard.replicationId(), shard.offset());
+  }
+
+  private static ArchivedShard describe(ShardPosition shard, ShardFollower.Progress stream) {
+    return new ArchivedShard(
+        shard.shard(),
+        shard.replicationId(),
+        shard.slots().toString(),
+        shard.hidesOtherSlots(),
+        stream.start());
+  }
+
+  /** A shard that was last seen before a recorded cut has given away its slots. */
+  private void stopRemovedShards(Cut recorded) {
+    for (String shard : state.followers.keySet()) {
+      state.followers.computeIfPresent(
+          shard,
+          (_, follower) -> {
+            if (follower.target().filter(seen -> seen.cutMs() >= recorded.timeMs()).isPresent()) {
+              return follower;
+            }
+            follower.stop();
+            return null;
+          });
+    }
+  }
+
+  private void storeLog() throws IOException {
+    if (log.isEmpty()) {
+      return;
+    }
+    ArchivedCut last = log.getLast();
+    if (!isLogStored) {
+      byte[] bytes = CutLog.encode(log);
+      state.files.writeLog(log.getFirst().timeMs(), bytes);
+      isLogStored = true;
+      if (bytes.length > MAX_LOG_BYTES) {
+        // The next log repeats the last cut, so that it can extend it.
+        log.subList(0, log.size() - 1).clear();
+      }
+    }
+    if (hasBases(last)) {
+      state.health.onRestorable(last.untilMs());
+    }
+  }
+
+  private boolean hasBases(ArchivedCut cut) {
+    for (int i = 0; i < cut.shards().size(); i++) {
+      ArchivedShard shard = cut.shards().get(i);
+      NavigableSet<Long> bases = state.baseOffsets(shard.history(), shard.streamStart());
+      if (bases.floor(cut.offsets().get(i)) == null) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

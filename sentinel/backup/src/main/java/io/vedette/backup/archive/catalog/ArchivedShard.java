@@ -1,0 +1,11 @@
+package io.vedette.backup.archive.catalog;
+
+/**
+ * The properties of a shard that stay the same over many cuts.
+ *
+ * @param slots the slot ranges that the shard owns
+ * @param hidesOtherSlots whether keys of other slots are leftovers of a migration
+ * @param streamStart the offset from which the stream was archived without a gap
+ */
+public record ArchivedShard(
+    String name, String history, String slots, boolean hidesOtherSlots, long streamStart) {}

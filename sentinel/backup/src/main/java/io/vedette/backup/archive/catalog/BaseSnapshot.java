@@ -1,0 +1,8 @@
+package io.vedette.backup.archive.catalog;
+
+/**
+ * An RDB file on which a shard's stream can be replayed.
+ *
+ * @param directory the backup that contains the file, relative to the destination
+ */
+public record BaseSnapshot(String directory, String file, StreamPosition position) {}

@@ -1,0 +1,113 @@
+package io.vedette.backup.archive.catalog;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
+
+/**
+ * Encodes a sequence of cuts as text. The shards are written only when they change.
+ *
+ * <pre>
+ * vedette-cuts 1
+ * shard NAME HISTORY SLOTS HIDES-OTHER-SLOTS STREAM-START     for the following cuts
+ * flush COMMAND SHARD HISTORY OFFSET                          before the next cut
+ * gap REASON                                                  before the next cut
+ * cut TIME UNTIL PREVIOUS OFFSET...
+ * crc32c CHECKSUM
+ * </pre>
+ */
+public final class CutLog {
+  private static final String HEADER = "vedette-cuts 1\n";
+  private static final String TRAILER = "crc32c ";
+
+  private CutLog() {}
+
+  public static byte[] encode(List<ArchivedCut> cuts) {
+    StringBuilder text = new StringBuilder(HEADER);
+    List<ArchivedShard> shards = List.of();
+    for (ArchivedCut cut : cuts) {
+      if (!cut.shards().equals(shards)) {
+        shards = cut.shards();
+        for (ArchivedShard s : shards) {
+          line(
+              text, "shard", s.name(), s.history(), s.slots(), s.hidesOtherSlots(), s.streamStart());
+        }
+      }
+      for (ArchivedFlush flush : cut.flushes()) {
+        StreamPosition at = flush.position();
+        line(text, "flush", flush.command(), flush.shard(), at.history(), at.offset());
+      }
+      if (!cut.gap().isEmpty()) {
+        line(text, "gap", cut.gap());
+      }
+      String offsets = cut.offsets().stream().map(String::valueOf).collect(Collectors.joining(" "));
+      line(text, "cut", cut.timeMs(), cut.untilMs(), cut.previousMs(), offsets);
+    }
+    return withChecksum(text.toString()).getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static void line(StringBuilder text, String keyword, Object... values) {
+    text.append(keyword);
+    for (Object value : values) {
+      text.append(' ').append(value);
+    }
+    text.append('\n');
+  }
+
+  private static String withChecksum(String body) {
+    CRC32C crc = new CRC32C();
+    crc.update(body.getBytes(StandardCharsets.UTF_8));
+    return body + TRAILER + Long.toHexString(crc.getValue()) + "\n";
+  }
+
+  /** Returns the cuts; empty if the log is damaged or has an unknown format. */
+  public static Optional<List<ArchivedCut>> decode(byte[] bytes) {
+    String text = new String(bytes, StandardCharsets.UTF_8);
+    String body = text.substring(0, text.lastIndexOf("\n" + TRAILER) + 1);
+    if (!body.startsWith(HEADER) || !withChecksum(body).equals(text)) {
+      return Optional.empty();
+    }
+    List<ArchivedCut> cuts = new ArrayList<>();
+    List<ArchivedShard> newShards = new ArrayList<>();
+    List<ArchivedFlush> flushes = new ArrayList<>();
+    String gap = "";
+    for (String line : body.substring(HEADER.length()).lines().toList()) {
+      String[] words = line.split(" ");
+      switch (words[0]) {
+        case "shard" -> newShards.add(shard(words));
+        case "flush" -> {
+          StreamPosition at = new StreamPosition(words[3], Long.parseLong(words[4]));
+          flushes.add(new ArchivedFlush(words[1], words[2], at));
+        }
+        case "gap" -> gap = line.substring("gap ".length());
+        case "cut" -> {
+          cuts.add(cut(words, newShards.isEmpty() ? cuts.getLast().shards() : newShards, flushes, gap));
+          newShards.clear();
+          flushes.clear();
+          gap = "";
+        }
+        default -> {
+          return Optional.empty();
+        }
+      }
+    }
+    return Optional.of(cuts);
+  }
+
+  private static ArchivedShard shard(String[] words) {
+    return new ArchivedShard(
+        words[1], words[2], words[3], Boolean.parseBoolean(words[4]), Long.parseLong(words[5]));
+  }
+
+  private static ArchivedCut cut(
+      String[] words, List<ArchivedShard> shards, List<ArchivedFlush> flushes, String gap) {
+    List<Long> numbers = Arrays.stream(words).skip(1).map(Long::valueOf).toList();
+    List<Long> offsets = numbers.subList(3, numbers.size());
+    return new ArchivedCut(
+        numbers.get(0), numbers.get(1), numbers.get(2), shards, offsets, flushes, gap);
+  }
+}

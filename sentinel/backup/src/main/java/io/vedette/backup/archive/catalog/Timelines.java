@@ -1,0 +1,95 @@
+package io.vedette.backup.archive.catalog;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Relates replication histories through their branches, like PostgreSQL's timelines. Histories
+ * that are connected by branches form a family, within which offsets are comparable. Immutable and
+ * thread-safe.
+ */
+public final class Timelines {
+  /** The shared bytes of histories that are not related. */
+  public static final long UNRELATED = -1;
+
+  private final List<HistoryBranch> branches;
+  private final Map<String, Map<String, Long>> families = new ConcurrentHashMap<>();
+  private final Map<String, String> survivors = new ConcurrentHashMap<>();
+
+  public Timelines(List<HistoryBranch> branches) {
+    this.branches = List.copyOf(branches);
+  }
+
+  public Timelines with(HistoryBranch branch) {
+    return new Timelines(Stream.concat(branches.stream(), Stream.of(branch)).toList());
+  }
+
+  /** Returns the members of a history's family, each with the bytes that it shares with it. */
+  public Map<String, Long> family(String history) {
+    return families.computeIfAbsent(history, this::findFamily);
+  }
+
+  private Map<String, Long> findFamily(String history) {
+    Map<String, Long> shared = new HashMap<>(Map.of(history, Long.MAX_VALUE));
+    Deque<String> changed = new ArrayDeque<>(List.of(history));
+    while (!changed.isEmpty()) {
+      String member = changed.remove();
+      for (HistoryBranch branch : branches) {
+        if (branch.from().equals(member) || branch.to().equals(member)) {
+          String other = branch.from().equals(member) ? branch.to() : branch.from();
+          long bytes = Math.min(shared.get(member), branch.sharedBytes());
+          if (bytes > shared.getOrDefault(other, UNRELATED)) {
+            shared.put(other, bytes);
+            changed.add(other);
+          }
+        }
+      }
+    }
+    return Map.copyOf(shared);
+  }
+
+  /** Whether a history passes through a position, or will when it is long enough. */
+  public boolean contains(String history, StreamPosition position) {
+    return position.offset() <= family(history).getOrDefault(position.history(), UNRELATED);
+  }
+
+  /** Whether a position includes writes that a later master of the shard did not have. */
+  public boolean isDiscarded(StreamPosition position) {
+    return !contains(survivors.computeIfAbsent(position.history(), this::findSurvivor), position);
+  }
+
+  public boolean hasDiscardedWrites(ArchivedCut cut) {
+    return cut.positions().stream().anyMatch(this::isDiscarded);
+  }
+
+  /** Clocks decide only between histories that no recorded branch has left. */
+  private String findSurvivor(String history) {
+    Set<String> left = branches.stream().map(HistoryBranch::from).collect(Collectors.toSet());
+    return branches.stream()
+        .filter(branch -> family(history).containsKey(branch.to()) && !left.contains(branch.to()))
+        .max(Comparator.comparingLong(HistoryBranch::timeMs))
+        .map(HistoryBranch::to)
+        .orElse(history);
+  }
+
+  /** Returns the snapshots that a history passes through, by offset. */
+  public NavigableMap<Long, BaseSnapshot> basesOf(String history, List<BaseSnapshot> bases) {
+    NavigableMap<Long, BaseSnapshot> usable = new TreeMap<>();
+    for (BaseSnapshot base : bases) {
+      if (contains(history, base.position())) {
+        usable.put(base.position().offset(), base);
+      }
+    }
+    return usable;
+  }
+}
