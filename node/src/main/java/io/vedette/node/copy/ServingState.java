@@ -50,7 +50,9 @@ public final class ServingState implements CopyState, Subsystem {
   private final CutHolds cuts;
   private final ShardClock clock;
   private final Runnable resumeAll;
-  private boolean hasHeld;
+
+  /** One bit for each hold that was in force after the last message. */
+  private int holds;
 
   /** The time until which writes wait for a handover to finish; NEVER if there is no handover. */
   private long successorDueMs = NEVER;
@@ -91,12 +93,17 @@ public final class ServingState implements CopyState, Subsystem {
   }
 
   private void resumeIfFree() {
-    boolean holds =
-        diskHoldsWrites() || diskHoldsCommands() || awaitsSuccessor() || cuts.pausesWrites();
-    if (hasHeld && !holds) {
+    // Each hold concerns different clients, so the end of any of them resumes the clients.
+    int now =
+        (diskHoldsWrites() ? 1 : 0)
+            | (diskHoldsCommands() ? 2 : 0)
+            | (awaitsSuccessor() ? 4 : 0)
+            | (cuts.pausesWrites() ? 8 : 0);
+    boolean hasEnded = (holds & ~now) != 0;
+    holds = now;
+    if (hasEnded) {
       resumeAll.run();
     }
-    hasHeld = holds;
   }
 
   private boolean diskHoldsWrites() {

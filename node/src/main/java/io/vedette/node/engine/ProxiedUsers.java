@@ -51,7 +51,9 @@ public final class ProxiedUsers {
     if (!isWrapper(spec) || session.proxy() == null) {
       return spec;
     }
-    if (!spec.accepts(batch.argumentCount(command))) {
+    // The wrapper grants permissions, so only a user that has all of them may send it.
+    boolean isLimited = session.account() != null && !session.account().user().isUnlimited();
+    if (isLimited || !spec.accepts(batch.argumentCount(command))) {
       return spec;
     }
     String name = text(batch, command, NAME);

@@ -26,6 +26,15 @@ class HeldCommandsTest {
   }
 
   @Test
+  void aScriptThatIsLoadedWhileWritesWaitIsReplicated() {
+    rig.log.keepBacklog();
+    long offset = rig.log.offset();
+    rig.state.holdsWrites = true;
+    assertThat(client.send("SCRIPT LOAD return(1)")).startsWith("$40");
+    assertThat(rig.logged(offset)).contains("return(1)");
+  }
+
+  @Test
   void whoReadsAtAMasterThatMustNotWriteIsAnsweredAndChangesNothing() {
     client.send("PFADD h a");
     rig.state.publishRefusal = "READONLY The lease of this master has expired.";

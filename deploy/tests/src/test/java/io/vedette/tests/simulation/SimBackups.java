@@ -6,13 +6,16 @@ import io.vedette.client.Reply;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.workload.History;
 import io.vedette.tests.simulation.workload.SimClients;
 import io.vedette.tests.simulation.workload.SimRespConnection;
+import io.vedette.tests.simulation.workload.SimViolation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -26,11 +29,14 @@ final class SimBackups {
 
   private final SimCluster cluster;
   private final SimClients clients;
+  private final History history;
   private final List<String> keys;
   private final List<Map<String, List<String>>> backups = new ArrayList<>();
+  private Set<String> undrained = Set.of();
   private boolean isStopped;
 
-  SimBackups(SimCluster cluster, SimClients clients, List<String> keys) {
+  SimBackups(SimCluster cluster, SimClients clients, History history, List<String> keys) {
+    this.history = history;
     this.cluster = cluster;
     this.clients = clients;
     this.keys = keys;
@@ -58,7 +64,8 @@ final class SimBackups {
   private final class Backup {
     private final Map<String, CopyLocation> masters = new TreeMap<>();
     private final Map<String, SimRespConnection> connections = new TreeMap<>();
-    private final Map<String, Map<String, List<String>>> dataByShard = new HashMap<>();
+    private final Map<String, Map<String, List<String>>> atOwnPause = new HashMap<>();
+    private final Map<String, Map<String, List<String>>> atLastPause = new HashMap<>();
     private final CutAttempt attempt;
     private boolean isOver;
 
@@ -66,7 +73,7 @@ final class SimBackups {
       cluster.topology().shards().forEach(shard -> masters.put(shard.name(), shard.masterCopy()));
       masters.forEach(
           (shard, copy) -> connections.put(shard, new SimRespConnection(clients, copy.endpoint())));
-      attempt = new CutAttempt(masters.keySet(), LIMIT_MS, false);
+      attempt = new CutAttempt(masters.keySet(), LIMIT_MS, false, undrained);
       clients.schedule(TIMEOUT_US, this::finish);
     }
 
@@ -89,7 +96,8 @@ final class SimBackups {
         return;
       }
       if (attempt.state() == CutAttempt.State.PAUSING) {
-        dataByShard.put(shard, cluster.node(masters.get(shard).node()).lists(shard, keys));
+        atOwnPause.put(shard, read(shard));
+        atOwnPause.keySet().forEach(paused -> atLastPause.put(paused, read(paused)));
       }
       replies.put(shard, reply.getFirst());
       if (replies.size() == attempt.shards().size()) {
@@ -105,15 +113,25 @@ final class SimBackups {
     private void finish() {
       if (!isOver) {
         isOver = true;
+        undrained = attempt.partialTransactions();
         connections.values().forEach(SimRespConnection::close);
         if (attempt.state() == CutAttempt.State.DONE) {
-          backups.add(ownedData());
+          backups.add(owned(atOwnPause));
+          if (!owned(atLastPause).equals(backups.getLast())) {
+            history.report(
+                SimViolation.Kind.NOT_SERIALIZABLE,
+                "data changed during a backup's pause: " + attempt.cut());
+          }
         }
         start();
       }
     }
 
-    private Map<String, List<String>> ownedData() {
+    private Map<String, List<String>> read(String shard) {
+      return cluster.node(masters.get(shard).node()).lists(shard, keys);
+    }
+
+    private Map<String, List<String>> owned(Map<String, Map<String, List<String>>> dataByShard) {
       Map<String, List<String>> lists = new HashMap<>();
       for (ShardPosition position : attempt.cut().shards()) {
         for (String key : keys) {

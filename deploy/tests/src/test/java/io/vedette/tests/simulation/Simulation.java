@@ -86,7 +86,7 @@ final class Simulation {
             TransferWorkload.moves(scheduler, history),
             TransferWorkload.renames(scheduler, history));
     keys = workloads.stream().flatMap(workload -> workload.keys().stream()).toList();
-    backups = new SimBackups(cluster, clients, keys);
+    backups = new SimBackups(cluster, clients, history, keys);
     AvailabilityProbe probe = new AvailabilityProbe(cluster, clients, appends, history);
     faults = new SimFaultInjector(scenario, cluster, clients, probe);
   }

@@ -10,6 +10,8 @@ final class ConnectedReplica {
   /** The payload in flight to the link at which the shard stops producing more. */
   static final long MAX_UNSENT_BYTES = 256 * 1024;
 
+  private static final long NOT_FULL = Long.MIN_VALUE;
+
   final ReplicaProgress progress;
 
   /** Null unless the append-only file is being read for this replica. */
@@ -22,6 +24,7 @@ final class ConnectedReplica {
   private ChildActorsAdapter.Child<ReplicaLinkMessage> link;
 
   private long unsentBytes;
+  private long fullSinceMs = NOT_FULL;
 
   ConnectedReplica(ReplicaProgress progress, ClientSocket socket) {
     this.progress = progress;
@@ -57,6 +60,18 @@ final class ConnectedReplica {
 
   void onPayloadSent(long bytes) {
     unsentBytes -= bytes;
+    fullSinceMs = NOT_FULL;
+  }
+
+  /** Returns for how long the link has been full without sending anything. Called on each tick. */
+  long updateStalledMs(long nowMs) {
+    if (hasCapacity()) {
+      return 0;
+    }
+    if (fullSinceMs == NOT_FULL) {
+      fullSinceMs = nowMs;
+    }
+    return nowMs - fullSinceMs;
   }
 
   /** Whether the link takes more payload. */

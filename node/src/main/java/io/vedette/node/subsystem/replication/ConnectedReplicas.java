@@ -271,7 +271,8 @@ public final class ConnectedReplicas {
         port.logInfo(
             "Replica " + member.describe() + " exceeded its output buffer limit, disconnecting");
         close(member);
-      } else if (progress.isTimedOut(settings.timeoutMs, nowMs)) {
+      } else if (progress.isTimedOut(settings.timeoutMs, nowMs)
+          || member.updateStalledMs(nowMs) > settings.timeoutMs) {
         port.logInfo("Disconnecting timed out replica " + member.describe());
         close(member);
       } else if (keepAlive && progress.awaitsPayload()) {

@@ -115,9 +115,9 @@ public final class ScriptTransaction implements ScriptPort {
     tell(ScriptReplication.FORGOTTEN);
   }
 
-  /** A master that must not write to its stream leaves its replicas without the news. */
+  /** A pause of writes does not hold this back, because it changes no key. A fence does. */
   private void tell(byte[] news) {
-    if (stream.isMaster() && !copy.keepsExpired()) {
+    if (stream.isMaster() && copy.publishRefusal() == null) {
       stream.log().appendRaw(news, 0, news.length);
     }
   }

@@ -112,6 +112,14 @@ class AccessTest {
     assertThat(admin.send("ACL WHOAMI")).isEqualTo("$7 default");
   }
 
+  @Test
+  void aLimitedUserCannotGainPermissionsByPosingAsAProxy() {
+    ann.client.session().proxy(new ProxySocket("proxy-1"));
+    assertThat(ann.sendRaw("*7\r\n" + words("VEDETTE", "FOR", "x", "~* +@all", "SET", "b", "1")))
+        .startsWith("-");
+    assertThat(admin.send("EXISTS b")).isEqualTo(":0");
+  }
+
   private static String words(String... words) {
     return Stream.of(words)
         .map(word -> "$" + word.length() + "\r\n" + word + "\r\n")

@@ -125,6 +125,21 @@ class AofCatchUpTest {
   }
 
   @Test
+  void aPeerThatStopsReadingItsPayloadIsDisconnected() {
+    psync();
+    read(new BacklogEvent.Covered(SESSION));
+    read(new BacklogEvent.Piece(SESSION, new byte[2 * (int) ConnectedReplica.MAX_UNSENT_BYTES]));
+    long timeoutMs = replication.settings().timeoutMs;
+    replication.tick(2_000);
+    replication.on(new ReplicationMessage.PayloadSent(SESSION, 1), timeoutMs);
+    replication.tick(timeoutMs);
+    replication.tick(timeoutMs + 3_000);
+    assertThat(calls).doesNotContain("Close");
+    replication.tick(2 * timeoutMs + 1);
+    assertThat(calls).contains("Close");
+  }
+
+  @Test
   void aLackOfMemoryClosesOnlyTheLink() {
     psync();
     read(new BacklogEvent.Covered(SESSION));

@@ -46,6 +46,7 @@ public final class CutAttempt {
   private final boolean needsSnapshots;
   private final Set<String> shards;
   private final List<ShardPosition> positions = new ArrayList<>();
+  private Set<String> partial;
   private State state = State.PROBING;
   private String failure = "";
   private boolean hasTimedOut;
@@ -55,8 +56,11 @@ public final class CutAttempt {
    * Starts an attempt.
    *
    * @param limitMs the longest that a master delays writes
+   * @param undrained the {@link #partialTransactions} of the previous attempt
    */
-  public CutAttempt(Collection<String> shards, long limitMs, boolean needsSnapshots) {
+  public CutAttempt(
+      Collection<String> shards, long limitMs, boolean needsSnapshots, Set<String> undrained) {
+    this.partial = new TreeSet<>(undrained);
     this.shards = new TreeSet<>(shards);
     this.limitMs = limitMs;
     this.needsSnapshots = needsSnapshots;
@@ -109,7 +113,10 @@ public final class CutAttempt {
       state =
           switch (state) {
             case BLOCKING -> State.DRAINING;
-            case DRAINING -> hasPartialTransaction(reports) ? State.DRAINING : State.PAUSING;
+            case DRAINING -> {
+              partial = partialIn(reports);
+              yield partial.isEmpty() ? State.PAUSING : State.DRAINING;
+            }
             case PAUSING -> onPaused(reports, nowMs);
             case RESUMING -> State.DONE;
             case PROBING, DONE, FAILED -> throw new IllegalStateException(state.name());
@@ -124,6 +131,12 @@ public final class CutAttempt {
     if (!ownAllSlots(reports)) {
       fail(failure.isEmpty() ? "slots are moving" : failure);
     }
+    // Blocking commits again would not help, as when a coordinator has lost its replicas.
+    partial.retainAll(partialIn(reports));
+    if (!partial.isEmpty()) {
+      fail(
+          "transaction " + partial.iterator().next() + " waits for a majority of a shard's copies");
+    }
     reports.forEach(
         (shard, report) -> {
           if (needsSnapshots && report.get("snapshot-in-progress").text().equals("1")) {
@@ -133,7 +146,7 @@ public final class CutAttempt {
   }
 
   private State onPaused(Map<String, Map<String, Reply>> reports, long nowMs) {
-    if (!ownAllSlots(reports) || hasPartialTransaction(reports)) {
+    if (!ownAllSlots(reports) || !partialIn(reports).isEmpty()) {
       failure = "the cluster changed during the cut";
       return State.FAILED;
     }
@@ -161,16 +174,17 @@ public final class CutAttempt {
   }
 
   /** A participant releases its lock in the same stream entry in which it applies the writes. */
-  private static boolean hasPartialTransaction(Map<String, Map<String, Reply>> reports) {
-    Set<String> locked = ids(reports, "locks");
-    return ids(reports, "commits").stream().anyMatch(locked::contains);
+  private static Set<String> partialIn(Map<String, Map<String, Reply>> reports) {
+    Set<String> committed = ids(reports, "commits");
+    committed.retainAll(ids(reports, "locks"));
+    return committed;
   }
 
   private static Set<String> ids(Map<String, Map<String, Reply>> reports, String field) {
     return reports.values().stream()
         .flatMap(report -> report.get(field).items().stream())
         .map(Reply::text)
-        .collect(Collectors.toSet());
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Ends the attempt without a cut. */
@@ -182,6 +196,11 @@ public final class CutAttempt {
   /** Returns why the attempt has failed. */
   public String failure() {
     return failure;
+  }
+
+  /** Returns the IDs of the committed transactions that a participant had not yet applied. */
+  public Set<String> partialTransactions() {
+    return partial;
   }
 
   /** Whether a longer time limit might have helped. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Takes cuts of a cluster over one connection to each master, which it keeps between cuts. Not
@@ -44,6 +45,10 @@ public final class CutClient implements Closeable {
   private Map<String, Address> masters = Map.of();
   private long limitMs = MIN_LIMIT_MS;
   private int timeouts;
+  private Set<String> undrained = Set.of();
+
+  /** Whether a master has failed. A cut succeeds without a shard that was removed. */
+  private boolean isStale;
 
   public CutClient(SourceCluster cluster) {
     this.cluster = cluster;
@@ -60,16 +65,21 @@ public final class CutClient implements Closeable {
 
   /** Makes one attempt, and starts a snapshot of each shard at the cut. */
   public Cut take(Snapshots snapshots) throws IOException {
+    if (isStale) {
+      close();
+    }
     if (masters.isEmpty()) {
       masters = cluster.masters();
     }
-    CutAttempt attempt = new CutAttempt(masters.keySet(), limitMs, snapshots != null);
+    CutAttempt attempt = new CutAttempt(masters.keySet(), limitMs, snapshots != null, undrained);
     try {
       run(attempt, snapshots);
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
     }
+    undrained = attempt.partialTransactions();
+    isStale = !attempt.failure().isEmpty();
     if (attempt.state() == CutAttempt.State.DONE) {
       timeouts = 0;
       return attempt.cut();

@@ -7,6 +7,7 @@ import io.vedette.client.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,7 @@ class CutAttemptTest {
   private static final Reply LOW = report("0-99", "", "");
   private static final Reply HIGH = report("100-16383", "", "");
 
-  private final CutAttempt attempt = new CutAttempt(List.of("a", "b"), 40, true);
+  private final CutAttempt attempt = new CutAttempt(List.of("a", "b"), 40, true, Set.of("stuck"));
 
   private static Reply report(String slots, String locks, String commits) {
     List<Reply> fields = new ArrayList<>();
@@ -58,6 +59,14 @@ class CutAttemptTest {
   void anUnavailableShardFailsTheAttemptBeforeAnyMasterWaits() {
     assertThat(round(LOW, new Reply.Failure("connection refused"))).isEqualTo(State.FAILED);
     assertThat(attempt.failure()).isEqualTo("b: connection refused");
+  }
+
+  @Test
+  void aTransactionThatDidNotDrainBeforeFailsTheAttemptBeforeAnyMasterWaits() {
+    assertThat(round(report("0-99", "", "stuck"), report("100-16383", "stuck", "")))
+        .isEqualTo(State.FAILED);
+    assertThat(attempt.partialTransactions()).containsExactly("stuck");
+    assertThat(attempt.hasTimedOut()).isFalse();
   }
 
   @Test
