@@ -1,5 +1,9 @@
 package io.vedette.sentinel;
 
+import io.vedette.control.BackupQueries;
+import io.vedette.sentinel.backup.BackupConfig;
+import io.vedette.backup.schedule.BackupStatus;
+import io.vedette.sentinel.backup.BackupSupervisor;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -21,7 +25,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +42,7 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   private final EventLoop loop;
   private final Transport transport;
   private final String copiesPassword;
+  private final BackupSupervisor backups;
 
   /**
    * @param loop for connections to copies; of the given transport
@@ -50,13 +54,25 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
       ControlTransport wire,
       EventLoop loop,
       Transport transport,
-      String copiesPassword) {
+      String copiesPassword,
+      BackupSupervisor backups) {
     this.sentinel = sentinel;
     this.system = system;
     this.wire = wire;
     this.loop = loop;
     this.transport = transport;
     this.copiesPassword = copiesPassword;
+    this.backups = backups;
+  }
+
+  @Override
+  public BackupConfig backupConfig() {
+    return backups.settings();
+  }
+
+  @Override
+  public BackupStatus backupStatus() {
+    return backups.status();
   }
 
   @Override
@@ -78,7 +94,7 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
 
   @Override
   public Map<String, String> databaseSettings() {
-    return new TreeMap<>(wire.settings().texts());
+    return BackupQueries.withoutSettings(wire.settings().texts());
   }
 
   @Override

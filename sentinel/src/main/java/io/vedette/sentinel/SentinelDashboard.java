@@ -1,5 +1,7 @@
 package io.vedette.sentinel;
 
+import java.util.ArrayList;
+import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.control.ProcessDescriptor;
 import io.vedette.control.message.Role;
 import io.vedette.control.wire.PeerQueries;
@@ -118,6 +120,13 @@ final class SentinelDashboard implements DashboardSource {
     json.put("maySeeCommands", viewer.maySeeCommands());
     json.put("nowMs", System.currentTimeMillis());
     json.putAll(stats);
+    BackupStatus backups = control.backupStatus();
+    json.put("backups", backups.summary());
+    if (!backups.error().isEmpty()) {
+      List<Object> troubles = new ArrayList<>((List<?>) stats.get("troubles"));
+      troubles.add("backups are failing: " + backups.error());
+      json.put("troubles", troubles);
+    }
     json.put("use", known);
     json.put("failovers", history.latest().stream().map(SentinelDashboard::failover).toList());
     return json;

@@ -1,5 +1,6 @@
 package io.vedette.sentinel;
 
+import io.vedette.sentinel.backup.BackupSupervisor;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
@@ -128,9 +129,11 @@ final class SentinelGuardian {
             settings.get(ControlDirectives.ZONE),
             sentinels);
     membership.subscribe(event -> sentinel.tell(new SentinelActor.MembershipChanged(event)));
+    String authPass = settings.get(SentinelSettings.AUTH_PASS);
+    BackupSupervisor backups =
+        new BackupSupervisor(config, wire, settings.backupDefaults(), authPass);
     SentinelControlAdapter control =
-        new SentinelControlAdapter(
-            sentinel, system, wire, loop, transport, settings.get(SentinelSettings.AUTH_PASS));
+        new SentinelControlAdapter(sentinel, system, wire, loop, transport, authPass, backups);
     SentinelPort port =
         new SentinelPort(
             loop,
@@ -156,6 +159,7 @@ final class SentinelGuardian {
     recovery.whenComplete(
         (state, failure) -> {
           wire.settings().subscribe(texts -> sentinel.tell(new SentinelActor.Settings(texts)));
+          backups.start(() -> SentinelRoutes.look(control, views -> views));
           open(system, port, state, failure);
         });
     return new SentinelEffectsAdapter(
@@ -163,7 +167,7 @@ final class SentinelGuardian {
         wire,
         loop,
         transport,
-        SentinelEffectsAdapter.greeting(settings.get(SentinelSettings.AUTH_PASS), config.id()),
+        SentinelEffectsAdapter.greeting(authPass, config.id()),
         control,
         port,
         event -> {

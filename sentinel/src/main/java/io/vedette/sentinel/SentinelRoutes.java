@@ -1,5 +1,6 @@
 package io.vedette.sentinel;
 
+import io.vedette.sentinel.metrics.BackupMetrics;
 import io.vedette.http.WebHealth;
 import io.vedette.http.WebRoutes;
 import io.vedette.http.metrics.JvmMetrics;
@@ -37,6 +38,7 @@ final class SentinelRoutes {
             WebRoutes.Audience.READERS,
             _ ->
                 look(control, views -> SentinelMetrics.of(views, events))
+                    .thenApply(metrics -> BackupMetrics.collect(control.backupStatus(), metrics))
                     .thenApply(JvmMetrics::collect)
                     .thenApply(MetricSet::answer))
         .get(

@@ -1,5 +1,7 @@
 package io.vedette.sentinel;
 
+import io.vedette.backup.schedule.BackupSettings;
+import io.vedette.control.BackupQueries;
 import io.vedette.auth.login.LoginDirectives;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.PeerAuthentication;
@@ -74,6 +76,10 @@ public final class SentinelSettings {
           SPREAD_AFTER,
           REPLACE_AFTER,
           BALANCE_AFTER,
+          BackupSettings.DESTINATION,
+          BackupSettings.INTERVAL,
+          BackupSettings.RETENTION,
+          BackupSettings.ARCHIVE,
           DIR,
           LoginDirectives.REQUIREPASS,
           AUTH_PASS,
@@ -157,7 +163,13 @@ public final class SentinelSettings {
   Map<String, String> visible() {
     Map<String, String> visible = new TreeMap<>(values.matching(List.of("*")));
     visible.keySet().removeAll(SECRET);
-    return visible;
+    // These can change at run time, so CONFIG GET reports them.
+    return BackupQueries.withoutSettings(visible);
+  }
+
+  /** Returns the backup settings of the configuration file, by directive. */
+  Map<String, String> backupDefaults() {
+    return values.matching(BackupQueries.SETTINGS);
   }
 
   /**

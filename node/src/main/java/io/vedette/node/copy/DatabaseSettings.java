@@ -1,5 +1,6 @@
 package io.vedette.node.copy;
 
+import io.vedette.control.BackupQueries;
 import io.vedette.node.subsystem.control.ClusterDirectives;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.LeavingNodes;
@@ -79,7 +80,7 @@ public final class DatabaseSettings {
   public synchronized void applySettings(Map<String, String> settings) {
     settings.forEach(
         (name, value) -> {
-          if (!OF_SENTINELS.contains(name) && !value.equals(known.get(name))) {
+          if (!OF_SENTINELS.contains(name) && !BackupQueries.isSetting(name) && !value.equals(known.get(name))) {
             take(name, value);
           }
         });

@@ -1,5 +1,7 @@
 package io.vedette.node.proxy;
 
+import java.util.function.Predicate;
+import io.vedette.control.BackupQueries;
 import io.vedette.node.proxy.client.LocalCall;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
@@ -13,12 +15,12 @@ import java.util.function.BiConsumer;
 
 /**
  * Implements CONFIG GET and CONFIG SET for the numbers of shards and replicas ({@link
- * DatabaseSize}). The sentinels manage these settings, so the request is forwarded to a sentinel
+ * DatabaseSize}) and for scheduled backups. The sentinels manage these settings, so the request is forwarded to a sentinel
  * and the client waits for its reply. There is one instance per event loop.
  */
 final class ClusterSizeCommands {
   private static final String SILENT =
-      "ERR no sentinel is reachable, and the sentinels manage the number of shards and replicas";
+      "ERR no sentinel is reachable, and the sentinels manage this setting";
 
   private final ProxyCore core;
   private final ProxySettings settings;
@@ -35,17 +37,25 @@ final class ClusterSizeCommands {
 
   /** Answers with the values of these settings. */
   void get(LocalCall call, List<String> names) {
+    get(call, DatabaseSize.TELL, "", names::contains);
+  }
+
+  void getBackupSettings(LocalCall call, List<String> patterns) {
+    get(call, BackupQueries.GET, BackupQueries.encode(patterns), _ -> true);
+  }
+
+  private void get(LocalCall call, String subject, String text, Predicate<String> isWanted) {
     int protocol = call.session().protocol();
     ask(
         call.session(),
-        DatabaseSize.TELL,
-        "",
+        subject,
+        text,
         (told, out) -> {
           out.protocol(protocol);
           List<String[]> found =
               told.lines()
                   .map(line -> line.split(" ", 2))
-                  .filter(pair -> names.contains(pair[0]))
+                  .filter(pair -> isWanted.test(pair[0]))
                   .toList();
           out.map(found.size());
           for (String[] pair : found) {
@@ -57,10 +67,22 @@ final class ClusterSizeCommands {
 
   /** Changes one. */
   void set(LocalCall call, String name, String value) {
+    change(call, DatabaseSize.CHANGE, name + " " + value);
+  }
+
+  void setBackupSettings(LocalCall call, List<String> pairs) {
+    if (call.session().info().account().user().isUnlimited()) {
+      change(call, BackupQueries.SET, BackupQueries.encode(pairs));
+    } else {
+      call.error(BackupQueries.NO_PERMISSION);
+    }
+  }
+
+  private void change(LocalCall call, String subject, String text) {
     ask(
         call.session(),
-        DatabaseSize.CHANGE,
-        name + " " + value,
+        subject,
+        text,
         (answer, out) -> {
           if (answer.equals("OK")) {
             out.ok();

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy;
 
+import io.vedette.control.BackupQueries;
 import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.LocalCall;
@@ -64,6 +65,10 @@ final class ProxyConfigCommands {
       size.get(call, names);
       return;
     }
+    if (names.stream().allMatch(BackupQueries::isSetting)) {
+      size.getBackupSettings(call, names);
+      return;
+    }
     Map<String, String> found = new TreeMap<>();
     boolean isAllOwn = true;
     for (int i = 2; i < call.arguments(); i++) {
@@ -97,6 +102,8 @@ final class ProxyConfigCommands {
     long ours = names.stream().filter(own::has).count();
     if (pairs.size() % 2 != 0) {
       call.error("ERR syntax error");
+    } else if (names.stream().anyMatch(BackupQueries::isSetting)) {
+      size.setBackupSettings(call, pairs);
     } else if (names.size() == 1 && DatabaseSize.NAMES.contains(names.getFirst())) {
       size.set(call, names.getFirst(), pairs.getLast());
     } else if (names.stream().anyMatch(DatabaseSize.NAMES::contains)) {

@@ -5,6 +5,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The queries about scheduled backups that sentinels answer. Sentinels own these settings. */
@@ -30,6 +32,13 @@ public final class BackupQueries {
   /** Whether a name or pattern in CONFIG refers to these settings. */
   public static boolean isSetting(String name) {
     return name.toLowerCase(Locale.ROOT).startsWith("backup-");
+  }
+
+  /** Returns the other settings. A restored database must not inherit the destination. */
+  public static Map<String, String> withoutSettings(Map<String, String> settings) {
+    Map<String, String> others = new TreeMap<>(settings);
+    others.keySet().removeIf(BackupQueries::isSetting);
+    return others;
   }
 
   public static String encode(List<String> arguments) {

@@ -49,8 +49,6 @@ public final class BackupWriter {
   /** Each transfer costs the masters a snapshot, and a full destination fails every one. */
   private static final int MAX_TRANSFERS = 3;
 
-  private static final Duration MAX_BACKGROUND_STALL = Duration.ofSeconds(60);
-
   private final BackupStorage storage;
   private final Consumer<String> progress;
   private final boolean isInBackground;
@@ -72,7 +70,7 @@ public final class BackupWriter {
 
   /**
    * Returns a writer for use inside a sentinel. It needs little memory whatever the size of the
-   * values, and releases a master's snapshot if the destination stalls.
+   * values, because it verifies only the checksum of each snapshot.
    */
   public static BackupWriter inBackground(BackupStorage storage) {
     return new BackupWriter(storage, _ -> {}, true);
@@ -147,9 +145,6 @@ public final class BackupWriter {
       CompletionService<Boolean> downloads = new ExecutorCompletionService<>(threads);
       for (ShardPosition shard : cut.shards()) {
         SnapshotFetch fetch = snapshots.of(shard.shard());
-        if (isInBackground) {
-          fetch.closeWhenStalled(MAX_BACKGROUND_STALL);
-        }
         downloads.submit(
             () ->
                 shared.add(

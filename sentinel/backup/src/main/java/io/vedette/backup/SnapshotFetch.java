@@ -13,14 +13,10 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
@@ -38,9 +34,6 @@ final class SnapshotFetch implements Closeable {
   private final ReplicaConnection connection;
   private final InputStream in;
   private PsyncReply.FullResync position;
-  private volatile long lastWriteNs;
-  private volatile boolean isStalled;
-  private volatile boolean isClosed;
 
   /** Connects and announces that only a snapshot is wanted. */
   SnapshotFetch(Address from, ClientAccess access) throws IOException {
@@ -102,48 +95,8 @@ final class SnapshotFetch implements Closeable {
       throw new BackupException(from + ": " + malformed.reason());
     }
     MessageDigest digest = Sha256.begin();
-    OutputStream watched =
-        new DigestOutputStream(to, digest) {
-          @Override
-          public void write(byte[] bytes, int offset, int length) throws IOException {
-            super.write(bytes, offset, length);
-            lastWriteNs = System.nanoTime();
-          }
-        };
-    try {
-      return new Fetched(position, UnparsedSnapshot.copy(header, in, watched), Sha256.end(digest), -1);
-    } catch (SocketException e) {
-      String reason = isStalled ? "the transfer to the destination stalled" : e.getMessage();
-      throw new IOException(from + ": " + reason, e);
-    }
-  }
-
-  /**
-   * Closes the connection once {@link #copyUnparsedTo} has written nothing for this long. The master
-   * then releases its snapshot, even if the copying thread hangs in a file system.
-   */
-  void closeWhenStalled(Duration limit) {
-    lastWriteNs = System.nanoTime();
-    checkProgress(limit.toNanos());
-  }
-
-  private void checkProgress(long limitNs) {
-    long leftNs = lastWriteNs + limitNs - System.nanoTime();
-    if (isClosed) {
-      return;
-    }
-    if (leftNs > 0) {
-      // Short delays let go of a finished transfer's buffers soon.
-      CompletableFuture.delayedExecutor(Math.min(leftNs, PROGRESS_NS), TimeUnit.NANOSECONDS)
-          .execute(() -> checkProgress(limitNs));
-      return;
-    }
-    isStalled = true;
-    try {
-      close();
-    } catch (IOException _) {
-      // The connection is unusable either way.
-    }
+    long bytes = UnparsedSnapshot.copy(header, in, new DigestOutputStream(to, digest));
+    return new Fetched(position, bytes, Sha256.end(digest), -1);
   }
 
   private Fetched read(OutputStream to, String mark, LongConsumer progress)
@@ -197,7 +150,6 @@ final class SnapshotFetch implements Closeable {
 
   @Override
   public void close() throws IOException {
-    isClosed = true;
     connection.close();
   }
 }

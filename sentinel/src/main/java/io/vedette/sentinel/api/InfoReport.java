@@ -1,5 +1,6 @@
 package io.vedette.sentinel.api;
 
+import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.runtime.RedisVersion;
 import io.vedette.runtime.process.CpuTimes;
 import io.vedette.sentinel.view.SentinelViews;
@@ -59,10 +60,11 @@ final class InfoReport {
   }
 
   /** What the section tells of a database of Vedette. */
-  static Map<String, Object> ofDatabase(SentinelViews views) {
+  static Map<String, Object> ofDatabase(SentinelViews views, BackupStatus backups) {
     Map<String, Object> more = new LinkedHashMap<>();
     more.put("vedette_topology", views.topology().version());
     more.put("vedette_disk", views.diskStall().isEmpty() ? "ok" : "stalled, " + views.diskStall());
+    more.putAll(backups.fields());
     return ofMasters(views.infoLines(), views.tiltMs(), 0, 0, more);
   }
 

@@ -1,5 +1,7 @@
 package io.vedette.sentinel.api;
 
+import io.vedette.sentinel.backup.BackupConfig;
+import io.vedette.control.BackupQueries;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -41,6 +43,14 @@ final class SentinelConfigCommands {
 
   private void get(SentinelSession session, String[] args, ReplyBuffer out) {
     List<String> names = List.of(args).subList(2, args.length);
+    if (names.stream().allMatch(BackupQueries::isSetting)) {
+      // The request queues behind a change that this client has just published.
+      ViewReply.send(
+          context.control(),
+          session,
+          (_, reply) -> ViewReply.state(context.control().backupConfig().get(names), reply));
+      return;
+    }
     if (!DatabaseSize.NAMES.containsAll(names)) {
       ask(session, args, reply -> reply);
       return;
@@ -57,10 +67,14 @@ final class SentinelConfigCommands {
 
   private void set(SentinelSession session, String[] args, ReplyBuffer out) {
     boolean isOfSize = false;
+    boolean isOfBackups = false;
     for (int i = 2; i < args.length; i += 2) {
       isOfSize |= DatabaseSize.NAMES.contains(args[i].toLowerCase(Locale.ROOT));
+      isOfBackups |= BackupQueries.isSetting(args[i]);
     }
-    if (!isOfSize) {
+    if (isOfBackups) {
+      setBackups(session, List.of(args).subList(2, args.length), out);
+    } else if (!isOfSize) {
       ask(session, toDatabase(args), reply -> broadcastAccepted(args, reply));
     } else if (args.length != FIRST_VALUE + 1) {
       out.error(
@@ -76,6 +90,18 @@ final class SentinelConfigCommands {
                 String line = answer.equals(SizeSettings.OK) ? "+" + answer : "-" + answer;
                 session.wire.answer((line + "\r\n").getBytes(StandardCharsets.UTF_8));
               });
+    }
+  }
+
+  private void setBackups(SentinelSession session, List<String> pairs, ReplyBuffer out) {
+    String answer =
+        session.account().user().isUnlimited()
+            ? context.control().backupConfig().set(pairs)
+            : BackupQueries.NO_PERMISSION;
+    if (answer.equals(BackupConfig.OK)) {
+      out.ok();
+    } else {
+      out.error(answer);
     }
   }
 

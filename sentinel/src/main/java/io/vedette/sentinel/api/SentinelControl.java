@@ -1,5 +1,7 @@
 package io.vedette.sentinel.api;
 
+import io.vedette.sentinel.backup.BackupConfig;
+import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.sentinel.view.SentinelViews;
@@ -66,8 +68,12 @@ public interface SentinelControl {
   /** Tells all processes of a setting that holds for the whole database. */
   void broadcastSetting(String directive, String value);
 
-  /** Returns the database-wide settings that have been set, by directive. */
+  /** Returns the database-wide settings that a backup stores, by directive. */
   Map<String, String> databaseSettings();
+
+  BackupConfig backupConfig();
+
+  BackupStatus backupStatus();
 
   /** Control addresses that do not answer this sentinel, and for how many milliseconds. */
   Map<Endpoint, Long> silentPeers();

@@ -1,5 +1,7 @@
 package io.vedette.transport.tls;
 
+import javax.net.ssl.SSLSocketFactory;
+import java.util.Optional;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -170,6 +172,13 @@ public final class Tls {
     } else {
       connecting.pipeline().addFirst(handler(connecting, fresh().client()), failures);
     }
+  }
+
+  /** Returns the factory for blocking connections to other servers; empty for plaintext. */
+  public Optional<SSLSocketFactory> clientSockets() {
+    return contexts == null || contexts.client() == null
+        ? Optional.empty()
+        : Optional.of(fresh().clientSockets().get());
   }
 
   private ChannelHandler pace(Channel accepted) {

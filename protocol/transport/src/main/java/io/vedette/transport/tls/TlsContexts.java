@@ -1,5 +1,10 @@
 package io.vedette.transport.tls;
 
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslProvider;
+import java.io.UncheckedIOException;
+import javax.net.ssl.SSLSocketFactory;
+import java.util.function.Supplier;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -23,9 +28,10 @@ import java.util.stream.Stream;
  *
  * @param server the context for incoming connections
  * @param client the context for outgoing connections; null if they do not use TLS
+ * @param clientSockets like {@code client}, for blocking sockets; built on first use
  * @param files the fingerprints of the files, taken just before they were read
  */
-record TlsContexts(SslContext server, SslContext client, FileFingerprints files) {
+record TlsContexts(SslContext server, SslContext client, Supplier<SSLSocketFactory> clientSockets, FileFingerprints files) {
   /** Sessions are not kept longer where {@code tls-session-caching no} wants none. */
   private static final int SHORTEST_SECONDS = 1;
 
@@ -41,6 +47,32 @@ record TlsContexts(SslContext server, SslContext client, FileFingerprints files)
       throw new IOException("file not found: " + e.getFile(), e);
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new IOException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Only sentinels that take backups need the JDK's TLS implementation. */
+  private static final class ClientSockets implements Supplier<SSLSocketFactory> {
+    private final SslContextBuilder builder;
+    private SSLSocketFactory factory;
+
+    ClientSockets(X509Certificate[] chain, PrivateKey key, List<X509Certificate> authorities) {
+      builder =
+          SslContextBuilder.forClient()
+              .sslProvider(SslProvider.JDK)
+              .keyManager(key, chain)
+              .trustManager(authorities);
+    }
+
+    @Override
+    public synchronized SSLSocketFactory get() {
+      try {
+        if (factory == null) {
+          factory = ((JdkSslContext) builder.build()).context().getSocketFactory();
+        }
+        return factory;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
   }
 
@@ -77,21 +109,23 @@ record TlsContexts(SslContext server, SslContext client, FileFingerprints files)
                     case YES -> ClientAuth.REQUIRE;
                     case OPTIONAL -> ClientAuth.OPTIONAL;
                   });
-      return new TlsContexts(
-          server.build(), dials ? client(chain, key, authorities, ciphers) : null, files);
+      return dials
+          ? withClient(server.build(), chain, key, authorities, ciphers)
+          : new TlsContexts(server.build(), null, null, files);
     }
 
-    private SslContext client(
-        X509Certificate[] chain, PrivateKey key, List<X509Certificate> authorities, Ciphers ciphers)
+    private TlsContexts withClient(
+        SslContext server, X509Certificate[] chain, PrivateKey key, List<X509Certificate> authorities, Ciphers ciphers)
         throws IOException, GeneralSecurityException {
       boolean own = !config.get(TlsDirectives.CLIENT_CERT_FILE).isEmpty();
       X509Certificate[] shown = own ? chain(TlsDirectives.CLIENT_CERT_FILE) : chain;
       PrivateKey proof =
           own ? key(TlsDirectives.CLIENT_KEY_FILE, TlsDirectives.CLIENT_KEY_PASS, shown[0]) : key;
-      return common(SslContextBuilder.forClient().keyManager(proof, shown), authorities, ciphers)
+      SslContext client = common(SslContextBuilder.forClient().keyManager(proof, shown), authorities, ciphers)
           // As in Redis, any certificate signed by these CAs is trusted, whatever its host name.
           .endpointIdentificationAlgorithm(null)
           .build();
+      return new TlsContexts(server, client, new ClientSockets(shown, proof, authorities), files);
     }
 
     private Ciphers ciphers() {

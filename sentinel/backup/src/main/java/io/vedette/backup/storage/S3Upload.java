@@ -1,23 +1,20 @@
 package io.vedette.backup.storage;
 
 import io.vedette.backup.storage.S3Bucket.Request;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
+import java.io.InterruptedIOException;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Writes one S3 object: with a single request if it is small, otherwise as a multipart upload.
+ * Uploads share no buffers, so none waits for another.
  *
- * <p>The current part waits in an unlinked temporary file. Hundreds of uploads therefore fit into a
- * small heap, and none waits for another.
+ * <p>The next part fills at the speed at which the previous part is sent. The writer thus never
+ * pauses for a whole part, which a master would take for a stalled backup on a slow link.
  */
 final class S3Upload extends BackupStorage.Upload {
   /** S3's lower limit for every part but the last. */
@@ -27,35 +24,27 @@ final class S3Upload extends BackupStorage.Upload {
 
   private static final int SMALL_PARTS = 4_000;
   private static final int PARTS_PER_DOUBLING = 750;
-  private static final int BUFFER_BYTES = 8 * 1024;
+  private static final long PACING_MS = 10;
+
+  /** A part that another thread is sending. */
+  private record Transfer(S3Part part, FutureTask<String> etag) {}
 
   private final S3Bucket bucket;
   private final String key;
-  private final FileChannel spool;
-  private final OutputStream out;
-  private final MessageDigest sha256 = S3Body.digest("SHA-256");
-  private final MessageDigest md5 = S3Body.digest("MD5");
   private final StringBuilder partList = new StringBuilder();
-  private long spooledBytes;
-  private int parts;
+  private S3Part filling;
+  private int startedParts;
 
-  /** The ID of the multipart upload; null unless one is open. */
+  /** Null if no part is being sent. */
+  private Transfer transfer;
+
+  /** Null unless a multipart upload is open. */
   private String uploadId;
 
   S3Upload(S3Bucket bucket, String key) throws IOException {
     this.bucket = bucket;
     this.key = key;
-    try {
-      spool =
-          FileChannel.open(
-              Files.createTempFile("vedette-upload", null),
-              StandardOpenOption.READ,
-              StandardOpenOption.WRITE,
-              StandardOpenOption.DELETE_ON_CLOSE);
-    } catch (IOException e) {
-      throw spoolFailure(e);
-    }
-    out = new BufferedOutputStream(Channels.newOutputStream(spool), BUFFER_BYTES);
+    this.filling = new S3Part();
   }
 
   /** The size is unknown in advance, so later parts grow until the limit allows about 2 TB. */
@@ -66,62 +55,61 @@ final class S3Upload extends BackupStorage.Upload {
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
     for (int at = offset, end = offset + length; at < end; ) {
-      if (spooledBytes == partBytes(parts)) {
+      if (filling.bytes() == partBytes(startedParts)) {
         sendPart();
       }
-      int taken = (int) Math.min(end - at, partBytes(parts) - spooledBytes);
-      try {
-        out.write(bytes, at, taken);
-      } catch (IOException e) {
-        throw spoolFailure(e);
-      }
-      sha256.update(bytes, at, taken);
-      md5.update(bytes, at, taken);
-      spooledBytes += taken;
+      awaitSent(filling.bytes());
+      int taken = (int) Math.min(end - at, partBytes(startedParts) - filling.bytes());
+      filling.write(bytes, at, taken);
       at += taken;
     }
   }
 
-  private static IOException spoolFailure(IOException cause) {
-    return new IOException(
-        "cannot buffer an S3 upload in " + System.getProperty("java.io.tmpdir") + ": " + cause,
-        cause);
-  }
-
   private void sendPart() throws IOException {
-    if (parts == MAX_PARTS) {
+    awaitSent(Long.MAX_VALUE);
+    if (startedParts == MAX_PARTS) {
       throw new IOException(bucket.location(key) + ": the file is too large for S3");
     }
     if (uploadId == null) {
       Request create = new Request("POST", key, Map.of("uploads", ""), S3Body.EMPTY);
       uploadId = S3Bucket.field(bucket.query(create), "UploadId");
     }
-    String number = Integer.toString(parts + 1);
-    String etag =
-        bucket.send(
-            new Request("PUT", key, Map.of("partNumber", number, "uploadId", uploadId), spooled()));
-    partList.append("<Part><PartNumber>" + number + "</PartNumber><ETag>" + etag + "</ETag></Part>");
-    parts++;
-    spool.truncate(0);
-    spooledBytes = 0;
+    String number = Integer.toString(++startedParts);
+    Request request =
+        new Request("PUT", key, Map.of("partNumber", number, "uploadId", uploadId), filling.finish());
+    transfer = new Transfer(filling, new FutureTask<>(() -> bucket.send(request)));
+    Thread.startVirtualThread(transfer.etag());
+    filling = new S3Part();
   }
 
-  private S3Body spooled() throws IOException {
-    try {
-      out.flush();
-    } catch (IOException e) {
-      throw spoolFailure(e);
+  /** Waits until this much of the previous part is sent, or until the server has all of it. */
+  private void awaitSent(long bytes) throws IOException {
+    while (transfer != null && transfer.part().sentBytes() < bytes) {
+      try {
+        String etag = transfer.etag().get(PACING_MS, TimeUnit.MILLISECONDS);
+        partList.append("<Part><PartNumber>" + startedParts + "</PartNumber>");
+        partList.append("<ETag>" + etag + "</ETag></Part>");
+        transfer.part().close();
+        transfer = null;
+      } catch (TimeoutException _) {
+        // The transfer has its own timeout.
+      } catch (ExecutionException e) {
+        throw new IOException(e.getCause().getMessage(), e.getCause());
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException(bucket.location(key) + ": the upload was canceled");
+      }
     }
-    return new S3Body(spooledBytes, sha256.digest(), md5.digest(), SpoolReader::new);
   }
 
   @Override
   public void commit() throws IOException {
     if (uploadId == null) {
-      bucket.send(new Request("PUT", key, Map.of(), spooled()));
+      bucket.send(new Request("PUT", key, Map.of(), filling.finish()));
       return;
     }
     sendPart();
+    awaitSent(Long.MAX_VALUE);
     S3Body list = S3Body.of("<CompleteMultipartUpload>" + partList + "</CompleteMultipartUpload>");
     bucket.query(new Request("POST", key, Map.of("uploadId", uploadId), list));
     uploadId = null;
@@ -129,7 +117,11 @@ final class S3Upload extends BackupStorage.Upload {
 
   @Override
   public void close() throws IOException {
-    spool.close();
+    filling.close();
+    if (transfer != null) {
+      transfer.etag().cancel(true);
+      transfer.part().close();
+    }
     if (uploadId == null) {
       return;
     }
@@ -152,24 +144,6 @@ final class S3Upload extends BackupStorage.Upload {
       if (!e.code().equals("NoSuchUpload")) {
         throw e;
       }
-    }
-  }
-
-  /** Has its own position, because an attempt that timed out may still be reading. */
-  private final class SpoolReader extends InputStream {
-    private long position;
-
-    @Override
-    public int read(byte[] bytes, int offset, int length) throws IOException {
-      int count = spool.read(ByteBuffer.wrap(bytes, offset, length), position);
-      position += Math.max(count, 0);
-      return count;
-    }
-
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
     }
   }
 }

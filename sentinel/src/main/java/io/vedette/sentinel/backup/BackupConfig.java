@@ -1,0 +1,94 @@
+package io.vedette.sentinel.backup;
+
+import io.vedette.backup.schedule.BackupSettings;
+import io.vedette.control.BackupQueries;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.config.Directives;
+import io.vedette.runtime.config.InvalidValueException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * Reads and changes the {@code backup-*} settings. A database-wide value overrides this sentinel's
+ * configuration file. Thread-safe.
+ */
+public final class BackupConfig {
+  public static final String OK = "OK";
+
+  private static final Directives DIRECTIVES = Directives.of(BackupSettings.DIRECTIVES);
+
+  private final Map<String, String> configured;
+  private final Supplier<Map<String, String>> databaseSettings;
+  private final BiConsumer<String, String> publisher;
+
+  /**
+   * Creates the settings.
+   *
+   * @param configured the values from the configuration file, by directive
+   * @param publisher changes a database-wide setting
+   */
+  public BackupConfig(
+      Map<String, String> configured,
+      Supplier<Map<String, String>> databaseSettings,
+      BiConsumer<String, String> publisher) {
+    this.configured = Map.copyOf(configured);
+    this.databaseSettings = databaseSettings;
+    this.publisher = publisher;
+  }
+
+  /** Returns the settings that match the patterns. */
+  public Map<String, String> get(List<String> patterns) {
+    ConfigSet names = new ConfigSet(DIRECTIVES);
+    Map<String, String> found = names.matching(patterns);
+    found.replaceAll(this::value);
+    return found;
+  }
+
+  private String value(String name, String defaultValue) {
+    return databaseSettings.get().getOrDefault(name, configured.getOrDefault(name, defaultValue));
+  }
+
+  /** Changes all of these names and values or none. Returns {@link #OK} or an error reply. */
+  public String set(List<String> pairs) {
+    ConfigSet checked = new ConfigSet(DIRECTIVES);
+    try {
+      for (int i = 0; i < pairs.size(); i += 2) {
+        if (!BackupQueries.isSetting(pairs.get(i))) {
+          return "ERR CONFIG SET cannot combine backup-* settings with other parameters: set them"
+              + " in separate commands";
+        }
+      }
+      checked.change(pairs, false);
+    } catch (InvalidValueException e) {
+      return "ERR " + e.getMessage().replaceAll("\\p{Cntrl}", " ");
+    }
+    for (Directive<?> directive : BackupSettings.DIRECTIVES) {
+      if (checked.isGiven(directive)) {
+        checked.matching(List.of(directive.name())).forEach(publisher);
+      }
+    }
+    return OK;
+  }
+
+  /** Returns the destination without validating it; empty if backups are off. */
+  String destination() {
+    return value(BackupSettings.DESTINATION.name(), "");
+  }
+
+  /**
+   * Returns the current settings.
+   *
+   * @throws InvalidValueException if a later release has set a value that this one does not know
+   */
+  BackupSettings current() throws InvalidValueException {
+    List<String> pairs = new ArrayList<>();
+    get(List.of("*")).forEach((name, value) -> pairs.addAll(List.of(name, value)));
+    ConfigSet values = new ConfigSet(DIRECTIVES);
+    values.change(pairs, false);
+    return BackupSettings.of(values);
+  }
+}

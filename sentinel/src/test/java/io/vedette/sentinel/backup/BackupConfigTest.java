@@ -1,0 +1,49 @@
+package io.vedette.sentinel.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.backup.schedule.BackupSettings;
+import io.vedette.control.BackupQueries;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BackupConfigTest {
+  private final Map<String, String> published = new LinkedHashMap<>();
+  private final BackupConfig config =
+      new BackupConfig(
+          Map.of("backup-destination", "/from/file", "backup-retention", "30d"),
+          () -> published,
+          published::put);
+
+  @Test
+  void databaseWideValuesOverrideTheFile() throws Exception {
+    assertThat(config.set(List.of("BACKUP-DESTINATION", "", "backup-interval", "7200")))
+        .isEqualTo("OK");
+    assertThat(published)
+        .containsExactly(Map.entry("backup-interval", "2h"), Map.entry("backup-destination", ""));
+    assertThat(config.current())
+        .isEqualTo(new BackupSettings("", Duration.ofHours(2), Duration.ofDays(30), false));
+    assertThat(config.get(List.of("backup-*"))).containsOnlyKeys(BackupQueries.SETTINGS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "backup-destination, relative/path, absolute directory",
+    "backup-destination, s3://key:secret@bucket, AWS_*",
+    "backup-interval, 0, positive duration",
+    "backup-retention, 1w, positive duration",
+    "backup-folder, x, Unknown option",
+    "maxmemory, 1gb, cannot combine"
+  })
+  void anInvalidPairChangesNothing(String name, String value, String reason) {
+    assertThat(config.set(List.of("backup-archive", "yes", name, value)))
+        .startsWith("ERR")
+        .contains(reason);
+    assertThat(published).isEmpty();
+  }
+}
