@@ -8,6 +8,7 @@ import io.vedette.backup.BackupWriter.Source;
 import io.vedette.backup.StoredBackup;
 import io.vedette.backup.cut.CutClient;
 import io.vedette.backup.storage.BackupStorage;
+import io.vedette.cli.recovery.ArchiveListing;
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.option.ClusterSelection;
@@ -42,6 +43,13 @@ final class BackupCommand implements Callable<Integer> {
   private boolean verify;
 
   @Option(
+      names = "--list",
+      description =
+          "List the backups, restorable times, gaps and recent flushes in the destination of"
+              + " scheduled backups.")
+  private boolean lists;
+
+  @Option(
       names = "--from",
       paramLabel = "HOST:PORT",
       description = "Back up a single server (Vedette or Redis) instead of a cluster.")
@@ -60,6 +68,13 @@ final class BackupCommand implements Callable<Integer> {
   public Integer call() {
     try {
       BackupStorage storage = BackupStorage.at(location);
+      if (lists) {
+        if (verify || from != null) {
+          throw new ClusterException("--list cannot be combined with --verify or --from");
+        }
+        ArchiveListing.lines(storage).forEach(System.out::println);
+        return 0;
+      }
       if (verify) {
         verify(StoredBackup.open(storage));
         return 0;

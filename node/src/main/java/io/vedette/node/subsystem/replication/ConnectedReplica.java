@@ -25,6 +25,8 @@ final class ConnectedReplica {
 
   private long unsentBytes;
   private long fullSinceMs = NOT_FULL;
+  private long positionSeen = -1;
+  private long positionSeenMs;
 
   ConnectedReplica(ReplicaProgress progress, ClientSocket socket) {
     this.progress = progress;
@@ -72,6 +74,16 @@ final class ConnectedReplica {
       fullSinceMs = nowMs;
     }
     return nowMs - fullSinceMs;
+  }
+
+  /** Returns for how long the peer has left the log unread. Called on each tick. */
+  long updateUnreadMs(long nowMs) {
+    LogReader cursor = progress.reader();
+    if (cursor.position() != positionSeen || cursor.lagBytes() == 0) {
+      positionSeen = cursor.position();
+      positionSeenMs = nowMs;
+    }
+    return nowMs - positionSeenMs;
   }
 
   /** Whether the link takes more payload. */

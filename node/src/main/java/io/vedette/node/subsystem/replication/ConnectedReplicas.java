@@ -22,6 +22,12 @@ import java.util.random.RandomGenerator;
  * have replicas of its own. Confined to the shard's thread.
  */
 public final class ConnectedReplicas {
+  /** How long a backup may read nothing while a replica waits or the log exceeds the backlog. */
+  private static final long MAX_STALL_MS = 5_000;
+
+  /** How long a backup may read nothing of its snapshot otherwise. */
+  private static final long MAX_SNAPSHOT_STALL_MS = 20_000;
+
   private final ReplicationSettings settings;
   private final ReplicationLog log;
   private final ReplicationHistory history;
@@ -201,10 +207,12 @@ public final class ConnectedReplicas {
     }
   }
 
-  /** Records an acknowledgment. Returns false if it is stale because its link has been closed. */
+  /** Records an acknowledgment. Returns false if its link is closed or belongs to a backup. */
   boolean recordAck(ReplicationMessage.ReplicaAck ack, long nowMs) {
     ConnectedReplica member = members.get(ack.sessionId());
-    if (member == null || member.progress.state() != ReplicaProgress.State.ONLINE) {
+    if (member == null
+        || member.progress.state() != ReplicaProgress.State.ONLINE
+        || member.progress.isBackup()) {
       return false;
     }
     member.progress.acknowledged(ack, log.offset(), nowMs);
@@ -275,6 +283,9 @@ public final class ConnectedReplicas {
           || member.updateStalledMs(nowMs) > settings.timeoutMs) {
         port.logInfo("Disconnecting timed out replica " + member.describe());
         close(member);
+      } else if (progress.isBackup() && holdsUpMaster(member, nowMs)) {
+        port.logWarning("Disconnecting stalled backup connection " + member.describe());
+        close(member);
       } else if (keepAlive && progress.awaitsPayload()) {
         member.link().tell(ReplicaLinkMessage.KeepAlive.INSTANCE);
       }
@@ -282,6 +293,21 @@ public final class ConnectedReplicas {
     if (keepAlive) {
       lastKeepAliveMs = nowMs;
     }
+  }
+
+  /** A stalled backup keeps old values or the log in memory, and blocks other snapshots. */
+  private boolean holdsUpMaster(ConnectedReplica backup, long nowMs) {
+    if (backup.progress.state() == ReplicaProgress.State.RECEIVING) {
+      long limitMs = fullResyncs.hasWaitingReplica() ? MAX_STALL_MS : MAX_SNAPSHOT_STALL_MS;
+      return backup.updateStalledMs(nowMs) > limitMs;
+    }
+    LogReader cursor = backup.progress.reader();
+    if (cursor == null) {
+      return false;
+    }
+    long stalledMs =
+        backup.catchUp == null ? backup.updateUnreadMs(nowMs) : backup.updateStalledMs(nowMs);
+    return stalledMs > MAX_STALL_MS && cursor.lagBytes() > log.backlogBytes();
   }
 
   /** Ends the snapshot on its way to replicas, if there is one: they come back and ask again. */
@@ -306,11 +332,11 @@ public final class ConnectedReplicas {
     return true;
   }
 
-  /** Whether more than so many bytes of the stream are still to be sent to any of them. */
+  /** Whether any replica or importing shard lags by more than this many bytes. */
   public boolean isAnyBehind(long bytes) {
     for (ConnectedReplica member : members.values()) {
       LogReader reader = member.progress.reader();
-      if (reader != null && reader.lagBytes() > bytes) {
+      if (reader != null && reader.lagBytes() > bytes && !member.progress.isBackup()) {
         return true;
       }
     }
@@ -384,7 +410,7 @@ public final class ConnectedReplicas {
     List<ReplicaProgress> attached = new ArrayList<>(members.size());
     for (ConnectedReplica member : members.values()) {
       ReplicaProgress progress = member.progress;
-      if (progress.state() != ReplicaProgress.State.ANNOUNCED && progress.slots().isEmpty()) {
+      if (progress.state() != ReplicaProgress.State.ANNOUNCED && progress.isReplica()) {
         attached.add(progress);
       }
     }

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
+import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.psync.PayloadHeader;
@@ -122,17 +123,18 @@ final class FullResyncs {
       dueMs = 0;
       return;
     }
-    // Who wants some slots only gets a snapshot of its own.
-    SlotSet slots = waiting.getFirst().progress.slots();
-    RdbDialect dialect = waiting.getFirst().progress.dialect();
+    // The slowest recipient paces a snapshot, so backups go last and share it with no replica. An
+    // importing shard gets a snapshot of its own.
+    ConnectedReplica first =
+        waiting.stream().filter(m -> !m.progress.isBackup()).findFirst().orElse(waiting.getFirst());
+    SlotSet slots = first.progress.slots();
     List<ConnectedReplica> together =
-        slots.isEmpty()
+        first.progress.isReplica()
             ? waiting.stream()
-                .filter(
-                    member ->
-                        member.progress.slots().isEmpty() && member.progress.dialect() == dialect)
+                .filter(m -> m.progress.isReplica())
+                .filter(m -> m.progress.dialect() == first.progress.dialect())
                 .toList()
-            : waiting.subList(0, 1);
+            : List.of(first);
     // While another snapshot is under way, the next tick tries again.
     if (start(together, identity, slots, streamIsOurs, nowMs)) {
       dueMs = 0;
@@ -171,7 +173,8 @@ final class FullResyncs {
         .tell(
             new ReplicaLinkMessage.FullResync(
                 identity.replicationId(), identity.offsetBytes(), member.progress.cameWithSync()));
-    member.progress.onSnapshotStarted(log.read(log.offset()), nowMs);
+    LogReader stream = member.progress.wantsSnapshotOnly() ? null : log.read(log.offset());
+    member.progress.onSnapshotStarted(stream, nowMs);
   }
 
   /** A snapshot without keys is small: it is sent at once, beside all others. */
@@ -200,6 +203,11 @@ final class FullResyncs {
 
   private List<ConnectedReplica> waiting() {
     return members.values().stream().filter(FullResyncs::isWaiting).toList();
+  }
+
+  /** Whether a replica or an importing shard waits for a snapshot. */
+  boolean hasWaitingReplica() {
+    return waiting().stream().anyMatch(member -> !member.progress.isBackup());
   }
 
   private static boolean isWaiting(ConnectedReplica member) {

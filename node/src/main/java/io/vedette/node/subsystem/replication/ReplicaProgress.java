@@ -58,6 +58,7 @@ public final class ReplicaProgress {
   private boolean readsValkey9;
   private SlotSet slots = SlotSet.NONE;
   private boolean wantsSnapshotOnly;
+  private boolean isArchiver;
   private long cutTimeMs;
   private Replconf.RdbFilter filter;
   private long knownEpoch;
@@ -90,6 +91,7 @@ public final class ReplicaProgress {
         understandsMark |= c.name().equals("eof");
         understandsPsync2 |= c.name().equals("psync2");
         acksEachBatch |= c.name().equals(Replconf.TELLS_EACH);
+        isArchiver |= c.name().equals(Replconf.ARCHIVER);
         keepsTransactions |= c.name().equals(Replconf.TRANSACTIONS);
       }
       case Replconf.ValkeyVersion v -> readsValkey9 = v.major() >= 9;
@@ -120,7 +122,7 @@ public final class ReplicaProgress {
     state = State.WAITING;
   }
 
-  /** A snapshot begins; what is written from now on is read from {@code from} after it. */
+  /** Records the start of the snapshot, and the reader of the stream after it (null for none). */
   public void onSnapshotStarted(LogReader from, long nowMs) {
     requireState(State.WAITING);
     state = State.RECEIVING;
@@ -198,7 +200,7 @@ public final class ReplicaProgress {
 
   /** Whether it follows and was heard of within {@code maxLagMs}. */
   public boolean isGood(long maxLagMs, long nowMs) {
-    return isReplicaOnline() && !wantsSnapshotOnly && lagMs(nowMs) <= maxLagMs;
+    return isReplicaOnline() && lagMs(nowMs) <= maxLagMs;
   }
 
   public long sessionId() {
@@ -238,9 +240,19 @@ public final class ReplicaProgress {
     return slots;
   }
 
-  /** Whether it follows the stream, and has everything up to where it says. */
+  /** Whether the peer is an archiver or wants only a snapshot. */
+  boolean isBackup() {
+    return isArchiver || wantsSnapshotOnly;
+  }
+
+  /** Whether the peer keeps a copy of the shard, unlike a backup or an importing shard. */
+  boolean isReplica() {
+    return slots.isEmpty() && !isBackup();
+  }
+
+  /** Whether the peer is a replica that follows the stream, so that its acknowledgments count. */
   boolean isReplicaOnline() {
-    return state == State.ONLINE && slots.isEmpty();
+    return state == State.ONLINE && isReplica();
   }
 
   /** Whether it tells of each piece that it applied, for a while after it was asked to. */

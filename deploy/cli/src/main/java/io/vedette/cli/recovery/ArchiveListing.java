@@ -1,0 +1,71 @@
+package io.vedette.cli.recovery;
+
+import io.vedette.backup.BackupException;
+import io.vedette.backup.BackupFile;
+import io.vedette.backup.StoredBackup;
+import io.vedette.backup.archive.StoredArchive;
+import io.vedette.backup.archive.catalog.RecoveryCatalog;
+import io.vedette.backup.storage.BackupStorage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Describes what the destination of scheduled backups can restore. */
+public final class ArchiveListing {
+  private static final int MAX_FLUSHES = 20;
+
+  private ArchiveListing() {}
+
+  public static List<String> lines(BackupStorage destination) throws IOException, BackupException {
+    StoredArchive archive = new StoredArchive(destination, false);
+    RecoveryCatalog catalog = archive.catalog();
+    Map<String, StoredBackup> backups = archive.backups();
+    if (backups.isEmpty() && catalog.endMs() == 0 && archive.damagedLogs().isEmpty()) {
+      throw new BackupException(
+          destination + " contains no scheduled backup and no archive; check the destination");
+    }
+    List<RecoveryCatalog.Flush> flushes = catalog.flushes();
+    List<String> lines = new ArrayList<>();
+    section(lines, "backups", backups.entrySet(), one -> describe(one.getKey(), one.getValue()));
+    section(lines, "restorable times", catalog.ranges(), one -> period(one.fromMs(), one.toMs()));
+    section(
+        lines, "gaps", catalog.gaps(), gap -> period(gap.afterMs(), gap.beforeMs()) + "  " + gap.reason());
+    section(
+        lines,
+        "recent flushes",
+        flushes.subList(Math.max(0, flushes.size() - MAX_FLUSHES), flushes.size()),
+        ArchiveListing::describe);
+    archive.damagedLogs().forEach(log -> lines.add("warning: " + log + " is damaged"));
+    return lines;
+  }
+
+  private static <T> void section(
+      List<String> lines, String title, Collection<T> items, Function<T, String> describe) {
+    lines.add(title + (items.isEmpty() ? ": none" : ":"));
+    items.forEach(item -> lines.add("  " + describe.apply(item)));
+  }
+
+  private static String describe(String path, StoredBackup backup) {
+    List<BackupFile> files = backup.manifest().files();
+    long bytes = files.stream().mapToLong(BackupFile::bytes).sum();
+    return String.format(Locale.ROOT, "%s  %d files, %,d bytes", path, files.size(), bytes);
+  }
+
+  private static String describe(RecoveryCatalog.Flush flush) {
+    return RecoveryTime.format(flush.timeMs())
+        + "  "
+        + flush.command()
+        + " on "
+        + String.join(", ", flush.shards())
+        + "; to undo it: --until "
+        + RecoveryTime.format(flush.lastBeforeMs());
+  }
+
+  private static String period(long fromMs, long toMs) {
+    return RecoveryTime.format(fromMs) + " to " + RecoveryTime.format(toMs);
+  }
+}

@@ -1,0 +1,87 @@
+package io.vedette.backup.archive.catalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RecoveryCatalogTest {
+  private static final List<ArchivedShard> SHARDS =
+      List.of(
+          new ArchivedShard("shard-0", "a", "0-99", false, 0),
+          new ArchivedShard("shard-1", "b", "100-16383", true, 0));
+
+  private final List<ArchivedCut> cuts = new ArrayList<>();
+  private final List<HistoryBranch> branches = new ArrayList<>();
+  private long storedBytes = 1_000;
+
+  private void cut(long timeMs, long untilMs, long offset, ArchivedFlush... flushes) {
+    long previousMs = cuts.isEmpty() ? 0 : cuts.getLast().timeMs();
+    List<Long> offsets = List.of(offset, offset);
+    cuts.add(new ArchivedCut(timeMs, untilMs, previousMs, SHARDS, offsets, List.of(flushes), ""));
+  }
+
+  private static ArchivedFlush flush(int shard, long offset) {
+    StreamPosition at = new StreamPosition(SHARDS.get(shard).history(), offset);
+    return new ArchivedFlush("FLUSHALL", SHARDS.get(shard).name(), at);
+  }
+
+  private RecoveryCatalog catalog() {
+    return new RecoveryCatalog(
+        CutLog.decode(CutLog.encode(cuts)).orElseThrow(),
+        new Timelines(branches),
+        Stream.of("a", "b").map(id -> new BaseSnapshot("", id, new StreamPosition(id, 0))).toList(),
+        Stream.of("a", "b").map(id -> new StreamSegment(id, id, 0, storedBytes, 0)).toList(),
+        false);
+  }
+
+  @Test
+  void anIdleCutCoversItsWholePeriod() throws Exception {
+    cut(1_000, 90_000, 10);
+    cut(90_500, 90_500, 20);
+    assertThat(catalog().gaps()).isEmpty();
+    assertThat(catalog().cutAt(90_499).timeMs()).isEqualTo(1_000);
+  }
+
+  @Test
+  void aLongTimeWithoutCutsIsAGapAlthoughTheStreamIsComplete() {
+    cut(1_000, 2_000, 10);
+    cut(60_000, 60_000, 20);
+    assertThatThrownBy(() -> catalog().cutAt(30_000))
+        .hasMessageContaining("is in a gap of the archive (no cut was recorded")
+        .hasMessageContaining("before it is 1970-01-01T00:00:02Z")
+        .hasMessageContaining("after it is 1970-01-01T00:01:00Z");
+  }
+
+  @Test
+  void theEndOfTheArchiveIsRefusedIfItsStreamIsMissing() {
+    cut(1_000, 1_000, 10);
+    cut(1_500, 1_500, 20);
+    storedBytes = 15;
+    assertThatThrownBy(() -> catalog().cutAt(catalog().endMs()))
+        .hasMessageContaining("the stream of shard-0 is missing from offset 15");
+  }
+
+  @Test
+  void aFlushOnBothSidesOfACutIsListedOnceWithATimeBeforeAllOfIt() {
+    cut(1_000, 5_000, 10);
+    cut(5_500, 5_500, 20, flush(0, 15));
+    cut(6_000, 6_000, 30, flush(1, 25));
+    cut(6_500, 6_500, 40, flush(0, 35));
+    assertThat(catalog().flushes())
+        .containsExactly(
+            new RecoveryCatalog.Flush("FLUSHALL", 5_500, List.of("shard-0", "shard-1"), 5_000),
+            new RecoveryCatalog.Flush("FLUSHALL", 6_500, List.of("shard-0"), 6_000));
+  }
+
+  @Test
+  void aFlushThatAFailoverDiscardedIsNotListed() {
+    cut(1_000, 1_000, 10);
+    cut(1_500, 1_500, 20, flush(0, 15));
+    branches.add(new HistoryBranch(2_000, "a", "c", 12));
+    assertThat(catalog().flushes()).isEmpty();
+  }
+}
