@@ -4,7 +4,9 @@ import static io.vedette.tests.process.Servers.TIMEOUT_MS;
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.backup.StoredBackup;
 import io.vedette.backup.storage.DirectoryStorage;
 import io.vedette.cli.command.VedetteCommand;
@@ -225,5 +227,20 @@ class SecuredClusterIT {
     stored.verify(_ -> {});
     assertThat(stored.manifest().files()).hasSize(SHARDS);
     assertThat(stored.manifest().cutTime()).isPresent();
+    assertTheSentinelCanBackUp();
+  }
+
+  private static void assertTheSentinelCanBackUp() throws IOException {
+    String destination = DIRECTORY.resolve("scheduled").toString();
+    try (RespClient sentinel =
+        RespClient.connect(cluster.sentinels().getFirst(), TIMEOUT_MS, cluster.state().access())) {
+      sentinel.call("CONFIG", "SET", "backup-destination", destination, "backup-archive", "yes");
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .until(
+              () -> BackupStatus.parse(sentinel.call("INFO", "sentinel").text()),
+              status -> status.ageSeconds() >= 0 && status.archiveLagMs() >= 0);
+      sentinel.call("CONFIG", "SET", "backup-destination", "");
+    }
   }
 }
