@@ -179,10 +179,15 @@ run() {
     # A sentinel has no hot code, so the C2 compiler and the profiling for it would only cost CPU time and memory.
     sentinel) jvm+=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms24m -Xmn4m -Xmx128m) ;;
     deploy)
-      jvm+=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1)
+      jvm+=(-XX:+UseSerialGC)
+      # Only the C2 compiler uses the CPU's SHA-256 instructions.
+      case ${1:-} in
+        backup | restore) ;;
+        *) jvm+=(-XX:TieredStopAtLevel=1) ;;
+      esac
       # These hold whole values (512 MiB) and transactions (1 GiB), twice while their buffer grows.
       case ${1:-} in
-        check-aof | check-rdb | backup | lost-writes | import) jvm+=(-Xmx3g -XX:MaxNewSize=64m) ;;
+        check-aof | check-rdb | backup | restore | lost-writes | import) jvm+=(-Xmx3g -XX:MaxNewSize=64m) ;;
         *) jvm+=(-Xmx512m) ;;
       esac
       ;;

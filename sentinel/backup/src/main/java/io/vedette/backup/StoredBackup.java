@@ -65,37 +65,75 @@ public record StoredBackup(BackupStorage storage, BackupManifest manifest) {
 
   /** Reads every file, and checks the checksums, the RDB structure and the cut. */
   public void verify(Consumer<String> progress) throws IOException, BackupException {
-    CutCheck cut = new CutCheck(manifest);
     for (BackupFile file : manifest.files()) {
-      verify(file, cut.listenerFor(file));
+      verify(file);
       progress.accept(file.name() + ": OK");
     }
+    verifyMetadata();
+  }
+
+  /** Checks the attachments and the cut. Reads only the beginning of each RDB file. */
+  public void verifyMetadata() throws IOException, BackupException {
     for (String name : manifest.attachments().keySet()) {
       attachment(name);
+    }
+    CutCheck cut = new CutCheck(manifest);
+    byte[] buffer = new byte[BUFFER_BYTES];
+    for (BackupFile file : manifest.files()) {
+      RdbCheck check = new RdbCheck(0, cut.listenerFor(file));
+      RdbReader reader = new RdbReader(check);
+      try (InputStream in = open(file.name())) {
+        // The auxiliary fields precede the keys.
+        for (int length; check.keys() == 0 && (length = in.read(buffer)) > 0; ) {
+          requireLoadable(file, feed(reader, buffer, length));
+        }
+      }
     }
     cut.verify();
   }
 
-  private void verify(BackupFile file, RdbCheck.Listener listener)
-      throws IOException, BackupException {
-    RdbReader reader = new RdbReader(new RdbCheck(System.currentTimeMillis(), listener));
-    MessageDigest digest = Sha256.begin();
+  /** Compares the content of a file with the manifest while the caller reads it. */
+  public static final class Checksum {
+    private final BackupFile file;
+    private final MessageDigest digest = Sha256.begin();
+    private long bytes;
+
+    public Checksum(BackupFile file) {
+      this.file = file;
+    }
+
+    public void update(byte[] buffer, int length) {
+      bytes += length;
+      digest.update(buffer, 0, length);
+    }
+
+    /** Must be called at the end of the file. */
+    public void verify() throws BackupException {
+      if (bytes != file.bytes()) {
+        throw new BackupException(
+            file.name() + " has " + bytes + " bytes instead of " + file.bytes());
+      }
+      requireChecksum(file.name(), Sha256.end(digest), file.sha256());
+    }
+  }
+
+  private void verify(BackupFile file) throws IOException, BackupException {
+    RdbReader reader = new RdbReader(new RdbCheck(System.currentTimeMillis(), (_, _) -> {}));
+    Checksum checksum = new Checksum(file);
     String problem = null;
-    long bytes = 0;
     byte[] buffer = new byte[BUFFER_BYTES];
     try (InputStream in = open(file.name())) {
       for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
-        bytes += length;
-        digest.update(buffer, 0, length);
+        checksum.update(buffer, length);
         problem = problem == null ? feed(reader, buffer, length) : problem;
       }
     }
-    if (bytes != file.bytes()) {
-      throw new BackupException(
-          file.name() + " has " + bytes + " bytes instead of " + file.bytes());
-    }
-    requireChecksum(file.name(), Sha256.end(digest), file.sha256());
-    problem = problem == null && !reader.isComplete() ? "unexpected end of file" : problem;
+    checksum.verify();
+    requireLoadable(
+        file, problem == null && !reader.isComplete() ? "unexpected end of file" : problem);
+  }
+
+  private static void requireLoadable(BackupFile file, String problem) throws BackupException {
     if (problem != null) {
       throw new BackupException(file.name() + " cannot be loaded: " + problem);
     }

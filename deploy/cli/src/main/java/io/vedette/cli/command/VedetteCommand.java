@@ -26,6 +26,7 @@ import picocli.CommandLine.ParameterException;
       BenchCommand.class,
       ImportCommand.class,
       BackupCommand.class,
+      RestoreBackupCommand.class,
       LostWritesCommand.class,
       InitCommand.class,
       JoinCommand.class,

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param key the key, one char per byte
  */
-record DumpedKey(String key, Content content, Expiry expiry) {
+public record DumpedKey(String key, Content content, Expiry expiry) {
   /** A value in one of the forms in which it can be read. */
   sealed interface Content {}
 
@@ -49,7 +49,7 @@ record DumpedKey(String key, Content content, Expiry expiry) {
     }
   }
 
-  static DumpedKey missing(String key) {
+  public static DumpedKey missing(String key) {
     return new DumpedKey(key, new Missing(), Expiry.NEVER);
   }
 

@@ -11,14 +11,14 @@ import java.util.function.Consumer;
  * for a majority, so that a failover of the target loses no imported writes. If the target cannot
  * meet that policy, all connections fall back to the target's own. Thread-safe.
  */
-final class ImportConfirmation {
+public final class ImportConfirmation {
   /** Longer than the replicas of a new master need to reconnect. */
   static final int MAX_UNCONFIRMED_MS = 10_000;
 
   private final Consumer<String> log;
   private final AtomicBoolean hasFallenBack = new AtomicBoolean();
 
-  ImportConfirmation(Consumer<String> log) {
+  public ImportConfirmation(Consumer<String> log) {
     this.log = log;
   }
 
@@ -39,7 +39,7 @@ final class ImportConfirmation {
           "warning: the target cannot confirm writes on a majority of its shard copies ("
               + error.text()
               + "); continuing with its confirm-writes policy. If the target fails over from now"
-              + " on, run the import again");
+              + " on, run the command again");
     }
   }
 

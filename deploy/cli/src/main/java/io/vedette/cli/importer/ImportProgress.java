@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The progress counters of an import. Many threads update them, and one thread reports them. */
-final class ImportProgress {
+public final class ImportProgress {
   private static final int MIN_ESTIMATE_MS = 2_000;
 
   private final long expectedKeys;
@@ -15,7 +15,7 @@ final class ImportProgress {
   private final LongAdder writes = new LongAdder();
   private long reportedWrites;
 
-  ImportProgress(long expectedKeys) {
+  public ImportProgress(long expectedKeys) {
     this.expectedKeys = expectedKeys;
   }
 
@@ -65,7 +65,7 @@ final class ImportProgress {
   }
 
   /** Describes the progress of the initial copy. */
-  String text() {
+  public String text() {
     long keys = copied();
     long elapsedMs = RetryTimer.nowMs() - startMs;
     String text = String.format(Locale.ROOT, "%,d of about %,d keys", keys, expectedKeys);

@@ -20,6 +20,14 @@ final class KeyWriter implements Closeable {
   private static final int MAX_MERGED_ARGUMENTS = 512;
   private static final int BATCH_BYTES = 256 * 1024;
 
+  /** Bounds the time for which one MSET occupies a shard. */
+  private static final int MAX_MSET_BYTES = 16 * 1024;
+
+  /** A target is out of memory for a moment while its replication log waits for a replica. */
+  private static final int OOM_RETRY_TIMEOUT_MS = 10_000;
+
+  private static final byte[] MSET = Latin1.bytes("MSET");
+
   private final ImportEndpoint target;
   private final TargetLimits limits;
   private final TargetPipeline pipeline;
@@ -42,30 +50,71 @@ final class KeyWriter implements Closeable {
     List<DumpedKey> remaining = new ArrayList<>();
     values.forEach(value -> (fitsOneCommand(value) ? remaining : inPieces).add(value));
     RetryTimer retries = new RetryTimer();
-    while (!remaining.isEmpty()) {
+    RetryTimer oomRetries = new RetryTimer(OOM_RETRY_TIMEOUT_MS);
+    for (boolean isFirst = true; !remaining.isEmpty(); isFirst = false) {
       List<DumpedKey> sent = List.copyOf(remaining);
       remaining.clear();
-      List<Reply> replies = execute(database, sent.stream().map(this::command).toList());
+      List<Reply> replies =
+          isFirst
+              ? executeMerged(database, sent)
+              : execute(database, sent.stream().map(this::command).toList());
       String failure = null;
+      boolean isOutOfMemory = false;
       for (int i = 0; i < sent.size(); i++) {
-        if (isRetryable(replies.get(i))) {
+        if (!(replies.get(i) instanceof Reply.Failure error)) {
+          continue;
+        }
+        isOutOfMemory |= error.code().equals("OOM");
+        // A target can reject an MSET and still accept its keys one by one.
+        if (isRetryable(error) || error.code().equals("OOM") || isFirst && isMergeable(sent.get(i))) {
           remaining.add(sent.get(i));
-          failure = failure == null ? rejection(sent.get(i).key(), replies.get(i)) : failure;
-        } else if (replies.get(i) instanceof Reply.Failure) {
-          if (!(sent.get(i).content() instanceof DumpedKey.Payload)) {
-            throw new ClusterException(rejection(sent.get(i).key(), replies.get(i)));
-          }
+          failure = failure == null ? rejection(sent.get(i).key(), error) : failure;
+        } else if (sent.get(i).content() instanceof DumpedKey.Payload) {
           inPieces.add(sent.get(i));
+        } else {
+          throw new ClusterException(rejection(sent.get(i).key(), error));
         }
       }
       if (remaining.size() < sent.size()) {
         retries = new RetryTimer();
+        oomRetries = new RetryTimer(OOM_RETRY_TIMEOUT_MS);
       }
       if (failure != null) {
-        retries.backOff(failure);
+        (isOutOfMemory ? oomRetries : retries).backOff(failure);
       }
     }
     inPieces.forEach(value -> writeInPieces(database, value));
+  }
+
+  /** Writes consecutive short strings with MSET, and returns one reply per key. */
+  private List<Reply> executeMerged(int database, List<DumpedKey> values) {
+    List<byte[][]> commands = new ArrayList<>();
+    int[] commandOf = new int[values.size()];
+    for (int next = 0; next < values.size(); ) {
+      int first = next;
+      if (isMergeable(values.get(next))) {
+        List<byte[]> arguments = new ArrayList<>(List.of(MSET));
+        for (int bytes = 0;
+            bytes < MAX_MSET_BYTES && next < values.size() && isMergeable(values.get(next));
+            next++) {
+          arguments.add(Latin1.bytes(values.get(next).key()));
+          arguments.add(((DumpedKey.Text) values.get(next).content()).bytes());
+          bytes += values.get(next).key().length() + arguments.getLast().length;
+        }
+        commands.add(arguments.toArray(byte[][]::new));
+      } else {
+        commands.add(command(values.get(next++)));
+      }
+      Arrays.fill(commandOf, first, next, commands.size() - 1);
+    }
+    List<Reply> replies = execute(database, commands);
+    return Arrays.stream(commandOf).mapToObj(replies::get).toList();
+  }
+
+  private static boolean isMergeable(DumpedKey value) {
+    return value.content() instanceof DumpedKey.Text(byte[] bytes)
+        && value.key().length() + bytes.length < MAX_MSET_BYTES
+        && value.expiry().isNever();
   }
 
   /** Executes an idempotent command that has no keys. */

@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.Locale;
 
 /** Converts between binary data and strings that hold one byte per char. */
-final class Latin1 {
+public final class Latin1 {
   private static final int MAX_SHOWN_BYTES = 100;
 
   private Latin1() {}
 
-  static byte[] bytes(String text) {
+  public static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  static byte[][] command(List<String> arguments) {
+  public static byte[][] command(List<String> arguments) {
     return arguments.stream().map(Latin1::bytes).toArray(byte[][]::new);
   }
 
-  static String text(byte[] bytes) {
+  public static String text(byte[] bytes) {
     return text(bytes, 0, bytes.length);
   }
 
-  static String text(byte[] bytes, int offset, int length) {
+  public static String text(byte[] bytes, int offset, int length) {
     return new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
   }
 
@@ -31,7 +31,7 @@ final class Latin1 {
   }
 
   /** Returns a key as it appears in messages. */
-  static String quoted(String key) {
+  public static String quoted(String key) {
     int length = Math.min(key.length(), MAX_SHOWN_BYTES);
     return "'" + new String(bytes(key), 0, length, StandardCharsets.UTF_8) + "'";
   }

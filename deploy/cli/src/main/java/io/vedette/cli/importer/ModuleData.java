@@ -15,7 +15,7 @@ import java.util.Set;
  * @param isSkipped whether module data is skipped; otherwise it aborts the import
  * @param commands the commands of the source's modules, in lower case
  */
-record ModuleData(boolean isSkipped, Set<String> commands) {
+public record ModuleData(boolean isSkipped, Set<String> commands) {
   /** Asks a server for its modules' commands; one that refuses is assumed to have none. */
   static ModuleData of(ReconnectingClient server, boolean isSkipped) {
     Set<String> commands = new HashSet<>();
@@ -58,7 +58,7 @@ record ModuleData(boolean isSkipped, Set<String> commands) {
   }
 
   /** Throws an error that begins with the finding, unless module data is skipped. */
-  void checkSkipped(String finding) {
+  public void checkSkipped(String finding) {
     if (!isSkipped) {
       throw new ClusterException(finding + "; use --skip-modules to skip module data");
     }

@@ -10,9 +10,12 @@ import java.util.stream.Stream;
  * Distributes keys over several {@link KeyWriter}s, preserving the order for each key. Each writer
  * sends one batch in the background while its next batch fills. Not thread-safe.
  */
-final class ParallelKeyWriter implements AutoCloseable {
+public final class ParallelKeyWriter implements AutoCloseable {
   private static final int CONNECTIONS = 4;
   private static final int BATCH_BYTES = 512 * 1024;
+
+  /** A batch of this size is sent alone, so that several huge values do not exhaust the heap. */
+  private static final int LARGE_BATCH_BYTES = 32 << 20;
 
   /** An estimate of what a command needs besides its key and value. */
   private static final int COMMAND_OVERHEAD_BYTES = 64;
@@ -44,7 +47,7 @@ final class ParallelKeyWriter implements AutoCloseable {
 
   private final List<Connection> connections;
 
-  ParallelKeyWriter(ImportEndpoint target, TargetLimits limits, ImportConfirmation confirmation) {
+  public ParallelKeyWriter(ImportEndpoint target, TargetLimits limits, ImportConfirmation confirmation) {
     connections =
         Stream.generate(() -> new Connection(new KeyWriter(target, limits, confirmation)))
             .limit(CONNECTIONS)
@@ -52,7 +55,7 @@ final class ParallelKeyWriter implements AutoCloseable {
   }
 
   /** Waits for a task, and rethrows its failure. */
-  static <T> T join(CompletableFuture<T> task) {
+  public static <T> T join(CompletableFuture<T> task) {
     try {
       return task.join();
     } catch (CompletionException e) {
@@ -61,7 +64,7 @@ final class ParallelKeyWriter implements AutoCloseable {
   }
 
   /** Queues a key to be overwritten, or to be deleted if it does not exist. */
-  void write(int database, DumpedKey value) {
+  public void write(int database, DumpedKey value) {
     Connection connection = connections.get(Math.floorMod(value.key().hashCode(), CONNECTIONS));
     if (connection.database != database) {
       connection.flush();
@@ -77,19 +80,21 @@ final class ParallelKeyWriter implements AutoCloseable {
               case DumpedKey.Payload(byte[] bytes) -> bytes.length;
               case DumpedKey.Elements _ -> BATCH_BYTES;
             };
-    if (connection.batchBytes >= BATCH_BYTES) {
+    if (connection.batchBytes >= LARGE_BATCH_BYTES) {
+      drain();
+    } else if (connection.batchBytes >= BATCH_BYTES) {
       connection.flush();
     }
   }
 
   /** Executes an idempotent command that has no keys, after all queued writes. */
-  void executeIdempotent(int database, byte[]... command) {
+  public void executeIdempotent(int database, byte[]... command) {
     drain();
     connections.getFirst().writer.executeIdempotent(database, command);
   }
 
   /** Returns when the target has executed all queued writes. */
-  void drain() {
+  public void drain() {
     connections.forEach(Connection::flush);
     connections.forEach(connection -> join(connection.inFlight));
   }

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * A connection for idempotent commands. It repeats a batch after a lost connection or a temporary
  * error. Strings hold one byte per char. Thread-safe.
  */
-final class ReconnectingClient implements CommandChannel, AutoCloseable {
+public final class ReconnectingClient implements CommandChannel, AutoCloseable {
   private static final Set<String> TEMPORARY_ERRORS =
       Set.of("UNKNOWN", "MASTERDOWN", "CLUSTERDOWN", "TRYAGAIN", "LOADING", "BUSY");
 
@@ -41,8 +41,13 @@ final class ReconnectingClient implements CommandChannel, AutoCloseable {
   }
 
   /** Connects now and without retries, so that a wrong address or password is reported at once. */
-  static ReconnectingClient connect(ImportEndpoint endpoint) {
-    ReconnectingClient connected = new ReconnectingClient(endpoint);
+  public static ReconnectingClient connect(ImportEndpoint endpoint) {
+    return connect(endpoint, RetryTimer.DEFAULT_TIMEOUT_MS);
+  }
+
+  /** Connects now, and limits the time for which later commands are retried. */
+  public static ReconnectingClient connect(ImportEndpoint endpoint, int retryTimeoutMs) {
+    ReconnectingClient connected = new ReconnectingClient(endpoint, retryTimeoutMs);
     try {
       connected.client = endpoint.connect();
     } catch (IOException e) {
@@ -55,7 +60,7 @@ final class ReconnectingClient implements CommandChannel, AutoCloseable {
     return reply instanceof Reply.Failure failure && TEMPORARY_ERRORS.contains(failure.code());
   }
 
-  ImportEndpoint endpoint() {
+  public ImportEndpoint endpoint() {
     return endpoint;
   }
 
@@ -96,12 +101,12 @@ final class ReconnectingClient implements CommandChannel, AutoCloseable {
   }
 
   /** Executes one command in database 0; the reply may be an error. */
-  Reply call(String... command) {
+  public Reply call(String... command) {
     return ask(0, List.of(List.of(command))).getFirst();
   }
 
   /** Executes one command in database 0, and throws if the reply is an error. */
-  Reply require(String... command) {
+  public Reply require(String... command) {
     Reply reply = call(command);
     if (reply instanceof Reply.Failure(String message)) {
       throw new ClusterException(
@@ -111,7 +116,7 @@ final class ReconnectingClient implements CommandChannel, AutoCloseable {
   }
 
   /** Returns the fields of a section of INFO. */
-  Map<String, String> info(String section) {
+  public Map<String, String> info(String section) {
     return infoFields(require("INFO", section));
   }
 
@@ -127,7 +132,7 @@ final class ReconnectingClient implements CommandChannel, AutoCloseable {
   }
 
   /** Returns the number of keys in each database that is not empty. */
-  Map<Integer, Long> keyCounts() {
+  public Map<Integer, Long> keyCounts() {
     Map<Integer, Long> counts = new TreeMap<>();
     infoFields(call("INFO", "keyspace"))
         .forEach(
@@ -150,7 +155,7 @@ final class ReconnectingClient implements CommandChannel, AutoCloseable {
     return counts;
   }
 
-  long keyCount() {
+  public long keyCount() {
     return keyCounts().values().stream().mapToLong(Long::longValue).sum();
   }
 

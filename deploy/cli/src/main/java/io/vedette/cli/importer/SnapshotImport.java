@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Writes the content of an RDB snapshot to the target. */
-final class SnapshotImport implements RdbPayloadVisitor {
+public final class SnapshotImport implements RdbPayloadVisitor {
   /** Thrown if the rest of a snapshot cannot be parsed, as after a value of an unknown type. */
   static final class UnreadableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -23,7 +23,20 @@ final class SnapshotImport implements RdbPayloadVisitor {
     }
   }
 
+  /** Selects the parts of a snapshot that are written. */
+  public interface Filter {
+    Filter ALL = (_, _) -> true;
+
+    boolean acceptsKey(int database, Slice key);
+
+    /** Decides about a function library or a cached script. */
+    default boolean acceptsCode(String source) {
+      return true;
+    }
+  }
+
   private final ParallelKeyWriter writer;
+  private final Filter filter;
   private final ModuleData modules;
   private final ImportProgress progress;
   private final Consumer<String> log;
@@ -35,10 +48,20 @@ final class SnapshotImport implements RdbPayloadVisitor {
   private long skippedKeys;
 
   SnapshotImport(ParallelKeyWriter writer, ImportContext context) {
+    this(writer, Filter.ALL, context.modules(), context.progress(), context.log());
+  }
+
+  public SnapshotImport(
+      ParallelKeyWriter writer,
+      Filter filter,
+      ModuleData modules,
+      ImportProgress progress,
+      Consumer<String> log) {
     this.writer = writer;
-    this.modules = context.modules();
-    this.progress = context.progress();
-    this.log = context.log();
+    this.filter = filter;
+    this.modules = modules;
+    this.progress = progress;
+    this.log = log;
   }
 
   /** Takes the next bytes, and returns how many of them belong to the snapshot. */
@@ -69,7 +92,7 @@ final class SnapshotImport implements RdbPayloadVisitor {
   public void aux(String name, String value) {
     if (name.equals("repl-stream-db") && value.matches("\\d{1,9}")) {
       streamDatabase = Integer.parseInt(value);
-    } else if (name.equals(RdbFormat.SCRIPT)) {
+    } else if (name.equals(RdbFormat.SCRIPT) && filter.acceptsCode(value)) {
       writer.executeIdempotent(0, Latin1.command(List.of("SCRIPT", "LOAD", value)));
     }
   }
@@ -86,7 +109,9 @@ final class SnapshotImport implements RdbPayloadVisitor {
 
   @Override
   public void string(Slice key, Slice value, long expireAtMs) {
-    write(key, new DumpedKey.Text(value.toByteArray()), expireAtMs);
+    if (filter.acceptsKey(database, key)) {
+      write(key, new DumpedKey.Text(value.toByteArray()), expireAtMs);
+    }
   }
 
   @Override
@@ -97,6 +122,9 @@ final class SnapshotImport implements RdbPayloadVisitor {
 
   @Override
   public void payload(Slice key, byte[] payload, long expireAtMs) {
+    if (!filter.acceptsKey(database, key)) {
+      return;
+    }
     if (modules.skipsValue(key.toByteArray(), payload)) {
       skippedKeys++;
       progress.skipped(1);
@@ -114,13 +142,17 @@ final class SnapshotImport implements RdbPayloadVisitor {
 
   @Override
   public void function(Slice code) {
-    writer.executeIdempotent(
-        0, Latin1.command(List.of("FUNCTION", "LOAD", "REPLACE", Latin1.text(code.toByteArray()))));
+    String source = Latin1.text(code.toByteArray());
+    if (filter.acceptsCode(source)) {
+      writer.executeIdempotent(0, Latin1.command(List.of("FUNCTION", "LOAD", "REPLACE", source)));
+    }
   }
 
   @Override
   public void keyMetadata(Slice key, String module) {
-    modules.checkSkipped("key '" + key + "' has data of module '" + module + "'");
+    if (filter.acceptsKey(database, key)) {
+      modules.checkSkipped("key '" + key + "' has data of module '" + module + "'");
+    }
   }
 
   /** Warns once about each kind of data that Vedette does not keep. */

@@ -9,11 +9,11 @@ import io.vedette.protocol.rdb.RdbFormat;
  * @param maxArgumentBytes its {@code proto-max-bulk-len}
  * @param maxPayloadBytes the largest payload that is sent with RESTORE
  */
-record TargetLimits(long maxArgumentBytes, long maxPayloadBytes) {
+public record TargetLimits(long maxArgumentBytes, long maxPayloadBytes) {
   /** The lowest value that {@code proto-max-bulk-len} can have. */
   private static final long MIN_LIMIT_BYTES = 1 << 20;
 
-  static TargetLimits of(ReconnectingClient target) {
+  public static TargetLimits of(ReconnectingClient target) {
     Reply limit =
         target.call("CONFIG", "GET", "proto-max-bulk-len").fields().get("proto-max-bulk-len");
     if (limit == null) {

@@ -150,7 +150,7 @@ final class TargetPipeline implements Closeable {
     boolean isComparable = !isProxy && identity != null && identity.runId != null && runId != null;
     if (isComparable && !runId.equals(identity.runId)) {
       throw new ClusterException(
-          target + " has restarted and may have lost imported data; restart the import");
+          target + " has restarted and may have lost the copied data; run the command again");
     }
     hasImportPolicy = isProxy && requestConfirmation();
     identity = new Identity(runId, client.call("CLIENT", "ID"));

@@ -297,6 +297,11 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return settings.maxBytes;
   }
 
+  /** Returns how much this copy can store before it evicts keys or rejects writes. */
+  long shareBytes() {
+    return limitBytes;
+  }
+
   /** Whether keys are deleted to keep within the limit, and writes go on. */
   public boolean evicts() {
     return eviction.policy() != EvictionPolicy.NOEVICTION;

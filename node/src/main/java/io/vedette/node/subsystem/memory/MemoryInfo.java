@@ -73,6 +73,7 @@ public final class MemoryInfo {
             keyspace.scripts().sourceBytes() + keyspace.libraries().sourceBytes())
         .size("maxmemory", memory.limitBytes())
         .text("maxmemory_policy", memory.policy())
+        .count("maxmemory_share", memory.shareBytes())
         .measure("allocator_frag_ratio", MemoryStats.ratio(now.committed(), now.used()), 2)
         .count("allocator_frag_bytes", now.committed() - now.used())
         // What the heap has taken from the system counts as resident.

@@ -1,0 +1,111 @@
+package io.vedette.cli.command;
+
+import io.vedette.backup.BackupException;
+import io.vedette.cli.importer.Latin1;
+import io.vedette.cli.restore.Restore;
+import io.vedette.cli.restore.RestoreInput;
+import io.vedette.cli.restore.RestoreOptions;
+import io.vedette.cli.restore.RestoreOptions.Flag;
+import io.vedette.cli.restore.RestoreTarget;
+import io.vedette.client.Address;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.option.ClusterSelection;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code restore}. */
+@Command(
+    name = "restore",
+    description = {
+      "Restore a backup or RDB files into a running cluster with any number of shards, or into a"
+          + " single server.",
+      "Verifies the files and checks the target's memory before it changes anything. After an"
+          + " interruption, run the same command again."
+    },
+    mixinStandardHelpOptions = true)
+final class RestoreBackupCommand implements Callable<Integer> {
+  @Parameters(
+      paramLabel = "BACKUP",
+      arity = "1..*",
+      description =
+          "A backup directory or s3://BUCKET/PREFIX; the destination of scheduled backups, whose"
+              + " newest backup is used; or RDB files and directories of them.")
+  private List<String> locations;
+
+  @Option(
+      names = "--to",
+      paramLabel = "HOST:PORT",
+      description = "Restore into this server or proxy (default: the cluster's proxy).")
+  private String to;
+
+  @Option(
+      names = "--replace",
+      description =
+          "First delete all keys and functions of the target; with --match, only the keys that"
+              + " match.")
+  private boolean replaces;
+
+  @Option(
+      names = "--match",
+      paramLabel = "PATTERN",
+      description = "Restore only the keys that match a glob-style pattern, and no functions.")
+  private String pattern;
+
+  @Option(names = "--users", description = "Also restore the ACL users and their passwords.")
+  private boolean restoresUsers;
+
+  @Option(names = "--settings", description = "Also restore the database-wide settings.")
+  private boolean restoresSettings;
+
+  @Option(
+      names = "--skip-modules",
+      description = "Skip module data and report the number of skipped keys.")
+  private boolean skipsModules;
+
+  @Option(
+      names = "--skip-memory-check",
+      description = "Restore even if the data does not seem to fit, and accept evictions.")
+  private boolean skipsMemoryCheck;
+
+  @Mixin private ClusterSelection cluster;
+
+  @Override
+  public Integer call() {
+    Consumer<String> log = System.out::println;
+    try (Restore restore = new Restore(target(), options(), log)) {
+      restore.run(RestoreInput.find(locations, restore.unfinishedInput(), log));
+      return 0;
+    } catch (IOException | BackupException | IllegalArgumentException e) {
+      throw new ClusterException(e.getMessage() == null ? e.toString() : e.getMessage(), e);
+    }
+  }
+
+  private RestoreTarget target() {
+    return to == null
+        ? RestoreTarget.of(cluster.inventory())
+        : RestoreTarget.at(Address.parse(to), cluster.access());
+  }
+
+  private RestoreOptions options() {
+    Map<Flag, Boolean> given =
+        Map.of(
+            Flag.REPLACE, replaces,
+            Flag.USERS, restoresUsers,
+            Flag.SETTINGS, restoresSettings,
+            Flag.SKIP_MODULES, skipsModules,
+            Flag.SKIP_MEMORY_CHECK, skipsMemoryCheck);
+    return new RestoreOptions(
+        Optional.ofNullable(pattern).map(text -> Latin1.text(text.getBytes(StandardCharsets.UTF_8))),
+        given.keySet().stream().filter(given::get).collect(Collectors.toSet()));
+  }
+}

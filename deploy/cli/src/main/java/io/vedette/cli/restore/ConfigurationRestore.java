@@ -1,0 +1,103 @@
+package io.vedette.cli.restore;
+
+import io.vedette.cli.importer.Latin1;
+import io.vedette.cluster.ClusterException;
+import io.vedette.protocol.topology.DatabaseSize;
+import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.config.InvalidValueException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Restores the users and the database-wide settings of a backup, if the operator asks for them. */
+final class ConfigurationRestore {
+  /** These describe the cluster that was backed up, or a temporary state of it. */
+  private static final Set<String> EXCLUDED =
+      Set.of(DatabaseSize.REPLICAS, DatabaseSize.SHARDS, LeavingNodes.SETTING, "keep-expired-until");
+
+  /** The rules of the user {@code default} in a new database, apart from payload sanitization. */
+  private static final String INITIAL_USER = "user default on nopass (\\S+-payload )?~\\* &\\* \\+@all";
+
+  /**
+   * A command that restores a user or a setting.
+   *
+   * @param canBlockRestore whether the restore may be unable to log in or write after it
+   */
+  record Change(String subject, List<String> command, boolean canBlockRestore) {}
+
+  private final List<String> users;
+  private final Map<String, String> settings = new TreeMap<>();
+  private final RestoreOptions options;
+
+  ConfigurationRestore(RestoreInput input, RestoreOptions options) {
+    this.users = input.users();
+    this.options = options;
+    settings.putAll(input.settings());
+    // A restored copy of a database must not write to the original's backup destination.
+    settings.keySet().removeIf(name -> EXCLUDED.contains(name) || name.startsWith("backup-"));
+  }
+
+  /** Returns the {@code maxmemory} that will be set; 0 if none. */
+  long maxMemoryBytes() {
+    String value = settings.get("maxmemory");
+    if (value == null || !options.has(RestoreOptions.Flag.SETTINGS)) {
+      return 0;
+    }
+    try {
+      return Directive.memory("maxmemory", 0, 0, Long.MAX_VALUE).parse(List.of(value), 0L);
+    } catch (InvalidValueException e) {
+      throw new ClusterException("invalid maxmemory in the backup: " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the changes in order. The last one changes the user that runs the restore. */
+  List<Change> changes(String ownUser) {
+    List<Change> changes = new ArrayList<>();
+    if (options.has(RestoreOptions.Flag.SETTINGS)) {
+      settings.forEach(
+          (name, value) ->
+              changes.add(
+                  new Change(
+                      "the setting " + name,
+                      List.of("CONFIG", "SET", name, bytesOf(value)),
+                      name.startsWith("min-") || name.startsWith("confirm-"))));
+    }
+    if (options.has(RestoreOptions.Flag.USERS)) {
+      for (String line : users) {
+        List<String> words = List.of(bytesOf(line).split(" "));
+        String name = words.get(1);
+        List<String> command = new ArrayList<>(List.of("ACL", "SETUSER", name, "reset"));
+        command.addAll(words.subList(2, words.size()));
+        changes.add(new Change("the user " + Latin1.quoted(name), command, name.equals(ownUser)));
+      }
+    }
+    return changes;
+  }
+
+  private static String bytesOf(String text) {
+    return Latin1.text(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Describes what the options have restored or left out. */
+  List<String> summary() {
+    List<String> lines = new ArrayList<>();
+    if (options.has(RestoreOptions.Flag.USERS)) {
+      lines.add(
+          users.isEmpty() ? "warning: the backup has no users" : "restored " + users.size() + " users");
+    } else if (users.stream().anyMatch(user -> !user.matches(INITIAL_USER))) {
+      lines.add("the backup also has ACL users, which --users restores");
+    }
+    String names = String.join(", ", settings.keySet());
+    if (options.has(RestoreOptions.Flag.SETTINGS)) {
+      lines.add(
+          settings.isEmpty() ? "warning: the backup has no settings" : "restored settings: " + names);
+    } else if (!settings.isEmpty()) {
+      lines.add("the backup also has settings, which --settings restores: " + names);
+    }
+    return lines;
+  }
+}

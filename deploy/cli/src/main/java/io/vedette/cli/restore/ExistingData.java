@@ -1,0 +1,92 @@
+package io.vedette.cli.restore;
+
+import io.vedette.cli.importer.DumpedKey;
+import io.vedette.cli.importer.KeyScanner;
+import io.vedette.cli.importer.Latin1;
+import io.vedette.cli.importer.ParallelKeyWriter;
+import io.vedette.cli.importer.ReconnectingClient;
+import io.vedette.client.Reply;
+import io.vedette.cluster.ClusterException;
+import io.vedette.protocol.slot.Slots;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * The data in the target that a restore replaces: all keys and function libraries, or only the keys
+ * that match the pattern.
+ */
+final class ExistingData {
+  private final ReconnectingClient target;
+  private final Optional<String> pattern;
+
+  ExistingData(ReconnectingClient target, Optional<String> pattern) {
+    this.target = target;
+    this.pattern = pattern;
+  }
+
+  /** Fails if there is any. */
+  void requireNone() {
+    if (pattern.isPresent()) {
+      forMatchingKeys(
+          (_, keys) -> {
+            throw refusal("keys that match the pattern, such as " + Latin1.quoted(keys.getFirst()));
+          });
+      return;
+    }
+    long keys = target.keyCount();
+    if (keys > 0) {
+      throw refusal(String.format(Locale.ROOT, "%,d keys", keys));
+    }
+    if (hasLibraries()) {
+      throw refusal("function libraries");
+    }
+  }
+
+  private ClusterException refusal(String data) {
+    return new ClusterException(
+        target.endpoint() + " already has " + data + "; use --replace to delete them first");
+  }
+
+  private boolean hasLibraries() {
+    return !target.call("FUNCTION", "LIST").items().isEmpty();
+  }
+
+  void delete(ParallelKeyWriter writer) {
+    if (pattern.isPresent()) {
+      forMatchingKeys(
+          (database, keys) -> keys.forEach(key -> writer.write(database, DumpedKey.missing(key))));
+      writer.drain();
+      return;
+    }
+    writer.executeIdempotent(0, Latin1.bytes("FLUSHALL"));
+    if (hasLibraries()) {
+      writer.executeIdempotent(0, Latin1.command(List.of("FUNCTION", "FLUSH")));
+    }
+  }
+
+  /** Returns the memory that the keys that match the pattern use, by slot. */
+  long[] matchingBytes() {
+    long[] bytes = new long[Slots.COUNT];
+    forMatchingKeys(
+        (database, keys) -> {
+          List<Reply> sizes =
+              target.ask(
+                  database, keys.stream().map(key -> List.of("MEMORY", "USAGE", key)).toList());
+          for (int i = 0; i < keys.size(); i++) {
+            if (sizes.get(i) instanceof Reply.Number(long size)) {
+              bytes[Slots.slotOf(Latin1.bytes(keys.get(i)))] += size;
+            }
+          }
+        });
+    return bytes;
+  }
+
+  private void forMatchingKeys(BiConsumer<Integer, List<String>> action) {
+    for (int database : target.keyCounts().keySet()) {
+      KeyScanner.matching(
+          target, database, pattern.orElseThrow(), keys -> action.accept(database, keys));
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package io.vedette.cli.restore;
+
+import io.vedette.cli.importer.Latin1;
+import io.vedette.cli.importer.ParallelKeyWriter;
+import io.vedette.cli.importer.ReconnectingClient;
+import io.vedette.client.Reply;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The value of a key that exists in the target while a restore is unfinished. It lets the same
+ * restore continue in a database that is no longer empty.
+ *
+ * @param fingerprint see {@link RestorePlan#fingerprint}
+ * @param input see {@link RestoreInput#name}
+ */
+record RestoreMarker(String fingerprint, String input) {
+  static final String KEY = "vedette:restore";
+
+  static Optional<RestoreMarker> read(ReconnectingClient target) {
+    String[] parts = target.call("GET", KEY) instanceof Reply.Text(String value)
+            ? new String(Latin1.bytes(value), StandardCharsets.UTF_8).split(" ", 2)
+            : new String[0];
+    return parts.length == 2
+        ? Optional.of(new RestoreMarker(parts[0], parts[1]))
+        : Optional.empty();
+  }
+
+  void write(ParallelKeyWriter writer) {
+    byte[] value = (fingerprint + " " + input).getBytes(StandardCharsets.UTF_8);
+    writer.executeIdempotent(0, Latin1.bytes("SET"), Latin1.bytes(KEY), value);
+  }
+
+  static void delete(ParallelKeyWriter writer) {
+    writer.executeIdempotent(0, Latin1.command(List.of("DEL", KEY)));
+  }
+}
