@@ -226,7 +226,7 @@ final class ArchiveFiles {
         .map(
             file ->
                 new BaseSnapshot(
-                    path, file.name(), new StreamPosition(file.replicationId(), file.streamOffset())))
+                    path, file.name(), timeOf(path), new StreamPosition(file.replicationId(), file.streamOffset())))
         .toList();
   }
 

@@ -58,7 +58,10 @@ public final class Archiver {
     this.health = new ArchiveHealth(log);
   }
 
-  /** Deletes the archive's files that no restore to {@code keepFromMs} or later needs. */
+  /**
+   * Deletes the archive's files that no restore to {@code keepFromMs} or later needs. If a backup
+   * started at that time, the first cut after its snapshots is the oldest that stays restorable.
+   */
   public static void prune(BackupStorage destination, long keepFromMs) throws IOException {
     ArchivePruner.prune(destination, keepFromMs);
   }

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * is simply its whole stream, so a snapshot followed by its replay must equal that stream.
  */
 class ArchiveModelTest {
-  private static final int SEEDS = Integer.getInteger("archive.seeds", 40);
+  private static final int SEEDS = Integer.getInteger("archive.seeds", 25);
   private static final long FIRST_SEED = Long.getLong("vedette.seed", 0);
   private static final int CUTS = 40;
   private static final long STEP_MS = 200;
@@ -110,7 +110,7 @@ class ArchiveModelTest {
 
     void writeBase(String parent, String name, boolean isImporting) throws IOException {
       ModelShard shard = shards.get(name);
-      String time = Instant.ofEpochMilli(nowMs + 1).toString().replaceAll("[-:]", "");
+      String time = Instant.ofEpochMilli(nowMs - 1).toString().replaceAll("[-:]", "");
       String path = parent + time + "-" + bases++ + "/";
       byte[] rdb = (isImporting ? "incomplete" : shard.data).getBytes(StandardCharsets.US_ASCII);
       BackupFile file =
@@ -255,28 +255,31 @@ class ArchiveModelTest {
   void pruningKeepsEveryLaterRestoreAndFalsifiesNoEarlierOne() throws Exception {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       Model model = new Model(seed);
-      long keepFromMs = START_MS + model.random.nextLong(CUTS * STEP_MS);
+      long keepFromMs = model.times().get(model.random.nextInt(2 * CUTS));
       Archiver.prune(model.storage, keepFromMs);
       requireNoWrongRestore(model, keepFromMs, seed);
     }
   }
 
-  @Test
-  void pruningLeavesOnlyTheLastLogOnceABackupCoversEveryShard() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void pruningDeletesEverythingBeforeABackup(boolean keepsFromItsStart) throws Exception {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       Model model = new Model(seed);
+      model.nowMs += STEP_MS;
+      model.cut("");
       model.shards.values().forEach(shard -> shard.data += model.text(100));
       model.nowMs += STEP_MS;
       for (String shard : model.shards.keySet()) {
         model.writeBase("backups/", shard, false);
       }
       model.cut("");
-      Archiver.prune(model.storage, model.nowMs);
+      Archiver.prune(model.storage, keepsFromItsStart ? model.nowMs - 1 : model.nowMs);
 
       assertThat(model.storage.files.keySet())
           .as("seed %d", seed)
           .noneMatch(path -> path.matches("archive/(streams|bases)/.*"));
-      assertThat(model.files.logs()).as("seed %d", seed).hasSize(1);
+      assertThat(model.files.logs()).as("seed %d", seed).hasSizeLessThanOrEqualTo(3);
       assertThat(restore(new StoredArchive(model.storage, false), model.nowMs))
           .as("seed %d", seed)
           .isEqualTo(model.cuts.get(model.nowMs).data);

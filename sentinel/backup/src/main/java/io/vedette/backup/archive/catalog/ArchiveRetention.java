@@ -2,6 +2,7 @@ package io.vedette.backup.archive.catalog;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 
 /**
@@ -13,8 +14,8 @@ public final class ArchiveRetention {
   private final Timelines timelines;
   private final List<BaseSnapshot> bases;
 
-  /** The lowest offset of each history among the cuts after {@code keepFromMs}. */
-  private final Map<String, Long> lowestOffsets = new HashMap<>();
+  /** The offsets of each history among the cuts after {@code keepFromMs}. */
+  private final Map<String, LongSummaryStatistics> offsets = new HashMap<>();
 
   /** The cut that a restore to {@code keepFromMs} uses; null if there is none. */
   private ArchivedCut oldest;
@@ -39,7 +40,9 @@ public final class ArchiveRetention {
   }
 
   private void keep(ArchivedCut cut) {
-    cut.positions().forEach(at -> lowestOffsets.merge(at.history(), at.offset(), Math::min));
+    for (StreamPosition at : cut.positions()) {
+      offsets.computeIfAbsent(at.history(), _ -> new LongSummaryStatistics()).accept(at.offset());
+    }
   }
 
   /** Whether a time is before the oldest cut that is kept. */
@@ -66,13 +69,25 @@ public final class ArchiveRetention {
   private Map<String, Long> findNeededOffsets() {
     keep(oldest);
     Map<String, Long> needed = new HashMap<>();
-    lowestOffsets.forEach(
-        (history, offset) -> {
-          Long base = timelines.basesOf(history, bases).floorKey(offset);
-          for (String member : timelines.family(history).keySet()) {
-            needed.merge(member, base == null ? offset : base, Math::min);
-          }
+    offsets.forEach(
+        (history, range) -> {
+          long from = oldestBaseOffset(history, range);
+          timelines.family(history).keySet().forEach(member -> needed.merge(member, from, Math::min));
         });
     return needed;
+  }
+
+  /**
+   * If a backup started at {@code keepFromMs}, the kept period begins with its snapshot a moment
+   * later. That moment would otherwise keep the previous base and its whole stream.
+   */
+  private long oldestBaseOffset(String history, LongSummaryStatistics range) {
+    Long floor = timelines.basesOf(history, bases).floorKey(range.getMin());
+    return bases.stream()
+        .filter(base -> base.startMs() == keepFromMs && timelines.contains(history, base.position()))
+        .map(base -> base.position().offset())
+        .filter(offset -> offset > range.getMin() && offset <= range.getMax())
+        .findFirst()
+        .orElse(floor == null ? range.getMin() : floor);
   }
 }

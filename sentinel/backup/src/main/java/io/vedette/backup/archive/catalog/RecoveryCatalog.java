@@ -137,7 +137,9 @@ public final class RecoveryCatalog {
       ArchivedStream stream = streamOf(shard);
       Optional<Long> reach = stream.baseFor(offset).map(b -> stream.reachFrom(b.position().offset()));
       if (reach.isEmpty()) {
-        obstacle = worse(obstacle, new Obstacle(shard.name() + " has no base snapshot", false));
+        // A new shard's first snapshot starts just after its first cut.
+        boolean isLoss = stream.baseFor(Long.MAX_VALUE).isEmpty();
+        obstacle = worse(obstacle, new Obstacle(shard.name() + " has no base snapshot", isLoss));
       } else if (reach.get() < offset) {
         String reason = "the stream of " + shard.name() + " is missing from offset " + reach.get();
         obstacle = worse(obstacle, new Obstacle(reason, true));
