@@ -10,6 +10,8 @@ import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
+import io.vedette.sentinel.view.ZoneReport;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +21,7 @@ import java.util.Optional;
  * and the known processes.
  *
  * <p>The reply is a map of {@code epoch}, {@code revision}, {@code shards}, {@code processes},
- * {@code moves}, {@code disk} and {@code members}. {@code disk} is {@code ok} or the reason why
+ * {@code moves}, {@code disk}, {@code members}, {@code zones} and {@code zone-warnings}. {@code disk} is {@code ok} or the reason why
  * this sentinel cannot vote. Maps are flat arrays in RESP2.
  *
  * <ul>
@@ -34,6 +36,7 @@ import java.util.Optional;
  *   <li>A current or former member has {@code roles name control release membership membership-ms
  *       zone}.
  *   <li>A slot migration has {@code slots from to phase keys expected-keys trouble}.
+ *   <li>A zone has {@code name processes shards-at-risk quorum-at-risk}; see {@link ZoneReport}.
  * </ul>
  */
 final class TopologyReply {
@@ -53,7 +56,7 @@ final class TopologyReply {
 
   void write(SentinelViews views) {
     Topology topology = views.topology();
-    out.map(7);
+    out.map(9);
     out.bulk("epoch");
     out.integer(topology.version().epoch());
     out.bulk("revision");
@@ -71,6 +74,20 @@ final class TopologyReply {
     out.bulk("members");
     out.array(views.members().size());
     views.members().forEach(member -> member(member));
+    ZoneReport zones = views.zones();
+    out.bulk("zones");
+    out.array(zones.zones().size());
+    zones.zones().forEach(zone -> zone(zone));
+    list("zone-warnings", zones.warnings());
+  }
+
+  private void zone(ZoneReport.Zone zone) {
+    out.map(4);
+    field("name", zone.name());
+    list("processes", zone.processes());
+    list("shards-at-risk", zone.shardsAtRisk());
+    out.bulk("quorum-at-risk");
+    out.integer(zone.isQuorumAtRisk() ? 1 : 0);
   }
 
   private void shard(Shard shard, Optional<CopyWeight> weight) {
@@ -127,6 +144,7 @@ final class TopologyReply {
     out.bulk("silent-ms");
     out.integer(silentPeers.getOrDefault(process.control(), 0L));
     membership(process.member());
+    field("zone", process.zone());
   }
 
   private void member(KnownMember member) {
@@ -137,6 +155,7 @@ final class TopologyReply {
     field("name", member.attributes().name());
     field("control", member.control().toString());
     membership(Optional.of(member));
+    field("zone", member.attributes().zone());
   }
 
   private void membership(Optional<KnownMember> member) {
@@ -144,7 +163,12 @@ final class TopologyReply {
     field("membership", member.map(known -> known.state().text()).orElse("none"));
     out.bulk("membership-ms");
     out.integer(member.map(known -> Math.max(0, nowMs - known.sinceMs())).orElse(0L));
-    field("zone", member.map(known -> known.attributes().zone()).orElse(""));
+  }
+
+  private void list(String name, List<String> values) {
+    out.bulk(name);
+    out.array(values.size());
+    values.forEach(value -> out.bulk(value));
   }
 
   private void field(String name, String value) {

@@ -37,6 +37,7 @@ public final class ClusterStatsJson {
     json.put("shards", views.topology().shards().stream().map(stats::shard).toList());
     json.put("replicas", views.replicas());
     json.put("moves", views.moves().stream().map(stats::move).toList());
+    stats.troubles.addAll(views.zones().warnings());
     json.put("troubles", stats.troubles);
     return json;
   }
@@ -57,6 +58,7 @@ public final class ClusterStatsJson {
     json.put("name", process.name());
     json.put("host", process.endpoint().host());
     json.put("port", process.endpoint().port());
+    json.put("zone", process.zone());
     json.put("alive", process.alive());
     json.put("release", process.member().map(KnownMember::release).orElse(""));
     json.put("membership", process.member().map(member -> member.state().text()).orElse("none"));

@@ -4,6 +4,7 @@ import io.vedette.http.metrics.MetricSet;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
+import io.vedette.sentinel.view.ZoneReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -77,6 +78,7 @@ public final class SentinelMetrics {
         "1 if the sentinel can persist votes, 0 if its disk is stalled",
         views.diskStall().isEmpty() ? 1 : 0);
     views.topology().shards().forEach(shard -> collect(views, shard));
+    views.zones().zones().forEach(this::collect);
     for (ProcessView process : views.processes()) {
       out.gauge(
           "vedette_process_up",
@@ -95,6 +97,21 @@ public final class SentinelMetrics {
           "name",
           process.name());
     }
+  }
+
+  private void collect(ZoneReport.Zone zone) {
+    out.gauge(
+        "vedette_zone_shards_at_risk",
+        "Shards that would keep fewer than half of their copies if the zone were lost",
+        zone.shardsAtRisk().size(),
+        "availability_zone",
+        zone.name());
+    out.gauge(
+        "vedette_zone_quorum_at_risk",
+        "1 if too few sentinels would remain for a quorum if the zone were lost",
+        zone.isQuorumAtRisk() ? 1 : 0,
+        "availability_zone",
+        zone.name());
   }
 
   private void collect(SentinelViews views, Shard shard) {

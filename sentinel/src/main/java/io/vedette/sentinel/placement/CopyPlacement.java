@@ -10,16 +10,14 @@ import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members.Member;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
  * Computes the next step toward the desired placement of shard copies. It adds missing copies,
- * moves copies off leaving or lost nodes, and moves copies from the fullest nodes to new ones.
+ * moves copies off leaving or lost nodes, and rebalances copies over zones and nodes. {@link CopySpread} chooses the nodes.
  *
  * <p>Copies move one at a time, and each step waits until all other copies have their data. A shard
  * gains the new copy before it loses the old one, so it never has too few. A copy without data does
@@ -114,7 +112,7 @@ public final class CopyPlacement {
     private final long nowMs;
     private final int wanted = monitor.desiredState().replicas() + 1;
     private final List<Announce> nodes;
-    private final Map<String, Integer> copies = new HashMap<>();
+    private final CopySpread spread;
 
     Look(Topology topology, long nowMs) {
       this.topology = topology;
@@ -125,9 +123,25 @@ public final class CopyPlacement {
               .map(Member::announce)
               .filter(node -> !monitor.isLeaving(node.name()))
               .toList();
-      for (Shard shard : topology.shards()) {
-        shard.copies().forEach(copy -> copies.merge(copy.node(), 1, Integer::sum));
-      }
+      this.spread = new CopySpread(topology, doAllSentinelsKnowZones());
+    }
+
+    /** A sentinel of an earlier release would undo the moves that spread copies over zones. */
+    private boolean doAllSentinelsKnowZones() {
+      return monitor.peers().stream()
+          .filter(peer -> peer.isFresh(nowMs))
+          .flatMap(peer -> peer.last().stream())
+          .allMatch(heartbeat -> heartbeat.zone().isPresent());
+    }
+
+    /** Returns whether a node reports a zone that the leader has yet to record in the topology. */
+    private boolean isZoneChangePending() {
+      return topology.copies().stream()
+          .anyMatch(
+              copy ->
+                  monitor.members().node(copy.node())
+                      .filter(node -> node.isFresh(nowMs) && !node.announce().zone().equals(copy.zone()))
+                      .isPresent());
     }
 
     Optional<Step> next() {
@@ -139,6 +153,9 @@ public final class CopyPlacement {
       }
       if (!isSettled) {
         return useless();
+      }
+      if (isZoneChangePending()) {
+        return Optional.empty();
       }
       return lacking().or(this::leaving).or(this::surplus).or(this::spreading);
     }
@@ -166,7 +183,7 @@ public final class CopyPlacement {
       return Optional.empty();
     }
 
-    /** Who starts a node for a moment shall not have copies wait there. */
+    /** Waits for a period of stability, so that a short-lived node receives no copies. */
     private Optional<Step> spreading() {
       boolean isDue = nowMs - stableSinceMs >= config.spreadAfterMs();
       Optional<Step> step =
@@ -223,36 +240,22 @@ public final class CopyPlacement {
     private Optional<Step> lacking() {
       for (Shard shard : topology.shards()) {
         if (staying(shard) < wanted) {
-          Optional<Announce> home = home(shard, node -> true);
+          Optional<CopyLocation> home = home(shard, _ -> true);
           if (home.isPresent()) {
-            return Optional.of(add(shard, home.get()));
+            return Optional.of(new Add(shard.name(), home.get()));
           }
         }
       }
       return Optional.empty();
     }
 
-    private Step add(Shard shard, Announce home) {
-      return new Add(shard.name(), InitialPlacement.copyOn(home, topology.shards().indexOf(shard)));
-    }
-
-    /**
-     * Chooses the node for a missing copy: on a host without a copy of the shard, then a member,
-     * then the emptiest. Redundancy does not wait for a node to become a member.
-     */
-    private Optional<Announce> home(Shard shard, Predicate<Announce> isAllowed) {
-      return nodes.stream()
-          .filter(node -> shard.copy(node.name()).isEmpty())
-          .filter(isAllowed)
-          .min(
-              Comparator.comparing((Announce node) -> isOnHost(shard, node.host()))
-                  .thenComparing(node -> !monitor.members().isAdmitted(node.name(), nowMs))
-                  .thenComparing(node -> copies.getOrDefault(node.name(), 0))
-                  .thenComparing(Announce::name));
-    }
-
-    private static boolean isOnHost(Shard shard, String host) {
-      return shard.copies().stream().anyMatch(copy -> copy.endpoint().host().equals(host));
+    /** Prefers members, but redundancy does not wait for a node to become a member. */
+    private Optional<CopyLocation> home(Shard shard, Predicate<Announce> isAllowed) {
+      return spread.missing(
+          shard,
+          shard.copies().stream().filter(copy -> stays(copy, shard)).toList(),
+          nodes.stream().filter(isAllowed).toList(),
+          node -> monitor.members().isAdmitted(node, nowMs));
     }
 
     /** Copies go only from shards that have enough others. */
@@ -298,68 +301,29 @@ public final class CopyPlacement {
       return nowMs >= pausedUntilMs ? Optional.of(new Drop(shard.name(), copy)) : Optional.empty();
     }
 
-    /** What is too much goes from hosts that have another copy, then from nodes that have many. */
     private Optional<Step> surplus() {
       for (Shard shard : topology.shards()) {
         if (staying(shard) > wanted) {
-          return shard.replicas().stream()
-              .max(
-                  Comparator.comparing((CopyLocation copy) -> sharesHost(shard, copy))
-                      .thenComparing(copy -> copies.get(copy.node()))
-                      .thenComparing(CopyLocation::node))
-              .flatMap(copy -> drop(shard, copy));
+          return spread.surplus(shard).flatMap(copy -> drop(shard, copy));
         }
       }
       return Optional.empty();
     }
 
-    private static boolean sharesHost(Shard shard, CopyLocation copy) {
-      return shard.copies().stream()
-          .anyMatch(
-              other ->
-                  !other.node().equals(copy.node())
-                      && other.endpoint().host().equals(copy.endpoint().host()));
-    }
-
     /**
-     * Adds a copy on a member that has at least two copies fewer than another node. {@link
-     * #surplus} then drops the old copy. Does nothing while slots migrate or rebalancing is off.
+     * Adds a copy in a better place; {@link #surplus} then drops the old copy. Does nothing while
+     * slots migrate or rebalancing is off.
      */
     private Optional<Step> uneven() {
       if (config.spreadAfterMs() == 0 || !topology.moves().isEmpty() || nowMs < pausedUntilMs) {
         return Optional.empty();
       }
-      Optional<Announce> empty =
+      List<Announce> targets =
           nodes.stream()
               .filter(node -> node.trouble().isEmpty())
               .filter(node -> monitor.members().isAdmitted(node.name(), nowMs))
-              .min(
-                  Comparator.comparing((Announce node) -> copies.getOrDefault(node.name(), 0))
-                      .thenComparing(Announce::name));
-      if (empty.isEmpty()) {
-        return Optional.empty();
-      }
-      Announce home = empty.get();
-      int few = copies.getOrDefault(home.name(), 0);
-      return topology.shards().stream()
-          .filter(shard -> shard.copy(home.name()).isEmpty())
-          .flatMap(
-              shard ->
-                  shard.replicas().stream()
-                      .filter(copy -> copies.get(copy.node()) >= few + 2)
-                      .filter(copy -> keepsHostsApart(shard, copy, home))
-                      .map(copy -> Map.entry(copies.get(copy.node()), shard)))
-          .max(
-              Map.Entry.<Integer, Shard>comparingByKey()
-                  .thenComparing(entry -> entry.getValue().name()))
-          .map(entry -> add(entry.getValue(), home));
-    }
-
-    private static boolean keepsHostsApart(Shard shard, CopyLocation from, Announce to) {
-      return sharesHost(shard, from)
-          || shard.copies().stream()
-              .filter(copy -> !copy.node().equals(from.node()))
-              .noneMatch(copy -> copy.endpoint().host().equals(to.host()));
+              .toList();
+      return spread.nextMove(targets).map(move -> new Add(move.shard().name(), move.to()));
     }
   }
 }

@@ -7,12 +7,20 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.protocol.topology.Zones;
+import io.vedette.sentinel.placement.CopySpread.Crowding;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /**
- * Creates the first topology. Slots are split evenly, masters are assigned to nodes round-robin,
- * and each master's replicas go on the following nodes.
+ * Creates the first topology. Slots are split evenly, and masters are assigned round-robin to nodes
+ * in alternating zones. Each master's replicas go on the following nodes, skipping zones and hosts
+ * that already have a copy of the shard.
  */
 public final class InitialPlacement {
   private InitialPlacement() {}
@@ -22,13 +30,32 @@ public final class InitialPlacement {
    */
   public static Topology place(
       TopologyVersion version, List<Announce> nodes, int shards, int replicas) {
+    List<Announce> ring = Zones.interleave(nodes, Announce::zone);
+    boolean hasZones = nodes.stream().anyMatch(node -> !node.zone().isEmpty());
+    Map<String, Integer> copiesByNode = new HashMap<>();
+    for (int k = 0; k < shards; k++) {
+      copiesByNode.merge(ring.get(k % ring.size()).name(), 1, Integer::sum);
+    }
+    // Ring order alone fills the nodes evenly only if the zones are equally large.
+    ToIntFunction<CopyLocation> load = copy -> hasZones ? copiesByNode.getOrDefault(copy.node(), 0) : 0;
     List<Shard> placed = new ArrayList<>(shards);
     for (int k = 0; k < shards; k++) {
-      List<CopyLocation> copies = new ArrayList<>(replicas + 1);
-      for (int i = 0; i <= replicas; i++) {
-        copies.add(copyOn(nodes.get((k + i) % nodes.size()), k));
+      List<CopyLocation> candidates = new ArrayList<>();
+      for (int i = 0; i < ring.size(); i++) {
+        candidates.add(copyOn(ring.get((k + i) % ring.size()), k));
       }
-      Announce master = nodes.get(k % nodes.size());
+      List<CopyLocation> copies = new ArrayList<>(List.of(candidates.removeFirst()));
+      while (copies.size() <= replicas) {
+        CopyLocation replica =
+            Collections.min(
+                candidates,
+                Comparator.comparing((CopyLocation copy) -> Crowding.of(copy, copies))
+                    .thenComparingInt(load));
+        candidates.remove(replica);
+        copies.add(replica);
+        copiesByNode.merge(replica.node(), 1, Integer::sum);
+      }
+      Announce master = ring.get(k % ring.size());
       placed.add(
           new Shard(
               "shard-" + k,

@@ -18,6 +18,9 @@ import java.util.function.Function;
  *
  * <p>The fullest host may share no shard with the emptiest one. Masters then move along a chain of
  * intermediate hosts, last link first. Each step shortens the chain, so the process terminates.
+ *
+ * <p>Once the hosts are even, masters move to zones with fewer masters, as far as the hosts stay
+ * even. The two goals therefore never undo each other.
  */
 public final class MasterBalance {
   /** A master that moves, and the replica that takes over. */
@@ -58,7 +61,26 @@ public final class MasterBalance {
     return balance.masters.entrySet().stream()
         .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
         .flatMap(place -> balance.relieve(place.getKey(), place.getValue()).stream())
-        .findFirst();
+        .findFirst()
+        .or(balance::evenZones);
+  }
+
+  private Optional<Move> evenZones() {
+    Map<String, Integer> byZone = new TreeMap<>();
+    shards.forEach(shard -> byZone.merge(shard.masterCopy().zone(), 1, Integer::sum));
+    for (Shard shard : shards) {
+      CopyLocation from = shard.masterCopy();
+      for (CopyLocation to : shard.replicas()) {
+        if (!from.zone().isEmpty()
+            && !to.zone().isEmpty()
+            && byZone.get(from.zone()) >= byZone.getOrDefault(to.zone(), 0) + 2
+            && masters.get(place.apply(from)) > masters.get(place.apply(to))
+            && mayTake.test(shard, to)) {
+          return Optional.of(new Move(shard, to));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Looks for the nearest place that has at least two masters less. */

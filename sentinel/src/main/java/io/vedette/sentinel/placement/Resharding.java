@@ -120,15 +120,18 @@ public final class Resharding {
   /** A shard begins with its master; {@link CopyPlacement} gives it replicas. */
   private static Shard shard(Topology topology, List<Announce> nodes, int k, long epoch) {
     Map<String, Integer> masters = new HashMap<>();
+    Map<String, Integer> mastersByZone = new HashMap<>();
     Map<String, Integer> copies = new HashMap<>();
     for (Shard shard : topology.shards()) {
       masters.merge(shard.master(), 1, Integer::sum);
+      mastersByZone.merge(shard.masterCopy().zone(), 1, Integer::sum);
       shard.copies().forEach(copy -> copies.merge(copy.node(), 1, Integer::sum));
     }
     Announce home =
         nodes.stream()
             .min(
                 Comparator.comparing((Announce node) -> masters.getOrDefault(node.name(), 0))
+                    .thenComparing(node -> mastersByZone.getOrDefault(node.zone(), 0))
                     .thenComparing(node -> copies.getOrDefault(node.name(), 0))
                     .thenComparing(Announce::name))
             .orElseThrow();

@@ -361,14 +361,23 @@ public final class CoreViews implements SentinelViews {
     List<ProcessView> processes = new ArrayList<>();
     monitor.members().nodes().forEach(node -> processes.add(describe(node)));
     monitor.members().proxies().forEach(proxy -> processes.add(describe(proxy)));
-    processes.add(sentinel(config.name(), config.pid(), config.control(), config.api(), true));
+    processes.add(sentinel(config.name(), config.pid(), config.control(), config.api(), true, config.zone()));
     for (PeerObservation peer : monitor.peers()) {
       boolean isAlive = nowMs - peer.lastSeenMs() < Members.FRESH_MS;
       peer.last()
-          .map(last -> sentinel(last.name(), last.pid(), last.from(), last.api(), isAlive))
+          .map(last -> sentinel(last.name(), last.pid(), last.from(), last.api(), isAlive, last.zone().orElse("")))
           .ifPresent(processes::add);
     }
     return processes;
+  }
+
+  @Override
+  public ZoneReport zones() {
+    return ZoneReport.of(
+        topology(),
+        processes(),
+        (shard, copy) -> look(shard, copy.node()).isDown(),
+        Math.max(config.quorum(), config.majority()));
   }
 
   @Override
@@ -376,9 +385,9 @@ public final class CoreViews implements SentinelViews {
     return List.copyOf(monitor.members().membership());
   }
 
-  private ProcessView sentinel(String name, long pid, Endpoint control, Endpoint api, boolean up) {
+  private ProcessView sentinel(String name, long pid, Endpoint control, Endpoint api, boolean up, String zone) {
     return new ProcessView(
-        Role.SENTINEL, name, pid, control, api, up, "", monitor.members().membership(control));
+        Role.SENTINEL, name, pid, control, api, up, "", monitor.members().membership(control), zone);
   }
 
   private ProcessView describe(Member member) {
@@ -391,6 +400,7 @@ public final class CoreViews implements SentinelViews {
         endpoint(announce),
         member.isFresh(nowMs),
         announce.trouble(),
-        monitor.members().membership(member));
+        monitor.members().membership(member),
+        announce.zone());
   }
 }

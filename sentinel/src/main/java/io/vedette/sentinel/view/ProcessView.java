@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param alive whether a message arrived from it within the last three seconds
  * @param trouble its reported reason for not serving; empty if there is none
  * @param member its membership; empty until it has joined
+ * @param zone its {@code availability-zone}; empty if not set
  */
 public record ProcessView(
     Role role,
@@ -21,4 +22,5 @@ public record ProcessView(
     Endpoint endpoint,
     boolean alive,
     String trouble,
-    Optional<KnownMember> member) {}
+    Optional<KnownMember> member,
+    String zone) {}

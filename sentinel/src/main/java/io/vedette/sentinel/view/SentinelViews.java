@@ -67,6 +67,9 @@ public interface SentinelViews {
   /** Every process of the database, this sentinel among them. */
   List<ProcessView> processes();
 
+  /** The availability zones, and what the loss of each would cost. */
+  ZoneReport zones();
+
   /** The current and former members, including those that send this sentinel no heartbeats. */
   List<KnownMember> members();
 }

@@ -22,6 +22,7 @@ public record ViewSnapshot(
     LeavingNodes leaving,
     List<MoveView> moves,
     List<ProcessView> processes,
+    ZoneReport zones,
     List<KnownMember> members)
     implements SentinelViews {
 
@@ -58,6 +59,7 @@ public record ViewSnapshot(
         live.leaving(),
         live.moves(),
         live.processes(),
+        live.zones(),
         live.members());
   }
 

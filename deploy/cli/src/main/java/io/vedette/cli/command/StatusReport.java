@@ -11,6 +11,7 @@ import io.vedette.cluster.view.CopyInfo;
 import io.vedette.cluster.view.MemberView;
 import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;
+import io.vedette.cluster.view.ZoneView;
 import io.vedette.runtime.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,8 +32,10 @@ final class StatusReport {
     root.put(
         "processes",
         view.inventory().processes().stream()
-            .map(one -> processJson(one, view.member(one)))
+            .map(one -> processJson(one, view))
             .toList());
+    root.put("zones", view.zones().stream().map(StatusReport::zoneJson).toList());
+    root.put("zoneWarnings", view.zoneWarnings());
     root.put("ready", view.missing().isEmpty());
     root.put("missing", view.missing());
     return Json.write(root);
@@ -69,7 +72,8 @@ final class StatusReport {
     return json;
   }
 
-  private static Map<String, Object> processJson(Entry process, MemberView member) {
+  private static Map<String, Object> processJson(Entry process, ClusterView view) {
+    MemberView member = view.member(process);
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("role", process.role().command());
     json.put("name", process.name());
@@ -80,7 +84,16 @@ final class StatusReport {
     json.put("release", member.release());
     json.put("membership", member.state());
     json.put("membershipMs", member.forMs());
-    json.put("zone", member.zone());
+    json.put("zone", view.zoneOf(process.name()).map(ZoneView::name).orElse(member.zone()));
+    return json;
+  }
+
+  private static Map<String, Object> zoneJson(ZoneView zone) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("name", zone.name());
+    json.put("processes", zone.processes());
+    json.put("shardsAtRisk", zone.shardsAtRisk());
+    json.put("quorumAtRisk", zone.isQuorumAtRisk());
     return json;
   }
 
@@ -100,6 +113,10 @@ final class StatusReport {
     List<ReshardClient.Move> moves = moves(view);
     moves.forEach(move -> out.append(move.text()).append('\n'));
     out.append(moves.isEmpty() ? "" : "\n").append(processes(view));
+    if (!view.zones().isEmpty()) {
+      out.append('\n').append(zones(view));
+    }
+    view.zoneWarnings().forEach(line -> out.append("warning: ").append(line).append('\n'));
     List<String> missing = view.missing();
     out.append('\n').append(missing.isEmpty() ? "ready" : "not ready:").append('\n');
     missing.forEach(line -> out.append("  ").append(line).append('\n'));
@@ -149,6 +166,16 @@ final class StatusReport {
               process.http().map(Address::toString).orElse("-"),
               view.member(process).release().isEmpty() ? "-" : view.member(process).release(),
               state(process, view.member(process))));
+    }
+    return TextTable.draw(rows);
+  }
+
+  private static String zones(ClusterView view) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("ZONE", "LOSS", "PROCESSES"));
+    for (ZoneView zone : view.zones()) {
+      String loss = zone.isLossTolerated() ? "tolerated" : "not tolerated";
+      rows.add(List.of(zone.name(), loss, String.join(" ", zone.processes())));
     }
     return TextTable.draw(rows);
   }

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  * @param refusals reasons why masters reject writes; empty if all accept them
  * @param proxies one entry per proxy
  * @param members membership state, by role and name
+ * @param zoneWarnings what the loss of a zone would cost; these do not affect readiness
  */
 public record ClusterView(
     ClusterInventory inventory,
@@ -39,7 +40,9 @@ public record ClusterView(
     List<String> gaps,
     List<String> refusals,
     List<ProxyView> proxies,
-    Map<String, MemberView> members) {
+    Map<String, MemberView> members,
+    List<ZoneView> zones,
+    List<String> zoneWarnings) {
   private static final int TIMEOUT_MS = 2000;
 
   /**
@@ -108,7 +111,14 @@ public record ClusterView(
                     one.address(),
                     askProxy(one, inventory.access(), hasMasters),
                     one.condition() == Condition.SILENT)),
-        MemberView.latest(words));
+        MemberView.latest(words),
+        latest.map(SentinelReport::zones).orElse(List.of()),
+        latest.map(SentinelReport::zoneWarnings).orElse(List.of()));
+  }
+
+  /** Returns the zone of the named process; empty if it has none. */
+  public Optional<ZoneView> zoneOf(String process) {
+    return zones.stream().filter(zone -> zone.processes().contains(process)).findFirst();
   }
 
   /** What the membership knows of a process. */

@@ -37,6 +37,8 @@ record SentinelReport(
     List<Reply> shards,
     List<Reply> processes,
     List<Reply> members,
+    List<ZoneView> zones,
+    List<String> zoneWarnings,
     Map<String, Reply> settings) {
   private static final int TIMEOUT_MS = 2000;
 
@@ -61,6 +63,8 @@ record SentinelReport(
           told.getOrDefault("shards", new Reply.Nil()).items(),
           told.getOrDefault("processes", new Reply.Nil()).items(),
           told.getOrDefault("members", new Reply.Nil()).items(),
+          told.getOrDefault("zones", new Reply.Nil()).items().stream().map(ZoneView::of).toList(),
+          told.getOrDefault("zone-warnings", new Reply.Nil()).items().stream().map(Reply::text).toList(),
           client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas").fields());
     } catch (IOException e) {
       return silent(sentinel, !ConnectionFailure.isSilence(e), String.valueOf(e.getMessage()));
@@ -69,7 +73,7 @@ record SentinelReport(
 
   private static SentinelReport silent(Address sentinel, boolean isThere, String refusal) {
     return new SentinelReport(
-        sentinel, isThere, refusal, 0, List.of(), List.of(), List.of(), Map.of());
+        sentinel, isThere, refusal, 0, List.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
   }
 
   boolean isReachable() {

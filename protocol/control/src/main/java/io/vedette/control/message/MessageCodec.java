@@ -157,7 +157,7 @@ public final class MessageCodec {
     out.writeLong(m.votedEpoch());
     writeDown(out, m.down());
     writeCapability(out);
-    out.writeString(m.zone());
+    m.zone().ifPresent(out::writeString);
   }
 
   /** Writes a flag for a capability that all supported releases have, and that some still check. */
@@ -215,7 +215,7 @@ public final class MessageCodec {
         votedFor,
         votedEpoch,
         down,
-        in.hasMore() ? in.readString() : "");
+        in.hasMore() ? Optional.of(in.readString()) : Optional.empty());
   }
 
   static void writeOptional(WireWriter out, Optional<Endpoint> endpoint) {

@@ -80,7 +80,7 @@ class MessageCodecTest {
         out.writeString(m.zone());
       }
       case HealthReport _ -> out.writeLong(0);
-      case DownVotes m -> out.writeString(m.zone());
+      case DownVotes m -> out.writeString(m.zone().orElseThrow());
       case Propose m -> TopologyCodec.writeZones(out, m.topology());
       case TopologyUpdate m -> TopologyCodec.writeZones(out, m.topology());
       default -> {}

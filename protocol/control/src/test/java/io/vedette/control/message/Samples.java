@@ -70,7 +70,7 @@ final class Samples {
             version(),
             random.nextBoolean() ? Optional.of(endpoint()) : Optional.empty(),
             number(),
-            List.of(new DownVote(text(), text(), number(), random.nextBoolean())), text()),
+            List.of(new DownVote(text(), text(), number(), random.nextBoolean())), Optional.of(text())),
         new RequestVote(from, number(), version(), List.of(text(), text())),
         new Vote(from, number(), random.nextBoolean(), number()),
         new Propose(from, topology(), List.of(text())),
