@@ -91,3 +91,25 @@ tests:
             exp_annotations:
               summary: 'p99 command latency on p is 460ms'
               description: 'A slow command blocks all other commands on its shard. Check the slow log on the dashboard of any process, then check for host or network overload.'
+  - interval: 1m
+    input_series:
+      - {series: 'vedette_zone_shards_at_risk{job="vedette", instance="s", availability_zone="a"}', values: '4x20'}
+      - {series: 'vedette_zone_shards_at_risk{job="vedette", instance="t", availability_zone="a"}', values: '4x20'}
+      - {series: 'vedette_zone_shards_at_risk{job="vedette", instance="s", availability_zone="b"}', values: '4x5 0x15'}
+      - {series: 'vedette_zone_quorum_at_risk{job="vedette", instance="s", availability_zone="a"}', values: '0x20'}
+      - {series: 'vedette_zone_quorum_at_risk{job="vedette", instance="s", availability_zone="b"}', values: '1x20'}
+    alert_rule_test:
+      - alertname: VedetteZoneHoldsData
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: vedette, availability_zone: a}
+            exp_annotations:
+              summary: The loss of zone a could lose data of 4 shards
+              description: 'Fewer than half of their copies run in other zones. Restore stopped nodes, or add nodes until three zones have some.'
+      - alertname: VedetteZoneHoldsQuorum
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: vedette, availability_zone: b}
+            exp_annotations:
+              summary: The loss of zone b would stop all writes
+              description: 'Too few sentinels run in other zones for a quorum. Restore stopped sentinels, or spread them over three zones.'

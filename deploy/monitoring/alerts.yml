@@ -82,6 +82,20 @@ groups:
         annotations:
           summary: 'Writes on {{ $labels.instance }} waited for the disk'
           description: 'An fsync took longer than two seconds.'
+      - alert: VedetteZoneHoldsData
+        expr: max by (job, availability_zone) (vedette_zone_shards_at_risk) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The loss of zone {{ $labels.availability_zone }} could lose data of {{ $value }} shards'
+          description: 'Fewer than half of their copies run in other zones. Restore stopped nodes, or add nodes until three zones have some.'
+      - alert: VedetteZoneHoldsQuorum
+        expr: max by (job, availability_zone) (vedette_zone_quorum_at_risk) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The loss of zone {{ $labels.availability_zone }} would stop all writes'
+          description: 'Too few sentinels run in other zones for a quorum. Restore stopped sentinels, or spread them over three zones.'
       - alert: VedetteMastersChange
         expr: sum(increase(vedette_sentinel_failovers_led_total[10m])) > 3
         labels: {severity: warning}

@@ -39,6 +39,11 @@ service:
   port: 6379
   annotations: {}
 
+zones:
+  # Spread the pods over the zones, and set availability-zone from each pod's topology.kubernetes.io/zone label.
+  # Kubernetes 1.35 and later copy that label from the pod's Kubernetes node.
+  enabled: false
+
 # How long a new pod must be ready before a rollout replaces the next one. Covers the DNS caches of clients.
 minReadySeconds: 30
 

@@ -12,6 +12,7 @@ The StatefulSet and disruption budget of one role. Takes a dictionary with:
 {{- $selector := printf "%s\napp.kubernetes.io/component: %s" (include "vedette.selector" .root) .role }}
 {{- $config := include (printf "vedette.%s.conf" .role) .root }}
 {{- $scheme := ternary "HTTPS" "HTTP" $values.tls.enabled }}
+{{- $hasZones := ($values.zones | default dict).enabled }}
 {{- $isPersistent := or (eq .role "sentinel") $own.persistence.enabled -}}
 apiVersion: v1
 kind: ConfigMap
@@ -71,6 +72,14 @@ spec:
           preferredDuringSchedulingIgnoredDuringExecution:
             {{- list (dict "weight" 100 "podAffinityTerm" $term) | toYaml | nindent 12 }}
       {{- end }}
+      {{- if $hasZones }}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector:
+            matchLabels: {{- $selector | nindent 14 }}
+      {{- end }}
       {{- range $field := list "nodeSelector" "tolerations" "priorityClassName" }}
       {{- with get $own $field }}
       {{ $field }}: {{ toJson . }}
@@ -98,7 +107,15 @@ spec:
             - $(POD)
             - --{{ .announce }}
             - $(POD).{{ $name }}.{{ .root.Release.Namespace }}.svc
+            {{- if $hasZones }}
+            - --availability-zone
+            - $(ZONE)
+            {{- end }}
           env:
+            {{- if $hasZones }}
+            - name: ZONE
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+            {{- end }}
             - name: POD
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: VEDETTE_CONTROL_SECRET

@@ -48,6 +48,8 @@
 {{- fail (printf "%s.config.%s is managed by the chart and cannot be changed" $role $directive) }}
 {{- else if eq $directive "tls-auth-clients" }}
 {{- fail (printf "%s.config.tls-auth-clients cannot be changed, because the kubelet's probes have no client certificate" $role) }}
+{{- else if and (eq $directive "availability-zone") ($.Values.zones | default dict).enabled }}
+{{- fail (printf "%s.config.availability-zone conflicts with zones.enabled" $role) }}
 {{- else if eq $directive "database" }}
 {{- fail (printf "%s.config.database cannot be changed: the chart's database is always named vedette" $role) }}
 {{- end }}

@@ -12,6 +12,7 @@ import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyInfo;
 import io.vedette.cluster.view.ShardView;
 import io.vedette.drill.fault.FaultInjector;
+import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.load.ClientRoute;
 import io.vedette.drill.load.ConfirmationMode;
 import io.vedette.drill.load.LoadClient;
@@ -26,12 +27,14 @@ import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,8 +50,6 @@ public final class Drill {
 
   /** They never hear of another master: what the old one says to them still counts. */
   private static final int STAYING_CLIENTS = 2;
-
-  private static final int ALL_CLIENTS = PROXY_CLIENTS + SENTINEL_CLIENTS + STAYING_CLIENTS;
 
   /** A cluster may just have had another drill. */
   private static final Duration READY_TIMEOUT = Duration.ofSeconds(10);
@@ -196,21 +197,25 @@ public final class Drill {
             before.shards().stream()
                 .map(shard -> isForProxies ? lastSlots(shard) : shard.slots())
                 .toList());
-    WriteLog viaProxy = WriteLog.ofClients("via the proxy", PROXY_CLIENTS);
+    List<List<Integer>> proxyShards = shardsOfProxyClients(before);
+    long intervalNanos =
+        1_000_000_000L * (proxyShards.size() + SENTINEL_CLIENTS + STAYING_CLIENTS) / options.ratePerSecond();
+    WriteLog viaProxy = WriteLog.ofClients("via the proxy", proxyShards.size());
     WriteLog viaSentinels =
         WriteLog.ofClients("via sentinels", isForProxies ? 0 : SENTINEL_CLIENTS);
     List<LoadClient> proxyClients =
-        clients(viaProxy, ClientRoute.fixed(proxy), access, keys, allShards(before));
+        clients(viaProxy, ClientRoute.fixed(proxy), access, keys, proxyShards::get, intervalNanos);
     List<LoadClient> sentinelClients =
         clients(
             viaSentinels,
             ClientRoute.sentinels(roster.sentinels(), access, shardName),
             access,
             keys,
-            List.of(options.shard()));
+            _ -> List.of(options.shard()),
+            intervalNanos);
     WriteLog atOldMaster =
         WriteLog.ofClients("at the old master", isForProxies ? 0 : STAYING_CLIENTS);
-    List<PinnedClient> stayingClients = staying(atOldMaster, oldMaster, access, keys);
+    List<PinnedClient> stayingClients = staying(atOldMaster, oldMaster, access, keys, intervalNanos);
     List<Consumer<SentinelEventRecorder.Event>> reconnecting =
         List.of(
             event -> {
@@ -321,7 +326,8 @@ public final class Drill {
       ClientRoute route,
       ClientAccess access,
       ShardKeys keys,
-      List<Integer> shards) {
+      IntFunction<List<Integer>> shardsOfClient,
+      long intervalNanos) {
     List<LoadClient> clients = new ArrayList<>();
     for (WriteLog.Page page : ledger.pages()) {
       String name = run + "." + ledger.initial() + clients.size();
@@ -329,14 +335,15 @@ public final class Drill {
           options.databaseConfirms()
               ? ConfirmationMode.BY_DATABASE
               : clients.size() % 2 == 1 ? ConfirmationMode.BY_WAIT : ConfirmationMode.NOT;
+      List<Integer> shards = shardsOfClient.apply(clients.size());
       clients.add(
-          new LoadClient(name, route, access, shards, keys, intervalNanos(), confirming, page));
+          new LoadClient(name, route, access, shards, keys, intervalNanos, confirming, page));
     }
     return clients;
   }
 
   private List<PinnedClient> staying(
-      WriteLog ledger, Address server, ClientAccess access, ShardKeys keys) {
+      WriteLog ledger, Address server, ClientAccess access, ShardKeys keys, long intervalNanos) {
     boolean mayRead = options.databaseConfirms() && options.fault().showsInClocks();
     List<String> shared = RegisterWorkload.keys(keys, options.shard(), run);
     List<PinnedClient> clients = new ArrayList<>();
@@ -351,15 +358,20 @@ public final class Drill {
               keys,
               mayRead && clients.size() % 2 == 1 ? shared : List.of(),
               options.databaseConfirms(),
-              intervalNanos(),
+              intervalNanos,
               page));
     }
     return clients;
   }
 
-  /** From one command of a client to its next. */
-  private long intervalNanos() {
-    return 1_000_000_000L * ALL_CLIENTS / options.ratePerSecond();
+  /**
+   * Returns the shards that each proxy client writes to. A zone loss stalls many shards, so each
+   * gets two clients of its own, which no other shard can delay.
+   */
+  private List<List<Integer>> shardsOfProxyClients(ClusterView view) {
+    return options.fault() == MasterFault.LOSE_ZONE
+        ? IntStream.range(0, 2 * view.shards().size()).mapToObj(i -> List.of(i / 2)).toList()
+        : Collections.nCopies(PROXY_CLIENTS, allShards(view));
   }
 
   /** Every shard, and the one that is hit in every other place, so that its silence is seen. */

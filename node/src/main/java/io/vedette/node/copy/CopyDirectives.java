@@ -50,11 +50,7 @@ public final class CopyDirectives {
     for (Directive<?> directive : ClusterDirectives.dependent()) {
       all.add(isNode ? directive : directive.noOp("a standalone server has no cluster clients"));
     }
-    Directive<String> zone = ControlDirectives.ZONE;
-    all.add(
-        isNode
-            ? zone
-            : Directive.text(zone.name(), "").noOp("a standalone server is not a cluster member"));
+    all.add(ControlDirectives.ZONE);
     all.addAll(more);
     return Directives.of(all).alsoNamed(NewerDirectives.NAMES);
   }

@@ -91,6 +91,7 @@ final class ProxyInfo {
         fields.put("hz", 10);
         fields.put("configured_hz", 10);
         fields.put("io_threads_active", 0);
+        fields.put("availability_zone", config.zone());
       }
       case "clients" -> {
         fields.put("connected_clients", processInfo.clients().count());

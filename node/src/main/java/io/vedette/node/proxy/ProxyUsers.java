@@ -29,6 +29,7 @@ final class ProxyUsers {
   private final Authenticator authenticator;
   private final AccessGuard access;
   private final UserReplication shared;
+  private final String zone;
   private BiConsumer<String, String> outlet = (name, rules) -> {};
 
   /** Knows the cluster's other processes, and of users the one called {@code default}. */
@@ -36,6 +37,7 @@ final class ProxyUsers {
     this.authenticator = new Authenticator(users, clients.authRateLimiter());
     authenticator.password(config.requirePass());
     authenticator.admitMembers(config.members());
+    this.zone = config.zone();
     this.access = new AccessGuard(clients.denialLog(), core::nowMs, () -> core.wallMicros() / 1000);
     this.shared = new UserReplication(users, (name, rules) -> outlet.accept(name, rules));
   }
@@ -47,7 +49,7 @@ final class ProxyUsers {
 
   /** Answers AUTH and HELLO. */
   Login login() {
-    return new Login(authenticator, access, () -> "standalone", () -> "master");
+    return new Login(authenticator, access, () -> "standalone", () -> "master", zone);
   }
 
   /** Answers ACL. */

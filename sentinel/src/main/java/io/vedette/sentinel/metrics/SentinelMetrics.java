@@ -36,6 +36,9 @@ public final class SentinelMetrics {
 
   private static final String DOWN = "s_down";
 
+  /** Keeps the zone metrics present, as zeros, in a cluster without zones. */
+  private static final ZoneReport.Zone NO_ZONE = new ZoneReport.Zone("", List.of(), List.of(), false);
+
   private final MetricSet out = new MetricSet();
 
   private SentinelMetrics() {}
@@ -78,7 +81,8 @@ public final class SentinelMetrics {
         "1 if the sentinel can persist votes, 0 if its disk is stalled",
         views.diskStall().isEmpty() ? 1 : 0);
     views.topology().shards().forEach(shard -> collect(views, shard));
-    views.zones().zones().forEach(this::collect);
+    List<ZoneReport.Zone> zones = views.zones().zones();
+    (zones.isEmpty() ? List.of(NO_ZONE) : zones).forEach(this::collect);
     for (ProcessView process : views.processes()) {
       out.gauge(
           "vedette_process_up",

@@ -376,7 +376,7 @@ public final class CoreViews implements SentinelViews {
     return ZoneReport.of(
         topology(),
         processes(),
-        (shard, copy) -> look(shard, copy.node()).isDown(),
+        (shard, copy) -> look(shard, copy.node()).down(),
         Math.max(config.quorum(), config.majority()));
   }
 

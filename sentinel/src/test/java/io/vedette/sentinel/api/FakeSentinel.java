@@ -16,6 +16,7 @@ import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.sentinel.view.ViewSnapshot;
+import io.vedette.sentinel.view.ZoneReport;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -215,7 +216,13 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   public List<ProcessView> processes() {
     return List.of(
         new ProcessView(
-            Role.NODE, "node-1", 42, CONTROL, master, true, "", Optional.of(members().getFirst())));
+            Role.NODE, "node-1", 42, CONTROL, master, true, "", Optional.of(members().getFirst()), "a"));
+  }
+
+  @Override
+  public ZoneReport zones() {
+    return new ZoneReport(
+        List.of(new ZoneReport.Zone("a", List.of("node-1"), List.of("shard-0"), false)), List.of());
   }
 
   @Override

@@ -166,6 +166,8 @@ class SentinelApiTest {
         .contains("\"alive\", :1, \"silent-ms\", :4000, \"release\", \"1.2\"")
         .containsPattern(
             "\"membership\", \"unreachable\", \"membership-ms\", :[0-9]+, \"zone\", \"a\"]")
+        .contains("\"shards-at-risk\", [\"shard-0\"], \"quorum-at-risk\", :0")
+        .contains("\"zone-warnings\", [\"the loss of zone a could lose data")
         .contains("\"members\", [[\"roles\", [\"node\"], \"name\", \"node-1\"");
   }
 

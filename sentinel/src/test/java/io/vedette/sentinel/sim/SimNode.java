@@ -39,6 +39,7 @@ final class SimNode extends Process {
   final Map<String, SimCopy.Files> disk = new HashMap<>();
   Topology known = Topology.none();
   long incarnation;
+  String zone = "";
 
   /** Whether about half of its processes do not understand heartbeats. */
   boolean mixesReleases;
@@ -142,7 +143,7 @@ final class SimNode extends Process {
                 portBase,
                 1,
                 known.version())
-            .withCapacity(cluster.roomBytes);
+            .withCapacity(cluster.roomBytes).withZone(zone);
     return announce;
   }
 

@@ -4,6 +4,7 @@ import io.vedette.cli.hosts.HostPlan;
 import io.vedette.cli.hosts.HostWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,6 +31,13 @@ final class InitCommand implements Callable<Integer> {
           "Names or addresses that the hosts use to reach each other. Failover requires at"
               + " least three hosts.")
   private List<String> hosts;
+
+  @Option(
+      names = "--zones",
+      split = ",",
+      paramLabel = "ZONE",
+      description = "Availability zone of each host, in the order of --hosts (default: none).")
+  private List<String> zones = new ArrayList<>();
 
   @Option(
       names = "--shards",
@@ -68,7 +76,7 @@ final class InitCommand implements Callable<Integer> {
     byte[] password = new byte[PASSWORD_BYTES];
     new SecureRandom().nextBytes(password);
     HostPlan plan =
-        new HostPlan(hosts, shards, tls, HexFormat.of().formatHex(password), installed, data);
+        new HostPlan(hosts, shards, tls, HexFormat.of().formatHex(password), installed, data, zones);
     System.out.print(new HostWriter(dir).write(plan));
     System.out.println("written to " + dir);
     return 0;

@@ -53,6 +53,13 @@ final class JoinCommand implements Callable<Integer> {
   private String host;
 
   @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      defaultValue = "",
+      description = "Availability zone of this machine; required if the cluster uses zones.")
+  private String zone;
+
+  @Option(
       names = "--database",
       paramLabel = "NAME",
       defaultValue = "vedette",
@@ -77,8 +84,8 @@ final class JoinCommand implements Callable<Integer> {
   }
 
   private int joinHere() {
-    if (host != null || noStart || noWait) {
-      throw new ClusterException("--host, --no-start and --no-wait require a MEMBER argument");
+    if (host != null || !zone.isEmpty() || noStart || noWait) {
+      throw new ClusterException("--host, --zone, --no-start and --no-wait require a MEMBER argument");
     }
     ClusterStateFile state =
         ClusterDirectory.cluster(dir).addNode(Timeout.whileProgressing(), JoinCommand::tell);
@@ -89,7 +96,7 @@ final class JoinCommand implements Callable<Integer> {
 
   private int joinHost(Path directory) {
     HostJoin join = new HostJoin(directory, database);
-    Joined joined = join.write(member, Optional.ofNullable(host));
+    Joined joined = join.write(member, Optional.ofNullable(host), zone);
     String names = String.join(" and ", joined.names());
     System.out.println("configured host " + joined.host() + " with " + names + " in " + directory);
     if (noStart) {

@@ -63,6 +63,11 @@ public final class LocalClusterCommands {
     @Option(names = "--sentinels", description = "Number of sentinels (default: 3).")
     private Integer sentinels;
 
+    @Option(
+        names = "--zones",
+        description = "Number of availability zones to assign the processes to (default: none).")
+    private Integer zones;
+
     @Option(names = "--port", description = "Proxy port (default: 6379, or the next free port).")
     private Integer port;
 
@@ -108,7 +113,7 @@ public final class LocalClusterCommands {
 
     private int revive(LocalCluster cluster) {
       System.out.println("a cluster is already running in " + cluster.dir() + ":");
-      if (Stream.of(nodes, shards, replicas, sentinels, port).anyMatch(Objects::nonNull)
+      if (Stream.of(nodes, shards, replicas, sentinels, zones, port).anyMatch(Objects::nonNull)
           || !settings.isEmpty()) {
         tell("ignoring the cluster options; to change them, run 'vedette down' first");
       }
@@ -165,7 +170,8 @@ public final class LocalClusterCommands {
           or(sentinels, shape.map(Shape::sentinels), usual.sentinels()),
           or(port, former.flatMap(PreviousCluster::proxyPort), usual.port()),
           port != null,
-          settings.stream().map(Setting::parse).toList());
+          settings.stream().map(Setting::parse).toList(),
+          or(zones, former.map(PreviousCluster::zones), usual.zones()));
     }
 
     private static int or(Integer said, Optional<Integer> former, int usual) {

@@ -62,8 +62,9 @@ public final class HostJoin {
    * @param member HOST, or HOST:PORT of its control port
    * @param said by which the others reach this machine; empty: the address from which it reaches
    *     them
+   * @param zone this machine's availability zone; empty for none
    */
-  public Joined write(String member, Optional<String> said) {
+  public Joined write(String member, Optional<String> said, String zone) {
     try {
       for (String role : ROLES) {
         requireUnused(file(role), Launcher.checkout().resolve(EXAMPLES));
@@ -78,7 +79,7 @@ public final class HostJoin {
       List<Endpoint> sentinels = new SentinelDiscovery(inquiry, Optional.empty()).find(members);
       List<ProcessDescriptor> processes =
           ProcessDescriptor.parse(first(inquiry, sentinels, ProcessDescriptor.SUBJECT));
-      return write(inquiry, host, processes);
+      return write(inquiry, host, zone, processes);
     } catch (ConfigException | IOException e) {
       throw new ClusterException(e.getMessage(), e);
     }
@@ -115,7 +116,7 @@ public final class HostJoin {
     }
   }
 
-  private Joined write(JoinQuery inquiry, String host, List<ProcessDescriptor> processes)
+  private Joined write(JoinQuery inquiry, String host, String zone, List<ProcessDescriptor> processes)
       throws IOException {
     int number = freeNumber(processes);
     List<String> names = new ArrayList<>();
@@ -137,7 +138,7 @@ public final class HostJoin {
                   SharedConfiguration.parse(first(inquiry, alike, SharedConfiguration.SUBJECT)),
                   host,
                   directory,
-                  name)
+                  name, zone)
               .lines());
     }
     if (Files.exists(directory.resolve(KEY)) && !Files.exists(directory.resolve(CLOSED))) {

@@ -29,12 +29,18 @@ final class HostOverview {
             plan.mayOneFail()
                 ? "The cluster tolerates the failure of one host at a time."
                 : "The cluster cannot tolerate a host failure; that requires three hosts."));
+    if (!plan.zones().isEmpty()) {
+      out.append(
+          plan.mayZoneFail()
+              ? "It also tolerates the loss of one zone.\n"
+              : "It cannot tolerate the loss of a zone; that requires three zones.\n");
+    }
     if (plan.sentinels() < hosts) {
       out.append(
           String.format(
               Locale.ROOT,
               "Sentinels run on %s (an odd number, because decisions need a majority).%n",
-              String.join(", ", plan.hosts().subList(0, plan.sentinels()))));
+              String.join(", ", plan.sentinelHosts())));
     }
     if (plan.idleNodes() > 0) {
       out.append(

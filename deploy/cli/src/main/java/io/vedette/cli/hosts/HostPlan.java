@@ -2,10 +2,13 @@ package io.vedette.cli.hosts;
 
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
+import io.vedette.control.wire.ControlDirectives;
+import io.vedette.protocol.topology.Zones;
 import io.vedette.runtime.config.ConfigTokenizer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -18,9 +21,10 @@ import java.util.stream.Collectors;
  * @param installed path of the configuration directory on each host; {@code {host}} is replaced by
  *     the host name
  * @param data path of the data directory, with the same placeholder
+ * @param zones the availability zone of each host, in the same order; empty for none
  */
 public record HostPlan(
-    List<String> hosts, int shards, boolean tls, String password, String installed, String data) {
+    List<String> hosts, int shards, boolean tls, String password, String installed, String data, List<String> zones) {
   static final int PROXY_PORT = 6379;
   static final int COPY_PORT = 7000;
   static final int SENTINEL_PORT = 26379;
@@ -41,11 +45,40 @@ public record HostPlan(
     if (shards < 1 || shards > MAX_SHARDS) {
       throw new ClusterException("--shards must be 1 to " + MAX_SHARDS + ", not " + shards);
     }
+    zones = List.copyOf(zones);
+    if (!zones.isEmpty() && (zones.size() != hosts.size() || zones.contains(""))) {
+      throw new ClusterException(
+          "--zones must name one zone for each of the " + hosts.size() + " hosts, in the order of --hosts");
+    }
   }
 
-  /** An odd number: one more would let no further host fail. */
+  private String zoneOf(String host) {
+    return zones.isEmpty() ? "" : zones.get(hosts.indexOf(host));
+  }
+
+  /**
+   * Returns the hosts that run a sentinel, in alternating zones. Their number is odd, because one
+   * more would tolerate no further failure. Three replace five if only three survive a zone loss.
+   */
+  List<String> sentinelHosts() {
+    List<String> ordered = Zones.interleave(hosts, this::zoneOf);
+    List<String> most = ordered.subList(0, Math.min(MAX_SENTINELS, (hosts.size() - 1) / 2 * 2 + 1));
+    List<String> three = most.subList(0, Math.min(3, most.size()));
+    return hasZoneMajority(most) && !hasZoneMajority(three) ? three : most;
+  }
+
+  private boolean hasZoneMajority(List<String> group) {
+    List<String> used = group.stream().map(this::zoneOf).toList();
+    return used.stream().anyMatch(zone -> 2 * Collections.frequency(used, zone) > used.size());
+  }
+
+  /** Returns whether the data and the sentinel quorum survive the loss of any one zone. */
+  boolean mayZoneFail() {
+    return !hasZoneMajority(sentinelHosts());
+  }
+
   int sentinels() {
-    return Math.min(MAX_SENTINELS, (hosts.size() - 1) / 2 * 2 + 1);
+    return sentinelHosts().size();
   }
 
   int replicas() {
@@ -59,11 +92,12 @@ public record HostPlan(
 
   /** How many nodes have no copy, since there are fewer copies than nodes. */
   int idleNodes() {
-    return Math.max(0, hosts.size() - shards - replicas());
+    int holders = zones.isEmpty() ? shards + replicas() : shards * (replicas() + 1);
+    return Math.max(0, hosts.size() - holders);
   }
 
   boolean hasSentinel(String host) {
-    return hosts.indexOf(host) < sentinels();
+    return sentinelHosts().contains(host);
   }
 
   private int number(String host) {
@@ -124,6 +158,9 @@ public record HostPlan(
   private List<String> common(String role, String host, String announce, int port, int httpPort) {
     List<String> lines = new ArrayList<>();
     lines.add("name " + role + "-" + number(host));
+    if (!zones.isEmpty()) {
+      lines.add(zoneLine(zoneOf(host)));
+    }
     if (HostNames.isAddress(host)) {
       String own = host.indexOf(':') < 0 ? "127.0.0.1" : "::1";
       lines.add("bind " + host + (host.equals(own) ? "" : " " + own));
@@ -158,15 +195,22 @@ public record HostPlan(
   }
 
   private String sentinelAddresses() {
-    return hosts.stream()
-        .limit(sentinels())
+    return sentinelHosts().stream()
         .map(host -> new Address(host, SENTINEL_PORT + CONTROL).toString())
         .collect(Collectors.joining(" "));
   }
 
-  /** Configurations are read one char a byte. */
+  static String zoneLine(String zone) {
+    return ControlDirectives.ZONE.name() + " " + quoted(zone);
+  }
+
   private static String quoted(Path path) {
-    byte[] bytes = path.toString().getBytes(StandardCharsets.UTF_8);
+    return quoted(path.toString());
+  }
+
+  /** Configuration files are read as one character per byte. */
+  private static String quoted(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return ConfigTokenizer.quoteIfNeeded(new String(bytes, StandardCharsets.ISO_8859_1));
   }
 }

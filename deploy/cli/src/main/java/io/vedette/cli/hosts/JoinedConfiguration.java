@@ -1,5 +1,6 @@
 package io.vedette.cli.hosts;
 
+import io.vedette.cluster.ClusterException;
 import io.vedette.control.SharedConfiguration;
 import io.vedette.runtime.config.ConfigTokenizer;
 import java.nio.file.Path;
@@ -15,8 +16,9 @@ import java.util.Locale;
  * @param host the name or address at which other hosts reach the new one
  * @param directory the new host's configuration directory
  * @param name name of the new process
+ * @param zone the availability zone of the new host; empty for none
  */
-record JoinedConfiguration(SharedConfiguration theirs, String host, Path directory, String name) {
+record JoinedConfiguration(SharedConfiguration theirs, String host, Path directory, String name, String zone) {
   private static final String ANYWHERE = "bind * -::*";
 
   /** Directives that only the operator can adapt to the new host. They are commented out. */
@@ -34,12 +36,21 @@ record JoinedConfiguration(SharedConfiguration theirs, String host, Path directo
           lines.add("announce-host " + host);
           isAnnounced = true;
         }
+        case "availability-zone" -> {
+          if (zone.isEmpty() && !words.getLast().isEmpty()) {
+            throw new ClusterException(
+                "the cluster uses availability zones; name this host's zone with --zone");
+          }
+        }
         case "bind" -> lines.add(bind(words));
         default -> lines.add(directive.startsWith(EXTERNAL_ADDRESS) ? "# " + line : moved(line));
       }
     }
     if (!isAnnounced) {
       lines.add("announce-host " + host);
+    }
+    if (!zone.isEmpty()) {
+      lines.add(HostPlan.zoneLine(zone));
     }
     return lines;
   }

@@ -19,7 +19,26 @@ class HostPlanTest {
   @TempDir private Path directory;
 
   private static HostPlan plan(boolean tls, String... hosts) {
-    return new HostPlan(List.of(hosts), 1, tls, "pass", INSTALLED, DATA);
+    return new HostPlan(List.of(hosts), 1, tls, "pass", INSTALLED, DATA, List.of());
+  }
+
+  private static HostPlan inZones(String... zones) {
+    List<String> hosts = List.of("h1", "h2", "h3", "h4", "h5");
+    return new HostPlan(hosts, 1, false, "pass", INSTALLED, DATA, List.of(zones));
+  }
+
+  @Test
+  void noZoneGetsAMajorityOfTheSentinels() {
+    HostPlan uneven = inZones("a", "a", "a", "b", "c");
+    assertThat(uneven.sentinelHosts()).containsExactly("h1", "h4", "h5");
+    assertThat(uneven.sentinel("h4"))
+        .contains("availability-zone b", "quorum 2", "sentinels h1:36379 h4:36379 h5:36379");
+    assertThat(uneven.node("h2")).contains("availability-zone a");
+    assertThat(uneven.proxy("h5")).contains("availability-zone c");
+    assertThat(inZones("a", "a", "b", "b", "c").sentinels()).isEqualTo(5);
+    assertThat(HostOverview.of(uneven)).contains("also tolerates the loss of one zone");
+    assertThat(HostOverview.of(inZones("a", "a", "b", "b", "b"))).contains("requires three zones");
+    assertThatThrownBy(() -> inZones("a", "b", "c")).hasMessageContaining("each of the 5 hosts");
   }
 
   @Test
@@ -59,7 +78,7 @@ class HostPlanTest {
     assertRefused("not a valid", "db 1");
     assertRefused("cannot reach", "localhost", "db2");
     assertRefused("cannot reach", "127.0.0.1", "db2");
-    assertThatThrownBy(() -> new HostPlan(List.of("a"), 0, false, "", INSTALLED, DATA))
+    assertThatThrownBy(() -> new HostPlan(List.of("a"), 0, false, "", INSTALLED, DATA, List.of()))
         .hasMessageContaining("--shards");
   }
 

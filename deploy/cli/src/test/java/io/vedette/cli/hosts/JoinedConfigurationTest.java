@@ -1,6 +1,7 @@
 package io.vedette.cli.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.control.ProcessDescriptor;
 import io.vedette.control.SharedConfiguration;
@@ -15,7 +16,15 @@ class JoinedConfigurationTest {
   private static List<String> joined(String host, String theirHost, String... lines) {
     SharedConfiguration theirs =
         new SharedConfiguration(theirHost, Path.of("/srv/db"), List.of(lines));
-    return new JoinedConfiguration(theirs, host, DIRECTORY, "node-4").lines();
+    return new JoinedConfiguration(theirs, host, DIRECTORY, "node-4", "").lines();
+  }
+
+  @Test
+  void theOtherHostsZoneIsNotCopied() {
+    SharedConfiguration theirs = new SharedConfiguration("10.0.0.1", DIRECTORY, List.of("availability-zone a"));
+    assertThat(new JoinedConfiguration(theirs, "10.0.0.4", DIRECTORY, "node-4", "rack 2").lines())
+        .containsExactly("availability-zone \"rack 2\"");
+    assertThatThrownBy(() -> joined("10.0.0.4", "10.0.0.1", "availability-zone a")).hasMessageContaining("--zone");
   }
 
   @Test

@@ -115,6 +115,9 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     lines.add("http-port " + member.httpPort());
     lines.add("control-secret-file " + quoted(dir.resolve(SECRET_FILE).toString()));
     lines.add("sentinels " + sentinelControlAddresses());
+    if (options.zones() > 0) {
+      lines.add(LocalZones.line(member, options.zones()));
+    }
     switch (member.role()) {
       case NODE -> {
         lines.add("dir " + quoted(member.dataDir(dir).toString()));

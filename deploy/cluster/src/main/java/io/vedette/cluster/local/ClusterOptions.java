@@ -2,6 +2,7 @@ package io.vedette.cluster.local;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
+import io.vedette.control.wire.ControlDirectives;
 import io.vedette.http.WebDirectives;
 import io.vedette.transport.CpuList;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.Set;
  * @param port the proxy's port
  * @param portFixed whether exactly that port is required; otherwise a free port may replace it
  * @param settings directives in addition to those that the layout sets
+ * @param zones the number of availability zones that the processes are assigned to; 0 for none
  */
 public record ClusterOptions(
     int nodes,
@@ -25,7 +27,8 @@ public record ClusterOptions(
     int sentinels,
     int port,
     boolean portFixed,
-    List<Setting> settings) {
+    List<Setting> settings,
+    int zones) {
   private static final int MAX_NODES = 64;
   private static final int MAX_SHARDS = 256;
   private static final int MAX_SENTINELS = 15;
@@ -116,6 +119,10 @@ public record ClusterOptions(
     require(
         between(sentinels, 1, MAX_SENTINELS),
         "--sentinels must be 1 to " + MAX_SENTINELS + ", not " + sentinels);
+    require(between(zones, 0, MAX_NODES), "--zones must be 0 to " + MAX_NODES + ", not " + zones);
+    require(
+        zones == 0 || settings.stream().noneMatch(it -> it.directive().equals(ControlDirectives.ZONE.name())),
+        "--set availability-zone conflicts with --zones; add --zones 0");
     require(between(port, 1, 65535), "--port must be 1 to 65535, not " + port);
     if (settings.contains(CLOSED)) {
       List<String> said = settings.stream().map(Setting::directive).toList();
@@ -129,6 +136,11 @@ public record ClusterOptions(
           setting.equals(CLOSED) || !LAID_OUT.contains(setting.directive()),
           "--set " + setting.directive() + " is not allowed: 'up' manages this directive");
     }
+  }
+
+  /** Creates the options of a cluster without zones. */
+  public ClusterOptions(int nodes, int shards, int replicas, int sentinels, int port, boolean portFixed, List<Setting> settings) {
+    this(nodes, shards, replicas, sentinels, port, portFixed, settings, 0);
   }
 
   /**
@@ -146,7 +158,7 @@ public record ClusterOptions(
     }
     List<Setting> all = new ArrayList<>(settings);
     all.add(setting);
-    return new ClusterOptions(nodes, shards, replicas, sentinels, port, portFixed, all);
+    return new ClusterOptions(nodes, shards, replicas, sentinels, port, portFixed, all, zones);
   }
 
   /** Whether all connections are to be encrypted. */

@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Adds the configuration for one more node to a local cluster: a copy of the last node's, with its
- * own name and ports. Also updates the node count in the sentinels' files, which the next {@code
+ * own name, ports and zone. Also updates the node count in the sentinels' files, which the next {@code
  * up} reads.
  */
 record NodeAddition(Path dir, ClusterStateFile state) {
@@ -34,6 +34,7 @@ record NodeAddition(Path dir, ClusterStateFile state) {
             ports.block(1),
             ports.block(1));
     Files.createDirectories(added.dataDir(dir));
+    int zones = PreviousCluster.in(dir).map(PreviousCluster::zones).orElse(0);
     List<String> lines = new ArrayList<>();
     for (String line : Files.readAllLines(last.configFile(dir))) {
       lines.add(
@@ -43,6 +44,7 @@ record NodeAddition(Path dir, ClusterStateFile state) {
             case "control-port" -> "control-port " + added.controlPort();
             case "http-port" -> "http-port " + added.httpPort();
             case "dir" -> line.replace(last.dataDir(dir).toString(), added.dataDir(dir).toString());
+            case "availability-zone" -> zones == 0 ? line : LocalZones.line(added, zones);
             default -> line;
           });
     }

@@ -24,7 +24,9 @@ public enum ChaosFault {
   /** One more shard, then the original number again. */
   RESHARD,
   /** SIGKILL for all nodes at once, then a restart. */
-  KILL_ALL_NODES;
+  KILL_ALL_NODES,
+  /** SIGSTOP for the nodes and sentinels in a master's zone, then SIGKILL and a restart. */
+  LOSE_ZONE;
 
   /** The name on the command line. */
   public String id() {

@@ -35,9 +35,10 @@ public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalClust
    *
    * @param isDurable whether the drill's writes are confirmed on disk
    * @param allowsDrills whether the nodes have {@code enable-drills yes}
+   * @param hasZones whether the cluster has zones and tolerates the loss of each
    */
   public record Abilities(
-      boolean isLocal, boolean hasReplicas, boolean isDurable, boolean allowsDrills) {
+      boolean isLocal, boolean hasReplicas, boolean isDurable, boolean allowsDrills, boolean hasZones) {
     /** Why the fault is impossible or would lose data by design; empty if it can be injected. */
     public Optional<String> obstacle(ChaosFault fault) {
       Optional<String> remote =
@@ -49,6 +50,7 @@ public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalClust
                     unless(hasReplicas || isDurable, "needs replicas or --confirm majority-disk"));
         case KILL_ALL_NODES ->
             remote.or(() -> unless(isDurable, "needs appendonly yes and --confirm majority-disk"));
+        case LOSE_ZONE -> remote.or(() -> unless(hasZones, "needs three zones ('vedette up --zones 3')"));
         case PAUSE_PROXY, KILL_PROXY -> remote;
         case PAUSE_NODE -> unless(isLocal || allowsDrills, "needs enable-drills yes on the nodes");
         case HANDOVER -> unless(hasReplicas, "needs replicas");
@@ -106,6 +108,7 @@ public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalClust
               ? signal(List.of(nodeAt(master)), false)
               : new FaultRequest(MasterFault.PAUSE_MASTER, master, members.access(), holdMs);
       case KILL_ALL_NODES -> signal(processes(ProcessRole.NODE), true);
+      case LOSE_ZONE -> ZoneFault.of(local.orElseThrow(), view, master);
       case KILL_PROXY -> signal(processes(ProcessRole.PROXY), true);
       case PAUSE_PROXY -> signal(processes(ProcessRole.PROXY), false);
       case HANDOVER -> new HandoverFault(members, shard.name());

@@ -45,6 +45,13 @@ public interface FaultInjector {
     return (fault, roster, target, lengthMs) -> of(fault, local, roster, target, lengthMs);
   }
 
+  private static LocalCluster requireLocal(MasterFault fault, Optional<LocalCluster> local) {
+    return local.orElseThrow(
+        () ->
+            new ClusterException(
+                "the '" + fault.command() + "' drill starts processes, so it needs a local cluster started by 'vedette up'"));
+  }
+
   private static FaultInjector of(
       MasterFault fault,
       Optional<LocalCluster> local,
@@ -60,12 +67,10 @@ public interface FaultInjector {
       return new LeaveFault(local, roster, node);
     }
     if (fault == MasterFault.JOIN) {
-      return new JoinFault(
-          local.orElseThrow(
-              () ->
-                  new ClusterException(
-                      "the 'join' drill starts a node, so it needs a local cluster started"
-                          + " by 'vedette up'")));
+      return new JoinFault(requireLocal(fault, local));
+    }
+    if (fault == MasterFault.LOSE_ZONE) {
+      return ZoneFault.of(requireLocal(fault, local), ClusterView.look(roster), target.master().address());
     }
     if (fault == MasterFault.RESHARD) {
       return new ReshardFault(new ReshardClient(roster, line -> {}), roster);

@@ -116,6 +116,19 @@ public record WriteLog(String route, List<Page> pages) {
         .min();
   }
 
+  /** Returns when the last shard acknowledged a write sent after the fault; empty if one never did. */
+  public OptionalLong lastShardAfterFault(long struckNanos) {
+    List<OptionalLong> firsts =
+        writes()
+            .map(write -> write.shard)
+            .distinct()
+            .map(shard -> firstAfterFault(shard, struckNanos, OptionalLong.empty()))
+            .toList();
+    return firsts.contains(OptionalLong.empty())
+        ? OptionalLong.empty()
+        : firsts.stream().mapToLong(OptionalLong::getAsLong).max();
+  }
+
   /** The longest time without an acknowledged write to the shard, of those that end after then. */
   public Optional<Gap> longestGap(int shard, long endsAfterNanos) {
     long[] ends =

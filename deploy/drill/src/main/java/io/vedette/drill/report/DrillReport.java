@@ -1,5 +1,6 @@
 package io.vedette.drill.report;
 
+import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.load.RegisterWorkload;
 import io.vedette.drill.load.WriteLog;
 import io.vedette.drill.load.WriteLog.Gap;
@@ -65,6 +66,16 @@ public record DrillReport(
     return since(faultNanos, ledger.firstAfterFault(options.shard(), struckNanos, promoted));
   }
 
+  /** Returns whether the fault affects the masters of other shards too, by design. */
+  public boolean coversAllShards() {
+    return options.fault() == MasterFault.LOSE_ZONE;
+  }
+
+  /** From the fault until every shard has acknowledged a write through the proxy. */
+  public double lastShardMs() {
+    return since(faultNanos, viaProxy.lastShardAfterFault(struckNanos));
+  }
+
   /** The longest span without an acknowledged write of the shard. */
   public double longestStallMs(WriteLog ledger) {
     return ledger.longestGap(options.shard(), faultNanos).map(Gap::ms).orElse(Double.NaN);
@@ -84,6 +95,9 @@ public record DrillReport(
       if (Double.isNaN(firstWriteMs(ledger))) {
         failures.add("no write was acknowledged " + ledger.route() + " after the fault");
       }
+    }
+    if (coversAllShards() && Double.isNaN(lastShardMs())) {
+      failures.add("a shard acknowledged no write after the fault");
     }
     for (WriteLog ledger : ledgers()) {
       if (ledger.lostReplicated() > 0) {
@@ -143,6 +157,9 @@ public record DrillReport(
     json.put("electionMs", electionMs);
     json.put("promotionMs", promotionMs);
     json.put("firstWriteTargetMs", options.firstWriteTargetMs());
+    if (coversAllShards()) {
+      json.put("lastShardMs", lastShardMs());
+    }
     json.put("rejoinMs", rejoinMs);
     json.put("proxy", statsOf(viaProxy));
     json.put("sentinel", statsOf(viaSentinels));

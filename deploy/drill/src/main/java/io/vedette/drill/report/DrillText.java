@@ -71,6 +71,18 @@ public final class DrillText {
               first <= target ? "met" : "MISSED",
               ms(report.longestStallMs(ledger))));
     }
+    if (report.coversAllShards()) {
+      double last = report.lastShardMs();
+      line(
+          out,
+          "last shard",
+          String.format(
+              Locale.ROOT,
+              "%s until all shards were writable, target %d ms: %s",
+              ms(last),
+              target,
+              last <= target ? "met" : "MISSED"));
+    }
     line(
         out,
         "rejoin",

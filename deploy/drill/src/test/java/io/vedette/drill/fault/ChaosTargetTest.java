@@ -17,16 +17,17 @@ class ChaosTargetTest {
 
   @Test
   void skipsFaultsThatWouldLoseDataByDesign() {
-    assertThat(skipped(new Abilities(true, true, true, false))).isEmpty();
-    assertThat(skipped(new Abilities(true, true, false, false))).containsExactly("kill-all-nodes");
-    assertThat(skipped(new Abilities(true, false, false, false)))
+    assertThat(skipped(new Abilities(true, true, true, false, true))).isEmpty();
+    assertThat(skipped(new Abilities(true, true, true, false, false))).containsExactly("lose-zone");
+    assertThat(skipped(new Abilities(true, true, false, false, true))).containsExactly("kill-all-nodes");
+    assertThat(skipped(new Abilities(true, false, false, false, true)))
         .containsExactly("kill-node", "handover", "kill-all-nodes");
   }
 
   @Test
   void sendsNoSignalsToARemoteCluster() {
-    assertThat(skipped(new Abilities(false, true, true, true)))
-        .containsExactly("kill-node", "pause-proxy", "kill-proxy", "kill-all-nodes");
-    assertThat(skipped(new Abilities(false, true, true, false))).contains("pause-node");
+    assertThat(skipped(new Abilities(false, true, true, true, true)))
+        .containsExactly("kill-node", "pause-proxy", "kill-proxy", "kill-all-nodes", "lose-zone");
+    assertThat(skipped(new Abilities(false, true, true, false, true))).contains("pause-node");
   }
 }

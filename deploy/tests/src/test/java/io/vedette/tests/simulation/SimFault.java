@@ -12,6 +12,8 @@ enum SimFault {
   HANDOVER,
   /** All machines, or all but one node, lose power. Requires {@code appendonly}. */
   POWER_LOSS,
+  /** All processes of one zone lose power or are cut off from the other zones. */
+  ZONE_LOSS,
   /** Some routes are blocked in one or both directions. */
   PARTITION,
   /** Connections are reset. */

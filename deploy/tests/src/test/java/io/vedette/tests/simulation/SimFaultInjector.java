@@ -4,6 +4,7 @@ import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimClusterLayout;
 import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.server.SimProxy;
 import io.vedette.tests.simulation.server.SimSentinel;
@@ -65,6 +66,7 @@ final class SimFaultInjector {
       case LOST_TAIL -> loseTail();
       case HANDOVER -> handOver();
       case POWER_LOSS -> losePower();
+      case ZONE_LOSS -> loseZone();
       case PARTITION -> partition();
       case BROKEN_CONNECTIONS -> breakConnections();
       case SLOW_NETWORK -> slowDownNetwork();
@@ -129,6 +131,38 @@ final class SimFaultInjector {
     victims.forEach(SimProcess::powerOff);
     runBetween(10, 300);
     restartAll();
+  }
+
+  /** Every shard must have a master in another zone before the zone returns. */
+  private void loseZone() {
+    boolean isStable = awaitStable();
+    isLossless &= scenario.confirmsWrites();
+    String zone = randomShard().masterCopy().zone();
+    List<SimProcess> victims =
+        cluster.processes().stream().filter(it -> SimClusterLayout.zoneOf(it.host()).equals(zone)).toList();
+    if (scheduler.random().nextBoolean()) {
+      note("power off " + hosts(victims));
+      victims.forEach(SimProcess::powerOff);
+    } else {
+      note("isolate " + hosts(victims));
+      for (SimProcess other : cluster.processes()) {
+        if (!victims.contains(other)) {
+          victims.forEach(victim -> network.block(victim, other));
+          victims.forEach(victim -> network.block(other, victim));
+        }
+      }
+    }
+    // A new shard that has no replicas yet cannot fail over.
+    if (isStable && !scheduler.runUntil(() -> !hasMasterIn(zone), RECOVERY_TIMEOUT_MS)) {
+      throw new SimulationAborted(SimViolation.Kind.NO_RECOVERY, "a master is still in " + zone);
+    }
+    runBetween(10, 400);
+    healNetwork();
+    restartAll();
+  }
+
+  private boolean hasMasterIn(String zone) {
+    return cluster.topology().shards().stream().anyMatch(shard -> shard.masterCopy().zone().equals(zone));
   }
 
   private void killAndRestart(SimProcess process) {

@@ -9,6 +9,7 @@ import io.vedette.auth.login.Authenticator;
 import io.vedette.auth.login.ClientState;
 import io.vedette.auth.login.Login;
 import io.vedette.auth.login.LoginDirectives;
+import io.vedette.control.wire.ControlDirectives;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SlotGuard;
@@ -80,7 +81,7 @@ public final class AccessSubsystem implements Subsystem {
                         authenticator,
                         guard,
                         () -> slots.get().mode(),
-                        () -> copy.state().isReplica() ? "replica" : "master")));
+                        () -> copy.state().isReplica() ? "replica" : "master", settings.get(ControlDirectives.ZONE))));
   }
 
   public AccessGuard guard() {

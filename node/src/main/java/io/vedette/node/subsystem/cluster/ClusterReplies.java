@@ -80,6 +80,7 @@ final class ClusterReplies {
     if (endpoint.type() != EndpointType.HOSTNAME && !endpoint.hostname().isEmpty()) {
       metadata.put("hostname", endpoint.hostname());
     }
+    putZone(metadata, node);
     write(reply, metadata);
   }
 
@@ -121,7 +122,15 @@ final class ClusterReplies {
     fields.put("role", node.isMaster() ? "master" : "replica");
     fields.put("replication-offset", knowledge.offset(node));
     fields.put("health", isOnline(node) ? "online" : knowledge.isDown(node) ? "fail" : "loading");
+    putZone(fields, node);
     write(reply, fields);
+  }
+
+  /** Adds the field with which Valkey 9.1 reports a node's zone, if it has one. */
+  private static void putZone(Map<String, Object> fields, ClusterNode node) {
+    if (!node.location().zone().isEmpty()) {
+      fields.put("availability-zone", node.location().zone());
+    }
   }
 
   private static void write(ReplyBuffer reply, Map<String, Object> fields) {

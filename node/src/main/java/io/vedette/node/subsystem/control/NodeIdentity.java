@@ -12,12 +12,6 @@ import io.vedette.protocol.topology.Endpoint;
  */
 public record NodeIdentity(
     Endpoint control, String database, String name, long incarnation, String host, int portBase, String zone) {
-  /** Identifies a node without a zone. */
-  public NodeIdentity(
-      Endpoint control, String database, String name, long incarnation, String host, int portBase) {
-    this(control, database, name, incarnation, host, portBase, "");
-  }
-
   /** Where this process serves its copy of the k-th shard. */
   public Endpoint copy(int k) {
     return new Endpoint(host, portBase + k);

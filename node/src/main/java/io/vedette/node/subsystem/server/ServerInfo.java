@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.server;
 
+import io.vedette.control.wire.ControlDirectives;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SlotGuard;
 import io.vedette.node.stats.CopyStats;
@@ -75,7 +76,8 @@ final class ServerInfo {
         .count("lru_clock", nowMs / 1000 & LRU_CLOCK_MASK)
         .text("executable", process.executable())
         .text("config_file", process.configFile())
-        .count("io_threads_active", 0);
+        .count("io_threads_active", 0)
+        .text("availability_zone", copy.settings().get(ControlDirectives.ZONE));
     out.metricOnly("start_time_ms", process.startedAtMs());
     ListenerInfo.report(out, copy.settings().config(), port);
   }

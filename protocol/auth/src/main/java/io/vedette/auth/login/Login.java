@@ -29,22 +29,26 @@ public final class Login {
   private final AccessGuard access;
   private final Supplier<String> mode;
   private final Supplier<String> role;
+  private final String zone;
 
   /**
    * Logs clients in.
    *
    * @param mode what HELLO says the port belongs to
    * @param role master or replica; null where there is none
+   * @param zone the {@code availability-zone} that HELLO reports; empty to omit the field
    */
   public Login(
       Authenticator authenticator,
       AccessGuard access,
       Supplier<String> mode,
-      Supplier<String> role) {
+      Supplier<String> role,
+      String zone) {
     this.authenticator = authenticator;
     this.access = access;
     this.mode = mode;
     this.role = role;
+    this.zone = zone;
   }
 
   /**
@@ -129,7 +133,7 @@ public final class Login {
   }
 
   private void describe(ReplyBuffer reply, ClientState client) {
-    reply.map(role == null ? 6 : 7);
+    reply.map(6 + (role == null ? 0 : 1) + (zone.isEmpty() ? 0 : 1));
     reply.bulk("server");
     reply.bulk("redis");
     reply.bulk("version");
@@ -146,5 +150,9 @@ public final class Login {
     }
     reply.bulk("modules");
     reply.array(0);
+    if (!zone.isEmpty()) {
+      reply.bulk("availability_zone");
+      reply.bulk(zone);
+    }
   }
 }

@@ -113,7 +113,11 @@ function processes(news) {
     make('ul', {}, news.processes.filter(process => process.role === role).map(process =>
       make('li', {class: process.alive ? 'well' : 'down'},
         make('b', {}, process.name),
-        make('span', {}, process.host + ':' + process.port + standing(process))))))));
+        make('span', {}, process.host + ':' + process.port + zoneOf(process) + standing(process))))))));
+}
+
+function zoneOf(process) {
+  return process.zone ? ', ' + process.zone : '';
 }
 
 function standing(process) {

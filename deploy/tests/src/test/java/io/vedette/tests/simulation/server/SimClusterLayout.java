@@ -19,6 +19,12 @@ public record SimClusterLayout(
   private static final List<Endpoint> SENTINELS =
       IntStream.rangeClosed(1, 3).mapToObj(i -> new Endpoint("sentinel-" + i, 1)).toList();
 
+  /** Assigns the processes of each role to three zones, by the numbers in their host names. */
+  public static String zoneOf(String host) {
+    int number = Integer.parseInt(host.substring(host.lastIndexOf('-') + 1));
+    return "zone-" + ((number - 1) % SENTINELS.size() + 1);
+  }
+
   /** The control addresses of the sentinels. */
   List<Endpoint> sentinels() {
     return SENTINELS;

@@ -187,7 +187,7 @@ public final class SimNode extends SimProcess {
                 host(),
                 incarnation(),
                 host(),
-                PORT_BASE),
+                PORT_BASE, SimClusterLayout.zoneOf(host())),
             layout.sentinels().size(),
             outbox,
             (_, _) -> {},
@@ -232,7 +232,7 @@ public final class SimNode extends SimProcess {
             host(),
             PORT_BASE,
             1,
-            topology.version());
+            topology.version()).withZone(SimClusterLayout.zoneOf(host()));
     layout.sentinels().forEach(sentinel -> network.send(this, sentinel, announce));
   }
 }

@@ -1,0 +1,115 @@
+package io.vedette.sentinel.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The sentinels keep one copy of every shard in each of three zones. */
+class ZoneSimTest {
+  private static final int SEEDS = 2;
+  private static final int SPREAD_AFTER_MS = 2_000;
+  private static final int SETTLE_MS = 30_000;
+  private static final List<String> ZONES = List.of("a", "a", "b", "b", "c", "c");
+
+  private static Cluster start(long seed, boolean hasZones) {
+    Cluster cluster = new Cluster(seed, 3, ZONES.size(), 3, 2, false, SPREAD_AFTER_MS);
+    for (int i = 0; hasZones && i < ZONES.size(); i++) {
+      node(cluster, i).zone = ZONES.get(i);
+    }
+    cluster.startAll();
+    assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
+    return cluster;
+  }
+
+  private static SimNode node(Cluster cluster, int index) {
+    return cluster.node("node-" + (index + 1));
+  }
+
+  private static List<String> warnings(Cluster cluster) {
+    SimSentinel sentinel = cluster.sentinels.values().iterator().next();
+    return sentinel.core.views(sentinel.clockMs()).zones().warnings();
+  }
+
+  private static void assertSettlesSpread(Cluster cluster, long seed) {
+    cluster.world.runFor(SETTLE_MS);
+    Topology settled = cluster.topology();
+    for (Shard shard : settled.shards()) {
+      assertThat(shard.copies())
+          .as("seed %d, %s", seed, cluster)
+          .extracting(CopyLocation::zone)
+          .containsExactlyInAnyOrder("a", "b", "c");
+      assertThat(cluster.node(shard.master()).copies.get(shard.name()).log)
+          .as("acknowledged writes of %s, seed %d", shard.name(), seed)
+          .containsAll(cluster.invariants.acknowledged(shard.name()));
+    }
+    assertThat(warnings(cluster)).noneMatch(warning -> warning.contains("lose data"));
+    cluster.world.runFor(3 * SPREAD_AFTER_MS);
+    assertThat(cluster.topology()).as("seed %d", seed).isEqualTo(settled);
+  }
+
+  @Test
+  void zonesAddedByARollingRestartTakeEffect() {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      Cluster cluster = start(seed, false);
+      assertThat(warnings(cluster)).isEmpty();
+      for (int i = 0; i < ZONES.size(); i++) {
+        node(cluster, i).crash();
+        node(cluster, i).zone = ZONES.get(i);
+        node(cluster, i).start();
+        assertThat(cluster.awaitHealthy(SETTLE_MS)).isNotNegative();
+      }
+      assertSettlesSpread(cluster, seed);
+    }
+  }
+
+  @Test
+  void aLostZoneIsReplacedAndGetsItsCopiesBack() {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      Cluster cluster = start(seed, true);
+      node(cluster, 0).crash();
+      node(cluster, 1).crash();
+      cluster.world.runFor(Cluster.REPLACE_AFTER_MS + 10_000);
+      assertThat(cluster.topology().copies())
+          .as("seed %d, %s", seed, cluster)
+          .hasSize(9)
+          .noneMatch(copy -> copy.zone().equals("a"));
+      assertThat(warnings(cluster)).anyMatch(warning -> warning.contains("lose data"));
+      cluster.heal();
+      assertSettlesSpread(cluster, seed);
+      assertThat(cluster.topology().shards())
+          .as("masters, seed %d", seed)
+          .extracting(shard -> shard.masterCopy().zone())
+          .containsExactlyInAnyOrder("a", "b", "c");
+    }
+  }
+
+  @Test
+  void leavingAndReshardingNeverPutTwoCopiesInOneZone() {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      Cluster cluster = start(seed, true);
+      SimNode leaving = node(cluster, 2);
+      String name = "seed " + seed;
+      cluster.world.every(
+          50,
+          () -> {
+            for (Shard shard : cluster.topology().shards()) {
+              assertThat(shard.copies().stream().filter(copy -> !copy.node().equals(leaving.name)).map(CopyLocation::zone))
+                  .as(name)
+                  .doesNotHaveDuplicates();
+            }
+          });
+      cluster.say(LeavingNodes.SETTING, LeavingNodes.NONE.with(leaving.name, leaving.incarnation).toString());
+      cluster.world.runFor(10_000);
+      assertThat(cluster.topology().shardsOn(leaving.name)).as(name).isEmpty();
+      SimSentinel sentinel = cluster.sentinels.values().iterator().next();
+      assertThat(sentinel.core.requestReshard(4, sentinel.clockMs())).isEmpty();
+      cluster.world.runFor(10_000);
+      assertThat(cluster.topology().copies()).as(name).hasSize(12);
+    }
+  }
+}
