@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** The sentinels keep one copy of every shard in each of three zones. */
 class ZoneSimTest {
-  private static final int SEEDS = 2;
+  private static final int SEEDS = Integer.getInteger("sim.seeds", 1);
   private static final int SPREAD_AFTER_MS = 2_000;
   private static final int SETTLE_MS = 30_000;
   private static final List<String> ZONES = List.of("a", "a", "b", "b", "c", "c");

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ClusterView;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.drill.Drill;
@@ -13,6 +15,7 @@ import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.report.DrillOptions;
 import io.vedette.drill.report.DrillReport;
 import io.vedette.drill.report.DrillText;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +35,7 @@ class FailoverDrillIT {
 
   @BeforeAll
   static void start() {
-    cluster = TestDeployment.start("failover-drill", 3, "enable-drills=yes");
+    cluster = TestDeployment.startInZones("failover-drill", 3, "enable-drills=yes");
   }
 
   @AfterAll
@@ -59,6 +62,29 @@ class FailoverDrillIT {
   void aSilentMasterIsReplacedWithoutLoss() {
     assertGreen(
         new Drill(cluster.cluster(), options(MasterFault.PAUSE_MASTER), System.out::println));
+  }
+
+  @Test
+  void aLostZoneIsReplacedWithoutLoss() {
+    DrillOptions options = new DrillOptions(MasterFault.LOSE_ZONE, 0, WRITES_PER_SECOND, 6, "majority");
+    assertGreen(new Drill(cluster.cluster(), options, System.out::println));
+  }
+
+  @Test
+  void nodesAndProxiesReportTheirZone() throws IOException {
+    cluster.awaitReady();
+    ClusterView view = cluster.view();
+    Address master = view.shards().getFirst().master().address();
+    assertZone(master, view.nodes().get(master).replace("node", "zone"));
+    assertZone(cluster.proxy(), "zone-1");
+    assertThat(view.zones().getLast().processes()).containsExactly("node-3", "sentinel-3");
+  }
+
+  private static void assertZone(Address server, String zone) throws IOException {
+    try (RespClient client = RespClient.connect(server, 10_000, ClientAccess.OPEN)) {
+      assertThat(client.call("HELLO", "2").fields().get("availability_zone").text()).isEqualTo(zone);
+      assertThat(client.call("INFO", "server").text()).contains("availability_zone:" + zone + "\r\n");
+    }
   }
 
   /** It wakes beside the new master, and by its clock still has the lease. */

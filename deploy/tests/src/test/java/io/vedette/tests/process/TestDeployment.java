@@ -36,7 +36,12 @@ public final class TestDeployment implements AutoCloseable {
 
   /** Three nodes and three sentinels; each shard has a copy on every node. */
   public static TestDeployment start(String name, int shards, String... settings) {
-    return start(name, 3, shards, 3, settings);
+    return start(name, 3, shards, 3, 0, settings);
+  }
+
+  /** Like {@link #start}, with one node and one sentinel in each of three zones. */
+  static TestDeployment startInZones(String name, int shards, String... settings) {
+    return start(name, 3, shards, 3, 3, settings);
   }
 
   /**
@@ -44,16 +49,16 @@ public final class TestDeployment implements AutoCloseable {
    * majority matters.
    */
   public static TestDeployment startSmall(String name, int shards, String... settings) {
-    return start(name, 2, shards, 1, settings);
+    return start(name, 2, shards, 1, 0, settings);
   }
 
   private static TestDeployment start(
-      String name, int nodes, int shards, int sentinels, String... settings) {
-    return Servers.onFreePort(port -> start(port, name, nodes, shards, sentinels, settings));
+      String name, int nodes, int shards, int sentinels, int zones, String... settings) {
+    return Servers.onFreePort(port -> start(port, name, nodes, shards, sentinels, zones, settings));
   }
 
   private static TestDeployment start(
-      int port, String name, int nodes, int shards, int sentinels, String... settings) {
+      int port, String name, int nodes, int shards, int sentinels, int zones, String... settings) {
     Path dir = TestDirectory.of(name);
     ClusterOptions options =
         new ClusterOptions(
@@ -63,7 +68,8 @@ public final class TestDeployment implements AutoCloseable {
             sentinels,
             port,
             true,
-            Stream.of(settings).map(Setting::parse).toList());
+            Stream.of(settings).map(Setting::parse).toList(),
+ zones);
     LocalCluster cluster = new LocalCluster(dir, Launcher.ofCheckout());
     return new TestDeployment(
         cluster, cluster.up(options, Timeout.whileProgressing(), System.out::println));
