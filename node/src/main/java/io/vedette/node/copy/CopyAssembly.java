@@ -35,6 +35,7 @@ import io.vedette.node.subsystem.memory.MemoryShare;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.pubsub.PubSubSubsystem;
+import io.vedette.node.subsystem.recovery.DataFileGuard;
 import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.recovery.RecoverySubsystem;
 import io.vedette.node.subsystem.replication.Replication;
@@ -173,6 +174,15 @@ public final class CopyAssembly {
                   adapters.imports(),
                   new SlotsCommandPath()));
       slotGuard = slots.guard();
+      DataFileGuard fileGuard =
+          new DataFileGuard(
+              membership.node().database(),
+              membership.shard(),
+              copy.keyspace(),
+              environment.host()::fail);
+      recovery.setGuard(fileGuard);
+      control.setTopologyGuard(fileGuard::admit);
+      replicationSubsystem.snapshots().setShardOrigin(fileGuard::origin);
       add(new DrillSubsystem(copy, appendOnly));
       add(DatabaseConfigCommand.of(copy.commands(), copy.settings().config()));
     }

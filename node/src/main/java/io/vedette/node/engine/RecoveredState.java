@@ -2,6 +2,7 @@ package io.vedette.node.engine;
 
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.store.keyspace.Keyspace;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param entries the number of entries loaded plus commands replayed
  * @param source names the files, for the log
  * @param aof the append-only file that was loaded; empty for a snapshot
+ * @param fields the auxiliary RDB fields that describe the slots of the data
  */
 public record RecoveredState(
     Keyspace keyspace,
@@ -20,7 +22,8 @@ public record RecoveredState(
     long epoch,
     long entries,
     String source,
-    Optional<RecoveredAof> aof) {
+    Optional<RecoveredAof> aof,
+    Map<String, String> fields) {
 
   /**
    * A place in a replication stream.
@@ -45,6 +48,6 @@ public record RecoveredState(
 
   /** The same data, which no append-only file goes on from. */
   public RecoveredState withoutAof() {
-    return new RecoveredState(keyspace, history, epoch, entries, source, Optional.empty());
+    return new RecoveredState(keyspace, history, epoch, entries, source, Optional.empty(), fields);
   }
 }

@@ -31,6 +31,7 @@ import io.vedette.protocol.topology.Topology;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -57,6 +58,7 @@ public final class ControlSubsystem implements Subsystem {
   private Consumer<Published> listener = published -> {};
   private Runnable fenceListener = () -> {};
   private Consumer<Topology> topologyListener = _ -> {};
+  private Predicate<Topology> topologyGuard = _ -> true;
 
   /** The newest topology that came too early; null if none did. */
   private TopologyUpdate deferred;
@@ -183,6 +185,11 @@ public final class ControlSubsystem implements Subsystem {
     topologyListener = listener;
   }
 
+  /** Sets the check that sees each topology on arrival. The copy ignores one that fails it. */
+  public void setTopologyGuard(Predicate<Topology> guard) {
+    topologyGuard = guard;
+  }
+
   /** Sets the action to run after each fence. */
   public void onFenceAck(Runnable action) {
     fenceListener = action;
@@ -211,6 +218,9 @@ public final class ControlSubsystem implements Subsystem {
 
   /** Handles a message from a sentinel or another node. */
   private void on(ToMember message) {
+    if (message instanceof TopologyUpdate update && !topologyGuard.test(update.topology())) {
+      return;
+    }
     if (isHalfWay() && !(message instanceof HealthCheck)) {
       // Sentinels repeat a fence, and what it would answer now is not what the copy holds.
       if (message instanceof TopologyUpdate update) {

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -40,6 +41,7 @@ final class AofLoader {
   private final LoadObserver observer;
 
   private RecoveredState.History history = RecoveredState.History.NONE;
+  private Map<String, String> fields = Map.of();
   private long epoch;
   private long rdbEntries;
   private long doneBytes;
@@ -101,7 +103,8 @@ final class AofLoader {
         rdbEntries + visitor.executed(),
         "append only file",
         Optional.of(
-            new RecoveredAof(manifest, validBytes, baseBytes, incrementBytes, checksummed)));
+            new RecoveredAof(manifest, validBytes, baseBytes, incrementBytes, checksummed)),
+        fields);
   }
 
   /** An RDB, commands, or an RDB that commands follow, as Redis 4 to 6 wrote it. */
@@ -116,6 +119,7 @@ final class AofLoader {
     rdbEntries = rdb.entries();
     history = rdb.history();
     epoch = rdb.epoch();
+    fields = rdb.fields();
     if (rdb.bytes() < channel.size()) {
       increment(path, channel, rdb.bytes(), last);
     }

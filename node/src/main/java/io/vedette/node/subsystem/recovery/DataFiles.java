@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.recovery;
 
+import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +62,11 @@ public record DataFiles(
   /** Whether there is anything to load; looks at the disk. */
   public boolean exist() {
     return hasAof() || readsSnapshot() && isThere(rdb);
+  }
+
+  /** Returns the snapshot or the AOF directory, whichever this data was loaded from. */
+  Path loadedFrom(RecoveredState data) {
+    return data.source().equals(rdb.toString()) ? rdb : aof.map(AofLocation::directory).orElse(rdb);
   }
 
   private boolean hasAof() {

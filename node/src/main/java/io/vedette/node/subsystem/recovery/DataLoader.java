@@ -6,6 +6,7 @@ import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.protocol.aof.AofManifest;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
+import java.util.Map;
 import java.util.Optional;
 
 /** Loads what {@link DataFiles} name, in Redis's order. Blocks. */
@@ -73,11 +74,12 @@ public final class DataLoader {
         rdb.epoch(),
         rdb.entries(),
         request.files().rdb().toString(),
-        Optional.empty());
+        Optional.empty(),
+        rdb.fields());
   }
 
   private static RecoveredState nothing(Keyspace keyspace) {
     return new RecoveredState(
-        keyspace, RecoveredState.History.NONE, 0, 0, "no file", Optional.empty());
+        keyspace, RecoveredState.History.NONE, 0, 0, "no file", Optional.empty(), Map.of());
   }
 }

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.recovery;
 
 import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.log.ReplicationHistory;
+import java.util.Map;
 
 /**
  * The metadata of a loaded RDB file.
@@ -14,6 +15,7 @@ import io.vedette.node.log.ReplicationHistory;
  * @param streamDatabase the database that the stream after this offset has selected
  * @param epoch of the master that wrote the newest of the data; 0 if the file does not say
  * @param isAofBase whether the file is the base of an append-only file
+ * @param fields the auxiliary fields that describe the slots of the data
  */
 public record RdbContents(
     long bytes,
@@ -22,7 +24,8 @@ public record RdbContents(
     long offsetBytes,
     int streamDatabase,
     long epoch,
-    boolean isAofBase) {
+    boolean isAofBase,
+    Map<String, String> fields) {
   /** Whether the data can be continued by the stream of their master. */
   public boolean hasHistory() {
     return !replicationId.equals(ReplicationHistory.NO_ID);

@@ -1,11 +1,15 @@
 package io.vedette.node.subsystem.recovery;
 
 import io.vedette.node.log.ReplicationHistory;
+import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.rdb.RdbDecoder;
 import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbVisitor;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.store.snapshot.ShardOrigin;
 import io.vedette.store.snapshot.SnapshotLoader;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Reads the metadata of an RDB file and passes its entries to a {@link SnapshotLoader}. */
 final class RdbFileVisitor implements RdbVisitor {
@@ -13,6 +17,7 @@ final class RdbFileVisitor implements RdbVisitor {
 
   private final SnapshotLoader loader;
   private final LoadObserver observer;
+  private final Map<String, String> fields = new HashMap<>();
   private long entries;
   private String replicationId = ReplicationHistory.NO_ID;
   private long offsetBytes;
@@ -35,6 +40,7 @@ final class RdbFileVisitor implements RdbVisitor {
       case "repl-offset" -> offsetBytes = number(value, offsetBytes);
       case "vedette-epoch" -> epoch = number(value, epoch);
       case "aof-base", "aof-preamble" -> aofBase |= value.equals("1");
+      case ShardOrigin.FIELD, CutFields.SLOTS -> fields.put(name, value);
       case "used-mem" -> observer.writerMemory(number(value, 0));
       default -> loader.aux(name, value);
     }
@@ -90,6 +96,6 @@ final class RdbFileVisitor implements RdbVisitor {
 
   RdbContents contents(long bytes) {
     return new RdbContents(
-        bytes, entries, replicationId, offsetBytes, loader.streamDatabase(), epoch, aofBase);
+        bytes, entries, replicationId, offsetBytes, loader.streamDatabase(), epoch, aofBase, fields);
   }
 }

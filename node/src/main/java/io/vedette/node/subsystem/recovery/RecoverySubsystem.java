@@ -39,6 +39,10 @@ public final class RecoverySubsystem
   private final CopyHost host;
   private final LoadingState loading;
   private Consumer<RecoveredState> onLoaded;
+
+  /** Null in a standalone server, which has no slots. */
+  private DataFileGuard guard;
+
   private long begunMs;
   private long droppedFlushedMs;
 
@@ -63,6 +67,11 @@ public final class RecoverySubsystem
     return loading;
   }
 
+  /** Sets the check that a cluster member's files must pass at startup. */
+  public void setGuard(DataFileGuard guard) {
+    this.guard = guard;
+  }
+
   private void load(LoadRequest request) {
     LoaderActor.start(copy.ports(), request);
   }
@@ -70,9 +79,18 @@ public final class RecoverySubsystem
   @Override
   public void begin() {
     droppedFlushedMs = copy.clock().monotonicMs();
-    if (!loadFiles(recovered -> begins(Optional.of(recovered), copy.subsystems()))) {
-      begins(Optional.empty(), copy.subsystems());
+    Optional<LoadRequest> request = findFiles();
+    if (request.isEmpty()) {
+      startSubsystems(Optional.empty());
+      return;
     }
+    beginLoad(
+        request.get(),
+        data -> {
+          if (guard == null || guard.admit(request.get().files().loadedFrom(data), data)) {
+            startSubsystems(Optional.of(data));
+          }
+        });
   }
 
   @Override
@@ -88,14 +106,18 @@ public final class RecoverySubsystem
   @Override
   public boolean loadFiles(Consumer<RecoveredState> then) {
     Optional<LoadRequest> files = findFiles();
-    begunMs = copy.clock().monotonicMs();
-    onLoaded = then;
-    files.ifPresent(request -> loading.begin(request, this, copy.clock().wallMs()));
+    files.ifPresent(request -> beginLoad(request, then));
     return files.isPresent();
   }
 
-  private void begins(Optional<RecoveredState> data, List<Subsystem> parts) {
-    parts.forEach(part -> part.onStart(data));
+  private void beginLoad(LoadRequest request, Consumer<RecoveredState> then) {
+    begunMs = copy.clock().monotonicMs();
+    onLoaded = then;
+    loading.begin(request, this, copy.clock().wallMs());
+  }
+
+  private void startSubsystems(Optional<RecoveredState> data) {
+    copy.subsystems().forEach(subsystem -> subsystem.onStart(data));
     host.onServing();
   }
 

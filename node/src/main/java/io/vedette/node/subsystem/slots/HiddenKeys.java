@@ -13,6 +13,8 @@ import io.vedette.store.keyspace.MigratingKeys;
 import io.vedette.store.keyspace.MigratingKeys.Fate;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Manages the local keys of migrating slots: counts them, hides them from clients while another
@@ -20,6 +22,7 @@ import java.util.function.BooleanSupplier;
  * shard's thread.
  */
 final class HiddenKeys {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final long SLICE_NS = 500_000;
   private static final long PAUSE_MS = 1;
 
@@ -37,6 +40,12 @@ final class HiddenKeys {
    * that ended a move, and a promoted replica may not have received that deletion.
    */
   private boolean mayHaveStaleKeys = true;
+
+  /** Whether the keys of other shards that stay visible after a load have yet to be counted. */
+  private boolean mayHaveMisplacedKeys;
+
+  /** Whether the hidden keys have been logged since {@link #mayHaveStaleKeys} was set. */
+  private boolean hasLoggedStaleKeys;
 
   private long exchanges;
   private boolean wasReplica;
@@ -124,16 +133,23 @@ final class HiddenKeys {
     wasReplica = !replication.isMaster();
     // Until slots have moved, direct clients may store any key on any shard.
     if (moving.shard().isPresent() && !moving.topology().hasMoved()) {
+      mayHaveMisplacedKeys |= mayHaveStaleKeys;
       mayHaveStaleKeys = false;
     }
+    // A migration needs the key space's only counter.
+    mayHaveMisplacedKeys &= moving.topology().moves().isEmpty() && !otherSlots().isEmpty();
+    hasLoggedStaleKeys &= mayHaveStaleKeys;
+  }
+
+  private SlotSet otherSlots() {
+    return moving
+        .shard()
+        .map(shard -> SlotSet.even(0, 1).without(shard.slots()))
+        .orElse(SlotSet.NONE);
   }
 
   private SlotSet hiddenSlots() {
-    return moving
-        .shard()
-        .filter(_ -> mayHaveStaleKeys)
-        .map(shard -> SlotSet.even(0, 1).without(shard.slots()))
-        .orElse(moving.hidden());
+    return mayHaveStaleKeys && moving.shard().isPresent() ? otherSlots() : moving.hidden();
   }
 
   private MigratingKeys present() {
@@ -141,6 +157,9 @@ final class HiddenKeys {
     if (!hidden.isEmpty()) {
       boolean arrives = moving.arriving().isPresent();
       return new MigratingKeys(hidden, arrives ? Fate.ARRIVING : Fate.LEFT);
+    }
+    if (mayHaveMisplacedKeys) {
+      return new MigratingKeys(otherSlots(), Fate.MISPLACED);
     }
     return moving.leaving().isEmpty() ? null : new MigratingKeys(moving.leaving(), Fate.LEAVING);
   }
@@ -151,11 +170,11 @@ final class HiddenKeys {
       stopRest();
     }
     checkForStaleData();
-    if (mayHaveStaleKeys && moving.shard().isPresent()) {
+    if ((mayHaveStaleKeys || mayHaveMisplacedKeys) && moving.shard().isPresent()) {
       copy.keyspace().moving(present());
       count();
-      if (!counting && copy.keyspace().movingKeys() == 0) {
-        mayHaveStaleKeys = false;
+      if (!counting) {
+        onForeignKeysCounted(copy.keyspace().movingKeys());
         copy.keyspace().moving(present());
       }
     }
@@ -165,6 +184,22 @@ final class HiddenKeys {
     if (deletion != null) {
       deletion.tick();
     }
+  }
+
+  private void onForeignKeysCounted(long keys) {
+    String shard = moving.shard().orElseThrow().name();
+    if (keys > 0 && mayHaveMisplacedKeys) {
+      LOG.warn(
+          "{} holds {} keys in slots that other shards own. Only direct clients of this shard can"
+              + " read them, and only until the first slot migration",
+          shard,
+          keys);
+    } else if (keys > 0 && !hasLoggedStaleKeys) {
+      LOG.warn("{} hides {} keys in slots that other shards own", shard, keys);
+      hasLoggedStaleKeys = true;
+    }
+    mayHaveMisplacedKeys = false;
+    mayHaveStaleKeys &= keys > 0;
   }
 
   private void count() {

@@ -9,6 +9,7 @@ import io.vedette.store.keyspace.Keyspace;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,7 @@ class LoadingStateTest implements LoadingState.Listener {
     loading.on(
         new LoadEvent.Done(
             new RecoveredState(
-                keyspace, RecoveredState.History.NONE, 0, 0, "dump.rdb", Optional.empty())));
+                keyspace, RecoveredState.History.NONE, 0, 0, "dump.rdb", Optional.empty(), Map.of())));
     assertThat(loading.isInProgress()).isFalse();
     loading.begin(request, this, 0);
     loading.on(new LoadEvent.Failed("torn"));

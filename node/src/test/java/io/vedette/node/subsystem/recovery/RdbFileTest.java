@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,7 +71,7 @@ class RdbFileTest {
     Keyspace into = keyspace();
     byte[] content = rdb();
     RdbContents rdb = RdbFile.load(file(content), into, LoadObserver.NOBODY);
-    assertThat(rdb).isEqualTo(new RdbContents(content.length, 103, ID, 1_234_567, 3, 9, false));
+    assertThat(rdb).isEqualTo(new RdbContents(content.length, 103, ID, 1_234_567, 3, 9, false, Map.of()));
     assertThat(into.database(0).size()).isEqualTo(102);
     assertThat(into.database(3).size()).isEqualTo(1);
   }

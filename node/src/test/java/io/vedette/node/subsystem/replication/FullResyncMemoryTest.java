@@ -22,6 +22,7 @@ import io.vedette.protocol.topology.Endpoint;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -224,7 +225,7 @@ class FullResyncMemoryTest implements ReloadableFiles {
     assertThat(load).as("a load has started").isNotNull();
     load.accept(
         new RecoveredState(
-            rig.keyspace, RecoveredState.History.NONE, 0, 1, "disk", Optional.empty()));
+            rig.keyspace, RecoveredState.History.NONE, 0, 1, "disk", Optional.empty(), Map.of()));
   }
 
   private Room reserve(long bytes) {

@@ -110,6 +110,11 @@ final class MigratingKeysRig {
     topology(false, "shard-0", "shard-1", null, true);
   }
 
+  /** The moving slots have always belonged to the other shard. */
+  void neverMoved() {
+    topology(false, "shard-0", "shard-1", null, false);
+  }
+
   private void topology(boolean hasThem, String from, String to, Phase phase, boolean hasMoved) {
     epoch++;
     SlotSet mine = hasThem ? SlotSet.even(0, 2) : SlotSet.even(0, 4);

@@ -15,7 +15,9 @@ public record MigratingKeys(SlotSet slots, Fate fate) {
     /** They are another shard's, which says how they change and when they end. */
     ARRIVING,
     /** They are another shard's, and of no use here: they are being deleted. */
-    LEFT
+    LEFT,
+    /** They are in another shard's slots, and are only counted. */
+    MISPLACED
   }
 
   boolean has(byte[] key, int offset, int length) {
@@ -27,6 +29,6 @@ public record MigratingKeys(SlotSet slots, Fate fate) {
   }
 
   boolean areHidden() {
-    return fate != Fate.LEAVING;
+    return fate == Fate.ARRIVING || fate == Fate.LEFT;
   }
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Takes snapshots of a key space as RDB. Confined to the shard's thread. */
 public final class KeyspaceSnapshots implements SnapshotSource {
@@ -26,6 +27,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
   private final BooleanSupplier compress;
   private final LongSupplier wallMs;
   private BooleanSupplier held = () -> false;
+  private Supplier<Optional<ShardOrigin>> shardOrigin = Optional::empty;
 
   /**
    * @param compress whether long strings are compressed, {@code rdbcompression}
@@ -40,6 +42,11 @@ public final class KeyspaceSnapshots implements SnapshotSource {
   /** Begins none while the data stand half way through something. */
   public void holdWhile(BooleanSupplier halfWay) {
     held = halfWay;
+  }
+
+  /** Sets the source of the shard's description in snapshot files. */
+  public void setShardOrigin(Supplier<Optional<ShardOrigin>> source) {
+    shardOrigin = source;
   }
 
   @Override
@@ -195,6 +202,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       out.writeAux("aof-base", use == Use.AOF_BASE ? "1" : "0");
       if (use != Use.RESYNC) {
         out.writeAux("vedette-epoch", Long.toString(identity.epoch()));
+        shardOrigin.get().ifPresent(origin -> out.writeAux(ShardOrigin.FIELD, origin.format()));
       }
       keyspace.scripts().all().forEach(script -> out.writeScript(script.source()));
       if (slots.isEmpty()) {

@@ -45,7 +45,8 @@ public final class SnapshotLoader implements RdbVisitor {
           "repl-id",
           "repl-offset",
           "slot-info",
-          "vedette-epoch");
+          "vedette-epoch",
+          ShardOrigin.FIELD);
 
   private final Keyspace keyspace;
   private Database database;

@@ -1,0 +1,52 @@
+package io.vedette.node.subsystem.slots;
+
+import static io.vedette.node.subsystem.slots.MigratingKeysRig.in;
+import static io.vedette.node.subsystem.slots.MigratingKeysRig.out;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.engine.ShardRig.Connection;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** A copy that starts with keys of other shards' slots logs their number. */
+@Isolated("replaces System.out")
+class ForeignKeyLogTest {
+  private final MigratingKeysRig rig = new MigratingKeysRig();
+  private final Connection client = rig.shard.connect();
+
+  @BeforeEach
+  void storeKeys() {
+    client.send("MSET " + in(0) + " 1 " + in(1) + " 1 " + out(0) + " 1");
+  }
+
+  private String logOfTicks() {
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    PrintStream original = System.out;
+    System.setOut(new PrintStream(log, true, StandardCharsets.UTF_8));
+    try {
+      rig.hidden.tick();
+      rig.hidden.tick();
+    } finally {
+      System.setOut(original);
+    }
+    return log.toString(StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void keysOfDirectClientsStayVisibleBeforeTheFirstMigration() {
+    rig.neverMoved();
+    assertThat(logOfTicks()).containsOnlyOnce("shard-0 holds 2 keys in slots that other shards own");
+    assertThat(client.send("DBSIZE")).isEqualTo(":3");
+  }
+
+  @Test
+  void keysOfMovedSlotsAreHidden() {
+    rig.over();
+    assertThat(logOfTicks()).containsOnlyOnce("shard-0 hides 2 keys in slots that other shards own");
+    assertThat(client.send("DBSIZE")).isEqualTo(":1");
+  }
+}
