@@ -11,14 +11,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code drill chaos}: exit status 0 when the verdict is green, 1 when it is red. */
@@ -89,31 +87,18 @@ final class ChaosCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    // An ignored --dir or --sentinel would send the faults to the wrong cluster.
-    if (!spec.parent().commandLine().getParseResult().matchedArgs().isEmpty()) {
-      throw new ParameterException(spec.commandLine(), "put all options after 'drill chaos'");
-    }
+    DrillSubcommands.rejectParentOptions(spec);
     ChaosDrill drill =
         new ChaosDrill(
             new ChaosTarget(cluster::inventory, cluster.local()), options(), System.err::println);
     output.requireWritable();
-    // The JVM exits when its shutdown hooks return, so this one waits for the cleanup.
-    CompletableFuture<Void> finished = new CompletableFuture<>();
-    Runnable onSignal =
+    return DrillSubcommands.runUntilSignal(
         () -> {
-          if (!finished.isDone()) {
-            drill.stop();
-            finished.join();
-          }
-        };
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(onSignal));
-    try {
-      ChaosReport report = drill.run();
-      output.write(report.text(), report.json(), () -> ChaosPage.of(report, ZonedDateTime.now()));
-      return report.isGreen() ? 0 : 1;
-    } finally {
-      finished.complete(null);
-    }
+          ChaosReport report = drill.run();
+          output.write(report.text(), report.json(), () -> ChaosPage.of(report, ZonedDateTime.now()));
+          return report.isGreen() ? 0 : 1;
+        },
+        drill::stop);
   }
 
   private ChaosOptions options() {

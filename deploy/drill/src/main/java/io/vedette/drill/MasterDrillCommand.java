@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
       "[2] Needs 'enable-drills yes' on the node.",
       "[3] Creates a temporary cluster; needs root and xfsprogs."
     },
-    subcommands = ChaosCommand.class,
+    subcommands = {ChaosCommand.class, RestoreDrillCommand.class},
     mixinStandardHelpOptions = true)
 public final class MasterDrillCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -106,7 +106,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (fault == null) {
-      throw new ParameterException(spec.commandLine(), "specify a FAULT, or chaos");
+      throw new ParameterException(spec.commandLine(), "specify a FAULT, chaos or restore");
     }
     MasterFault wanted =
         Arrays.stream(MasterFault.values())
@@ -119,7 +119,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
                             + fault
                             + "'; choose from "
                             + String.join(", ", new Faults())
-                            + ", chaos"));
+                            + ", chaos, restore"));
     DrillOptions options = new DrillOptions(wanted, shard, rate, seconds, confirm);
     output.requireWritable();
     DrillReport report = wanted.isOfPower() ? withoutPower(options) : inUse(options);

@@ -29,7 +29,7 @@ public final class ExternalProgram {
   /**
    * Runs a command with an empty input; blocks until it has ended.
    *
-   * @param bound after which it is killed, whatever it prints
+   * @param bound after which it is killed, whatever it prints; an interrupt kills it too
    * @throws ClusterException if it cannot be started or does not end in time
    */
   public static Output run(List<String> command, Duration bound) {
@@ -38,9 +38,14 @@ public final class ExternalProgram {
       process.getOutputStream().close();
       FutureTask<byte[]> output = new FutureTask<>(process.getInputStream()::readAllBytes);
       Thread.ofPlatform().daemon().start(output);
-      if (!process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
-        process.destroyForcibly();
-        throw new ClusterException("command timed out: " + command);
+      try {
+        if (!process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
+          throw new ClusterException("command timed out: " + command);
+        }
+      } finally {
+        if (process.isAlive()) {
+          process.destroyForcibly();
+        }
       }
       byte[] printed = output.get(END_OF_OUTPUT_SECONDS, TimeUnit.SECONDS);
       return new Output(process.exitValue(), new String(printed, StandardCharsets.UTF_8));

@@ -116,7 +116,9 @@ final class ChaosConnection implements AutoCloseable {
   private void connect() throws IOException {
     if (connection == null) {
       connection = RespClient.connect(endpoint.proxy(), timeoutMs, endpoint.access());
-      connection.require("CLIENT", "CONFIRM", endpoint.confirmPolicy());
+      if (!endpoint.confirmPolicy().isEmpty()) {
+        connection.require("CLIENT", "CONFIRM", endpoint.confirmPolicy());
+      }
     }
   }
 

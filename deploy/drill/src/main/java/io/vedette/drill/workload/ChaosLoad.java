@@ -20,10 +20,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** Runs all clients of the chaos drill, each on its own thread, and removes their keys. */
+/** Runs the clients of a chaos or restore drill, each on its own thread, and removes their keys. */
 public final class ChaosLoad {
-  private static final int INITIAL_BALANCE = 1_000;
-  private static final int ACCOUNTS_PER_SHARD = 4;
   private static final int CLIENTS_PER_WORKLOAD = 2;
 
   /** Longer than any fault: a command without a reply by then has an unknown outcome. */
@@ -32,18 +30,21 @@ public final class ChaosLoad {
   private static final int FINAL_TIMEOUT_MS = 5_000;
   private static final Duration FINAL_RETRIES = Duration.ofSeconds(10);
   private static final int BACKOFF_MS = 50;
+  private static final long PROBE_INTERVAL_NS = 1_000_000;
 
   private final ChaosConnection.Endpoint endpoint;
   private final ChaosKeys keys;
   private final Findings findings;
   private final Statistics statistics;
   private final LongSupplier elapsedMs;
+  private final Accounts accounts;
+  private final StallProbe probe;
   private final List<ChaosClient> clients = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private volatile boolean isStopped;
 
   /**
-   * @param confirmPolicy the argument of {@code CLIENT CONFIRM} on every connection
+   * @param confirmPolicy the argument of {@code CLIENT CONFIRM} on every connection; empty for the database's policy
    */
   public ChaosLoad(
       Address proxy,
@@ -58,20 +59,19 @@ public final class ChaosLoad {
     this.findings = findings;
     this.statistics = statistics;
     this.elapsedMs = elapsedMs;
+    this.accounts = Accounts.of(keys);
+    this.probe = new StallProbe(keys);
   }
 
   /** Creates the keys and starts the clients. */
   public void start(long seed, int ratePerSecond) {
-    List<String> accounts = keys.keys("account", ACCOUNTS_PER_SHARD);
+    createAccounts();
     List<String> counters = keys.keys("counter", 2);
     List<String> lists = keys.keys("jobs", 2);
     // With one job for each list, lists are often empty and BLMOVE blocks.
     List<String> jobs = new ArrayList<>();
     try (ChaosConnection session =
         new ChaosConnection(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
-      for (String account : accounts) {
-        session.require("HSET", account, ReceiptClient.BALANCE, Integer.toString(INITIAL_BALANCE));
-      }
       for (String list : lists) {
         jobs.add("job-" + jobs.size());
         session.require("LPUSH", list, jobs.getLast());
@@ -80,18 +80,52 @@ public final class ChaosLoad {
     Random seeds = new Random(seed);
     for (int i = 0; i < CLIENTS_PER_WORKLOAD; i++) {
       addWriter(ChaosWorkload.SINGLE_KEY, "write-" + i, counters, seeds);
-      addWriter(ChaosWorkload.MULTI_TRANSFER, "multi-" + i, accounts, seeds);
-      addWriter(ChaosWorkload.SCRIPT_TRANSFER, "script-" + i, accounts, seeds);
+      addTransferClients(i, seeds);
       clients.add(new JobClient(keys, lists, new Random(seeds.nextLong())));
     }
-    long total = (long) INITIAL_BALANCE * accounts.size();
-    clients.add(SnapshotClient.ofAccounts(accounts, total, findings));
+    clients.add(SnapshotClient.ofAccounts(accounts.keys(), accounts.total(), findings));
     clients.add(SnapshotClient.ofJobs(lists, jobs, findings));
     clients.add(new RenameClient(keys, findings));
-    long intervalNanos = 1_000_000_000L * clients.size() / ratePerSecond;
-    for (ChaosClient client : clients) {
-      threads.add(Thread.ofPlatform().daemon().start(() -> run(client, intervalNanos)));
+    startClients(ratePerSecond);
+  }
+
+  /** Like {@link #start}, with only the transfers and a client that measures write stalls. */
+  public void startTransfers(long seed, int ratePerSecond) {
+    createAccounts();
+    Random seeds = new Random(seed);
+    for (int i = 0; i < CLIENTS_PER_WORKLOAD; i++) {
+      addTransferClients(i, seeds);
     }
+    startClients(ratePerSecond);
+    clients.add(probe);
+    startClient(probe, PROBE_INTERVAL_NS);
+  }
+
+  /** Returns the longest stall that {@link #startTransfers} has seen since the previous call. */
+  public double takeLongestStallMs() {
+    return probe.takeLongestMs();
+  }
+
+  private void createAccounts() {
+    String balance = Integer.toString(Accounts.INITIAL_BALANCE);
+    try (ChaosConnection session =
+        new ChaosConnection(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
+      accounts.keys().forEach(key -> session.require("HSET", key, Accounts.BALANCE, balance));
+    }
+  }
+
+  private void addTransferClients(int number, Random seeds) {
+    addWriter(ChaosWorkload.MULTI_TRANSFER, "multi-" + number, accounts.keys(), seeds);
+    addWriter(ChaosWorkload.SCRIPT_TRANSFER, "script-" + number, accounts.keys(), seeds);
+  }
+
+  private void startClients(int ratePerSecond) {
+    long intervalNanos = 1_000_000_000L * clients.size() / ratePerSecond;
+    clients.forEach(client -> startClient(client, intervalNanos));
+  }
+
+  private void startClient(ChaosClient client, long intervalNanos) {
+    threads.add(Thread.ofPlatform().daemon().start(() -> run(client, intervalNanos)));
   }
 
   private void addWriter(ChaosWorkload workload, String name, List<String> targets, Random seeds) {

@@ -15,8 +15,6 @@ import java.util.function.LongSupplier;
 
 /** Sends single-key writes or transfers between accounts, and verifies their {@link Receipts}. */
 final class ReceiptClient implements ChaosClient {
-  static final String BALANCE = "balance";
-
   private static final int MAX_AMOUNT = 50;
   private static final int MIN_BATCH = 20;
   private static final int MAX_BATCH = 200;
@@ -90,9 +88,9 @@ final class ReceiptClient implements ChaosClient {
       case MULTI_TRANSFER ->
           session.transaction(
               List.of(
-                  new String[] {"HINCRBY", from, BALANCE, "-" + amount},
+                  new String[] {"HINCRBY", from, Accounts.BALANCE, "-" + amount},
                   new String[] {"HINCRBY", from, id, "1"},
-                  new String[] {"HINCRBY", to, BALANCE, amount},
+                  new String[] {"HINCRBY", to, Accounts.BALANCE, amount},
                   new String[] {"HINCRBY", to, id, "1"}));
       case SNAPSHOT_READ, JOB_MOVE, RENAME ->
           throw new IllegalStateException(workload + " writes no receipts");

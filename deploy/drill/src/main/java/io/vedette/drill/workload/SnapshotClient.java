@@ -33,7 +33,7 @@ final class SnapshotClient implements ChaosClient {
   static SnapshotClient ofAccounts(List<String> accounts, long total, Findings findings) {
     return new SnapshotClient(
         accounts,
-        key -> new String[] {"HGET", key, ReceiptClient.BALANCE},
+        key -> new String[] {"HGET", key, Accounts.BALANCE},
         replies -> Invariants.total(replies.stream().map(ReceiptClient::number).toList(), total),
         findings);
   }
