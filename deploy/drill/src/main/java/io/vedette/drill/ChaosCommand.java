@@ -95,7 +95,8 @@ final class ChaosCommand implements Callable<Integer> {
     return DrillSubcommands.runUntilSignal(
         () -> {
           ChaosReport report = drill.run();
-          output.write(report.text(), report.json(), () -> ChaosPage.of(report, ZonedDateTime.now()));
+          output.write(
+              report.text(), report.json(), () -> ChaosPage.of(report, ZonedDateTime.now()));
           return report.isGreen() ? 0 : 1;
         },
         drill::stop);

@@ -112,7 +112,8 @@ public final class RestoreDrill {
       throw new ClusterException("cannot use a temporary directory: " + e, e);
     }
     for (Findings.Result result : findings.results()) {
-      // The workload uses the database's confirmation policy, under which a failover may lose writes.
+      // The workload uses the database's confirmation policy, under which a failover may lose
+      // writes.
       if (result.status() == Findings.Status.FAILED && result.check() != Check.DURABILITY) {
         violations.add("workload: " + result.details().getFirst());
       }
@@ -159,7 +160,11 @@ public final class RestoreDrill {
     String name = "backup " + backups.size();
     progress(
         String.format(
-            Locale.ROOT, "%s: %d keys, longest write stall %.1f ms", name, contents.keys(), stallMs));
+            Locale.ROOT,
+            "%s: %d keys, longest write stall %.1f ms",
+            name,
+            contents.keys(),
+            stallMs));
     contents.checkTotal().ifPresent(problem -> fail(name + ": " + problem));
     return contents;
   }

@@ -96,7 +96,8 @@ final class RestoreWorkspace implements AutoCloseable {
           RespClient.connect(
               shard.master().address(), READ_TIMEOUT_MS, view.inventory().access())) {
         String info = client.require("INFO", "keyspace").text();
-        keys += KEY_COUNT.matcher(info).results().mapToLong(db -> Long.parseLong(db.group(1))).sum();
+        keys +=
+            KEY_COUNT.matcher(info).results().mapToLong(db -> Long.parseLong(db.group(1))).sum();
       }
     }
     return keys;

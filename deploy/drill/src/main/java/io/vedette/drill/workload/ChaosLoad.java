@@ -44,7 +44,8 @@ public final class ChaosLoad {
   private volatile boolean isStopped;
 
   /**
-   * @param confirmPolicy the argument of {@code CLIENT CONFIRM} on every connection; empty for the database's policy
+   * @param confirmPolicy the argument of {@code CLIENT CONFIRM} on every connection; empty for the
+   *     database's policy
    */
   public ChaosLoad(
       Address proxy,

@@ -102,8 +102,7 @@ final class AofLoader {
         epoch,
         rdbEntries + visitor.executed(),
         "append only file",
-        Optional.of(
-            new RecoveredAof(manifest, validBytes, baseBytes, incrementBytes, checksummed)),
+        Optional.of(new RecoveredAof(manifest, validBytes, baseBytes, incrementBytes, checksummed)),
         fields);
   }
 

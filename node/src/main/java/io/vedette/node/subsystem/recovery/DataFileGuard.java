@@ -121,7 +121,9 @@ public final class DataFileGuard {
         || isSameShard && origin.handovers() < topology.handovers()) {
       return;
     }
-    if (isSameShard && origin.handovers() > topology.handovers() && origin.epoch() > shard.epoch()) {
+    if (isSameShard
+        && origin.handovers() > topology.handovers()
+        && origin.epoch() > shard.epoch()) {
       // The topology may come from a sentinel that has missed a slot migration.
       state = State.PENDING;
       return;

@@ -96,6 +96,13 @@ final class RdbFileVisitor implements RdbVisitor {
 
   RdbContents contents(long bytes) {
     return new RdbContents(
-        bytes, entries, replicationId, offsetBytes, loader.streamDatabase(), epoch, aofBase, fields);
+        bytes,
+        entries,
+        replicationId,
+        offsetBytes,
+        loader.streamDatabase(),
+        epoch,
+        aofBase,
+        fields);
   }
 }

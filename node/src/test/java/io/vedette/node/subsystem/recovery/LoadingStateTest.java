@@ -66,7 +66,13 @@ class LoadingStateTest implements LoadingState.Listener {
     loading.on(
         new LoadEvent.Done(
             new RecoveredState(
-                keyspace, RecoveredState.History.NONE, 0, 0, "dump.rdb", Optional.empty(), Map.of())));
+                keyspace,
+                RecoveredState.History.NONE,
+                0,
+                0,
+                "dump.rdb",
+                Optional.empty(),
+                Map.of())));
     assertThat(loading.isInProgress()).isFalse();
     loading.begin(request, this, 0);
     loading.on(new LoadEvent.Failed("torn"));

@@ -71,7 +71,8 @@ class RdbFileTest {
     Keyspace into = keyspace();
     byte[] content = rdb();
     RdbContents rdb = RdbFile.load(file(content), into, LoadObserver.NOBODY);
-    assertThat(rdb).isEqualTo(new RdbContents(content.length, 103, ID, 1_234_567, 3, 9, false, Map.of()));
+    assertThat(rdb)
+        .isEqualTo(new RdbContents(content.length, 103, ID, 1_234_567, 3, 9, false, Map.of()));
     assertThat(into.database(0).size()).isEqualTo(102);
     assertThat(into.database(3).size()).isEqualTo(1);
   }

@@ -39,14 +39,16 @@ class ForeignKeyLogTest {
   @Test
   void keysOfDirectClientsStayVisibleBeforeTheFirstMigration() {
     rig.neverMoved();
-    assertThat(logOfTicks()).containsOnlyOnce("shard-0 holds 2 keys in slots that other shards own");
+    assertThat(logOfTicks())
+        .containsOnlyOnce("shard-0 holds 2 keys in slots that other shards own");
     assertThat(client.send("DBSIZE")).isEqualTo(":3");
   }
 
   @Test
   void keysOfMovedSlotsAreHidden() {
     rig.over();
-    assertThat(logOfTicks()).containsOnlyOnce("shard-0 hides 2 keys in slots that other shards own");
+    assertThat(logOfTicks())
+        .containsOnlyOnce("shard-0 hides 2 keys in slots that other shards own");
     assertThat(client.send("DBSIZE")).isEqualTo(":1");
   }
 }
