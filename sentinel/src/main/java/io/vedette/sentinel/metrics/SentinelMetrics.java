@@ -4,6 +4,7 @@ import io.vedette.http.metrics.MetricSet;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
+import io.vedette.sentinel.view.ZoneReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +35,9 @@ public final class SentinelMetrics {
                   + " clock jump or process pause");
 
   private static final String DOWN = "s_down";
+
+  /** Keeps the zone metrics present, as zeros, in a cluster without zones. */
+  private static final ZoneReport.Zone NO_ZONE = new ZoneReport.Zone("", List.of(), List.of(), false);
 
   private final MetricSet out = new MetricSet();
 
@@ -77,6 +81,8 @@ public final class SentinelMetrics {
         "1 if the sentinel can persist votes, 0 if its disk is stalled",
         views.diskStall().isEmpty() ? 1 : 0);
     views.topology().shards().forEach(shard -> collect(views, shard));
+    List<ZoneReport.Zone> zones = views.zones().zones();
+    (zones.isEmpty() ? List.of(NO_ZONE) : zones).forEach(this::collect);
     for (ProcessView process : views.processes()) {
       out.gauge(
           "vedette_process_up",
@@ -95,6 +101,21 @@ public final class SentinelMetrics {
           "name",
           process.name());
     }
+  }
+
+  private void collect(ZoneReport.Zone zone) {
+    out.gauge(
+        "vedette_zone_shards_at_risk",
+        "Shards that would keep fewer than half of their copies if the zone were lost",
+        zone.shardsAtRisk().size(),
+        "availability_zone",
+        zone.name());
+    out.gauge(
+        "vedette_zone_quorum_at_risk",
+        "1 if too few sentinels would remain for a quorum if the zone were lost",
+        zone.isQuorumAtRisk() ? 1 : 0,
+        "availability_zone",
+        zone.name());
   }
 
   private void collect(SentinelViews views, Shard shard) {
