@@ -113,3 +113,48 @@ tests:
             exp_annotations:
               summary: The loss of zone b would stop all writes
               description: 'Too few sentinels run in other zones for a quorum. Restore stopped sentinels, or spread them over three zones.'
+  - interval: 1m
+    input_series:
+      - {series: 'vedette_backup_enabled{job="vedette", instance="s"}', values: '1x90'}
+      - {series: 'vedette_backup_enabled{job="healthy", instance="s"}', values: '1x90'}
+      - {series: 'vedette_backup_failing{job="vedette", instance="s"}', values: '1x90'}
+      - {series: 'vedette_backup_failing{job="healthy", instance="s"}', values: '0x90'}
+      - {series: 'vedette_backup_interval_seconds{job="vedette", instance="s"}', values: '600x90'}
+      - {series: 'vedette_backup_interval_seconds{job="healthy", instance="s"}', values: '600x90'}
+      - {series: 'vedette_backup_age_seconds{job="vedette", instance="s"}', values: '1200+60x90'}
+      - {series: 'vedette_backup_age_seconds{job="healthy", instance="s"}', values: '300x90'}
+      - {series: 'vedette_backup_archive_enabled{job="vedette", instance="s"}', values: '1x90'}
+      - {series: 'vedette_backup_archive_enabled{job="healthy", instance="s"}', values: '1x90'}
+      - {series: 'vedette_backup_archive_lag_seconds{job="vedette", instance="s"}', values: '-1x90'}
+      - {series: 'vedette_backup_archive_lag_seconds{job="healthy", instance="s"}', values: '2x90'}
+      - {series: 'vedette_backup_archive_gaps_total{job="vedette", instance="s"}', values: '0x60 1x30'}
+      - {series: 'vedette_backup_archive_gaps_total{job="healthy", instance="s"}', values: '0x90'}
+    alert_rule_test:
+      - alertname: VedetteBackupFailing
+        eval_time: 80m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: vedette}
+            exp_annotations:
+              summary: 'Scheduled backups or archiving are failing'
+              description: 'Run "vedette status" to see the error.'
+      - alertname: VedetteBackupOverdue
+        eval_time: 80m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: vedette}
+            exp_annotations:
+              summary: 'There is no good backup from the last two intervals'
+              description: 'Run "vedette status". If it shows no error, the destination hangs or a backup takes longer than backup-interval.'
+      - alertname: VedetteArchiveLags
+        eval_time: 80m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: vedette}
+            exp_annotations:
+              summary: 'The archive is more than a minute behind'
+              description: 'Recent writes cannot be restored. Check the speed of the destination and the log of the sentinel that runs the backups.'
+      - alertname: VedetteArchiveGap
+        eval_time: 80m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: vedette}
+            exp_annotations:
+              summary: 'The archive has a new gap'
+              description: 'Times within the gap cannot be restored. Check the destination, and consider a larger repl-backlog-size.'

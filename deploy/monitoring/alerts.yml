@@ -96,6 +96,33 @@ groups:
         annotations:
           summary: 'The loss of zone {{ $labels.availability_zone }} would stop all writes'
           description: 'Too few sentinels run in other zones for a quorum. Restore stopped sentinels, or spread them over three zones.'
+      - alert: VedetteBackupFailing
+        expr: max by (job) (vedette_backup_failing) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Scheduled backups or archiving are failing'
+          description: 'Run "vedette status" to see the error.'
+      - alert: VedetteBackupOverdue
+        expr: max by (job) (vedette_backup_age_seconds) > 2 * max by (job) (vedette_backup_interval_seconds > 0) or (max by (job) (vedette_backup_age_seconds) == -1 and max by (job) (vedette_backup_enabled) == 1)
+        for: 1h
+        labels: {severity: critical}
+        annotations:
+          summary: 'There is no good backup from the last two intervals'
+          description: 'Run "vedette status". If it shows no error, the destination hangs or a backup takes longer than backup-interval.'
+      - alert: VedetteArchiveLags
+        expr: max by (job) (vedette_backup_archive_lag_seconds) > 60 or (max by (job) (vedette_backup_archive_lag_seconds) == -1 and max by (job) (vedette_backup_archive_enabled) == 1)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The archive is more than a minute behind'
+          description: 'Recent writes cannot be restored. Check the speed of the destination and the log of the sentinel that runs the backups.'
+      - alert: VedetteArchiveGap
+        expr: max by (job) (increase(vedette_backup_archive_gaps_total[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: 'The archive has a new gap'
+          description: 'Times within the gap cannot be restored. Check the destination, and consider a larger repl-backlog-size.'
       - alert: VedetteMastersChange
         expr: sum(increase(vedette_sentinel_failovers_led_total[10m])) > 3
         labels: {severity: warning}

@@ -81,6 +81,8 @@ sentinels:
   # 1, 3, 5 or 7. Cannot be changed after the installation.
   count: 3
   config: {}
+  # The name of a Secret whose keys become environment variables, such as AWS_ACCESS_KEY_ID for backups to S3.
+  envSecret: ""
   # Sentinels always have persistent volumes: one that forgets its votes can help to elect two leaders.
   persistence:
     size: 1Gi

@@ -130,6 +130,10 @@ spec:
                   name: {{ include "vedette.passwordSecret" .root | quote }}
                   key: {{ $values.auth.existingSecretKey | quote }}
             {{- end }}
+          {{- with $own.envSecret }}
+          envFrom:
+            - secretRef: {name: {{ . | quote }}}
+          {{- end }}
           ports:
             - {name: http, containerPort: 8080}
             {{- range $port, $number := .ports }}

@@ -28,8 +28,8 @@ public final class BackupMetrics {
         "vedette_backup_archive_lag_seconds",
         "Age of the newest restorable point in the archive; -1 if none is known",
         status.archiveLagMs() < 0 ? -1 : status.archiveLagMs() / 1000.0);
-    out.gauge(
-        "vedette_backup_archive_gaps",
+    out.counter(
+        "vedette_backup_archive_gaps_total",
         "Gaps in the archive since the current archiver started",
         status.archiveGaps());
     return out;

@@ -1,5 +1,7 @@
 package io.vedette.sentinel.api;
 
+import io.vedette.backup.schedule.BackupStatus;
+import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.control.MemberAttributes;
 import io.vedette.control.MemberState;
 import io.vedette.control.message.Role;
@@ -108,6 +110,16 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   @Override
   public Map<String, String> databaseSettings() {
     return Map.of("maxmemory", "1gb");
+  }
+
+  @Override
+  public BackupConfig backupConfig() {
+    return new BackupConfig(Map.of(), this::databaseSettings, this::broadcastSetting);
+  }
+
+  @Override
+  public BackupStatus backupStatus() {
+    return BackupStatus.OFF;
   }
 
   @Override

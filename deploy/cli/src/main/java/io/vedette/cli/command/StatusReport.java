@@ -1,5 +1,8 @@
 package io.vedette.cli.command;
 
+import java.io.IOException;
+import io.vedette.client.RespClient;
+import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.client.Address;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.text.TextTable;
@@ -21,6 +24,8 @@ import java.util.Map;
 
 /** Formats a cluster's status as a text table or as JSON. */
 final class StatusReport {
+  private static final int TIMEOUT_MS = 2_000;
+
   private StatusReport() {}
 
   static String json(ClusterView view) {
@@ -36,6 +41,7 @@ final class StatusReport {
             .toList());
     root.put("zones", view.zones().stream().map(StatusReport::zoneJson).toList());
     root.put("zoneWarnings", view.zoneWarnings());
+    root.put("backups", backups(view).json());
     root.put("ready", view.missing().isEmpty());
     root.put("missing", view.missing());
     return Json.write(root);
@@ -58,6 +64,23 @@ final class StatusReport {
   private static List<ReshardClient.Move> moves(ClusterView view) {
     boolean isAnswered = view.sentinels().stream().anyMatch(SentinelView::reachable);
     return isAnswered ? new ReshardClient(view.inventory(), line -> {}).currentMoves() : List.of();
+  }
+
+  /** Prefers a sentinel that knows the job, because one that is cut off does not. */
+  private static BackupStatus backups(ClusterView view) {
+    BackupStatus found = BackupStatus.OFF;
+    for (SentinelView sentinel : view.sentinels()) {
+      if (sentinel.reachable() && found.sentinel().isEmpty()) {
+        try (RespClient client =
+            RespClient.connect(sentinel.address(), TIMEOUT_MS, view.inventory().access())) {
+          BackupStatus status = BackupStatus.parse(client.call("INFO", "sentinel").text());
+          found = status.isEnabled() ? status : found;
+        } catch (IOException _) {
+          // Another sentinel may answer.
+        }
+      }
+    }
+    return found;
   }
 
   private static Map<String, Object> moveJson(ReshardClient.Move move) {
@@ -108,6 +131,11 @@ final class StatusReport {
           .append(sentinel.address())
           .append(sentinel.reachable() ? "  epoch " + sentinel.epoch() : "  not responding")
           .append('\n');
+    }
+    BackupStatus backups = backups(view);
+    if (backups.isEnabled()) {
+      out.append("backups    ").append(backups.summary()).append('\n');
+      out.append(backups.error().isEmpty() ? "" : "           failing: " + backups.error() + "\n");
     }
     out.append('\n').append(shards(view)).append('\n');
     List<ReshardClient.Move> moves = moves(view);

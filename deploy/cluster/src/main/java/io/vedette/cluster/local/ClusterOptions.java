@@ -62,6 +62,10 @@ public record ClusterOptions(
       Set.of(
           "down-after-milliseconds",
           "failover-timeout",
+          "backup-destination",
+          "backup-interval",
+          "backup-retention",
+          "backup-archive",
           "spread-after-milliseconds",
           "balance-after-milliseconds");
 

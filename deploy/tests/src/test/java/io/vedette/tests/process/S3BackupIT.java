@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the S3 storage and scheduled backups against a real S3 server. */
 class S3BackupIT extends BackupStorageContract {
-  /** A parser in a sentinel could not hold a value of this size. */
-  private static final int LARGE_BYTES = 70 << 20;
+  /** Needs a multipart upload. */
+  private static final int LARGE_BYTES = 6 << 20;
 
   private static SeaweedServer server;
 

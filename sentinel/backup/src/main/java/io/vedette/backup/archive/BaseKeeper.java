@@ -57,7 +57,7 @@ final class BaseKeeper {
       return;
     }
     String path = state.files.newBaseDirectory();
-    BackupWriter writer = new BackupWriter(state.files.directory(path), _ -> {});
+    BackupWriter writer = BackupWriter.inBackground(state.files.directory(path));
     List<BackupWriter.Source> source =
         List.of(new BackupWriter.Source(shard, BackupFile.NONE, master));
     BackupFile file = writer.writeEach(source, state.access).files().getFirst();

@@ -145,8 +145,11 @@ public final class BackupJob {
   /** Does what is due, and returns the time until the next pass. */
   private long runPass() throws IOException, BackupException {
     claim();
-    startArchiver();
     BackupPlan plan = plan();
+    // A master writes one snapshot at a time, and a new archive would take one for its base.
+    if (plan.lastGoodMs() != 0) {
+      startArchiver();
+    }
     if (System.currentTimeMillis() >= plan.dueMs()) {
       // Deleting first makes room on a full destination.
       try {
@@ -156,6 +159,7 @@ public final class BackupJob {
       }
       backUp();
       claim();
+      startArchiver();
       plan = plan();
     }
     prune(plan);
