@@ -1,9 +1,5 @@
 package io.vedette.sentinel;
 
-import io.vedette.control.BackupQueries;
-import io.vedette.sentinel.backup.BackupConfig;
-import io.vedette.backup.schedule.BackupStatus;
-import io.vedette.sentinel.backup.BackupSupervisor;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -11,6 +7,8 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
 import akka.pattern.StatusReply;
 import io.netty.channel.EventLoop;
+import io.vedette.backup.schedule.BackupStatus;
+import io.vedette.control.BackupQueries;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.Endpoint;
@@ -18,6 +16,8 @@ import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.sentinel.api.CopyQuery;
 import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.api.SentinelControl;
+import io.vedette.sentinel.backup.BackupConfig;
+import io.vedette.sentinel.backup.BackupSupervisor;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.transport.Transport;
 import java.io.ByteArrayOutputStream;

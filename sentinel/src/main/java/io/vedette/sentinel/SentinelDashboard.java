@@ -1,6 +1,5 @@
 package io.vedette.sentinel;
 
-import java.util.ArrayList;
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.control.ProcessDescriptor;
 import io.vedette.control.message.Role;
@@ -21,6 +20,7 @@ import io.vedette.sentinel.dashboard.FailoverHistory;
 import io.vedette.sentinel.dashboard.NodeStatsCache;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.vedette.sentinel;
 
-import io.vedette.sentinel.backup.BackupSupervisor;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
@@ -23,6 +22,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.api.ApiIdentity;
 import io.vedette.sentinel.api.SentinelPort;
 import io.vedette.sentinel.api.SizeSettings;
+import io.vedette.sentinel.backup.BackupSupervisor;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.dashboard.FailoverHistory;

@@ -1,11 +1,11 @@
 package io.vedette.sentinel;
 
-import io.vedette.sentinel.metrics.BackupMetrics;
 import io.vedette.http.WebHealth;
 import io.vedette.http.WebRoutes;
 import io.vedette.http.metrics.JvmMetrics;
 import io.vedette.http.metrics.MetricSet;
 import io.vedette.sentinel.api.SentinelControl;
+import io.vedette.sentinel.metrics.BackupMetrics;
 import io.vedette.sentinel.metrics.EventCount;
 import io.vedette.sentinel.metrics.SentinelMetrics;
 import io.vedette.sentinel.view.SentinelViews;

@@ -1,8 +1,8 @@
 package io.vedette.sentinel;
 
+import io.vedette.auth.login.LoginDirectives;
 import io.vedette.backup.schedule.BackupSettings;
 import io.vedette.control.BackupQueries;
-import io.vedette.auth.login.LoginDirectives;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.http.WebDirectives;
@@ -196,7 +196,8 @@ public final class SentinelSettings {
           get(FAILOVER_TIMEOUT),
           get(SPREAD_AFTER),
           get(REPLACE_AFTER),
-          get(BALANCE_AFTER), get(ControlDirectives.ZONE));
+          get(BALANCE_AFTER),
+          get(ControlDirectives.ZONE));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(e.getMessage());
     }

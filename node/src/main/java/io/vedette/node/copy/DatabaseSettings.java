@@ -80,7 +80,9 @@ public final class DatabaseSettings {
   public synchronized void applySettings(Map<String, String> settings) {
     settings.forEach(
         (name, value) -> {
-          if (!OF_SENTINELS.contains(name) && !BackupQueries.isSetting(name) && !value.equals(known.get(name))) {
+          if (!OF_SENTINELS.contains(name)
+              && !BackupQueries.isSetting(name)
+              && !value.equals(known.get(name))) {
             take(name, value);
           }
         });

@@ -1,8 +1,8 @@
 package io.vedette.node.copy;
 
-import java.util.ArrayList;
 import io.vedette.control.BackupQueries;
 import io.vedette.runtime.config.Directive;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 

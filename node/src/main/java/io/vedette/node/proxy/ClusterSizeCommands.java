@@ -1,6 +1,5 @@
 package io.vedette.node.proxy;
 
-import java.util.function.Predicate;
 import io.vedette.control.BackupQueries;
 import io.vedette.node.proxy.client.LocalCall;
 import io.vedette.node.proxy.client.ProxyCore;
@@ -12,11 +11,12 @@ import io.vedette.protocol.topology.DatabaseSize;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Implements CONFIG GET and CONFIG SET for the numbers of shards and replicas ({@link
- * DatabaseSize}) and for scheduled backups. The sentinels manage these settings, so the request is forwarded to a sentinel
- * and the client waits for its reply. There is one instance per event loop.
+ * DatabaseSize}) and for scheduled backups. The sentinels manage these settings, so the request is
+ * forwarded to a sentinel and the client waits for its reply. There is one instance per event loop.
  */
 final class ClusterSizeCommands {
   private static final String SILENT =

@@ -194,7 +194,9 @@ public final class BackupWriter {
     String name = (shard.equals(BackupFile.NONE) ? "dump" : shard) + ".rdb";
     try (BackupStorage.Upload upload = storage.create(name)) {
       SnapshotFetch.Fetched fetched =
-          isInBackground ? fetch.copyUnparsedTo(upload) : fetch.copyTo(upload, keys -> progress.accept(name + ": " + keys + " keys so far"));
+          isInBackground
+              ? fetch.copyUnparsedTo(upload)
+              : fetch.copyTo(upload, keys -> progress.accept(name + ": " + keys + " keys so far"));
       upload.commit();
       long offset = fetched.position().offsetBytes();
       progress.accept(

@@ -1,6 +1,5 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.control.BackupQueries;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.HelpReply;
@@ -8,6 +7,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.backup.BackupConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

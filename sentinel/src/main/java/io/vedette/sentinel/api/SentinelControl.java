@@ -1,9 +1,9 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
 import java.util.Map;

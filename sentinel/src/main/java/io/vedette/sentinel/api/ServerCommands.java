@@ -48,7 +48,10 @@ final class ServerCommands {
         context.control(),
         session,
         (views, reply) ->
-            reply.verbatim(new InfoReport(facts, InfoReport.ofDatabase(views, context.control().backupStatus())).render(sections)));
+            reply.verbatim(
+                new InfoReport(
+                        facts, InfoReport.ofDatabase(views, context.control().backupStatus()))
+                    .render(sections)));
   }
 
   private void role(SentinelSession session, String[] args, ReplyBuffer out) {

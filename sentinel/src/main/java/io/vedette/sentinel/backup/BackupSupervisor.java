@@ -69,7 +69,10 @@ public final class BackupSupervisor {
    * @param authPass the password for the masters if the cluster has no secret
    */
   public BackupSupervisor(
-      SentinelConfig config, ControlTransport wire, Map<String, String> configured, String authPass) {
+      SentinelConfig config,
+      ControlTransport wire,
+      Map<String, String> configured,
+      String authPass) {
     this.config = config;
     this.wire = wire;
     this.settings = new BackupConfig(configured, wire.settings()::texts, wire.settings()::publish);
@@ -199,7 +202,8 @@ public final class BackupSupervisor {
 
   private void stopJob() {
     if (job != null) {
-      LOG.info("This sentinel stops running the scheduled backups to {}", own.status().destination());
+      LOG.info(
+          "This sentinel stops running the scheduled backups to {}", own.status().destination());
       job.stop();
       job = null;
     }

@@ -9,9 +9,12 @@ public final class BackupMetrics {
 
   /** Adds the metrics to {@code out} and returns it. */
   public static MetricSet collect(BackupStatus status, MetricSet out) {
-    out.gauge("vedette_backup_enabled", "1 if backup-destination is set", status.isEnabled() ? 1 : 0);
     out.gauge(
-        "vedette_backup_interval_seconds", "The value of backup-interval", status.intervalSeconds());
+        "vedette_backup_enabled", "1 if backup-destination is set", status.isEnabled() ? 1 : 0);
+    out.gauge(
+        "vedette_backup_interval_seconds",
+        "The value of backup-interval",
+        status.intervalSeconds());
     out.gauge(
         "vedette_backup_age_seconds",
         "Age of the last good backup; -1 if none is known",

@@ -1,7 +1,6 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.backup.schedule.BackupStatus;
-import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.control.MemberAttributes;
 import io.vedette.control.MemberState;
 import io.vedette.control.message.Role;
@@ -12,6 +11,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.view.CopyView;
 import io.vedette.sentinel.view.MoveView;
@@ -228,7 +228,15 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   public List<ProcessView> processes() {
     return List.of(
         new ProcessView(
-            Role.NODE, "node-1", 42, CONTROL, master, true, "", Optional.of(members().getFirst()), "a"));
+            Role.NODE,
+            "node-1",
+            42,
+            CONTROL,
+            master,
+            true,
+            "",
+            Optional.of(members().getFirst()),
+            "a"));
   }
 
   @Override

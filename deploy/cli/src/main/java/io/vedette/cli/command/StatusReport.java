@@ -1,9 +1,8 @@
 package io.vedette.cli.command;
 
-import java.io.IOException;
-import io.vedette.client.RespClient;
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.client.Address;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.text.TextTable;
 import io.vedette.cluster.view.ClusterInventory.Entry;
@@ -16,6 +15,7 @@ import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;
 import io.vedette.cluster.view.ZoneView;
 import io.vedette.runtime.json.Json;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,9 +36,7 @@ final class StatusReport {
     root.put("moves", moves(view).stream().map(StatusReport::moveJson).toList());
     root.put(
         "processes",
-        view.inventory().processes().stream()
-            .map(one -> processJson(one, view))
-            .toList());
+        view.inventory().processes().stream().map(one -> processJson(one, view)).toList());
     root.put("zones", view.zones().stream().map(StatusReport::zoneJson).toList());
     root.put("zoneWarnings", view.zoneWarnings());
     root.put("backups", backups(view).json());

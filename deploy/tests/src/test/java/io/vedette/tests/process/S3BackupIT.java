@@ -1,26 +1,26 @@
 package io.vedette.tests.process;
 
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
-import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.backup.StoredBackup;
-import java.util.ArrayList;
-import java.util.List;
-import java.nio.file.Path;
-import io.vedette.client.RespClient;
-import io.vedette.client.Address;
-import io.vedette.cluster.local.ClusterStateFile.Running;
-import io.vedette.cluster.Timeout;
-import io.vedette.cluster.local.ClusterOptions;
-import io.vedette.cluster.process.Launcher;
-import io.vedette.cluster.local.LocalCluster;
+import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.backup.storage.S3Storage;
+import io.vedette.client.Address;
+import io.vedette.client.RespClient;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.local.ClusterOptions;
+import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -47,7 +47,7 @@ final class SeaweedServer implements AutoCloseable {
             "-master.volumeSizeLimitMB=64",
             "-master.raftHashicorp",
             "-master.heartbeatInterval=100ms",
-"-master.electionTimeout=300ms",
+            "-master.electionTimeout=300ms",
             "-volume.max=100",
             "-volume.minFreeSpace=0",
             "-s3.port.iceberg=0",

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.backup.StoredBackup;
+import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.backup.storage.DirectoryStorage;
 import io.vedette.cli.command.VedetteCommand;
 import io.vedette.client.Address;

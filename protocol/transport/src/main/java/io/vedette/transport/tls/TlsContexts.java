@@ -1,16 +1,14 @@
 package io.vedette.transport.tls;
 
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.SslProvider;
-import java.io.UncheckedIOException;
-import javax.net.ssl.SSLSocketFactory;
-import java.util.function.Supplier;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -21,7 +19,9 @@ import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * A snapshot of the TLS contexts built from the directives and certificate files.
@@ -31,7 +31,11 @@ import java.util.stream.Stream;
  * @param clientSockets like {@code client}, for blocking sockets; built on first use
  * @param files the fingerprints of the files, taken just before they were read
  */
-record TlsContexts(SslContext server, SslContext client, Supplier<SSLSocketFactory> clientSockets, FileFingerprints files) {
+record TlsContexts(
+    SslContext server,
+    SslContext client,
+    Supplier<SSLSocketFactory> clientSockets,
+    FileFingerprints files) {
   /** Sessions are not kept longer where {@code tls-session-caching no} wants none. */
   private static final int SHORTEST_SECONDS = 1;
 
@@ -115,16 +119,22 @@ record TlsContexts(SslContext server, SslContext client, Supplier<SSLSocketFacto
     }
 
     private TlsContexts withClient(
-        SslContext server, X509Certificate[] chain, PrivateKey key, List<X509Certificate> authorities, Ciphers ciphers)
+        SslContext server,
+        X509Certificate[] chain,
+        PrivateKey key,
+        List<X509Certificate> authorities,
+        Ciphers ciphers)
         throws IOException, GeneralSecurityException {
       boolean own = !config.get(TlsDirectives.CLIENT_CERT_FILE).isEmpty();
       X509Certificate[] shown = own ? chain(TlsDirectives.CLIENT_CERT_FILE) : chain;
       PrivateKey proof =
           own ? key(TlsDirectives.CLIENT_KEY_FILE, TlsDirectives.CLIENT_KEY_PASS, shown[0]) : key;
-      SslContext client = common(SslContextBuilder.forClient().keyManager(proof, shown), authorities, ciphers)
-          // As in Redis, any certificate signed by these CAs is trusted, whatever its host name.
-          .endpointIdentificationAlgorithm(null)
-          .build();
+      SslContext client =
+          common(SslContextBuilder.forClient().keyManager(proof, shown), authorities, ciphers)
+              // As in Redis, any certificate signed by these CAs is trusted, whatever its host
+              // name.
+              .endpointIdentificationAlgorithm(null)
+              .build();
       return new TlsContexts(server, client, new ClientSockets(shown, proof, authorities), files);
     }
 

@@ -53,7 +53,9 @@ final class BaseKeeper {
       throws IOException, BackupException {
     ShardFollower.Progress stream = follower.progress().orElse(null);
     Address master = follower.target().map(ShardFollower.Target::master).orElse(null);
-    if (stream == null || master == null || !state.baseOffsets(stream.history(), stream.start()).isEmpty()) {
+    if (stream == null
+        || master == null
+        || !state.baseOffsets(stream.history(), stream.start()).isEmpty()) {
       return;
     }
     String path = state.files.newBaseDirectory();

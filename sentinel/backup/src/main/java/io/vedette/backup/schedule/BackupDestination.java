@@ -32,7 +32,8 @@ final class BackupDestination {
   private static final String BACKUPS = "backups/";
   private static final String ARCHIVE = "archive/";
   private static final DateTimeFormatter NAME =
-      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z/'", Locale.ROOT).withZone(ZoneOffset.UTC);
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z/'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
   private static final Pattern BACKUP_FILE =
       Pattern.compile("shard-\\d+\\.rdb|users\\.acl|settings\\.conf|backup\\.manifest");
   private static final Pattern BACKUP_PATH =
@@ -81,7 +82,9 @@ final class BackupDestination {
     return names.contains(directory) && !root.directory(directory).list().isEmpty();
   }
 
-  /** Fails if the destination is read-only or full, before a snapshot costs the masters anything. */
+  /**
+   * Fails if the destination is read-only or full, before a snapshot costs the masters anything.
+   */
   void probe(long startMs) throws IOException {
     backup(startMs).write("settings.conf", new byte[] {'\n'});
   }
@@ -95,11 +98,13 @@ final class BackupDestination {
     for (String name : backups.list()) {
       try {
         long startMs = Instant.from(NAME.parse(name)).toEpochMilli();
-        entries.add(new BackupPlan.Entry(startMs, complete.contains(startMs) || isComplete(startMs)));
+        entries.add(
+            new BackupPlan.Entry(startMs, complete.contains(startMs) || isComplete(startMs)));
       } catch (DateTimeParseException _) {
         // The schedule did not create it.
       } catch (BackupException _) {
-        // The manifest is damaged or from a later release. The backup is neither good nor a leftover.
+        // The manifest is damaged or from a later release. The backup is neither good nor a
+        // leftover.
       }
     }
     complete.clear();

@@ -110,7 +110,8 @@ public record BackupStatus(
     }
     List<String> parts = new ArrayList<>();
     parts.add(destination + (sentinel.isEmpty() ? "" : " by " + sentinel));
-    parts.add(ageSeconds < 0 ? "no good backup known" : "last good backup " + span(ageSeconds) + " ago");
+    parts.add(
+        ageSeconds < 0 ? "no good backup known" : "last good backup " + span(ageSeconds) + " ago");
     if (isArchiving) {
       parts.add(
           archiveLagMs < 0 ? "nothing archived yet" : "archive lag " + span(archiveLagMs / 1000));

@@ -130,7 +130,8 @@ public final class DirectoryStorage implements BackupStorage {
     FileUpload(Path target) throws IOException {
       this.target = target;
       // Unique, so that two writers cannot mix their bytes, and readable only by its owner.
-      temporary = Files.createTempFile(target.getParent(), "." + target.getFileName() + ".", ".part");
+      temporary =
+          Files.createTempFile(target.getParent(), "." + target.getFileName() + ".", ".part");
       channel = FileChannel.open(temporary, StandardOpenOption.WRITE);
       out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
     }

@@ -53,7 +53,8 @@ final class S3Account {
       URI uri = new URI(endpoint);
       if (endpoint.matches("https?://[^@?#]+") && uri.getHost() != null) {
         // HTTP leaves a default port out of the Host header, so the signature must do the same.
-        return endpoint.replaceFirst("^(http://[^/]+):80(?=/|$)|^(https://[^/]+):443(?=/|$)", "$1$2");
+        return endpoint.replaceFirst(
+            "^(http://[^/]+):80(?=/|$)|^(https://[^/]+):443(?=/|$)", "$1$2");
       }
     } catch (URISyntaxException _) {
       // Reported below.
@@ -63,7 +64,8 @@ final class S3Account {
 
   /** Reads the file on each call, so that rotated credentials apply without a restart. */
   Keys keys() throws IOException {
-    Map<String, String> source = variable("AWS_ACCESS_KEY_ID").isPresent() ? environment : profile();
+    Map<String, String> source =
+        variable("AWS_ACCESS_KEY_ID").isPresent() ? environment : profile();
     Keys keys =
         new Keys(
             source.getOrDefault("AWS_ACCESS_KEY_ID", "").strip(),

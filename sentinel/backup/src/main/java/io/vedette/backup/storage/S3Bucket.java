@@ -46,7 +46,11 @@ final class S3Bucket {
 
   /** A request for the object {@code key}, or for the bucket if the key is empty. */
   record Request(
-      String method, String key, Map<String, String> query, Map<String, String> headers, S3Body body) {
+      String method,
+      String key,
+      Map<String, String> query,
+      Map<String, String> headers,
+      S3Body body) {
     Request(String method, String key, Map<String, String> query, S3Body body) {
       this(method, key, query, Map.of(), body);
     }
@@ -269,7 +273,9 @@ final class S3Bucket {
 
   private static String text(InputStream body) throws IOException {
     try (body) {
-      return body == null ? "" : new String(body.readNBytes(MAX_REPLY_BYTES), StandardCharsets.UTF_8);
+      return body == null
+          ? ""
+          : new String(body.readNBytes(MAX_REPLY_BYTES), StandardCharsets.UTF_8);
     }
   }
 

@@ -49,7 +49,8 @@ final class S3Upload extends BackupStorage.Upload {
 
   /** The size is unknown in advance, so later parts grow until the limit allows about 2 TB. */
   static long partBytes(int index) {
-    return MIN_PART_BYTES << Math.max(0, Math.floorDiv(index - SMALL_PARTS, PARTS_PER_DOUBLING) + 1);
+    return MIN_PART_BYTES
+        << Math.max(0, Math.floorDiv(index - SMALL_PARTS, PARTS_PER_DOUBLING) + 1);
   }
 
   @Override
@@ -76,7 +77,8 @@ final class S3Upload extends BackupStorage.Upload {
     }
     String number = Integer.toString(++startedParts);
     Request request =
-        new Request("PUT", key, Map.of("partNumber", number, "uploadId", uploadId), filling.finish());
+        new Request(
+            "PUT", key, Map.of("partNumber", number, "uploadId", uploadId), filling.finish());
     transfer = new Transfer(filling, new FutureTask<>(() -> bucket.send(request)));
     Thread.startVirtualThread(transfer.etag());
     filling = new S3Part();

@@ -71,7 +71,8 @@ class BackupJobTest {
     BackupSettings settings =
         new BackupSettings(directory.toString(), Duration.ofHours(2), Duration.ofHours(5), false);
     BackupJob job =
-        BackupJob.start(new Database(), new DirectoryStorage(directory), settings, _ -> {}, _ -> {});
+        BackupJob.start(
+            new Database(), new DirectoryStorage(directory), settings, _ -> {}, _ -> {});
     try {
       return await()
           .atMost(Duration.ofMinutes(1))
@@ -101,7 +102,8 @@ class BackupJobTest {
 
     assertThat(status.ageSeconds()).isBetween(3_600L, 3_700L);
     assertThat(attempts).hasValue(0);
-    assertThat(List.of(note, foreign, damaged, base.resolve("shard-0.rdb"))).allMatch(Files::exists);
+    assertThat(List.of(note, foreign, damaged, base.resolve("shard-0.rdb")))
+        .allMatch(Files::exists);
     assertThat(oldest.resolve("shard-0.rdb")).doesNotExist();
     assertThat(leftover.getParent()).doesNotExist();
   }

@@ -133,7 +133,8 @@ class S3StorageTest {
 
   @Test
   void partsStayWithinTheLimitsOfS3() {
-    var sizes = IntStream.range(0, S3Upload.MAX_PARTS).mapToLong(S3Upload::partBytes).summaryStatistics();
+    var sizes =
+        IntStream.range(0, S3Upload.MAX_PARTS).mapToLong(S3Upload::partBytes).summaryStatistics();
     assertThat(sizes.getMin()).isEqualTo(5L << 20);
     assertThat(sizes.getMax()).isLessThan(5L << 30);
     assertThat(sizes.getSum()).isGreaterThan(1L << 40);
@@ -141,7 +142,8 @@ class S3StorageTest {
 
   @Test
   void malformedLocationsAreRejected() {
-    for (String location : List.of("s3://", "s3://key:secret@bucket/x", "s3://bucket/../x", "gs://b")) {
+    for (String location :
+        List.of("s3://", "s3://key:secret@bucket/x", "s3://bucket/../x", "gs://b")) {
       assertThatThrownBy(() -> BackupStorage.at(location))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageNotContaining("secret");
@@ -156,7 +158,8 @@ class S3StorageTest {
         "[default]\naws_access_key_id=a\naws_secret_access_key=b\naws_session_token=c\n"
             + "[backup]\naws_access_key_id = d\naws_secret_access_key = e=\n");
     S3Account account =
-        new S3Account(Map.of("AWS_SHARED_CREDENTIALS_FILE", file.toString(), "AWS_PROFILE", "backup"));
+        new S3Account(
+            Map.of("AWS_SHARED_CREDENTIALS_FILE", file.toString(), "AWS_PROFILE", "backup"));
     assertThat(account.keys()).isEqualTo(new S3Account.Keys("d", "e=", ""));
     assertThatThrownBy(new S3Account(Map.of())::keys).hasMessageContaining("AWS_ACCESS_KEY_ID");
   }
