@@ -50,7 +50,7 @@ public final class CopyDirectives {
     for (Directive<?> directive : ClusterDirectives.dependent()) {
       all.add(isNode ? directive : directive.noOp("a standalone server has no cluster clients"));
     }
-    all.add(ControlDirectives.ZONE);
+    all.add(isNode ? ControlDirectives.ZONE : ControlDirectives.STANDALONE_ZONE);
     all.addAll(more);
     return Directives.of(all).alsoNamed(NewerDirectives.NAMES);
   }

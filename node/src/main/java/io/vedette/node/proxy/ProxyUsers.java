@@ -49,7 +49,7 @@ final class ProxyUsers {
 
   /** Answers AUTH and HELLO. */
   Login login() {
-    return new Login(authenticator, access, () -> "standalone", () -> "master", zone);
+    return new Login(authenticator, access, () -> "standalone", () -> "master", () -> zone);
   }
 
   /** Answers ACL. */

@@ -2,23 +2,24 @@ package io.vedette.sentinel.election;
 
 import io.vedette.protocol.topology.Endpoint;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Set;
 
 /**
- * The order in which sentinels run for election: by address, except that sentinels on the host of a
- * failed master come last. After a host failure its sentinel still appears alive for a moment, and
- * the others would otherwise wait for it.
+ * The order in which sentinels run for election: by address, except that sentinels on the host or
+ * in the zone of a failed master come last. After a host or zone failure its sentinels still appear
+ * alive for a moment, and the others would otherwise wait for them.
  *
  * @param suspectHosts hosts of the masters that need to be replaced
+ * @param inSuspectZones the sentinels in the zones of those masters
  */
-record CandidateOrder(Set<String> suspectHosts) {
+record CandidateOrder(Set<String> suspectHosts, Set<Endpoint> inSuspectZones) {
   /** How many of the others come before this one. */
   int rank(Endpoint sentinel, Collection<Endpoint> others) {
-    return (int) others.stream().filter(other -> isBefore(other, sentinel)).count();
-  }
-
-  private boolean isBefore(Endpoint one, Endpoint other) {
-    boolean suspect = suspectHosts.contains(one.host());
-    return suspect == suspectHosts.contains(other.host()) ? one.compareTo(other) < 0 : !suspect;
+    Comparator<Endpoint> order =
+        Comparator.comparing((Endpoint one) -> suspectHosts.contains(one.host()))
+            .thenComparing(inSuspectZones::contains)
+            .thenComparing(Comparator.naturalOrder());
+    return (int) others.stream().filter(other -> order.compare(other, sentinel) < 0).count();
   }
 }

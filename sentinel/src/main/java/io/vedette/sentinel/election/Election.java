@@ -1,10 +1,12 @@
 package io.vedette.sentinel.election;
 
+import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.RequestVote;
 import io.vedette.control.message.Vote;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.protocol.topology.Zones;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.consensus.VoteRejection;
@@ -18,6 +20,7 @@ import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.LeaseGrants;
 import io.vedette.sentinel.monitor.MemberNames;
 import io.vedette.sentinel.monitor.PeerObservation;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -211,17 +214,33 @@ public final class Election {
 
   private int rankDelayMs(List<String> shards, long nowMs) {
     Set<String> suspectHosts = new HashSet<>();
+    Set<Endpoint> inSuspectZones = new HashSet<>();
     for (String name : shards) {
-      Optional<Shard> shard = ledger.committed().shard(name);
-      shard.ifPresent(s -> suspectHosts.add(s.masterCopy().control().host()));
+      for (Shard shard : ledger.committed().shard(name).stream().toList()) {
+        suspectHosts.add(shard.masterCopy().control().host());
+        inSuspectZones.addAll(sentinelsIn(shard.masterCopy().zone()));
+      }
     }
     List<Endpoint> present =
         monitor.peers().stream()
             .filter(peer -> peer.isFresh(nowMs))
             .map(PeerObservation::control)
             .toList();
-    int rank = new CandidateOrder(suspectHosts).rank(config.control(), present);
+    int rank = new CandidateOrder(suspectHosts, inSuspectZones).rank(config.control(), present);
     return rank == 0 ? 0 : rank * patient(RANK_DELAY_MS) + random.nextInt(10);
+  }
+
+  private List<Endpoint> sentinelsIn(String zone) {
+    List<Endpoint> found = new ArrayList<>();
+    if (Zones.areSame(zone, config.zone())) {
+      found.add(config.control());
+    }
+    for (PeerObservation peer : monitor.peers()) {
+      if (Zones.areSame(zone, peer.last().flatMap(DownVotes::zone).orElse(""))) {
+        found.add(peer.control());
+      }
+    }
+    return found;
   }
 
   private void stand(List<String> shards, long nowMs, Outbox out) {

@@ -12,8 +12,8 @@ class CandidateOrderTest {
   private static final Endpoint B = new Endpoint("10.0.0.2", 1);
   private static final Endpoint C = new Endpoint("10.0.0.3", 1);
 
-  private static List<Integer> ranks(Set<String> suspectHosts) {
-    CandidateOrder precedence = new CandidateOrder(suspectHosts);
+  private static List<Integer> ranks(Set<String> suspectHosts, Endpoint... inSuspectZones) {
+    CandidateOrder precedence = new CandidateOrder(suspectHosts, Set.of(inSuspectZones));
     return List.of(
         precedence.rank(A, List.of(B, C)),
         precedence.rank(B, List.of(A, C)),
@@ -24,6 +24,12 @@ class CandidateOrderTest {
   void theSentinelBesideAFailedMasterComesLast() {
     assertThat(ranks(Set.of("10.0.0.1"))).containsExactly(2, 0, 1);
     assertThat(ranks(Set.of("10.0.0.2"))).containsExactly(0, 2, 1);
+  }
+
+  @Test
+  void sentinelsInTheZoneOfAFailedMasterComeLate() {
+    assertThat(ranks(Set.of("10.0.0.9"), A)).containsExactly(2, 0, 1);
+    assertThat(ranks(Set.of("10.0.0.1"), A, B)).containsExactly(2, 1, 0);
   }
 
   @Test

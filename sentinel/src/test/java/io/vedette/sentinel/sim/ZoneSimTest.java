@@ -17,7 +17,11 @@ class ZoneSimTest {
   private static final List<String> ZONES = List.of("a", "a", "b", "b", "c", "c");
 
   private static Cluster start(long seed, boolean hasZones) {
-    Cluster cluster = new Cluster(seed, 3, ZONES.size(), 3, 2, false, SPREAD_AFTER_MS);
+    return start(seed, hasZones, 3);
+  }
+
+  private static Cluster start(long seed, boolean hasZones, int shards) {
+    Cluster cluster = new Cluster(seed, 3, ZONES.size(), shards, 2, false, SPREAD_AFTER_MS);
     for (int i = 0; hasZones && i < ZONES.size(); i++) {
       node(cluster, i).zone = ZONES.get(i);
     }
@@ -47,7 +51,7 @@ class ZoneSimTest {
           .as("acknowledged writes of %s, seed %d", shard.name(), seed)
           .containsAll(cluster.invariants.acknowledged(shard.name()));
     }
-    assertThat(warnings(cluster)).noneMatch(warning -> warning.contains("lose data"));
+    assertThat(warnings(cluster)).isEmpty();
     cluster.world.runFor(3 * SPREAD_AFTER_MS);
     assertThat(cluster.topology()).as("seed %d", seed).isEqualTo(settled);
   }
@@ -56,7 +60,7 @@ class ZoneSimTest {
   void zonesAddedByARollingRestartTakeEffect() {
     for (long seed = 0; seed < SEEDS; seed++) {
       Cluster cluster = start(seed, false);
-      assertThat(warnings(cluster)).isEmpty();
+      assertThat(warnings(cluster)).singleElement().asString().contains("not set on node-1");
       for (int i = 0; i < ZONES.size(); i++) {
         node(cluster, i).crash();
         node(cluster, i).zone = ZONES.get(i);
@@ -65,6 +69,33 @@ class ZoneSimTest {
       }
       assertSettlesSpread(cluster, seed);
     }
+  }
+
+  @Test
+  void allMastersOfASilentZoneFailOverTogether() {
+    for (long seed = 0; seed < 3L * SEEDS; seed++) {
+      Cluster cluster = start(seed, true, 12);
+      cluster.world.runFor(1_500 + cluster.world.random.nextInt(200));
+      int zone = (int) (seed % 3);
+      List.copyOf(cluster.sentinels.values()).get(zone).pause();
+      node(cluster, 2 * zone).pause();
+      node(cluster, 2 * zone + 1).pause();
+      long startMs = cluster.world.nowMs();
+      while (!isWritable(cluster) && cluster.world.nowMs() - startMs < 5_000) {
+        cluster.world.runFor(5);
+      }
+      System.out.println("TIME " + seed + " " + (cluster.world.nowMs() - startMs));
+      assertThat(cluster.world.nowMs() - startMs).as("seed %d, %s", seed, cluster).isLessThan(1_500);
+    }
+  }
+
+  private static boolean isWritable(Cluster cluster) {
+    return cluster.topology().shards().stream()
+        .allMatch(
+            shard -> {
+              SimNode master = cluster.node(shard.master());
+              return !master.isPaused() && master.copies.get(shard.name()).mayWrite();
+            });
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.PreviousCluster.Shape;
 import io.vedette.cluster.process.ClusterMember;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,14 @@ class PreviousClusterTest {
             new ClusterMember(ProcessRole.NODE, "node-1", 13000, 13100),
             new ClusterMember(ProcessRole.PROXY, "proxy-1", 6380, 13300));
     assertThat(PreviousCluster.of(Map.of(), false)).isEqualTo(Optional.empty());
+  }
+
+  @Test
+  void theNumberOfZonesIsRemembered() {
+    Map<String, Map<String, String>> zoned = new HashMap<>(WRITTEN);
+    zoned.put("node-3", Map.of("availability-zone", "zone-3"));
+    assertThat(PreviousCluster.of(zoned, true).orElseThrow().zones()).isEqualTo(3);
+    assertThat(PreviousCluster.of(WRITTEN, true).orElseThrow().zones()).isZero();
   }
 
   @Test

@@ -81,7 +81,7 @@ public final class AccessSubsystem implements Subsystem {
                         authenticator,
                         guard,
                         () -> slots.get().mode(),
-                        () -> copy.state().isReplica() ? "replica" : "master", settings.get(ControlDirectives.ZONE))));
+                        () -> copy.state().isReplica() ? "replica" : "master", () -> ControlDirectives.zone(settings.config()))));
   }
 
   public AccessGuard guard() {

@@ -77,7 +77,7 @@ final class ServerInfo {
         .text("executable", process.executable())
         .text("config_file", process.configFile())
         .count("io_threads_active", 0)
-        .text("availability_zone", copy.settings().get(ControlDirectives.ZONE));
+        .text("availability_zone", ControlDirectives.zone(copy.settings().config()));
     out.metricOnly("start_time_ms", process.startedAtMs());
     ListenerInfo.report(out, copy.settings().config(), port);
   }

@@ -137,6 +137,21 @@ class ClusterRepliesTest {
   }
 
   @Test
+  void zonesAreReportedAsInValkey() {
+    Shard first = map.topology().shards().getFirst();
+    Topology zoned = map.topology().with(first.withCopy(first.masterCopy().withZone("z")));
+    ClusterReplies labeled =
+        new ClusterReplies(
+            new ClusterMap("vedette", zoned),
+            new Known(),
+            node -> directory.endpoint(zoned, node.shard(), node.location(), client));
+    assertThat(written((_, reply) -> labeled.shards(reply)))
+        .containsOnlyOnce("availability-zone")
+        .contains("health online availability-zone z");
+    assertThat(written((_, reply) -> labeled.slots(reply))).contains("availability-zone z");
+  }
+
+  @Test
   void aNodeKeepsItsId() {
     assertThat(id(0, 0)).hasSize(40).isEqualTo("d4acd1cd261002187b1d727b884e838146598379");
   }

@@ -29,7 +29,7 @@ public final class Login {
   private final AccessGuard access;
   private final Supplier<String> mode;
   private final Supplier<String> role;
-  private final String zone;
+  private final Supplier<String> zone;
 
   /**
    * Logs clients in.
@@ -43,7 +43,7 @@ public final class Login {
       AccessGuard access,
       Supplier<String> mode,
       Supplier<String> role,
-      String zone) {
+      Supplier<String> zone) {
     this.authenticator = authenticator;
     this.access = access;
     this.mode = mode;
@@ -133,7 +133,8 @@ public final class Login {
   }
 
   private void describe(ReplyBuffer reply, ClientState client) {
-    reply.map(6 + (role == null ? 0 : 1) + (zone.isEmpty() ? 0 : 1));
+    String zoneName = zone.get();
+    reply.map(6 + (role == null ? 0 : 1) + (zoneName.isEmpty() ? 0 : 1));
     reply.bulk("server");
     reply.bulk("redis");
     reply.bulk("version");
@@ -150,9 +151,9 @@ public final class Login {
     }
     reply.bulk("modules");
     reply.array(0);
-    if (!zone.isEmpty()) {
+    if (!zoneName.isEmpty()) {
       reply.bulk("availability_zone");
-      reply.bulk(zone);
+      reply.bulk(zoneName);
     }
   }
 }

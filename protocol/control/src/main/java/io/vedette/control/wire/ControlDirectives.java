@@ -1,5 +1,6 @@
 package io.vedette.control.wire;
 
+import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import java.util.List;
 
@@ -27,8 +28,16 @@ public final class ControlDirectives {
   /** The failure domain of the process. Placement spreads each shard's copies over zones. */
   public static final Directive<String> ZONE = Directive.text("availability-zone", "").immutable();
 
+  /** Replaces {@link #ZONE} in a standalone server, which only reports it and so may change it. */
+  public static final Directive<String> STANDALONE_ZONE = Directive.text(ZONE.name(), "");
+
   /** Control ports of nodes, sentinels and proxies where nobody has chosen others. */
   public static final List<Integer> USUAL_PORTS = List.of(17_000, 36_379, 16_379);
 
   private ControlDirectives() {}
+
+  /** Returns the zone of a node or standalone server; empty if it has none. */
+  public static String zone(ConfigSet config) {
+    return config.get(config.isGiven(ZONE) ? ZONE : STANDALONE_ZONE);
+  }
 }
