@@ -33,6 +33,7 @@ import java.util.Optional;
  */
 public final class Leader {
   private static final int GIVE_UP_MS = 1_000;
+  private static final int MAX_BATCH_WAIT_MS = 40;
 
   private final SentinelConfig config;
   private final VoteLedger ledger;
@@ -231,6 +232,9 @@ public final class Leader {
     if (base.isNone()) {
       return plan.placement() ? propose(place(nowMs), List.of(), nowMs, out) : Optional.empty();
     }
+    if (isCollectingFailovers(nowMs)) {
+      return Optional.empty();
+    }
     Topology next = base;
     List<String> released = new ArrayList<>();
     for (FailoverStateMachine machine : machines.values()) {
@@ -263,6 +267,19 @@ public final class Leader {
     next = reconciler.reshardRequests().next(next, epoch, nowMs);
     released.addAll(ReshardRequests.gone(base, next));
     return next.equals(base) ? Optional.empty() : propose(next, released, nowMs, out);
+  }
+
+  /**
+   * Returns whether a failover has only just sent its fences. Masters that fail together are
+   * replaced in one commit, because all but the first would otherwise wait for two.
+   */
+  private boolean isCollectingFailovers(long nowMs) {
+    return machines.values().stream()
+        .anyMatch(
+            machine ->
+                !machine.isPlanned()
+                    && machine.state() instanceof FailoverState.Fencing fencing
+                    && nowMs - fencing.sinceMs() < MAX_BATCH_WAIT_MS);
   }
 
   private static Topology place(Topology topology, LeaderPlan plan) {

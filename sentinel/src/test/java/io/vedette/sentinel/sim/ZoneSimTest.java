@@ -84,8 +84,8 @@ class ZoneSimTest {
       while (!isWritable(cluster) && cluster.world.nowMs() - startMs < 5_000) {
         cluster.world.runFor(5);
       }
-      System.out.println("TIME " + seed + " " + (cluster.world.nowMs() - startMs));
       assertThat(cluster.world.nowMs() - startMs).as("seed %d, %s", seed, cluster).isLessThan(1_500);
+      assertThat(cluster.topology().version().revision()).as("commits, seed %d", seed).isOne();
     }
   }
 
