@@ -1,0 +1,54 @@
+package io.vedette.tests.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.client.RespClient;
+import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.cluster.process.Launcher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Runs {@code vedette drill restore}: the verdict is green and nothing is left behind. */
+class RestoreDrillIT {
+
+  @Test
+  void backupsUnderTransfersAreRestoredIntoAnotherShardCount() throws IOException {
+    try (TestDeployment cluster = TestDeployment.startSmall("restore-drill", 2);
+        RespClient client = cluster.connect()) {
+      client.require("SELECT", "1");
+      client.require("HSET", "other", "balance", "not a number");
+      client.require("SELECT", "0");
+      Path dir = cluster.cluster().dir();
+      Path temporary = Files.createDirectory(dir.resolve("tmp"));
+      Path json = dir.resolve("drill.json");
+
+      ExternalProgram.Output drill =
+          ExternalProgram.run(
+              List.of(
+                  "env",
+                  "VEDETTE_BUILD=never",
+                  "JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=" + temporary,
+                  Launcher.checkout().resolve("deploy/vedette").toString(),
+                  "drill",
+                  "restore",
+                  "--dir=" + dir,
+                  "--backups=2",
+                  "--rate=200",
+                  "--json=" + json),
+              Duration.ofMinutes(5));
+
+      System.out.println(drill.text());
+      assertThat(drill.status()).as(drill.text()).isZero();
+      // Eight accounts, two keys of the stall probe, and the key in database 1.
+      assertThat(drill.text())
+          .contains("2 of 2 shards", "11 keys into 3 shards", "recovery time", "verdict: green");
+      assertThat(json).content().contains("longest_write_stall_ms", "recovery_ms");
+      assertThat(client.call("DBSIZE").text()).isEqualTo("0");
+      assertThat(temporary).isDirectoryNotContaining("glob:**/vedette-restore-drill*");
+    }
+  }
+}
