@@ -24,9 +24,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Tests the S3 storage and scheduled backups against a real S3 server. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class S3BackupIT extends BackupStorageContract {
   /** Needs a multipart upload. */
   private static final int LARGE_BYTES = 6 << 20;
@@ -51,7 +55,9 @@ class S3BackupIT extends BackupStorageContract {
     return server.storage(name);
   }
 
+  /** Runs first, because a new SeaweedFS server delays its first multipart upload for 15 s. */
   @Test
+  @Order(1)
   void scheduledBackupsContinueWhenTheirSentinelDies() throws Exception {
     try (TestDeployment cluster = Servers.onFreePort(S3BackupIT::startCluster);
         RespClient client = cluster.connect()) {
