@@ -10,6 +10,7 @@ import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
 import io.vedette.node.subsystem.keyspace.KeyspaceSubsystem;
 import io.vedette.node.subsystem.lostwrites.LostWritesSubsystem;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
+import io.vedette.node.subsystem.once.ExactlyOnceSubsystem;
 import io.vedette.node.subsystem.pubsub.PubSubSubsystem;
 import io.vedette.node.subsystem.recovery.RecoverySubsystem;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
@@ -50,7 +51,7 @@ public final class CopySubsystems {
       List.of(CommandPipeline.DESCRIPTOR, ScriptSubsystem.DESCRIPTOR, ServerSubsystem.DESCRIPTOR);
 
   private static final List<SubsystemDescriptor> CLUSTER =
-      List.of(SlotsSubsystem.DESCRIPTOR, TransactionSubsystem.DESCRIPTOR);
+      List.of(SlotsSubsystem.DESCRIPTOR, TransactionSubsystem.DESCRIPTOR, ExactlyOnceSubsystem.DESCRIPTOR);
 
   private CopySubsystems() {}
 

@@ -164,6 +164,13 @@ public final class ServingState implements CopyState, Subsystem {
 
   @Override
   public String writeRefusal(Session client) {
+    if (client != null && client.proxy() != null && control.role() == CopyRole.MASTER) {
+      // A master that is cut off lacks replicas too, but a proxy should wait for its successor.
+      String deposed = control.refusal(clock.lastLeaseMs());
+      if (deposed != null) {
+        return deposed;
+      }
+    }
     if (replication.lacksReplicas()) {
       return "NOREPLICAS Not enough good replicas to write.";
     }

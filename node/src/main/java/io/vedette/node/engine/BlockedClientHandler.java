@@ -15,6 +15,7 @@ import io.vedette.store.command.ReplyMode;
 import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.reply.NumberedCommands.Deferred;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +33,7 @@ public final class BlockedClientHandler {
 
   private final Keyspace keyspace;
   private final CommandInvoker invoker;
+  private final ReplyRecorder replyRecorder;
   private final CommandPreconditions preconditions;
   private final CopyState copy;
   private final ServerContext server;
@@ -64,9 +66,11 @@ public final class BlockedClientHandler {
       WriteStream stream,
       CommandPreconditions preconditions,
       CommandInvoker invoker,
+      ReplyRecorder replyRecorder,
       TransactionHooks.Admission locks) {
     this.keyspace = copy.keyspace();
     this.invoker = invoker;
+    this.replyRecorder = replyRecorder;
     this.preconditions = preconditions;
     this.copy = copy.state();
     this.server = copy.server();
@@ -173,6 +177,10 @@ public final class BlockedClientHandler {
 
   private boolean attempt(BlockedClient client) {
     Session session = client.session();
+    Deferred number = proxied.numberOf(session);
+    if (number != null && number.source().isFenced()) {
+      return false;
+    }
     if (locks.isLocked(session, client.spec(), client.command(), 0)) {
       lockedOut.add(client);
       return false;
@@ -187,11 +195,17 @@ public final class BlockedClientHandler {
       reply.error(refusal);
     } else {
       pushes.beginDeferring(session);
+      if (number != null) {
+        replyRecorder.begin();
+      }
       invoker.execute(execution, session, client.command(), 0, client.spec(), keyspace.nowMs());
       if (reply.isOverfull()) {
         invoker.fail(execution, 0, ShardCore.TOO_LARGE);
       }
       changed = invoker.propagateChanges(execution);
+      if (number != null) {
+        replyRecorder.end(number, reply);
+      }
       pushes.endDeferring();
       if (execution.waiting() != null) {
         invoker.shown(shownByOthers);

@@ -17,6 +17,7 @@ public final class CommandPipeline implements Subsystem {
   private final TransactionHooks transactions;
   private final CommandInvoker invoker;
   private final BlockedClientHandler blocking;
+  private final ReplyRecorder replyRecorder;
   private final SlotGuard slots;
 
   /** The copy's state must be bound. */
@@ -38,8 +39,9 @@ public final class CommandPipeline implements Subsystem {
             slots);
     this.transactions = transactions;
     this.invoker = new CommandInvoker(copy, stream, observer, confirmation, transactions);
+    this.replyRecorder = new ReplyRecorder(copy.keyspace().replies(), stream, invoker);
     this.blocking =
-        new BlockedClientHandler(copy, stream, preconditions, invoker, transactions.admission());
+        new BlockedClientHandler(copy, stream, preconditions, invoker, replyRecorder, transactions.admission());
   }
 
   public CommandInvoker invoker() {
@@ -48,6 +50,10 @@ public final class CommandPipeline implements Subsystem {
 
   public BlockedClientHandler blocking() {
     return blocking;
+  }
+
+  ReplyRecorder replyRecorder() {
+    return replyRecorder;
   }
 
   CommandPreconditions preconditions() {

@@ -26,6 +26,7 @@ public final class InternalCommands {
   private final ClientPause pause;
   private final ScriptScheduler scriptScheduler;
   private final BlockedClientHandler blocking;
+  private final ReplyRecorder replyRecorder;
   private final ReplicationStreamExecutor replayer;
   private final ReplyBuffer reply = ReplyBuffer.limited();
   private final Execution execution;
@@ -47,6 +48,7 @@ public final class InternalCommands {
     this.pause = pause;
     this.scriptScheduler = scriptScheduler;
     this.blocking = pipeline.blocking();
+    this.replyRecorder = pipeline.replyRecorder();
     this.replayer = new ReplicationStreamExecutor(keyspace, copy.commands(), copy.server(), clock);
     this.execution = new Execution(keyspace, copy.server(), reply, _ -> {});
     execution.events(copy.events());
@@ -72,6 +74,10 @@ public final class InternalCommands {
     Session session = new Session(id, remoteAddress, localAddress, 0, NullSocket.INSTANCE);
     session.authenticated(true);
     return session;
+  }
+
+  public ReplyRecorder replyRecorder() {
+    return replyRecorder;
   }
 
   /** Whether a script is paused halfway, so that neither data nor locks may be touched. */

@@ -8,6 +8,8 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.ClientUnblocker;
 import io.vedette.store.command.Session;
+import io.vedette.store.reply.NumberedCommands;
+import io.vedette.store.reply.NumberedCommands.Deferred;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -37,7 +39,8 @@ public final class ProxiedBlockedClients {
 
   /** A session for a command of a proxy's connection that waits under this id. */
   Session begin(Session connection, long id) {
-    PushSocket socket = new PushSocket(connection, id);
+    NumberedCommands numbered = connection.numberedCommands();
+    PushSocket socket = new PushSocket(connection, id, numbered == null ? null : numbered.defer());
     Session session =
         new Session(
             connection.id(),
@@ -57,6 +60,12 @@ public final class ProxiedBlockedClients {
   /** Whether a session is one of those begun here. */
   boolean has(Session session) {
     return sockets.containsKey(session);
+  }
+
+  /** Returns the number that a proxy gave to a session's command; null if there is none. */
+  Deferred numberOf(Session session) {
+    PushSocket socket = sockets.get(session);
+    return socket == null ? null : socket.number;
   }
 
   /** The proxy's connection over which a session's command came; itself if not begun here. */
@@ -139,7 +148,7 @@ public final class ProxiedBlockedClients {
   }
 
   /** Where the session ends: at the proxy's connection. */
-  private record PushSocket(Session connection, long id) implements ClientSocket {
+  private record PushSocket(Session connection, long id, Deferred number) implements ClientSocket {
     @Override
     public void send(byte[] bytes, int offset, int length) {
       throw new IllegalStateException("replies to a proxied client must be sent in a frame");

@@ -18,6 +18,7 @@ import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.DroppedData;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.reply.ReplyRecords;
 import io.vedette.store.script.ScriptReplication;
 import io.vedette.store.transaction.TransactionRecords;
 import java.util.function.Consumer;
@@ -140,6 +141,7 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
   public void replconf(CommandBatch batch, int command) {
     ScriptReplication.take(batch, command, keyspace);
     TransactionRecords.apply(batch, command, keyspace.locks(), keyspace.commitRecords());
+    ReplyRecords.apply(batch, command, keyspace.replies());
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.vedette.store.command.Transaction;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.ActiveExpiry;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.reply.NumberedCommands;
 
 /**
  * The command loop of a shard copy. It executes one client's commands at a time, in order, and
@@ -58,6 +59,7 @@ public final class ShardCore {
   private final ShardClock clock;
   private final CommandInvoker invoker;
   private final BlockedClientHandler blocking;
+  private final ReplyRecorder replyRecorder;
   private final ScriptScheduler scriptScheduler;
   private final TransactionHooks.Rollback speculation;
   private final TransactionHooks.Admission locks;
@@ -96,6 +98,7 @@ public final class ShardCore {
     this.pause = pause;
     this.evictor = evictor;
     this.blocking = pipeline.blocking();
+    this.replyRecorder = pipeline.replyRecorder();
     this.clock = of.clock();
     this.invoker = pipeline.invoker();
     this.speculation = pipeline.transactions().rollback();
@@ -319,6 +322,9 @@ public final class ShardCore {
     }
     ReplyBuffer reply = execContext.reply();
     int before = reply.size();
+    NumberedCommands numbered = session.numberedCommands();
+    boolean isNumbered = numbered != null && numbered.advance();
+    long replyStart = isNumbered ? reply.totalBytes() : 0;
     String refusal = preconditions.refusal(spec, session, batch, command);
     if (refusal == null && scriptScheduler.isPaused()) {
       refusal = scriptScheduler.refusal(spec, batch, command);
@@ -334,14 +340,25 @@ public final class ShardCore {
         session.tracker(null);
       }
       reply.error(TransactionCommands.recordRejection(spec, session, refusal));
+      if (isNumbered && !session.proxy().isBroken()) {
+        replyRecorder.keep(numbered, reply, replyStart);
+      }
     } else if (session.transaction() != null && !TransactionCommands.runsAtOnce(spec)) {
       queue(session, batch, command, spec, reply);
     } else {
       Execution execution = execContext.execution();
       prefetcher.touch(spec, batch, command, keyspace.database(session.db()));
+      // Commands that run while a script is paused change nothing.
+      boolean isRecorded = isNumbered && !scriptScheduler.isPaused();
+      if (isRecorded) {
+        replyRecorder.begin();
+      }
       invoker.call(execution, session, batch, command, spec, nowMs, true);
       if (execution.waiting() != null) {
         await(session, batch, command, spec, execution.waiting());
+      }
+      if (isRecorded) {
+        replyRecorder.end(numbered, reply, replyStart);
       }
       serveBlocked();
     }

@@ -86,6 +86,15 @@ public final class ReplicationLog {
 
   private boolean inTransaction;
 
+  /** See {@link #beginGroup}. */
+  private enum Group {
+    NONE,
+    EMPTY,
+    OPEN
+  }
+
+  private Group group = Group.NONE;
+
   /** The start and end offsets of the latest run of control commands, which change no data. */
   private long asideFrom;
 
@@ -163,6 +172,9 @@ public final class ReplicationLog {
       held.add(bytes, from, length);
       return;
     }
+    if (group == Group.EMPTY) {
+      openGroup();
+    }
     if (inDatabase != database) {
       select(inDatabase);
     }
@@ -237,13 +249,44 @@ public final class ReplicationLog {
    */
   public void endTransaction() {
     inTransaction = false;
-    if (held.commands() > 1) {
+    if (group != Group.NONE && held.commands() > 0) {
+      openGroup();
+      held.moveTo(this);
+    } else if (held.commands() > 1) {
       appendRaw(MULTI, 0, MULTI.length);
       held.moveTo(this);
       appendRaw(EXEC, 0, EXEC.length);
     } else if (held.commands() > 0) {
       held.moveTo(this);
     }
+  }
+
+  /**
+   * Begins a group: the writes and transactions until {@link #endGroup} share one MULTI block.
+   * Unlike a transaction it is not buffered, so large values are not copied. The caller must end it
+   * in the turn of its first write, before any reader or control command sees the log.
+   */
+  public void beginGroup() {
+    group = Group.EMPTY;
+  }
+
+  private void openGroup() {
+    if (group == Group.EMPTY) {
+      group = Group.OPEN;
+      appendRaw(MULTI, 0, MULTI.length);
+    }
+  }
+
+  /** Whether anything has been written since {@link #beginGroup}. */
+  public boolean hasGroupWrites() {
+    return group == Group.OPEN;
+  }
+
+  public void endGroup() {
+    if (group == Group.OPEN) {
+      appendRaw(EXEC, 0, EXEC.length);
+    }
+    group = Group.NONE;
   }
 
   /**

@@ -92,6 +92,18 @@ package io.vedette.protocol.resp;
  * RESERVE <id> <timeout ms> <key>...}, which is answered like {@code VEDETTE WAIT} when the keys
  * are free. The proxy resends the command, followed by {@code VEDETTE RELEASE <id>}.
  *
+ * <p><b>Exactly-once writes.</b> The push frame {@code >2 $12 exactly-once :<0|1>} reports the
+ * {@code exactly-once} setting: before the reply to {@code VEDETTE CONFIRM} if it is on, and when
+ * it changes. Before the first write on a socket, the proxy sends {@code VEDETTE RESUME <sequence
+ * id> <generation> <previous generation>}. The master fences the earlier sockets of that sequence
+ * and replies, after confirmation like a write, with an array of bulk strings: the first generation
+ * of which its record is complete, the highest evicted number, and pairs of number and reply.
+ *
+ * <p>{@code VEDETTE NUMBER <acknowledged> <first> <mask>} (reply {@code +OK}) precedes a batch. The
+ * mask has one digit per command; those with {@code 1} get consecutive numbers from {@code first}.
+ * The master records their replies, and drops those that the proxy had received when it got the
+ * reply to number {@code acknowledged}.
+ *
  * <p><b>Multiplexing.</b> A proxy or replica may send {@code VEDETTE TRUNK} on a new connection,
  * preceded by nothing but {@code AUTH}. After the reply {@code +TRUNK <loop> <port>}, the
  * connection carries frames instead of RESP, for any number of streams to the copies on that event
@@ -163,6 +175,15 @@ public final class ProxyCommands {
 
   /** Subcommand that waits until keys are unlocked and keeps transactions off them. */
   public static final String RESERVE = "RESERVE";
+
+  /** Subcommand that starts a generation of a write sequence and returns its recorded replies. */
+  public static final String RESUME = "RESUME";
+
+  /** Subcommand that numbers the commands of a batch. */
+  public static final String NUMBER = "NUMBER";
+
+  /** First element of the push frame that reports the {@code exactly-once} setting. */
+  public static final String ONCE_PUSH = "exactly-once";
 
   /** Subcommand that ends a reservation. */
   public static final String RELEASE = "RELEASE";

@@ -10,10 +10,12 @@ import java.util.stream.Stream;
  * The configuration and the sequence of faults that a seed selects.
  *
  * @param policy the value of {@code confirm-writes}
+ * @param isExactlyOnce the value of {@code exactly-once}
  * @param appendFsync the value of {@code appendfsync}, or {@code off} for {@code appendonly no}
  */
 record Scenario(
     String policy,
+    boolean isExactlyOnce,
     String appendFsync,
     int nodes,
     int shards,
@@ -47,6 +49,7 @@ record Scenario(
     }
     return new Scenario(
         policy,
+        scheduler.random().nextInt(4) < (policy.equals("no") ? 2 : 3),
         appendFsync,
         scheduler.pick(List.of(3, 3, 4)),
         scheduler.pick(List.of(2, 3, 3)),
@@ -77,6 +80,7 @@ record Scenario(
   SimClusterLayout layout() {
     List<String> directives = new ArrayList<>();
     directives.addAll(List.of("confirm-writes", policy));
+    directives.addAll(List.of("exactly-once", isExactlyOnce ? "yes" : "no"));
     directives.addAll(List.of("appendonly", isAppendOnly() ? "yes" : "no"));
     directives.addAll(List.of("appendfsync", isAppendOnly() ? appendFsync : "no"));
     directives.addAll(List.of("protected-mode", "no"));

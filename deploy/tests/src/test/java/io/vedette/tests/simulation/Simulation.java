@@ -5,6 +5,7 @@ import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimProxy;
 import io.vedette.tests.simulation.workload.AppendWorkload;
 import io.vedette.tests.simulation.workload.History;
+import io.vedette.tests.simulation.workload.PipelineWorkload;
 import io.vedette.tests.simulation.workload.QueueWorkload;
 import io.vedette.tests.simulation.workload.SimClients;
 import io.vedette.tests.simulation.workload.SimRespConnection;
@@ -26,6 +27,9 @@ final class Simulation {
   private static final long TIMEOUT_MS = 30_000;
   private static final int MIN_CROSS_SHARD_COMMITS = 30;
   private static final int MAX_STACK_FRAMES = 15;
+
+  /** The shortest time limit of exactly-once writes: the default {@code confirm-timeout-ms}. */
+  private static final long MIN_INDETERMINATE_MS = Long.getLong("once.min", 1_000);
 
   /** Longer than the timeout of the blocking commands that lost connections leave behind. */
   private static final long QUIET_MS = 300;
@@ -83,6 +87,7 @@ final class Simulation {
         List.of(
             appends,
             new QueueWorkload(scheduler, history),
+            new PipelineWorkload(scheduler, history, scenario.isExactlyOnce()),
             TransferWorkload.moves(scheduler, history),
             TransferWorkload.renames(scheduler, history));
     keys = workloads.stream().flatMap(workload -> workload.keys().stream()).toList();
@@ -183,8 +188,18 @@ final class Simulation {
     for (Map<String, List<String>> backup : backups.backups()) {
       workloads.forEach(workload -> workload.checkBackup(backup, faults.isLossless()));
     }
+    checkDeterminate();
     state.checkKeysWritable();
     state.checkCopies(lists);
+  }
+
+  /** With exactly-once writes, only an operation that has reached a time limit may end unknown. */
+  private void checkDeterminate() {
+    if (scenario.isExactlyOnce() && scenario.confirmsWrites() && faults.isLossless()) {
+      history.indeterminate().stream()
+          .filter(result -> result.endMs() - result.startMs() < MIN_INDETERMINATE_MS)
+          .forEach(result -> history.report(SimViolation.Kind.INDETERMINATE_RESULT, result.toString()));
+    }
   }
 
   private void awaitStable() {

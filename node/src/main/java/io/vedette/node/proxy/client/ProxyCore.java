@@ -273,6 +273,7 @@ public final class ProxyCore implements UpstreamContext {
     return shell.after(delayMs, task);
   }
 
+  @Override
   public int randomBelow(int bound) {
     return shell.randomBelow(bound);
   }

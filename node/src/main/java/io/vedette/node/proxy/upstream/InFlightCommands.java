@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Decides what happens to the commands of an upstream connection when its socket is lost. Refused
- * and unsent commands stay queued, and reads in flight are retried. Writes in flight have an
- * unknown outcome. Their error is delayed until a master is known again, so that a client that
+ * and unsent commands stay queued, and reads in flight are retried. Numbered commands stay
+ * queued for {@link InDoubtCommands}. Other writes in flight have an unknown outcome. Their error is delayed until a master is known again, so that a client that
  * retries immediately finds one.
  *
  * <p>No command is answered while these decisions are made, because a client that receives its last
@@ -80,7 +80,9 @@ final class InFlightCommands {
     PendingQueue rest = takeRefused(false);
     for (int i = 0; i < queue.size(); i++) {
       PendingCommand pending = queue.get(i);
-      if (i < sent && pending.isWrite()) {
+      if (pending.number != 0) {
+        sendAgain(pending, rest);
+      } else if (i < sent && pending.isWrite()) {
         log.release(pending);
         unknown.add(pending);
         unknownSinceMs = core.nowMs();

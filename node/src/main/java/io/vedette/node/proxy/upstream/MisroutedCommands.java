@@ -41,6 +41,11 @@ final class MisroutedCommands {
     }
   }
 
+  /** Commands have returned to the queue whose slots may have moved while they were blocked. */
+  void onWaitsRequeued() {
+    expected = true;
+  }
+
   /** Slots have left the shard. */
   void onSlotsLeft() {
     expected = true;

@@ -36,13 +36,17 @@ final class MovableWait {
     endsByError = byError;
   }
 
-  /** Whether a reply is not the command's, but says that it is to wait somewhere else. */
-  boolean shouldContinue(byte[] bytes, int from, int to) {
+  /**
+   * Whether a reply only says that the command must block somewhere else.
+   *
+   * @param followsMaster whether that includes the error from a master that has been demoted
+   */
+  boolean shouldContinue(byte[] bytes, int from, int to, boolean followsMaster) {
     if (to <= from || bytes[from] != '-') {
       return false;
     }
     return UpstreamErrors.isRefusal(bytes, from, to)
-        || leaves && !(ends && endsByError) && UpstreamErrors.isUnblocked(bytes, from, to);
+        || (leaves || followsMaster) && !(ends && endsByError) && UpstreamErrors.isUnblocked(bytes, from, to);
   }
 
   /** The request for where it waits on. */

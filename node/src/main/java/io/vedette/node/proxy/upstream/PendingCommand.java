@@ -18,7 +18,7 @@ public final class PendingCommand {
   public enum Kind {
     /** Safe to retry if its outcome is unknown. */
     READ,
-    /** Must not be retried: once it has been sent, its outcome is unknown until it is answered. */
+    /** Once it has been sent, it is retried only if a master reports that it was not executed. */
     WRITE,
     /** A {@code WATCH} on a client's dedicated upstream connection; otherwise treated as a read. */
     WATCH,
@@ -28,7 +28,7 @@ public final class PendingCommand {
     WATCHED_READS,
     /** A {@code VEDETTE WAIT}, answered later by a push frame. */
     WAIT,
-    /** A {@code VEDETTE TRANSACT}, answered later by a push frame. Never sent twice. */
+    /** A {@code VEDETTE TRANSACT}, answered later by a push frame. Retried like a write. */
     TRANSACTION,
     /** A write that may block on keys, in which case it is answered later by a push frame. */
     BLOCKING,
@@ -38,6 +38,8 @@ public final class PendingCommand {
     PROBE,
     /** The proxy's request to end a wait. It is only needed while the connection stays open. */
     UNBLOCK,
+    /** A {@code VEDETTE RESUME}; see {@link InDoubtCommands}. */
+    RESUME,
     /** A script that was sent to another shard. It is retried until this shard has it too. */
     SCRIPT
   }
@@ -110,6 +112,15 @@ public final class PendingCommand {
    * several subrequests.
    */
   public PendingCommand whole;
+
+  /** Its number while it is in flight or in doubt, otherwise 0; see {@link WriteNumbering}. */
+  long number;
+
+  /** For a read, the number of writes that its client had sent before it. */
+  long writesBefore;
+
+  /** The generation in which a master reported that this write was not executed; 0 for none. */
+  long clearedIn;
 
   /** When the command was accepted. */
   long sinceMs;
@@ -186,7 +197,7 @@ public final class PendingCommand {
 
   /** Whether this is a request from the proxy itself, whose reply no client awaits. */
   public boolean isOwn() {
-    return kind == Kind.PROBE || kind == Kind.UNBLOCK || kind == Kind.SCRIPT;
+    return kind == Kind.PROBE || kind == Kind.UNBLOCK || kind == Kind.RESUME || kind == Kind.SCRIPT;
   }
 
   public boolean mayWaitForKeys() {
@@ -257,6 +268,9 @@ public final class PendingCommand {
       pending.blockReplies = 0;
       pending.skip = 0;
       pending.refused = false;
+      pending.number = 0;
+      pending.writesBefore = 0;
+      pending.clearedIn = 0;
       pending.lacked = null;
       pending.lockedKeys = null;
       pending.behind = null;

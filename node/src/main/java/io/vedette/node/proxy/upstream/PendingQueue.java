@@ -32,6 +32,15 @@ final class PendingQueue {
     ring[(head + size++) & (ring.length - 1)] = pending;
   }
 
+  void addFirst(PendingCommand pending) {
+    if (size == ring.length) {
+      grow();
+    }
+    head = (head - 1) & (ring.length - 1);
+    ring[head] = pending;
+    size++;
+  }
+
   PendingCommand removeFirst() {
     PendingCommand first = ring[head];
     ring[head] = null;

@@ -1,11 +1,16 @@
 package io.vedette.node.proxy.upstream;
 
 import io.vedette.protocol.resp.Decimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Helpers for reading the elements of a complete RESP reply in place. */
 public final class ReplyBytes {
   private ReplyBytes() {}
+
+  static byte[] ascii(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
+  }
 
   /** Whether what lies there begins with these bytes. */
   public static boolean startsWith(byte[] head, byte[] bytes, int from, int to) {

@@ -19,8 +19,8 @@ import io.vedette.protocol.resp.UndeclaredKeysError;
  * by {@link MisroutedCommands}.
  *
  * <p>When the socket is lost, unsent commands, refused commands and reads in flight are retried.
- * Writes in flight have an unknown outcome and fail as soon as a master is known again; see {@link
- * InFlightCommands}.
+ * With exactly-once writes, {@link InDoubtCommands} asks the master about the writes in flight.
+ * Otherwise they fail as soon as a master is known again; see {@link InFlightCommands}.
  *
  * <p>Answering a command runs client code, which may add commands or {@link #close} this
  * connection. A method that has answered a command must therefore read the state again before it
@@ -47,6 +47,8 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   private final ResendBuffer resendBuffer = new ResendBuffer();
   private final UpstreamWaits waits;
   private final InFlightCommands inFlightCommands;
+  private final WriteNumbering numbering = new WriteNumbering();
+  private final InDoubtCommands inDoubt;
   private final FailoverBuffer bufferQuota;
   private final MisroutedCommands misrouted;
   private final CommandsBehindScript behindScript;
@@ -100,6 +102,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     this.policyExchange = new ConfirmPolicyExchange(shard, policy);
     this.waits = new UpstreamWaits(core, this, resendBuffer);
     this.inFlightCommands = new InFlightCommands(core, this, resendBuffer);
+    this.inDoubt = new InDoubtCommands(core, this, numbering);
     this.bufferQuota = new FailoverBuffer(core.bufferLimit());
     this.misrouted = new MisroutedCommands(core, this);
     this.behindScript = new CommandsBehindScript(core, resendBuffer);
@@ -127,6 +130,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
 
   @Override
   public int writeSetup(ReplyBuffer out) {
+    numbering.onHandshake();
     return policyExchange.write(out);
   }
 
@@ -167,6 +171,10 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     return queue.size() - sentCount;
   }
 
+  boolean isExactlyOnce() {
+    return numbering.isEnabled() || numbering.isResumed();
+  }
+
   private boolean isParking() {
     return state != UpstreamState.READY;
   }
@@ -191,6 +199,8 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     }
     if (pending.isWrite()) {
       pending.client.written().add(shard);
+    } else if (numbering.isEnabled()) {
+      pending.writesBefore = pending.client.written().count();
     }
     if (preface == null) {
       resendBuffer.store(pending, bytes, offset, length);
@@ -217,6 +227,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     if (pending.mayWaitForKeys()) {
       pending.client.mayWaitAt(this);
     }
+    pending.clearedIn = 0;
     hasTrackedKeys |= isTracked;
     requeue(pending);
   }
@@ -255,9 +266,11 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       }
       if (core.nowMs() - lastProgressMs > STALL_MS) {
         stall();
-      } else if (hasUrgentRequest || UpstreamBatching.maySend(sentCount, unsentCount())) {
+      } else if (inDoubt.needsResume(queue, sentCount)) {
+        sendResumeIfDue();
+      } else if ((hasUrgentRequest || UpstreamBatching.maySend(sentCount, unsentCount()))
+          && !numbering.awaitsRead(queue, sentCount)) {
         sendAll();
-        bufferQuota.clear();
       }
     }
     if (queue.size() > sentCount) {
@@ -266,10 +279,46 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   }
 
   private void sendAll() {
+    if (inDoubt.failIfVerdictLost(queue, sentCount)) {
+      core.markDirty(this);
+      return;
+    }
+    byte[] numbers = numbering.assign(queue, sentCount, db);
+    if (numbers != null) {
+      socket.write(numbers, 0, numbers.length);
+    }
     db = UpstreamWriter.write(queue, sentCount, db, socket, shard);
+    queue.get(sentCount).skip += numbers == null ? 0 : 1;
     sentCount = queue.size();
     hasUrgentRequest = false;
     socket.flush();
+    bufferQuota.clear();
+  }
+
+  private void sendResumeIfDue() {
+    if (sentCount == 0 && inDoubt.isResumeDue()) {
+      byte[] request = inDoubt.resumeRequest();
+      PendingCommand resume = core.pool().take(null, Kind.RESUME);
+      resendBuffer.store(resume, request, 0, request.length);
+      queue.addFirst(resume);
+      sentCount = 1;
+      socket.write(request, 0, request.length);
+      socket.flush();
+    }
+  }
+
+  /** Answers the commands that are no longer in doubt, and reroutes those that waited for them. */
+  private void afterDoubt(Runnable answers) {
+    queue = takeOutMisrouted(queue);
+    recountParking();
+    answers.run();
+    misrouted.send();
+    core.markDirty(this);
+  }
+
+  /** Commands in doubt count as in flight: no later command may reach another shard first. */
+  private PendingQueue takeOutMisrouted(PendingQueue all) {
+    return inDoubt.hasAny() ? all : misrouted.takeOut(all);
   }
 
   /**
@@ -369,8 +418,13 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       pending.refused |= type == '-' && UpstreamErrors.isRefusal(bytes, from, to);
       return true;
     }
+    if (type == '-' && isWorthResolving(pending, bytes, from, to)) {
+      abandonSocket();
+      return true;
+    }
     queue.removeFirst();
     sentCount--;
+    long number = numbering.acknowledge(pending);
     if (type == '-'
         && (UpstreamErrors.isRefusal(bytes, from, to)
             || pending.refused && UpstreamErrors.isExecAbort(bytes, from, to))) {
@@ -382,10 +436,18 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       misrouted.locked(pending, UpstreamErrors.lockedKeys(bytes, from, to));
       onRefused(pending);
     } else {
-      deliver(pending, bytes, from, to);
+      deliver(pending, number, bytes, from, to);
     }
     advanceIfAllAnswered();
     return true;
+  }
+
+  /** Whether a reply is {@code -UNKNOWN} although this or the next master may know the outcome. */
+  private boolean isWorthResolving(PendingCommand pending, byte[] bytes, int from, int to) {
+    return numbering.isResumed()
+        && (pending.number != 0 || !pending.isWrite())
+        && UpstreamErrors.isUnconfirmed(bytes, from, to)
+        && core.nowMs() - pending.sinceMs < core.bufferLimit().timeoutMs();
   }
 
   private void onPush(byte[] bytes, int from, int to) {
@@ -396,7 +458,8 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       core.markDirty(this);
       behindScript.begin(queue, sentCount, bytes, from, to);
     } else if (!core.handleInvalidation(bytes, from, to)
-        && !policyExchange.onPush(bytes, from, to)) {
+        && !policyExchange.onPush(bytes, from, to)
+        && !numbering.onPush(bytes, from, to)) {
       waits.onPush(bytes, from, to);
     }
   }
@@ -425,19 +488,21 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     }
     queue.removeFirst();
     sentCount--;
+    numbering.acknowledge(pending);
     resendBuffer.release(pending);
     pending.client.onReply(pending, reply);
     advanceIfAllAnswered();
     return true;
   }
 
-  private void deliver(PendingCommand pending, byte[] bytes, int from, int to) {
+  private void deliver(PendingCommand pending, long number, byte[] bytes, int from, int to) {
     switch (pending.kind) {
       case WAIT, TRANSACTION, BLOCKING, BLOCKING_READ -> {
-        if (waits.tryRegisterWait(pending, bytes[from])) {
+        if (waits.tryRegisterWait(pending, bytes[from], number)) {
           return;
         }
       }
+      case RESUME -> afterDoubt(inDoubt.onResumeReply(queue, bytes, from, to));
       case WATCH -> watch.onWatchReply(bytes[from] != '-');
       case READ, WRITE, WATCHED_EXEC, WATCHED_READS, PROBE, UNBLOCK, SCRIPT -> {}
     }
@@ -453,7 +518,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   private void requeueRefused() {
     behindScript.end();
     boolean isMasterHealthy = misrouted.areFromHealthyMaster();
-    queue = misrouted.takeOut(inFlightCommands.takeForRetry(queue));
+    queue = takeOutMisrouted(inFlightCommands.takeForRetry(queue));
     if (shard.target().equals(handshakeTarget) && !isMasterHealthy) {
       retry.refused(core.nowMs());
     } else {
@@ -570,7 +635,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       MisroutedCommands.holdClient(queue.get(i));
     }
     if (sentCount == 0) {
-      queue = misrouted.takeOut(queue);
+      queue = takeOutMisrouted(queue);
       recountParking();
       misrouted.send();
     } else if (state.hasValidHandshake()) {
@@ -601,7 +666,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   }
 
   /** Closes the socket and schedules an immediate reconnect, unless the shard was removed. */
-  private void abandonSocket() {
+  void abandonSocket() {
     if (shardRemovedError != null) {
       close(shardRemovedError);
       return;
@@ -628,6 +693,9 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       old.close();
     }
     inFlightCommands.resolveUnknown();
+    if (inDoubt.hasAny()) {
+      afterDoubt(inDoubt.giveUp(queue));
+    }
     while (queue.size() > 0) {
       fail(queue.removeFirst(), error);
     }
@@ -637,14 +705,19 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   /** Enters DISCONNECTED and decides for each command whether it is retried or fails. */
   private void onDisconnected() {
     behindScript.end();
-    queue = misrouted.takeOut(inFlightCommands.decide(queue, sentCount));
+    queue = inFlightCommands.decide(queue, sentCount);
+    if (waits.requeueResumable(queue)) {
+      misrouted.onWaitsRequeued();
+    }
+    inDoubt.onSocketLost(queue);
+    queue = takeOutMisrouted(queue);
     sentCount = 0;
     boolean wasEstablished = state.isEstablished();
     transitionTo(UpstreamState.DISCONNECTED);
     if (wasEstablished) {
       waits.onConnectionLost();
       if (hasTrackedKeys) {
-        hasTrackedKeys = false;
+        hasTrackedKeys = queue.size() > 0 && isExactlyOnce();
         core.onUpstreamLost();
       }
       watch.onSocketLost();
@@ -685,8 +758,12 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   }
 
   private void fail(PendingCommand pending, String error) {
-    resendBuffer.release(pending);
-    core.fail(pending, error);
+    if (pending.number != 0 && pending.isWrite()) {
+      inDoubt.failUnknown(pending);
+    } else {
+      resendBuffer.release(pending);
+      core.fail(pending, error);
+    }
   }
 
   private void connectIfDue() {

@@ -16,6 +16,9 @@ public interface UpstreamContext {
   /** Returns a new id for a request that a push frame answers. */
   long nextWaitId();
 
+  /** Returns a random number from 0 (inclusive) to the bound (exclusive). */
+  int randomBelow(int bound);
+
   /** Opens a socket and reports the outcome to its owner. */
   UpstreamSocket connect(SocketOwner upstream);
 

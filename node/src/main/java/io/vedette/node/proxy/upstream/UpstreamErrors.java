@@ -17,6 +17,10 @@ final class UpstreamErrors {
   private static final byte[] LOCKED = word("-" + ProxyCommands.LOCKED);
   private static final byte[] BUSY = word("-BUSY ");
   private static final byte[] UNBLOCKED = word("-UNBLOCKED");
+
+  /** Begins "The command was executed, but ..." and "The cross-shard command may or may not ...". */
+  private static final byte[] UNCONFIRMED = word("-UNKNOWN The c");
+
   private static final byte[] EXEC_ABORT = word("-EXECABORT");
 
   /** Begins the error of an EXEC that was refused itself; the refusal follows. */
@@ -59,6 +63,11 @@ final class UpstreamErrors {
   /** Whether the error says that a script runs. */
   static boolean isBusy(byte[] bytes, int from, int to) {
     return ReplyBytes.startsWith(BUSY, bytes, from, to);
+  }
+
+  /** Whether the master has executed a command but cannot confirm that its writes will survive. */
+  static boolean isUnconfirmed(byte[] bytes, int from, int to) {
+    return ReplyBytes.startsWith(UNCONFIRMED, bytes, from, to);
   }
 
   static boolean isExecAbort(byte[] bytes, int from, int to) {

@@ -6,6 +6,7 @@ import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.store.command.ClientUnblocker;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,8 @@ import java.util.Map;
  * commands that block on keys.
  *
  * <p>When the socket is lost, the first two return 0 replicas, because their writes can no longer
- * be confirmed. Commands that block on keys fail with an error, because they may have removed an
- * element and lost only the reply.
+ * be confirmed. A command that blocks on keys may have removed an element and lost only the
+ * reply. With exactly-once writes it returns to the queue, in doubt; otherwise it fails.
  */
 public final class UpstreamWaits {
   /** The reply of a wait that no replica is known to have confirmed. */
@@ -33,6 +34,9 @@ public final class UpstreamWaits {
 
   /** Those of them that wait for keys. */
   private final Map<Long, MovableWait> movable = new HashMap<>();
+
+  /** The numbers of those that the master records, by ID. */
+  private final Map<Long, Long> numbers = new HashMap<>();
 
   UpstreamWaits(UpstreamContext core, UpstreamConnection upstream, ResendBuffer resendBuffer) {
     this.core = core;
@@ -59,7 +63,7 @@ public final class UpstreamWaits {
   }
 
   /** Takes a wait whose reply says that it has begun; false if that is its result. */
-  boolean tryRegisterWait(PendingCommand wait, byte replyType) {
+  boolean tryRegisterWait(PendingCommand wait, byte replyType, long number) {
     if (replyType != '+') {
       return false;
     }
@@ -68,9 +72,28 @@ public final class UpstreamWaits {
       movable.put(
           wait.waitId, new MovableWait(wait.requestCopy(), wait.blockReplies, core.nowMs()));
     }
-    upstream.release(wait);
+    if (number != 0) {
+      numbers.put(wait.waitId, number);
+    }
+    if (!keepsRequest(wait)) {
+      upstream.release(wait);
+    }
     wait.client.onBlocked(wait, upstream);
     return true;
+  }
+
+  /** A numbered transaction stays in the resend buffer. It does not wait for long. */
+  private boolean keepsRequest(PendingCommand wait) {
+    return wait.kind == Kind.TRANSACTION && numbers.containsKey(wait.waitId);
+  }
+
+  private void dropNumber(PendingCommand wait) {
+    if (!numbers.isEmpty()) {
+      if (keepsRequest(wait)) {
+        upstream.release(wait);
+      }
+      numbers.remove(wait.waitId);
+    }
   }
 
   /** A client is gone: the shard need not keep its waits, which may be without a deadline. */
@@ -86,6 +109,7 @@ public final class UpstreamWaits {
       return;
     }
     movable.remove(wait.waitId);
+    dropNumber(wait);
     wait.client.onUnblocked(wait);
     upstream.endWait(wait.waitId);
     core.answer(wait, NONE);
@@ -128,13 +152,18 @@ public final class UpstreamWaits {
       return;
     }
     long id = Decimal.parse(bytes, idFrom, idTo - idFrom);
+    int countFrom = idTo + 2;
+    if (UpstreamErrors.isUnconfirmed(bytes, countFrom, to) && numbers.containsKey(id)) {
+      upstream.abandonSocket();
+      return;
+    }
     PendingCommand wait = begun.remove(id);
     MovableWait forKeys = movable.remove(id);
-    int countFrom = idTo + 2;
     if (wait != null) {
+      dropNumber(wait);
       wait.client.onUnblocked(wait);
     }
-    if (forKeys != null && forKeys.shouldContinue(bytes, countFrom, to)) {
+    if (forKeys != null && forKeys.shouldContinue(bytes, countFrom, to, upstream.isExactlyOnce())) {
       resend(wait, forKeys);
       return;
     }
@@ -148,6 +177,15 @@ public final class UpstreamWaits {
 
   /** Sends an interrupted blocking command again, to the shard that now owns its keys. */
   private void resend(PendingCommand blocked, MovableWait wait) {
+    PendingCommand resent = repetitionOf(blocked, wait);
+    if (core.isRoutedCorrectly(upstream, resent.commands())) {
+      upstream.requeue(resent);
+    } else {
+      core.reroute(upstream, resent);
+    }
+  }
+
+  private PendingCommand repetitionOf(PendingCommand blocked, MovableWait wait) {
     byte[] request = wait.remainingRequest(core.nowMs());
     PendingCommand resent = core.pool().take(blocked.client, blocked.kind);
     resent.gather = (part, bytes, from, to) -> core.answer(blocked, bytes, from, to);
@@ -157,11 +195,34 @@ public final class UpstreamWaits {
     resent.sinceMs = core.nowMs();
     resendBuffer.store(resent, request, 0, request.length);
     resent.blockReplies = wait.blockReplies;
-    if (core.isRoutedCorrectly(upstream, resent.commands())) {
-      upstream.requeue(resent);
-    } else {
-      core.reroute(upstream, resent);
+    return resent;
+  }
+
+  /**
+   * Returns the waits that can continue after a lost socket to the head of the queue, oldest first.
+   *
+   * @return whether there are any
+   */
+  boolean requeueResumable(PendingQueue queue) {
+    List<PendingCommand> resumable =
+        begun.values().stream()
+            .filter(
+                wait ->
+                    numbers.containsKey(wait.waitId)
+                        || wait.kind == Kind.BLOCKING_READ && upstream.isExactlyOnce())
+            .sorted(Comparator.comparingLong(wait -> -wait.waitId))
+            .toList();
+    for (PendingCommand wait : resumable) {
+      begun.remove(wait.waitId);
+      MovableWait forKeys = movable.remove(wait.waitId);
+      PendingCommand again = forKeys == null ? wait : repetitionOf(wait, forKeys);
+      again.number = numbers.getOrDefault(wait.waitId, 0L);
+      again.sinceMs = core.nowMs();
+      queue.addFirst(again);
+      wait.client.onUnblocked(wait);
     }
+    numbers.clear();
+    return !resumable.isEmpty();
   }
 
   /** The connection is lost. */

@@ -29,9 +29,13 @@ public final class ConfirmDirectives {
   static final Directive<FallbackPolicy> FALLBACK =
       Directive.choice("confirm-fallback", FallbackPolicy.NEVER);
 
+  /** Whether proxies find out what became of the writes in flight when a connection is lost. */
+  static final Directive<ExactlyOnceMode> EXACTLY_ONCE =
+      Directive.choice("exactly-once", ExactlyOnceMode.AUTO);
+
   private ConfirmDirectives() {}
 
   static List<Directive<?>> all() {
-    return List.of(WRITES, USERS, READS, TIMEOUT, FALLBACK);
+    return List.of(WRITES, USERS, READS, TIMEOUT, FALLBACK, EXACTLY_ONCE);
   }
 }

@@ -85,7 +85,10 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
             "client|confirm",
             x ->
                 ClientReplies.confirm(
-                    x.request(), x.session(), policy -> choose(x.session(), policy)));
+                    x.request(), x.session(), policy -> {
+                      choose(x.session(), policy);
+                      ProxyPolicyNotifier.writeExactlyOnceIfChanged(copy, x.session(), x.reply());
+                    }));
     copy.clients().onLeave(session -> choose(session, null));
   }
 
@@ -115,7 +118,8 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
                 ConfirmDirectives.USERS,
                 ConfirmDirectives.READS,
                 ConfirmDirectives.TIMEOUT,
-                ConfirmDirectives.FALLBACK),
+                ConfirmDirectives.FALLBACK,
+                ConfirmDirectives.EXACTLY_ONCE),
             this::configure);
   }
 

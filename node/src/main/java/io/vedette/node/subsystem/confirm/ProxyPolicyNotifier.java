@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.confirm;
 
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.confirm.UserPoliciesType;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -9,10 +10,11 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
 /**
  * Sends the per-user confirmation policies to proxies, which use separate upstream connections for
- * users that have a policy. See {@link ProxyCommands}.
+ * users that have a policy, and the {@code exactly-once} setting. See {@link ProxyCommands}.
  */
 final class ProxyPolicyNotifier {
   private ProxyPolicyNotifier() {}
@@ -28,6 +30,7 @@ final class ProxyPolicyNotifier {
       throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
     }
     proxy.hearsOfPolicies();
+    writeExactlyOnceIfChanged(copy, x.session(), x.reply());
     x.reply().bulk(policies(copy));
   }
 
@@ -40,8 +43,35 @@ final class ProxyPolicyNotifier {
     for (Session session : copy.clients().sessions()) {
       if (session.proxy() != null && session.proxy().wantsPolicyUpdates()) {
         session.socket().send(frame.bytes(), 0, frame.size());
+        ReplyBuffer setting = new ReplyBuffer();
+        if (writeExactlyOnceIfChanged(copy, session, setting)) {
+          session.socket().send(setting.bytes(), 0, setting.size());
+        }
       }
     }
+  }
+
+  /** Writes the push frame for a proxy whose {@code exactly-once} setting has changed. */
+  static boolean writeExactlyOnceIfChanged(ShardCopyContext copy, Session client, ReplyBuffer out) {
+    ProxySocket proxy = client.proxy();
+    if (proxy == null || !proxy.wantsPolicyUpdates()) {
+      return false;
+    }
+    ConfirmPolicy policy =
+        Objects.requireNonNullElse(client.confirmedBy(), copy.settings().get(ConfirmDirectives.WRITES));
+    boolean isOn =
+        switch (copy.settings().get(ConfirmDirectives.EXACTLY_ONCE)) {
+          case YES -> true;
+          case NO -> false;
+          case AUTO -> policy != ConfirmPolicy.NO;
+        };
+    if (!proxy.updateExactlyOnce(isOn)) {
+      return false;
+    }
+    out.pushFrame(2);
+    out.bulk(ProxyCommands.ONCE_PUSH);
+    out.integer(isOn ? 1 : 0);
+    return true;
   }
 
   private static byte[] policies(ShardCopyContext copy) {

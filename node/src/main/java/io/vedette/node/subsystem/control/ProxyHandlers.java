@@ -68,7 +68,9 @@ public final class ProxyHandlers {
       // What it would send now is refused for certain, but might not be answered in time.
       throw stale("the master of " + shard + " is handing over");
     }
-    x.session().proxy(new ProxySocket(x.text(2)));
+    ProxySocket accepted = new ProxySocket(x.text(2));
+    accepted.numberedCommands(x.session().numberedCommands());
+    x.session().proxy(accepted);
     x.reply().ok();
   }
 

@@ -3,14 +3,18 @@ package io.vedette.node.subsystem.transaction;
 import io.vedette.node.subsystem.transaction.PeerMessage.Abort;
 import io.vedette.node.subsystem.transaction.PeerMessage.Commit;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.store.reply.RecordedReply;
+import io.vedette.store.reply.ReplyTable;
 import io.vedette.store.transaction.CommitRecord;
 import io.vedette.store.transaction.CommitRecords;
 import io.vedette.store.transaction.Operation;
 import io.vedette.store.transaction.TransactionRecords;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Delivers each commit record to its participants until all have durably acknowledged it, and then
@@ -34,6 +38,13 @@ final class CommitDelivery {
     private final Map<String, byte[]> pending;
 
     private final long resendAfterMs;
+
+    /** See {@link Commit#finished}. */
+    private long finished;
+
+    /** The result that a proxy may ask for, if the record is inherited; otherwise null. */
+    private AwaitedResult awaited;
+
     private boolean isDurable;
     private long resendAtMs;
 
@@ -46,6 +57,8 @@ final class CommitDelivery {
       this.resendAfterMs = RESEND_MS + record.payloadBytes() / BYTES_PER_MS;
     }
   }
+
+  private record AwaitedResult(long sequenceId, long number, PartialResult result) {}
 
   private final TransactionContext context;
   private final CommitRecords records;
@@ -63,8 +76,9 @@ final class CommitDelivery {
   }
 
   /** Sends a logged record as soon as it is durable, and then runs {@code durable}. */
-  void start(CommitRecord record, int protocol, ConfirmPolicy policy, Runnable durable) {
+  void start(CommitRecord record, int protocol, ConfirmPolicy policy, long finished, Runnable durable) {
     Delivery delivery = new Delivery(record, operationsOf(record), protocol, policy);
+    delivery.finished = finished;
     deliveries.put(record.id(), delivery);
     context.durability.awaitMajority(
         () -> {
@@ -97,7 +111,22 @@ final class CommitDelivery {
         (shard, operations) ->
             context.peers.send(
                 shard,
-                new Commit(delivery.id, true, delivery.protocol, delivery.policy, operations)));
+                new Commit(delivery.id, true, delivery.protocol, delivery.policy, operations, delivery.finished)));
+  }
+
+  /** Takes a participant's replies for a transaction that an earlier master coordinated. */
+  void onCommitted(String participant, PeerMessage.Committed message) {
+    Delivery delivery = deliveries.get(message.id());
+    AwaitedResult awaited = delivery == null ? null : delivery.awaited;
+    if (awaited == null) {
+      return;
+    }
+    Optional<byte[]> result = awaited.result.complete(participant, message.replies());
+    if (result.isPresent()) {
+      delivery.awaited = null;
+      RecordedReply reply = new RecordedReply(awaited.number, awaited.number, result.get());
+      context.commands.replyRecorder().recordResult(awaited.sequenceId, reply, context.commands.mayWrite());
+    }
   }
 
   void onAcknowledged(String participant, String id) {
@@ -142,7 +171,8 @@ final class CommitDelivery {
         records.all().stream().filter(record -> !deliveries.containsKey(record.id())).toList();
     if (!inherited.isEmpty() && context.commands.mayWrite()) {
       context.logBarrier();
-      inherited.forEach(record -> start(record, RESP2, ConfirmPolicy.NO, () -> {}));
+      Map<String, AwaitedResult> awaited = awaitedResults();
+      inherited.forEach(record -> inherit(record, awaited.get(record.id())));
     }
     long nowMs = context.nowMs();
     for (Delivery delivery : new ArrayList<>(deliveries.values())) {
@@ -153,6 +183,28 @@ final class CommitDelivery {
       }
       dropIfDelivered(delivery);
     }
+  }
+
+  private void inherit(CommitRecord record, AwaitedResult awaited) {
+    if (awaited == null) {
+      start(record, RESP2, ConfirmPolicy.NO, Commit.NO_RECORD, () -> {});
+    } else {
+      start(record, awaited.result.protocol(), awaited.result.policy(), 0, () -> {});
+      deliveries.get(record.id()).awaited = awaited;
+    }
+  }
+
+  /** Returns the recorded results that lack the participants' replies, by transaction. */
+  private Map<String, AwaitedResult> awaitedResults() {
+    Map<String, AwaitedResult> all = new HashMap<>();
+    ReplyTable table = context.copy.keyspace().replies();
+    for (long id : table.ids()) {
+      for (RecordedReply reply : table.get(id).unsent()) {
+        PartialResult.in(reply.reply())
+            .ifPresent(result -> all.put(result.transactionId(), new AwaitedResult(id, reply.number(), result)));
+      }
+    }
+    return all;
   }
 
   /** Leaves the records to the next master. */

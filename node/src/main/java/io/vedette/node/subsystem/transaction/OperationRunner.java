@@ -21,12 +21,14 @@ final class OperationRunner {
   private final TransactionContext context;
   private final Commands commands;
   private final EvictionHook evictor;
+  final ParticipantReplies recorded;
   private final Session session = InternalCommands.newSession(0, "coordinator", "");
 
   OperationRunner(TransactionContext context, EvictionHook evictor) {
     this.context = context;
     this.commands = context.copy.commands();
     this.evictor = evictor;
+    this.recorded = new ParticipantReplies(context);
   }
 
   /** Evicts keys if necessary; returns whether there is still no room for so many new bytes. */
@@ -41,15 +43,16 @@ final class OperationRunner {
    *
    * @return the reply to each command of the client
    */
-  List<byte[]> commit(Lock lock, int protocol, byte[] operations) {
+  List<byte[]> commit(Lock lock, PeerMessage.Commit commit) {
     List<byte[]> replies = new ArrayList<>();
-    session.protocol(protocol);
+    session.protocol(commit.protocol());
     context.commands.run(
         session,
         false,
         () -> {
           context.unlock(lock.id());
-          Operation.decode(operations).forEach(operation -> perform(lock, operation, replies));
+          Operation.decode(commit.operations()).forEach(operation -> perform(lock, operation, replies));
+          recorded.record(commit, replies);
         },
         () -> {});
     return replies;

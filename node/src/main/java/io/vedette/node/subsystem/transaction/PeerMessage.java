@@ -81,9 +81,27 @@ sealed interface PeerMessage {
    *
    * @param protocol the RESP version of the replies
    * @param operations encoded {@link Operation}s
+   * @param finished the coordinator needs the {@link ParticipantReplies} up to this number no more;
+   *     {@link #NO_RECORD} if the replies of this commit need not be recorded
    */
-  record Commit(String id, boolean isWrite, int protocol, ConfirmPolicy policy, byte[] operations)
-      implements PeerMessage {}
+  record Commit(
+      String id,
+      boolean isWrite,
+      int protocol,
+      ConfirmPolicy policy,
+      byte[] operations,
+      long finished)
+      implements PeerMessage {
+    static final long NO_RECORD = -1;
+
+    Commit(String id, boolean isWrite, int protocol, ConfirmPolicy policy, byte[] operations) {
+      this(id, isWrite, protocol, policy, operations, NO_RECORD);
+    }
+
+    boolean wantsRecord() {
+      return finished != NO_RECORD;
+    }
+  }
 
   /** The participant has performed its operations. There is a reply for each client command. */
   record Committed(String id, List<byte[]> replies) implements PeerMessage {}
@@ -124,8 +142,12 @@ sealed interface PeerMessage {
         m.values.forEach(value -> value.addTo(words.add(value.key().database())));
       }
       case Refused m -> words.add("refused").add(m.error);
-      case Commit m ->
-          words.add("commit").add(m.isWrite).add(m.protocol).add(m.policy.name()).add(m.operations);
+      case Commit m -> {
+        words.add("commit").add(m.isWrite).add(m.protocol).add(m.policy.name()).add(m.operations);
+        if (m.wantsRecord()) {
+          words.add(m.finished);
+        }
+      }
       case Committed m -> {
         words.add("committed");
         m.replies.forEach(words::add);
@@ -155,7 +177,7 @@ sealed interface PeerMessage {
       case "refused" -> new Refused(id, words.text());
       case "commit" ->
           new Commit(
-              id, words.flag(), words.integer(), ConfirmPolicy.valueOf(words.text()), words.word());
+              id, words.flag(), words.integer(), ConfirmPolicy.valueOf(words.text()), words.word(), words.hasWord() ? words.number() : Commit.NO_RECORD);
       case "committed" -> {
         List<byte[]> replies = new ArrayList<>();
         while (words.hasWord()) {

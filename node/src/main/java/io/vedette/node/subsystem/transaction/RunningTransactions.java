@@ -36,7 +36,7 @@ final class RunningTransactions {
   private final ArrayDeque<String> blockedByCut = new ArrayDeque<>();
 
   /** Makes ids unique across shards and restarts. */
-  private final String idPrefix;
+  private final long sequenceId;
 
   private long lastId;
 
@@ -51,8 +51,7 @@ final class RunningTransactions {
     this.runner = runner;
     this.results = results;
     this.confirmation = confirmation;
-    this.idPrefix =
-        Long.toUnsignedString(context.copy.random().nextLong(), Character.MAX_RADIX) + '.';
+    this.sequenceId = context.copy.random().nextLong();
   }
 
   /** Handles {@code VEDETTE TRANSACT}. */
@@ -81,6 +80,7 @@ final class RunningTransactions {
         new ClientCall(
             proxy,
             waitId,
+            proxy.numberedCommands() == null ? null : proxy.numberedCommands().defer(),
             proxy.db(),
             proxy.protocol(),
             steps.isWrite() ? confirmation.writePolicy(proxy) : confirmation.readPolicy(proxy),
@@ -97,11 +97,7 @@ final class RunningTransactions {
   /** Starts a refused transaction again as a read. It fails with the refusal if a script writes. */
   void restartAsRead(ClientCall call, TransactionSteps steps, String refusal) {
     steps.refuseScriptWrites(refusal);
-    ConfirmPolicy policy = confirmation.readPolicy(call.proxy());
-    start(
-        new ClientCall(
-            call.proxy(), call.waitId(), call.database(), call.protocol(), policy, call.request()),
-        steps);
+    start(call.withPolicy(confirmation.readPolicy(call.proxy())), steps);
   }
 
   private static TransactionRequest decode(Execution x) {
@@ -118,9 +114,14 @@ final class RunningTransactions {
 
   /** Registers an attempt and returns its id. */
   String register(TransactionCoordinator transaction) {
-    String id = idPrefix + Long.toString(++lastId, Character.MAX_RADIX);
+    String id = ParticipantReplies.transactionId(sequenceId, ++lastId);
     running.put(id, transaction);
     return id;
+  }
+
+  /** Returns the number up to which all attempts have finished. One must be running. */
+  long finishedNumber() {
+    return ParticipantReplies.numberOf(running.keySet().iterator().next()) - 1;
   }
 
   void unregister(String id) {
@@ -155,6 +156,8 @@ final class RunningTransactions {
     }
     if (transaction != null) {
       transaction.on(new Event.Received(participant, message));
+    } else if (message instanceof PeerMessage.Committed result) {
+      delivery.onCommitted(participant, result);
     } else if (message instanceof Inquire) {
       delivery.onInquire(participant, message.id());
     }

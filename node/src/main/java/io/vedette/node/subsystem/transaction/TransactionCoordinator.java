@@ -13,17 +13,21 @@ import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Session;
+import io.vedette.store.reply.NumberedCommands;
+import io.vedette.store.reply.RecordedReply;
 import io.vedette.store.transaction.CommitRecord;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.Operation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -118,6 +122,10 @@ final class TransactionCoordinator {
   private TransactionLocks locks;
   private LocalExecution execution;
   private CommitRecord.Current record;
+
+  /** The result that was recorded with the commit; null if nothing was recorded. */
+  private byte[] recordedResult;
+
   private int rounds;
   private boolean mayPrefetch = true;
   private long deadlineMs;
@@ -204,6 +212,9 @@ final class TransactionCoordinator {
   }
 
   private void checkAdmission() {
+    if (call.number() != null && call.number().source().isFenced()) {
+      throw new CommandError(TransactionErrors.retry("the proxy has reconnected"));
+    }
     boolean isCrossShard = plan.shards().size() > (plan.shareOf(context.shard()) == null ? 0 : 1);
     String refusal = context.refusal(steps.isWrite(), isCrossShard, call.policy());
     if (refusal != null) {
@@ -330,6 +341,35 @@ final class TransactionCoordinator {
       record = new CommitRecord.Current(id, operations);
       coordinator.delivery.log(record);
     }
+    if (call.number() != null
+        && steps.isWrite()
+        && execution.result().isComplete()
+        && context.stream.log().mark().commands() > 0) {
+      recordCommit();
+    }
+  }
+
+  /** Lets a later master tell the proxy that this transaction has committed. */
+  private void recordCommit() {
+    List<String> shards = new ArrayList<>(List.of(context.shard()));
+    shards.addAll(execution.operations().keySet());
+    recordedResult = hasAllReplies() ? mergedResult(shards) : partialResult(shards).encode();
+    context.commands.replyRecorder().recordCommit(call.number(), recordedResult);
+  }
+
+  private PartialResult partialResult(List<String> shards) {
+    ReplyBuffer head = result(shards);
+    steps.writeHead(call.request().isMulti(), head);
+    List<PartialResult.Step> parts = new ArrayList<>();
+    for (int i = 0; i < execution.replies().length; i++) {
+      TransactionStep step = steps.all().get(i);
+      byte[] reply = execution.replies()[i];
+      parts.add(
+          reply == null
+              ? new PartialResult.Step(step.command(), step.shard(), RecordedReply.NO_REPLY)
+              : new PartialResult.Step(step.command(), context.shard(), reply));
+    }
+    return new PartialResult(id, call.protocol(), call.policy(), head.toByteArray(), parts);
   }
 
   private void onExecuted() {
@@ -377,7 +417,8 @@ final class TransactionCoordinator {
             call.policy(), !writtenShards.isEmpty(), deadlineMs, () -> on(new Event.Durable()));
     if (record != null) {
       writtenShards.addAll(awaited);
-      coordinator.delivery.start(record, call.protocol(), call.policy(), durable);
+      long finished = recordedResult == null ? Commit.NO_RECORD : coordinator.finishedNumber();
+      coordinator.delivery.start(record, call.protocol(), call.policy(), finished, durable);
     } else if (!context.copy.state().mayAcknowledge()) {
       giveUp(context.shard() + " lost its lease");
     } else {
@@ -435,25 +476,31 @@ final class TransactionCoordinator {
   }
 
   private void answer() {
-    for (byte[] reply : execution.replies()) {
-      if (reply == null) {
-        giveUp("a shard did not return its replies");
-        return;
-      }
+    if (hasAllReplies()) {
+      finish(mergedResult(writtenShards));
+    } else {
+      giveUp("a shard did not return its replies");
     }
-    ReplyBuffer out = result();
+  }
+
+  private boolean hasAllReplies() {
+    return Arrays.stream(execution.replies()).allMatch(Objects::nonNull);
+  }
+
+  private byte[] mergedResult(List<String> shards) {
+    ReplyBuffer out = result(shards);
     steps.merge(execution.replies(), call.request().isMulti(), out);
-    finish(out);
+    return out.toByteArray();
   }
 
   /** Writes the head of a result; the client's reply follows. */
-  private ReplyBuffer result() {
+  private ReplyBuffer result(List<String> shards) {
     ReplyBuffer out = new ReplyBuffer();
     out.protocol(call.protocol());
     out.array(3);
     out.integer(undeclared.isEmpty() && steps.queries().isEmpty() ? 0 : 1);
-    out.array(writtenShards.size());
-    writtenShards.forEach(out::bulk);
+    out.array(shards.size());
+    shards.forEach(out::bulk);
     return out;
   }
 
@@ -467,18 +514,27 @@ final class TransactionCoordinator {
       locks.releaseExcept(List.of());
     }
     boolean isNull = error.equals(TransactionErrors.WATCH_BROKEN);
-    ReplyBuffer out = isNull ? result() : new ReplyBuffer();
+    ReplyBuffer out = isNull ? result(writtenShards) : new ReplyBuffer();
     if (isNull) {
       out.nullArray();
     } else {
       out.error(error);
     }
-    finish(out);
+    finish(out.toByteArray());
   }
 
-  private void finish(ReplyBuffer result) {
+  private void finish(byte[] result) {
     state = State.DONE;
     coordinator.unregister(id);
-    coordinator.results.send(call.proxy(), call.waitId(), result.toByteArray());
+    if (recordedResult != null) {
+      recordResult(result[0] == '-' ? recordedResult : result);
+    }
+    coordinator.results.send(call.proxy(), call.waitId(), result);
+  }
+
+  private void recordResult(byte[] result) {
+    NumberedCommands source = call.number().source();
+    RecordedReply reply = new RecordedReply(call.number().number(), source.deferredPosition(), result);
+    context.commands.replyRecorder().recordResult(source.sequenceId(), reply, context.commands.mayWrite());
   }
 }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 
@@ -191,7 +192,7 @@ final class TransactionParticipant {
       refuse(coordinator, commit.id(), lostLock());
     } else {
       Committed result =
-          new Committed(commit.id(), runner.commit(lock, commit.protocol(), commit.operations()));
+          new Committed(commit.id(), runner.commit(lock, commit));
       Runnable reply = () -> context.peers.send(coordinator, result);
       context.durability.afterPolicy(commit.policy(), false, context.stepDeadlineMs(), reply).run();
     }
@@ -217,11 +218,17 @@ final class TransactionParticipant {
     Lock lock = context.locks.get(commit.id());
     if (lock == null) {
       context.logBarrier();
-      context.durability.awaitMajority(() -> peers.send(coordinator, acknowledged));
+      Optional<Committed> repeated =
+          runner.recorded.find(commit).map(replies -> new Committed(commit.id(), replies));
+      context.durability.awaitMajority(
+          () -> {
+            repeated.ifPresent(result -> peers.send(coordinator, result));
+            peers.send(coordinator, acknowledged);
+          });
       return;
     }
     Committed result =
-        new Committed(commit.id(), runner.commit(lock, commit.protocol(), commit.operations()));
+        new Committed(commit.id(), runner.commit(lock, commit));
     if (commit.policy() == ConfirmPolicy.NO && !context.copy.state().holdsReplies()) {
       peers.send(coordinator, result);
       context.durability.awaitMajorityLazily(() -> peers.sendLazily(coordinator, acknowledged));

@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 
 /** Splits the commands of a transaction into steps, and merges the steps' replies again. */
 final class TransactionSteps {
@@ -264,13 +265,23 @@ final class TransactionSteps {
    * @param replies the reply of each step
    */
   void merge(byte[][] replies, boolean isMulti, ReplyBuffer out) {
+    writeHead(isMulti, out);
+    merge(Arrays.asList(replies), i -> steps.get(i).command(), out);
+  }
+
+  /** Writes what precedes the reply of the first command. */
+  void writeHead(boolean isMulti, ReplyBuffer out) {
     if (isMulti) {
       out.array(commandCount);
     }
+  }
+
+  /** Writes one reply for each run of steps that belong to the same command. */
+  static void merge(List<byte[]> replies, IntUnaryOperator commandOfStep, ReplyBuffer out) {
     int from = 0;
-    for (int to = 1; to <= steps.size(); to++) {
-      if (to == steps.size() || steps.get(to).command() != steps.get(from).command()) {
-        merge(Arrays.asList(replies).subList(from, to), out);
+    for (int to = 1; to <= replies.size(); to++) {
+      if (to == replies.size() || commandOfStep.applyAsInt(to) != commandOfStep.applyAsInt(from)) {
+        merge(replies.subList(from, to), out);
         from = to;
       }
     }

@@ -2,6 +2,7 @@ package io.vedette.store.command;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.store.reply.NumberedCommands;
 import java.util.Locale;
 
 /**
@@ -22,6 +23,8 @@ public final class ProxySocket {
   private long waitId = NO_WAIT;
   private boolean hearsOfPolicies;
   private boolean retriesLockedKeys;
+  private boolean isExactlyOnce;
+  private NumberedCommands numberedCommands;
 
   /** A connection whose handshake was accepted. */
   public ProxySocket(String proxyName) {
@@ -60,6 +63,27 @@ public final class ProxySocket {
 
   public boolean retriesLockedKeys() {
     return retriesLockedKeys;
+  }
+
+  /** Notes the {@code exactly-once} setting; returns whether the proxy must be told of it. */
+  public boolean updateExactlyOnce(boolean isOn) {
+    boolean changes = isExactlyOnce != isOn;
+    isExactlyOnce = isOn;
+    return changes;
+  }
+
+  /** Returns null unless the proxy has resumed a write sequence on this socket. */
+  public NumberedCommands numberedCommands() {
+    return numberedCommands;
+  }
+
+  public void numberedCommands(NumberedCommands now) {
+    numberedCommands = now;
+  }
+
+  /** Whether commands are refused until the next handshake. */
+  public boolean isBroken() {
+    return broken;
   }
 
   /** Whether a proxy resends a command that was refused with this error. */

@@ -9,6 +9,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.Subscriptions;
+import io.vedette.store.reply.NumberedCommands;
 import java.util.Locale;
 
 /**
@@ -134,6 +135,11 @@ public final class Session extends ClientState {
 
   public void proxy(ProxySocket socket) {
     proxy = socket;
+  }
+
+  /** Returns null unless this is a proxy that numbers its commands. */
+  public NumberedCommands numberedCommands() {
+    return proxy == null ? null : proxy.numberedCommands();
   }
 
   /** The client whose commands these are: the caller of a script, or this one. */

@@ -2,6 +2,7 @@ package io.vedette.store.keyspace;
 
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.reply.ReplyTable;
 import io.vedette.store.transaction.CommitRecords;
 import io.vedette.store.transaction.LockTable;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ public final class Keyspace {
   private final DroppedData dropped = new DroppedData();
   private final LockTable locks = new LockTable();
   private final CommitRecords commitRecords = new CommitRecords();
+  private final ReplyTable replies = new ReplyTable();
 
   /** Null unless the running command's key accesses must be checked. */
   private KeyGuard guard;
@@ -315,6 +317,11 @@ public final class Keyspace {
     return commitRecords;
   }
 
+  /** Returns the replies that proxies may ask for after a failover. */
+  public ReplyTable replies() {
+    return replies;
+  }
+
   /** Sets the guard that sees every access to a key; null for none. */
   public void guard(KeyGuard now) {
     guard = now;
@@ -509,6 +516,7 @@ public final class Keyspace {
     scripts.replaceBy(other.scripts);
     locks.replaceBy(other.locks);
     commitRecords.replaceBy(other.commitRecords);
+    replies.replaceBy(other.replies);
     for (int i = 0; i < databases.length; i++) {
       Database theirs = i < other.databases.length ? other.databases[i] : null;
       if (theirs != null && theirs.size() > 0) {

@@ -13,10 +13,14 @@ import java.util.function.Function;
 
 /** Sends the clients' operations, records their results and collects the violations of a run. */
 public final class History {
+  /** An operation that the cluster answered with {@code -UNKNOWN} or {@code -UNBLOCKED}. */
+  public record Indeterminate(String operation, long startMs, long endMs, String error) {}
+
   private final Scheduler scheduler;
   private final Function<String, String> shardOfKey;
   private final List<SimOperation> operations = new ArrayList<>();
   private final Map<SimViolation.Kind, SimViolation> violations = new LinkedHashMap<>();
+  private final List<Indeterminate> indeterminate = new ArrayList<>();
   private int crossShardCommits;
 
   public History(Scheduler scheduler, Function<String, String> shardOfKey) {
@@ -40,6 +44,7 @@ public final class History {
         commands,
         replies -> {
           Reply reply = replies.getLast();
+          checkDeterminate(describe(commands), operation.startUs() / 1000, reply);
           Optional<SimOutcome> outcome = SimOutcome.of(reply);
           operation.complete(scheduler.nowUs(), outcome.orElse(SimOutcome.UNKNOWN), reply);
           if (outcome.isEmpty()) {
@@ -63,6 +68,19 @@ public final class History {
               : String.join(" ", command));
     }
     return text.toString();
+  }
+
+  /** Notes a reply that leaves the outcome open, unless the client lost its own connection. */
+  void checkDeterminate(String operation, long startMs, Reply reply) {
+    if (reply instanceof Reply.Failure error
+        && SimOutcome.of(reply).equals(Optional.of(SimOutcome.UNKNOWN))
+        && !error.message().equals(SimRespConnection.LOST)) {
+      indeterminate.add(new Indeterminate(operation, startMs, scheduler.nowMs(), error.message()));
+    }
+  }
+
+  public List<Indeterminate> indeterminate() {
+    return indeterminate;
   }
 
   /** Records a violation. Only the first of each kind is kept, because one fault causes many. */

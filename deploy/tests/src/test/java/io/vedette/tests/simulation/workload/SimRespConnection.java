@@ -18,6 +18,9 @@ import java.util.function.Consumer;
 
 /** A client's RESP2 connection. When it is lost, every open request gets an error reply. */
 public final class SimRespConnection implements SimSocket.Handler {
+  /** The error for the open requests of a lost connection. */
+  static final String LOST = "UNKNOWN connection lost";
+
   private record Request(int commands, List<Reply> replies, Consumer<List<Reply>> callback) {}
 
   private final SimProcess client;
@@ -90,7 +93,7 @@ public final class SimRespConnection implements SimSocket.Handler {
   @Override
   public void onEnd(SimSocket.End end) {
     isLost = true;
-    failAll(end == SimSocket.End.REFUSED ? SimOutcome.NOT_SENT : "UNKNOWN connection lost");
+    failAll(end == SimSocket.End.REFUSED ? SimOutcome.NOT_SENT : LOST);
   }
 
   private void failAll(String error) {

@@ -12,6 +12,7 @@ public record SimViolation(Kind kind, String detail) {
     DUPLICATED_JOB,
     NOT_SERIALIZABLE,
     UNEXPECTED_REPLY,
+    INDETERMINATE_RESULT,
     UNRELATED_KEY_STALLED,
     KEY_STAYS_LOCKED,
     CLIENT_HANGS,

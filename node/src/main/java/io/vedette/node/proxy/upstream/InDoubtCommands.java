@@ -1,0 +1,217 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Resolves the numbered commands that were in flight when a socket was lost. They keep their place
+ * in the queue, and nothing is sent or rerouted until the master has answered {@code VEDETTE
+ * RESUME}. Each is then answered with its recorded reply, or resent if it was certainly not
+ * executed. In every other case it fails with {@code -UNKNOWN}.
+ */
+final class InDoubtCommands {
+  /**
+   * How long a master is asked again after a transient error. It exceeds the default {@code
+   * confirm-timeout-ms}, after which a master that is cut off has lost its lease.
+   */
+  static final long RETRY_MS = 1500;
+
+  private static final long NEVER = Long.MAX_VALUE;
+  private static final byte[] TRY_AGAIN = ReplyBytes.ascii("-" + ProxyCommands.AGAIN);
+
+  /** What a master knows about the commands of the previous generation. */
+  private record Outcomes(boolean isComplete, long evictedNumber, Map<Long, byte[]> replies) {
+    static final Outcomes NONE = new Outcomes(false, 0, Map.of());
+  }
+
+  private final UpstreamContext core;
+  private final UpstreamConnection upstream;
+  private final WriteNumbering numbering;
+
+  /** Random; 0 until it is first needed. */
+  private long sequenceId;
+
+  private long lastGeneration;
+
+  /** The last generation that a master has accepted. */
+  private long generation;
+
+  /** Masters may have lost the generations before this one, and with them their verdicts. */
+  private long trustedSince;
+
+  private boolean hasAny;
+  private boolean isResumeSkipped;
+  private long failingSinceMs = NEVER;
+  private long askedAtMs;
+  private long askAgainAtMs = Long.MIN_VALUE;
+
+  InDoubtCommands(UpstreamContext core, UpstreamConnection upstream, WriteNumbering numbering) {
+    this.core = core;
+    this.upstream = upstream;
+    this.numbering = numbering;
+  }
+
+  /** Whether the queue may hold commands in doubt. */
+  boolean hasAny() {
+    return hasAny;
+  }
+
+  void onSocketLost(PendingQueue queue) {
+    numbering.onSocketLost();
+    hasAny = false;
+    for (int i = 0; i < queue.size(); i++) {
+      hasAny |= queue.get(i).number != 0;
+    }
+    isResumeSkipped = false;
+    failingSinceMs = NEVER;
+  }
+
+  /** Whether the unsent commands must wait for {@link #resumeRequest}. */
+  boolean needsResume(PendingQueue queue, int sent) {
+    return hasAny || !isResumeSkipped && numbering.needsResume(queue, sent);
+  }
+
+  boolean isResumeDue() {
+    return core.nowMs() >= askAgainAtMs;
+  }
+
+  byte[] resumeRequest() {
+    if (sequenceId == 0) {
+      long high = 1L + core.randomBelow(Integer.MAX_VALUE);
+      sequenceId = high << Integer.SIZE | core.randomBelow(Integer.MAX_VALUE);
+    }
+    askedAtMs = core.nowMs();
+    return CommandText.of(
+        ProxyCommands.VEDETTE,
+        ProxyCommands.RESUME,
+        Long.toString(sequenceId),
+        Long.toString(++lastGeneration),
+        Long.toString(generation));
+  }
+
+  /**
+   * Called before a batch is sent. Fails the commands that one master declared unexecuted if the
+   * current master may not descend from it, which weak {@code confirm-writes} policies allow.
+   *
+   * @return whether it has answered commands
+   */
+  boolean failIfVerdictLost(PendingQueue queue, int sent) {
+    isResumeSkipped = false;
+    long oldestValid = generation == 0 || numbering.isResumed() ? trustedSince : Long.MAX_VALUE;
+    if (oldestValid == 0) {
+      return false;
+    }
+    List<PendingCommand> lost =
+        queue.removeIf(sent, each -> each.clearedIn != 0 && each.clearedIn < oldestValid);
+    lost.forEach(this::failUnknown);
+    return !lost.isEmpty();
+  }
+
+  /**
+   * Handles the reply to {@link #resumeRequest}. Nothing is in flight.
+   *
+   * @return the action that answers the commands which were removed from the queue
+   */
+  Runnable onResumeReply(PendingQueue queue, byte[] bytes, int from, int to) {
+    if (bytes[from] == '*') {
+      Outcomes outcomes = parse(Arrays.copyOfRange(bytes, from, to));
+      if (!outcomes.isComplete() && generation != 0) {
+        trustedSince = lastGeneration;
+      }
+      generation = lastGeneration;
+      failingSinceMs = NEVER;
+      numbering.onResumed();
+      return resolve(queue, outcomes);
+    }
+    failingSinceMs = Math.min(failingSinceMs, askedAtMs);
+    boolean isTransient =
+        UpstreamErrors.isUnconfirmed(bytes, from, to)
+            || ReplyBytes.startsWith(TRY_AGAIN, bytes, from, to);
+    if (isTransient && core.nowMs() - failingSinceMs < RETRY_MS) {
+      askAgainAtMs = core.nowMs() + 1;
+      return () -> {};
+    }
+    // The next batch goes without numbers, so that its commands get the master's own errors.
+    isResumeSkipped = true;
+    failingSinceMs = NEVER;
+    return giveUp(queue);
+  }
+
+  /** Removes the writes in doubt from the queue and returns the action that fails them. */
+  Runnable giveUp(PendingQueue queue) {
+    return resolve(queue, Outcomes.NONE);
+  }
+
+  private Outcomes parse(byte[] reply) {
+    RespArrayBuilder.Reader words = RespArrayBuilder.Reader.of(reply);
+    boolean isComplete = words.number() <= generation;
+    long evictedNumber = words.number();
+    Map<Long, byte[]> replies = new HashMap<>();
+    while (words.hasWord()) {
+      replies.put(words.number(), words.word());
+    }
+    return new Outcomes(isComplete, evictedNumber, replies);
+  }
+
+  private Runnable resolve(PendingQueue queue, Outcomes outcomes) {
+    hasAny = false;
+    List<Runnable> answers = new ArrayList<>();
+    for (int left = queue.size(); left > 0; left--) {
+      PendingCommand pending = queue.removeFirst();
+      Runnable answer = pending.number == 0 ? null : resolve(pending, outcomes);
+      if (answer == null) {
+        queue.addLast(pending);
+      } else {
+        answers.add(answer);
+      }
+    }
+    return () -> {
+      answers.forEach(Runnable::run);
+      if (!answers.isEmpty()) {
+        // The keys that recovered replies show are no longer tracked.
+        upstream.invalidateClientCaches();
+      }
+    };
+  }
+
+  /** Returns the action that answers a command, or null if the command must be resent. */
+  private Runnable resolve(PendingCommand pending, Outcomes outcomes) {
+    byte[] reply = outcomes.replies().get(pending.number);
+    boolean mayBeEvicted = pending.number <= outcomes.evictedNumber();
+    pending.number = 0;
+    if (reply != null && reply.length > 0) {
+      return () -> answer(pending, reply);
+    }
+    if (reply != null || mayBeEvicted || pending.isWrite() && !outcomes.isComplete()) {
+      return () -> failUnknown(pending);
+    }
+    if (pending.kind == Kind.WATCHED_EXEC || pending.client.hasAbandoned(pending)) {
+      return () -> answer(pending, core.nullArray(upstream.protocol()));
+    }
+    pending.clearedIn = pending.isWrite() ? generation : 0;
+    return null;
+  }
+
+  private void answer(PendingCommand pending, byte[] reply) {
+    upstream.release(pending);
+    core.answer(pending, reply);
+  }
+
+  /** Fails a command that may or may not have been executed. */
+  void failUnknown(PendingCommand pending) {
+    String shard = upstream.shard().name();
+    upstream.release(pending);
+    core.fail(
+        pending,
+        pending.mayWaitForKeys()
+            ? UpstreamErrors.lostWhileWaiting(shard)
+            : UpstreamErrors.unknownFate(shard));
+  }
+}

@@ -1,0 +1,137 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ProxyCommands;
+
+/**
+ * Numbers the commands of an upstream connection whose replies the master must record: writes, and
+ * reads that the same client has followed with a write. Such a read cannot simply be repeated after
+ * a failover, because it might then see that write.
+ *
+ * <p>A command has a number from when it is sent until its reply arrives or {@link InDoubtCommands}
+ * learns its outcome. See "Exactly-once writes" in {@link ProxyCommands}.
+ */
+final class WriteNumbering {
+  private static final byte[] ENABLED_PUSH = push(1);
+  private static final byte[] DISABLED_PUSH = push(0);
+
+  private boolean isEnabled;
+
+  /** Whether the master has accepted a generation for the current socket. */
+  private boolean isResumed;
+
+  private long lastNumber;
+  private long acknowledged;
+
+  private static byte[] push(int flag) {
+    String name = ProxyCommands.ONCE_PUSH;
+    return ReplyBytes.ascii(">2\r\n$" + name.length() + "\r\n" + name + "\r\n:" + flag + "\r\n");
+  }
+
+  /** Takes the master's {@code exactly-once} setting; returns false for any other push frame. */
+  boolean onPush(byte[] bytes, int from, int to) {
+    boolean enables = ReplyBytes.startsWith(ENABLED_PUSH, bytes, from, to);
+    if (!enables && !ReplyBytes.startsWith(DISABLED_PUSH, bytes, from, to)) {
+      return false;
+    }
+    isEnabled = enables;
+    return true;
+  }
+
+  /** The master repeats the setting in each handshake if it is on. */
+  void onHandshake() {
+    isEnabled = false;
+  }
+
+  /** Called when no earlier number is in doubt any longer. */
+  void onResumed() {
+    isResumed = true;
+    acknowledged = lastNumber;
+  }
+
+  void onSocketLost() {
+    isResumed = false;
+  }
+
+  boolean isEnabled() {
+    return isEnabled;
+  }
+
+  boolean isResumed() {
+    return isResumed;
+  }
+
+  boolean isActive() {
+    return isEnabled && isResumed;
+  }
+
+  /** Whether a generation must be started before the unsent commands can be numbered. */
+  boolean needsResume(PendingQueue queue, int sent) {
+    if (isEnabled && !isResumed) {
+      for (int i = sent; i < queue.size(); i++) {
+        if (queue.get(i).isWrite()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Whether sending must wait, because a write could overtake a read that has no number. */
+  boolean awaitsRead(PendingQueue queue, int sent) {
+    if (isActive()) {
+      for (int i = 0; i < sent; i++) {
+        if (queue.get(i).number == 0 && isReadBeforeWrite(queue.get(i))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean isReadBeforeWrite(PendingCommand pending) {
+    return pending.kind == Kind.READ && pending.client.written().count() > pending.writesBefore;
+  }
+
+  /**
+   * Numbers the unsent commands.
+   *
+   * @param db the database that the socket has selected
+   * @return the command that must precede them; null if none has a number
+   */
+  byte[] assign(PendingQueue queue, int sent, int db) {
+    if (!isActive()) {
+      return null;
+    }
+    long first = lastNumber + 1;
+    StringBuilder mask = new StringBuilder();
+    int selected = db;
+    for (int i = sent; i < queue.size(); i++) {
+      PendingCommand pending = queue.get(i);
+      boolean isNumbered = pending.isWrite() || isReadBeforeWrite(pending);
+      pending.number = isNumbered ? ++lastNumber : 0;
+      mask.repeat('0', pending.blockReplies + (pending.db == selected ? 0 : 1));
+      mask.append(isNumbered ? '1' : '0');
+      selected = pending.db;
+    }
+    return lastNumber < first
+        ? null
+        : CommandText.of(
+            ProxyCommands.VEDETTE,
+            ProxyCommands.NUMBER,
+            Long.toString(acknowledged),
+            Long.toString(first),
+            mask.toString());
+  }
+
+  /** Takes the number from a command whose reply has arrived, and returns it; 0 for none. */
+  long acknowledge(PendingCommand pending) {
+    long number = pending.number;
+    if (number != 0) {
+      acknowledged = number;
+      pending.number = 0;
+    }
+    return number;
+  }
+}

@@ -1,0 +1,113 @@
+package io.vedette.store.reply;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+
+/**
+ * Assigns a proxy's numbers to the commands of one socket, which carries one generation of a {@link
+ * WriteSequence}. It exists only on the master.
+ *
+ * <p>It also keeps the replies of commands that changed nothing. Such a command may be executed
+ * again until a later write is applied, so its reply is replicated only together with that write.
+ */
+public final class NumberedCommands {
+  /** The number of a command that has none. */
+  public static final long NONE = 0;
+
+  /** Beyond this, only the numbers of commands that changed nothing are kept. */
+  private static final long MAX_UNLOGGED_BYTES = 8L * 1024 * 1024;
+
+  /** A numbered command whose reply follows later, in a push frame. */
+  public record Deferred(NumberedCommands source, long number) {}
+
+  private final long sequenceId;
+  private final ArrayDeque<RecordedReply> unlogged = new ArrayDeque<>();
+  private long unloggedBytes;
+  private byte[] mask = {};
+  private int maskIndex;
+  private long lastNumber;
+  private long current;
+  private long acknowledged;
+  private boolean isFenced;
+
+  public NumberedCommands(long sequenceId) {
+    this.sequenceId = sequenceId;
+  }
+
+  public long sequenceId() {
+    return sequenceId;
+  }
+
+  /**
+   * Describes the next commands.
+   *
+   * @param received the last number whose reply the proxy has
+   * @param first the number of the first numbered command
+   * @param numbered one byte per command: '1' if it takes the next number
+   */
+  public void expect(long received, long first, byte[] numbered) {
+    acknowledged = received;
+    lastNumber = first - 1;
+    mask = numbered;
+    maskIndex = 0;
+    while (!unlogged.isEmpty() && unlogged.peek().position() <= received) {
+      unloggedBytes -= unlogged.remove().memoryBytes();
+    }
+  }
+
+  public long acknowledged() {
+    return acknowledged;
+  }
+
+  /** Moves on to the next command and returns whether it has a number. */
+  public boolean advance() {
+    current = maskIndex < mask.length && mask[maskIndex++] == '1' ? ++lastNumber : NONE;
+    return current != NONE;
+  }
+
+  /** Returns the number of the running command; {@link #NONE} also once it is deferred. */
+  public long current() {
+    return current;
+  }
+
+  /** Defers the reply of the running command. Returns null if the command has no number. */
+  public Deferred defer() {
+    Deferred deferred = current == NONE ? null : new Deferred(this, current);
+    current = NONE;
+    return deferred;
+  }
+
+  /** Returns the position of a deferred reply that is sent now. */
+  public long deferredPosition() {
+    return lastNumber + 1;
+  }
+
+  /** Keeps a reply until the next write. */
+  public void keep(RecordedReply reply) {
+    RecordedReply kept =
+        unloggedBytes < MAX_UNLOGGED_BYTES
+            ? reply
+            : new RecordedReply(reply.number(), reply.position(), RecordedReply.NO_REPLY);
+    unlogged.add(kept);
+    unloggedBytes += kept.memoryBytes();
+  }
+
+  /** Returns the kept replies, oldest first. */
+  public Collection<RecordedReply> unlogged() {
+    return unlogged;
+  }
+
+  public void clearUnlogged() {
+    unlogged.clear();
+    unloggedBytes = 0;
+  }
+
+  /** Forbids all further writes of this generation, because the proxy may resend them. */
+  public void fence() {
+    isFenced = true;
+  }
+
+  public boolean isFenced() {
+    return isFenced;
+  }
+}

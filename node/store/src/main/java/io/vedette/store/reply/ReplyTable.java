@@ -1,0 +1,100 @@
+package io.vedette.store.reply;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Holds the {@link WriteSequence}s of one shard copy by ID, within a memory limit. It is replicated
+ * and persisted with the keys; see {@link ReplyRecords}.
+ */
+public final class ReplyTable {
+  /** Beyond this, the oldest replies of the largest sequence are evicted. */
+  public static final long MAX_BYTES = 32L * 1024 * 1024;
+
+  private final Map<Long, WriteSequence> sequences = new LinkedHashMap<>();
+  private long memoryBytes;
+  private long evictions;
+
+  /** Returns null for an unknown ID. */
+  public WriteSequence get(long id) {
+    return sequences.get(id);
+  }
+
+  public Set<Long> ids() {
+    return Collections.unmodifiableSet(sequences.keySet());
+  }
+
+  public long memoryBytes() {
+    return memoryBytes;
+  }
+
+  /** Returns the number of replies that were dropped before their proxy acknowledged them. */
+  public long evictions() {
+    return evictions;
+  }
+
+  /**
+   * Starts a generation. Every copy decides for itself whether its record is complete, because a
+   * copy may have lost the sequence while it ran an earlier release.
+   *
+   * @param previous the last generation that the proxy has used
+   */
+  public WriteSequence resume(long id, long generation, long previous) {
+    WriteSequence known = sequences.get(id);
+    if (known == null || known.generation() < previous) {
+      put(id, new WriteSequence(generation, generation, 0, 0));
+    } else {
+      known.advanceTo(generation);
+    }
+    return sequences.get(id);
+  }
+
+  void put(long id, WriteSequence empty) {
+    remove(id);
+    sequences.put(id, empty);
+  }
+
+  public void remove(long id) {
+    WriteSequence removed = sequences.remove(id);
+    memoryBytes -= removed == null ? 0 : removed.memoryBytes();
+  }
+
+  /** Drops the replies that the proxy has received. */
+  public void acknowledge(long id, long number) {
+    WriteSequence sequence = sequences.get(id);
+    if (sequence != null) {
+      memoryBytes -= sequence.memoryBytes();
+      sequence.acknowledge(number);
+      memoryBytes += sequence.memoryBytes();
+    }
+  }
+
+  /** Adds a reply. An unknown sequence stays unknown, because its earlier replies are missing. */
+  public void add(long id, RecordedReply reply) {
+    WriteSequence sequence = sequences.get(id);
+    if (sequence == null) {
+      return;
+    }
+    memoryBytes -= sequence.memoryBytes();
+    sequence.add(reply);
+    memoryBytes += sequence.memoryBytes();
+    while (memoryBytes > MAX_BYTES) {
+      WriteSequence largest =
+          Collections.max(sequences.values(), Comparator.comparingLong(WriteSequence::memoryBytes));
+      memoryBytes -= largest.memoryBytes();
+      largest.evict();
+      memoryBytes += largest.memoryBytes();
+      evictions++;
+    }
+  }
+
+  /** Takes over the content of a table that is not used afterwards. */
+  public void replaceBy(ReplyTable other) {
+    sequences.clear();
+    sequences.putAll(other.sequences);
+    memoryBytes = other.memoryBytes;
+  }
+}
