@@ -6,6 +6,7 @@ import io.vedette.cluster.view.ShardView;
 import io.vedette.drill.check.Check;
 import io.vedette.drill.check.Findings;
 import io.vedette.drill.check.Outcome;
+import io.vedette.drill.check.UnknownOutcomes;
 import io.vedette.drill.check.Violation;
 import io.vedette.drill.fault.ChaosFault;
 import io.vedette.drill.fault.ChaosTarget;
@@ -25,6 +26,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -37,6 +39,11 @@ public final class ChaosDrill {
   private static final int WARM_UP_OPERATIONS = 10;
   private static final int MAX_WARM_UP_MS = 30_000;
   private static final int POLL_MS = 100;
+
+  /** The faults that exactly-once writes hide from clients. */
+  private static final Set<ChaosFault> MASKED =
+      Set.of(ChaosFault.KILL_NODE, ChaosFault.PAUSE_NODE, ChaosFault.HANDOVER);
+
   private static final Duration READY_TIMEOUT = Duration.ofSeconds(10);
 
   private final ChaosTarget cluster;
@@ -87,11 +94,17 @@ public final class ChaosDrill {
     progress(
         "seed " + options.seed() + ", policy " + plan.policy() + ", keys " + keys.prefix() + "*");
     plan.impossible().forEach((kind, why) -> progress("skipping " + kind.id() + ": " + why));
+    boolean isExactlyOnce = isExactlyOnce(view);
+    if (!isExactlyOnce) {
+      findings.skip(Check.EXACTLY_ONCE, "exactly-once is off, or a master runs an earlier release");
+    } else if (plan.faults().stream().noneMatch(MASKED::contains)) {
+      findings.skip(Check.EXACTLY_ONCE, "no selected fault replaces a master");
+    }
     long loadMs;
     try {
       load.start(options.seed(), options.ratePerSecond());
       warmUp();
-      injectFaults(faults, new FaultSchedule(options.seed(), plan.faults(), view.shards().size()));
+      injectFaults(faults, new FaultSchedule(options.seed(), plan.faults(), view.shards().size()), isExactlyOnce);
       load.stop();
       loadMs = elapsedMs();
       progress("running the final checks");
@@ -113,6 +126,13 @@ public final class ChaosDrill {
         findings.results());
   }
 
+  /** The drill's connections confirm their writes, so {@code auto} counts as on. */
+  private static boolean isExactlyOnce(ClusterView view) {
+    return view.shards().stream()
+        .map(shard -> ChaosTarget.setting(shard.master().address(), view.inventory().access(), "exactly-once"))
+        .allMatch(Set.of("yes", "auto")::contains);
+  }
+
   /** Cold processes are slow, and a fault proves little before every workload is running. */
   private void warmUp() {
     while (!isStopRequested()
@@ -127,7 +147,7 @@ public final class ChaosDrill {
     return stopRequested.getCount() == 0;
   }
 
-  private void injectFaults(FaultRunner faults, FaultSchedule schedule) {
+  private void injectFaults(FaultRunner faults, FaultSchedule schedule, boolean isExactlyOnce) {
     long deadlineMs = elapsedMs() + options.seconds() * 1000L;
     while (true) {
       FaultSchedule.Step step = schedule.next();
@@ -136,7 +156,12 @@ public final class ChaosDrill {
         return;
       }
       try {
+        Map<String, Long> errorsBefore = statistics.errors();
         faults.run(step, this::sleep);
+        if (isExactlyOnce && step.injections().stream().allMatch(one -> MASKED.contains(one.kind()))) {
+          UnknownOutcomes.between(errorsBefore, statistics.errors(), step.injections().getFirst().kind().id())
+              .ifPresent(findings::add);
+        }
       } catch (ClusterException e) {
         // Another fault on a degraded cluster could lose data by design.
         findings.add(new Violation(Check.RECOVERY, e.getMessage()));

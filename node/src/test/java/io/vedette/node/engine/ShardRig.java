@@ -23,6 +23,7 @@ import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
 import io.vedette.node.subsystem.keyspace.KeyspaceSubsystem;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
+import io.vedette.node.subsystem.once.ExactlyOnceSubsystem;
 import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.pubsub.PubSubSubsystem;
 import io.vedette.node.subsystem.replication.Replication;
@@ -186,6 +187,7 @@ public final class ShardRig {
     if (shard == null) {
       transactions = null;
     } else {
+      InternalCommands internal = new InternalCommands(copy, core, serving, replication, pause, turn);
       transactions =
           new TransactionSubsystem(
               copy,
@@ -195,11 +197,12 @@ public final class ShardRig {
               confirm,
               memory,
               isolation,
-              new InternalCommands(copy, core, serving, replication, pause, turn),
+              internal,
               new CutHolds(),
               peers,
               () -> true);
       parts.add(transactions);
+      parts.add(new ExactlyOnceSubsystem(copy, internal));
     }
     copy.install(parts);
   }

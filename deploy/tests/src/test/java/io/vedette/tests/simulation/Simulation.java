@@ -29,7 +29,7 @@ final class Simulation {
   private static final int MAX_STACK_FRAMES = 15;
 
   /** The shortest time limit of exactly-once writes: the default {@code confirm-timeout-ms}. */
-  private static final long MIN_INDETERMINATE_MS = Long.getLong("once.min", 1_000);
+  private static final long MIN_INDETERMINATE_MS = 1_000;
 
   /** Longer than the timeout of the blocking commands that lost connections leave behind. */
   private static final long QUIET_MS = 300;
@@ -193,11 +193,12 @@ final class Simulation {
     state.checkCopies(lists);
   }
 
-  /** With exactly-once writes, only an operation that has reached a time limit may end unknown. */
+  /** With exactly-once writes, only an operation that has reached a limit may end unknown. */
   private void checkDeterminate() {
     if (scenario.isExactlyOnce() && scenario.confirmsWrites() && faults.isLossless()) {
       history.indeterminate().stream()
           .filter(result -> result.endMs() - result.startMs() < MIN_INDETERMINATE_MS)
+          .filter(result -> !result.error().contains("during a slot migration"))
           .forEach(result -> history.report(SimViolation.Kind.INDETERMINATE_RESULT, result.toString()));
     }
   }

@@ -47,6 +47,8 @@ final class InDoubtCommands {
   private long trustedSince;
 
   private boolean hasAny;
+  private boolean hasMasterChanged;
+  private long slotsLeftAtMs = Long.MIN_VALUE;
   private boolean isResumeSkipped;
   private long failingSinceMs = NEVER;
   private long askedAtMs;
@@ -71,6 +73,14 @@ final class InDoubtCommands {
     }
     isResumeSkipped = false;
     failingSinceMs = NEVER;
+  }
+
+  void onMasterChanged() {
+    hasMasterChanged = true;
+  }
+
+  void onSlotsLeft() {
+    slotsLeftAtMs = core.nowMs();
   }
 
   /** Whether the unsent commands must wait for {@link #resumeRequest}. */
@@ -128,7 +138,9 @@ final class InDoubtCommands {
       generation = lastGeneration;
       failingSinceMs = NEVER;
       numbering.onResumed();
-      return resolve(queue, outcomes);
+      Runnable answers = resolve(queue, outcomes);
+      hasMasterChanged = false;
+      return answers;
     }
     failingSinceMs = Math.min(failingSinceMs, askedAtMs);
     boolean isTransient =
@@ -192,11 +204,27 @@ final class InDoubtCommands {
     if (reply != null || mayBeEvicted || pending.isWrite() && !outcomes.isComplete()) {
       return () -> failUnknown(pending);
     }
+    if (pending.isWrite() && mayHaveMigrated(pending)) {
+      return () -> fail(pending, UpstreamErrors.unknownAfterMigration(upstream.shard().name()));
+    }
     if (pending.kind == Kind.WATCHED_EXEC || pending.client.hasAbandoned(pending)) {
       return () -> answer(pending, core.nullArray(upstream.protocol()));
     }
     pending.clearedIn = pending.isWrite() ? generation : 0;
     return null;
+  }
+
+  /** The new owner of a slot may have imported a write that the former master's successor lacks. */
+  private boolean mayHaveMigrated(PendingCommand pending) {
+    return hasMasterChanged
+        && (pending.kind == Kind.TRANSACTION
+            ? pending.sinceMs <= slotsLeftAtMs
+            : !core.isRoutedCorrectly(upstream, pending.commands()));
+  }
+
+  private void fail(PendingCommand pending, String error) {
+    upstream.release(pending);
+    core.fail(pending, error);
   }
 
   private void answer(PendingCommand pending, byte[] reply) {
@@ -207,8 +235,7 @@ final class InDoubtCommands {
   /** Fails a command that may or may not have been executed. */
   void failUnknown(PendingCommand pending) {
     String shard = upstream.shard().name();
-    upstream.release(pending);
-    core.fail(
+    fail(
         pending,
         pending.mayWaitForKeys()
             ? UpstreamErrors.lostWhileWaiting(shard)

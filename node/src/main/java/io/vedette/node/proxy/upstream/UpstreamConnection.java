@@ -629,6 +629,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
    */
   void onSlotsLeft() {
     misrouted.onSlotsLeft();
+    inDoubt.onSlotsLeft();
     waits.onSlotsLeft();
     inFlightCommands.holdClients();
     for (int i = 0; i < queue.size(); i++) {
@@ -654,6 +655,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
    * after a handover the replies to executed commands may still be in transit.
    */
   void onMasterChanged() {
+    inDoubt.onMasterChanged();
     boolean responsive =
         state != UpstreamState.STALLED && core.nowMs() - lastProgressMs <= STALL_MS;
     if (sentCount > 0 && responsive && state != UpstreamState.DRAINING) {

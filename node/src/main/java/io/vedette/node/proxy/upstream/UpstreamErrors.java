@@ -85,6 +85,12 @@ final class UpstreamErrors {
         + " failed while this write was in flight: it may or may not have been executed.";
   }
 
+  static String unknownAfterMigration(String shard) {
+    return "UNKNOWN The master of "
+        + shard
+        + " failed during a slot migration: this write may or may not have been executed.";
+  }
+
   static String lostWhileWaiting(String shard) {
     return "UNBLOCKED The connection to the master of "
         + shard

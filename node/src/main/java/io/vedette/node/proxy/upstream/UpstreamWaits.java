@@ -217,7 +217,6 @@ public final class UpstreamWaits {
       MovableWait forKeys = movable.remove(wait.waitId);
       PendingCommand again = forKeys == null ? wait : repetitionOf(wait, forKeys);
       again.number = numbers.getOrDefault(wait.waitId, 0L);
-      again.sinceMs = core.nowMs();
       queue.addFirst(again);
       wait.client.onUnblocked(wait);
     }

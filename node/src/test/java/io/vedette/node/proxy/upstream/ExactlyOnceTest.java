@@ -1,0 +1,175 @@
+package io.vedette.node.proxy.upstream;
+
+import static io.vedette.node.proxy.ProxyHarness.topology;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.proxy.ProxyHarness;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests how the proxy resolves numbered commands; the test plays the masters. */
+class ExactlyOnceTest {
+  private static final String ON = ">2|$12|exactly-once|:1";
+  private static final String RESUME = "VEDETTE RESUME 4294967296 ";
+
+  private final ProxyHarness proxy = new ProxyHarness();
+  private final ProxyHarness.FakeClient client = proxy.client();
+
+  /** The key b belongs to shard 0. */
+  @BeforeEach
+  void resumeOnShard0() {
+    proxy.topology(topology(2, 1, 1));
+    proxy.exchange(client, "GET b", 0, ON, "$-1");
+    link().received();
+    client.send("SET b 0");
+    assertThat(link().received()).isEqualTo(RESUME + "1 0");
+    link().reply(outcomes("1", "0"));
+    assertThat(link().received()).isEqualTo("VEDETTE NUMBER 0 1 1, SET b 0");
+    link().reply("+OK", "+OK");
+    client.replies();
+  }
+
+  private ProxyHarness.FakeLink link() {
+    return proxy.link(0);
+  }
+
+  private static String outcomes(String... words) {
+    StringBuilder reply = new StringBuilder("*" + words.length);
+    for (String word : words) {
+      reply.append("|$").append(word.replace("|", "\r\n").length()).append('|').append(word);
+    }
+    return reply.toString();
+  }
+
+  private void failOver(int epoch) {
+    link().lose();
+    proxy.topology(topology(2, epoch, epoch));
+    proxy.accept();
+    link().reply(ON);
+  }
+
+  @Test
+  void appliedCommandsGetTheirRepliesAndTheRestIsResentInOrder() {
+    client.send("GET b", "INCR b", "INCR b", "GET b");
+    assertThat(link().received())
+        .isEqualTo("VEDETTE NUMBER 1 2 1110, GET b, INCR b, INCR b, GET b");
+    failOver(2);
+    assertThat(link().received()).isEqualTo(RESUME + "2 1");
+    link().reply(outcomes("1", "0", "2", "$1|0|", "3", ":1|"));
+
+    assertThat(link().received()).isEqualTo("VEDETTE NUMBER 4 5 10, INCR b, GET b");
+    link().reply("+OK", ":2", "$1|2");
+    assertThat(client.replies()).isEqualTo("$1|0|:1|:2|$1|2");
+  }
+
+  @Test
+  void aWriteIsUnknownUnlessTheMasterIsSure() {
+    List<String> answers =
+        List.of(
+            "-ERR unknown subcommand 'RESUME'. Try VEDETTE HELP.",
+            "-NOREPLICAS Not enough good replicas to write.",
+            outcomes("99", "0"),
+            outcomes("1", "99"));
+    int epoch = 1;
+    for (String answer : answers) {
+      client.send("INCR b");
+      if (link().received().startsWith(RESUME)) {
+        link().reply(outcomes("1", "0"));
+      }
+      failOver(++epoch);
+      link().received();
+      link().reply(answer);
+      assertThat(client.replies()).as(answer).startsWith("-UNKNOWN ");
+      assertThat(link().received()).as(answer).isEmpty();
+    }
+  }
+
+  @Test
+  void aWriteWhoseReplyWasTooLargeIsNotResent() {
+    client.send("GETDEL b");
+    failOver(2);
+    link().reply(outcomes("1", "0", "2", ""));
+    assertThat(client.replies()).startsWith("-UNKNOWN ");
+  }
+
+  @Test
+  void aWriteInDoubtIsUnknownWhenNoMasterAnswersInTime() {
+    client.send("INCR b");
+    link().lose();
+    proxy.advance(ProxyHarness.PARK_TIMEOUT_MS + 10);
+    assertThat(client.replies()).startsWith("-UNKNOWN ");
+  }
+
+  @Test
+  void anUnconfirmedWriteIsResolvedInsteadOfFailed() {
+    client.send("INCR b");
+    link().reply("+OK", "-UNKNOWN The command was executed, but not confirmed");
+    proxy.accept();
+    link().reply(ON, outcomes("1", "0", "2", ":1|"));
+    assertThat(client.replies()).isEqualTo(":1");
+  }
+
+  @Test
+  void aBlockedClientKeepsWaitingOrGetsItsElement() {
+    client.send("BLPOP b 0");
+    link().reply("+OK", "+OK", "+WAITING");
+    failOver(2);
+    link().reply(outcomes("1", "0"));
+    assertThat(link().received()).endsWith("BLPOP b 0");
+    link().reply("+OK", "+OK", "+WAITING");
+    assertThat(client.replies()).isEmpty();
+
+    failOver(3);
+    link().reply(outcomes("1", "0", "3", "*2|$1|b|$1|x|"));
+    assertThat(client.replies()).isEqualTo("*2|$1|b|$1|x");
+  }
+
+  @Test
+  void aWatchedTransactionThatWasNotAppliedFails() {
+    proxy.exchange(client, "WATCH b", 0, ON, "+OK");
+    client.send("MULTI", "INCR b", "EXEC");
+    link().reply(outcomes("1", "0"));
+    assertThat(link().received()).endsWith("001, MULTI, INCR b, EXEC");
+    failOver(2);
+    link().reply(outcomes("1", "0"));
+    assertThat(client.replies()).isEqualTo("+OK|+OK|+QUEUED|*-1");
+  }
+
+  @Test
+  void theFormerOwnerIsAskedBeforeAWriteFollowsItsSlot() {
+    client.send("INCR b");
+    link().lose();
+    proxy.topology(slotOfKeyMoved());
+    proxy.accept();
+    assertThat(proxy.links).noneMatch(link -> link.upstream.shard().index() == 1);
+    link().reply(ON, outcomes("1", "0"));
+    proxy.accept();
+    assertThat(proxy.link(1).received()).isEqualTo("INCR b");
+  }
+
+  @Test
+  void aSuccessorOfTheFormerOwnerCannotRuleOutThatTheWriteHasMigrated() {
+    client.send("INCR b");
+    link().lose();
+    Topology moved = slotOfKeyMoved();
+    proxy.topology(
+        new Topology(
+            new TopologyVersion(3, 1),
+            List.of(
+                ProxyHarness.shard(0, moved.shards().getFirst().slots(), 3, 2),
+                moved.shards().getLast()),
+            List.of(),
+            moved.handovers()));
+    proxy.accept();
+    link().reply(ON, outcomes("1", "0"));
+    assertThat(client.replies()).startsWith("-UNKNOWN ");
+  }
+
+  private static Topology slotOfKeyMoved() {
+    return ProxyHarness.moved(topology(2, 1, 1), SlotSet.even(0, 4), 0, 1, 2);
+  }
+}

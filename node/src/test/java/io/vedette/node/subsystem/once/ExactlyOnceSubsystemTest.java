@@ -1,0 +1,93 @@
+package io.vedette.node.subsystem.once;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.engine.DebugAccess;
+import io.vedette.node.engine.ShardRig;
+import io.vedette.store.command.ProxySocket;
+import io.vedette.store.reply.RecordedReply;
+import io.vedette.store.reply.ReplyTable;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ExactlyOnceSubsystemTest {
+  private final ShardRig rig = new ShardRig(DebugAccess.NO, "shard-0", null);
+  private final ReplyTable table = rig.keyspace.replies();
+  private final ShardRig.Connection proxy = connect();
+
+  private ShardRig.Connection connect() {
+    ShardRig.Connection connection = rig.connect();
+    connection.client.session().proxy(new ProxySocket("proxy"));
+    return connection;
+  }
+
+  private List<Long> recorded() {
+    return table.get(7).replies().stream().map(RecordedReply::number).toList();
+  }
+
+  @Test
+  void aWriteAndItsReplyShareOneBlockOfTheStream() {
+    proxy.send("VEDETTE RESUME 7 1 0");
+    proxy.send("VEDETTE NUMBER 0 1 11");
+    long offset = rig.log.offset();
+    proxy.send("INCR a");
+    assertThat(rig.logged(offset)).matches("(?s).*MULTI.*INCR.*vedette-reply:.*:1.*EXEC\\s*");
+
+    offset = rig.log.offset();
+    proxy.send("EVAL redis.call('INCR','a')redis.call('INCR','b') 0");
+    assertThat(rig.logged(offset))
+        .containsOnlyOnce("MULTI")
+        .containsOnlyOnce("EXEC")
+        .matches("(?s).*MULTI.*INCR.*INCR.*vedette-reply:.*EXEC\\s*");
+  }
+
+  @Test
+  void aCommandThatChangesNothingIsRecordedOnlyWithTheNextWrite() {
+    proxy.send("VEDETTE RESUME 7 1 0");
+    proxy.send("VEDETTE NUMBER 0 1 101");
+    long offset = rig.log.offset();
+    proxy.send("DEL a");
+    proxy.send("GET a");
+    assertThat(rig.log.offset()).isEqualTo(offset);
+    proxy.send("SET a 1");
+    assertThat(recorded()).containsExactly(1L, 2L);
+
+    proxy.send("VEDETTE NUMBER 1 3 1");
+    assertThat(recorded()).containsExactly(2L);
+  }
+
+  @Test
+  void aNewGenerationFencesTheOldSocketAndReturnsItsReplies() {
+    proxy.send("VEDETTE RESUME 7 1 0");
+    proxy.send("VEDETTE NUMBER 0 1 11");
+    proxy.send("INCR a");
+    proxy.closesLate = true;
+    ShardRig.Connection successor = connect();
+
+    assertThat(successor.send("VEDETTE RESUME 7 3 1")).startsWith("*4 $1 1 $1 0 $1 1 $4 :1");
+    proxy.send("INCR a");
+    assertThat(successor.send("GET a")).isEqualTo("$1 1");
+    assertThat(successor.send("VEDETTE RESUME 7 2 1")).startsWith("-ERR a later connection");
+  }
+
+  @Test
+  void aSequenceExpiresOnlyWithoutItsConnection() {
+    proxy.send("VEDETTE RESUME 7 1 0");
+    pass(2 * ExactlyOnceSubsystem.EXPIRY_MS);
+    proxy.close();
+    pass(ExactlyOnceSubsystem.EXPIRY_MS - 20_000);
+    assertThat(table.ids()).containsExactly(7L);
+
+    long offset = rig.log.offset();
+    pass(40_000);
+    assertThat(table.ids()).isEmpty();
+    assertThat(rig.logged(offset)).contains("vedette-reply:X");
+  }
+
+  private void pass(long durationMs) {
+    for (long passedMs = 0; passedMs < durationMs; passedMs += 1000) {
+      rig.nowMs += 1000;
+      rig.tick();
+    }
+  }
+}
