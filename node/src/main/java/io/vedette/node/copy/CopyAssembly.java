@@ -33,6 +33,7 @@ import io.vedette.node.subsystem.lostwrites.LostWritesSubsystem;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.memory.MemoryShare;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
+import io.vedette.node.subsystem.once.ExactlyOnceSubsystem;
 import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.pubsub.PubSubSubsystem;
 import io.vedette.node.subsystem.recovery.DataFileGuard;
@@ -249,6 +250,7 @@ public final class CopyAssembly {
               cutHolds,
               adapters.peers().orElseGet(this::peerConnector),
               () -> control.control().role() == CopyRole.MASTER);
+      add(new ExactlyOnceSubsystem(copy, internal));
       CutSubsystem cuts =
           add(
               new CutSubsystem(

@@ -110,6 +110,7 @@ public final class ShardRig {
   private final ShardCore core;
   private final ScriptScheduler turn;
   private final MemorySubsystem memoryPart;
+  private ExactlyOnceSubsystem exactlyOnce;
   private long nextId;
 
   /** Null unless the shard takes part in cross-shard transactions. */
@@ -202,7 +203,8 @@ public final class ShardRig {
               peers,
               () -> true);
       parts.add(transactions);
-      parts.add(new ExactlyOnceSubsystem(copy, internal));
+      exactlyOnce = new ExactlyOnceSubsystem(copy, internal);
+      parts.add(exactlyOnce);
     }
     copy.install(parts);
   }
@@ -385,6 +387,7 @@ public final class ShardRig {
     core.serveWoken();
     if (transactions != null) {
       inTurn(transactions::tick);
+      exactlyOnce.tick();
     }
   }
 

@@ -10,6 +10,7 @@ import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.SnapshotConsumer;
 import io.vedette.store.keyspace.SnapshotCursor;
+import io.vedette.store.reply.ReplyRecords;
 import io.vedette.store.transaction.TransactionRecords;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
@@ -208,6 +209,8 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       if (slots.isEmpty()) {
         TransactionRecords.snapshot(keyspace.locks(), keyspace.commitRecords())
             .forEach(record -> out.writeAux(TransactionRecords.FIELD, record));
+        ReplyRecords.snapshot(keyspace.replies())
+            .forEach(record -> out.writeAux(ReplyRecords.FIELD, record));
       }
       writeLibraries(out);
     }

@@ -15,9 +15,11 @@ import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.ScriptCache;
 import io.vedette.store.keyspace.Value;
+import io.vedette.store.reply.ReplyRecords;
 import io.vedette.store.script.LibraryHeader;
 import io.vedette.store.transaction.TransactionRecords;
 import io.vedette.store.type.Types;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
@@ -84,6 +86,9 @@ public final class SnapshotLoader implements RdbVisitor {
       writerMemoryBytes = Long.parseLong(value);
     } else if (name.equals(RdbFormat.SCRIPT)) {
       addScript(value.getBytes(StandardCharsets.ISO_8859_1));
+    } else if (name.equals(ReplyRecords.FIELD)) {
+      ReplyRecords.apply(
+          ByteBuffer.wrap(value.getBytes(StandardCharsets.ISO_8859_1)), keyspace.replies());
     } else if (name.equals(TransactionRecords.FIELD)) {
       TransactionRecords.apply(
           value.getBytes(StandardCharsets.ISO_8859_1), keyspace.locks(), keyspace.commitRecords());
