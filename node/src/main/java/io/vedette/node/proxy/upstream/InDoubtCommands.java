@@ -150,10 +150,11 @@ final class InDoubtCommands {
       askAgainAtMs = core.nowMs() + 1;
       return () -> {};
     }
-    // The next batch goes without numbers, so that its commands get the master's own errors.
-    isResumeSkipped = true;
     failingSinceMs = NEVER;
-    return giveUp(queue);
+    Runnable answers = giveUp(queue);
+    // The waiting commands go without numbers, so that they get the master's own errors.
+    isResumeSkipped = queue.size() > 0;
+    return answers;
   }
 
   /** Removes the writes in doubt from the queue and returns the action that fails them. */

@@ -34,7 +34,7 @@ class ExactlyOnceSubsystemTest {
     assertThat(rig.logged(offset)).matches("(?s).*MULTI.*INCR.*vedette-reply:.*:1.*EXEC\\s*");
 
     offset = rig.log.offset();
-    proxy.send("EVAL redis.call('INCR','a')redis.call('INCR','b') 0");
+    proxy.send("EVAL \"redis.call('INCR','a') redis.call('INCR','b')\" 0");
     assertThat(rig.logged(offset))
         .containsOnlyOnce("MULTI")
         .containsOnlyOnce("EXEC")
