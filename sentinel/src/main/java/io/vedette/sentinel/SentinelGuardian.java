@@ -22,6 +22,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.api.ApiIdentity;
 import io.vedette.sentinel.api.SentinelPort;
 import io.vedette.sentinel.api.SizeSettings;
+import io.vedette.sentinel.backup.BackupSupervisor;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.dashboard.FailoverHistory;
@@ -128,9 +129,11 @@ final class SentinelGuardian {
             settings.get(ControlDirectives.ZONE),
             sentinels);
     membership.subscribe(event -> sentinel.tell(new SentinelActor.MembershipChanged(event)));
+    String authPass = settings.get(SentinelSettings.AUTH_PASS);
+    BackupSupervisor backups =
+        new BackupSupervisor(config, wire, settings.backupDefaults(), authPass);
     SentinelControlAdapter control =
-        new SentinelControlAdapter(
-            sentinel, system, wire, loop, transport, settings.get(SentinelSettings.AUTH_PASS));
+        new SentinelControlAdapter(sentinel, system, wire, loop, transport, authPass, backups);
     SentinelPort port =
         new SentinelPort(
             loop,
@@ -156,6 +159,7 @@ final class SentinelGuardian {
     recovery.whenComplete(
         (state, failure) -> {
           wire.settings().subscribe(texts -> sentinel.tell(new SentinelActor.Settings(texts)));
+          backups.start(() -> SentinelRoutes.look(control, views -> views));
           open(system, port, state, failure);
         });
     return new SentinelEffectsAdapter(
@@ -163,7 +167,7 @@ final class SentinelGuardian {
         wire,
         loop,
         transport,
-        SentinelEffectsAdapter.greeting(settings.get(SentinelSettings.AUTH_PASS), config.id()),
+        SentinelEffectsAdapter.greeting(authPass, config.id()),
         control,
         port,
         event -> {

@@ -53,11 +53,13 @@ final class BaseKeeper {
       throws IOException, BackupException {
     ShardFollower.Progress stream = follower.progress().orElse(null);
     Address master = follower.target().map(ShardFollower.Target::master).orElse(null);
-    if (stream == null || master == null || !state.baseOffsets(stream.history(), stream.start()).isEmpty()) {
+    if (stream == null
+        || master == null
+        || !state.baseOffsets(stream.history(), stream.start()).isEmpty()) {
       return;
     }
     String path = state.files.newBaseDirectory();
-    BackupWriter writer = new BackupWriter(state.files.directory(path), _ -> {});
+    BackupWriter writer = BackupWriter.inBackground(state.files.directory(path));
     List<BackupWriter.Source> source =
         List.of(new BackupWriter.Source(shard, BackupFile.NONE, master));
     BackupFile file = writer.writeEach(source, state.access).files().getFirst();
