@@ -13,6 +13,9 @@ import io.vedette.protocol.resp.ProxyCommands;
  * learns its outcome. See "Exactly-once writes" in {@link ProxyCommands}.
  */
 final class WriteNumbering {
+  /** A replica buffers a recorded write on its heap, so a larger value is sent without a number. */
+  static final int MAX_VALUE_BYTES = 8 * 1024 * 1024;
+
   private static final byte[] ENABLED_PUSH = push(1);
   private static final byte[] DISABLED_PUSH = push(0);
 
@@ -109,7 +112,7 @@ final class WriteNumbering {
     int selected = db;
     for (int i = sent; i < queue.size(); i++) {
       PendingCommand pending = queue.get(i);
-      boolean isNumbered = pending.isWrite() || isReadBeforeWrite(pending);
+      boolean isNumbered = pending.isWrite() ? pending.longBytes <= MAX_VALUE_BYTES : isReadBeforeWrite(pending);
       pending.number = isNumbered ? ++lastNumber : 0;
       mask.repeat('0', pending.blockReplies + (pending.db == selected ? 0 : 1));
       mask.append(isNumbered ? '1' : '0');
