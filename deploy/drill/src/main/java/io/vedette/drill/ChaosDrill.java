@@ -104,7 +104,10 @@ public final class ChaosDrill {
     try {
       load.start(options.seed(), options.ratePerSecond());
       warmUp();
-      injectFaults(faults, new FaultSchedule(options.seed(), plan.faults(), view.shards().size()), isExactlyOnce);
+      injectFaults(
+          faults,
+          new FaultSchedule(options.seed(), plan.faults(), view.shards().size()),
+          isExactlyOnce);
       load.stop();
       loadMs = elapsedMs();
       progress("running the final checks");
@@ -129,7 +132,10 @@ public final class ChaosDrill {
   /** The drill's connections confirm their writes, so {@code auto} counts as on. */
   private static boolean isExactlyOnce(ClusterView view) {
     return view.shards().stream()
-        .map(shard -> ChaosTarget.setting(shard.master().address(), view.inventory().access(), "exactly-once"))
+        .map(
+            shard ->
+                ChaosTarget.setting(
+                    shard.master().address(), view.inventory().access(), "exactly-once"))
         .allMatch(Set.of("yes", "auto")::contains);
   }
 
@@ -158,8 +164,10 @@ public final class ChaosDrill {
       try {
         Map<String, Long> errorsBefore = statistics.errors();
         faults.run(step, this::sleep);
-        if (isExactlyOnce && step.injections().stream().allMatch(one -> MASKED.contains(one.kind()))) {
-          UnknownOutcomes.between(errorsBefore, statistics.errors(), step.injections().getFirst().kind().id())
+        if (isExactlyOnce
+            && step.injections().stream().allMatch(one -> MASKED.contains(one.kind()))) {
+          UnknownOutcomes.between(
+                  errorsBefore, statistics.errors(), step.injections().getFirst().kind().id())
               .ifPresent(findings::add);
         }
       } catch (ClusterException e) {

@@ -41,7 +41,8 @@ public final class CommandPipeline implements Subsystem {
     this.invoker = new CommandInvoker(copy, stream, observer, confirmation, transactions);
     this.replyRecorder = new ReplyRecorder(copy.keyspace().replies(), stream, invoker);
     this.blocking =
-        new BlockedClientHandler(copy, stream, preconditions, invoker, replyRecorder, transactions.admission());
+        new BlockedClientHandler(
+            copy, stream, preconditions, invoker, replyRecorder, transactions.admission());
   }
 
   public CommandInvoker invoker() {

@@ -188,7 +188,8 @@ public final class ShardRig {
     if (shard == null) {
       transactions = null;
     } else {
-      InternalCommands internal = new InternalCommands(copy, core, serving, replication, pause, turn);
+      InternalCommands internal =
+          new InternalCommands(copy, core, serving, replication, pause, turn);
       transactions =
           new TransactionSubsystem(
               copy,

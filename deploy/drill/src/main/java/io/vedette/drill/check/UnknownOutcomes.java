@@ -19,6 +19,7 @@ public final class UnknownOutcomes {
         ? Optional.empty()
         : Optional.of(
             new Violation(
-                Check.EXACTLY_ONCE, count + " commands got -UNKNOWN or -UNBLOCKED during " + fault));
+                Check.EXACTLY_ONCE,
+                count + " commands got -UNKNOWN or -UNBLOCKED during " + fault));
   }
 }

@@ -7,9 +7,9 @@ import java.util.List;
 
 /**
  * Decides what happens to the commands of an upstream connection when its socket is lost. Refused
- * and unsent commands stay queued, and reads in flight are retried. Numbered commands stay
- * queued for {@link InDoubtCommands}. Other writes in flight have an unknown outcome. Their error is delayed until a master is known again, so that a client that
- * retries immediately finds one.
+ * and unsent commands stay queued, and reads in flight are retried. Numbered commands stay queued
+ * for {@link InDoubtCommands}. Other writes in flight have an unknown outcome. Their error is
+ * delayed until a master is known again, so that a client that retries immediately finds one.
  *
  * <p>No command is answered while these decisions are made, because a client that receives its last
  * reply may close the upstream connection.

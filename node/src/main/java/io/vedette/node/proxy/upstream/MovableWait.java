@@ -46,7 +46,9 @@ final class MovableWait {
       return false;
     }
     return UpstreamErrors.isRefusal(bytes, from, to)
-        || (leaves || followsMaster) && !(ends && endsByError) && UpstreamErrors.isUnblocked(bytes, from, to);
+        || (leaves || followsMaster)
+            && !(ends && endsByError)
+            && UpstreamErrors.isUnblocked(bytes, from, to);
   }
 
   /** The request for where it waits on. */

@@ -18,7 +18,9 @@ final class UpstreamErrors {
   private static final byte[] BUSY = word("-BUSY ");
   private static final byte[] UNBLOCKED = word("-UNBLOCKED");
 
-  /** Begins "The command was executed, but ..." and "The cross-shard command may or may not ...". */
+  /**
+   * Begins "The command was executed, but ..." and "The cross-shard command may or may not ...".
+   */
   private static final byte[] UNCONFIRMED = word("-UNKNOWN The c");
 
   private static final byte[] EXEC_ABORT = word("-EXECABORT");

@@ -16,8 +16,8 @@ import java.util.Map;
  * commands that block on keys.
  *
  * <p>When the socket is lost, the first two return 0 replicas, because their writes can no longer
- * be confirmed. A command that blocks on keys may have removed an element and lost only the
- * reply. With exactly-once writes it returns to the queue, in doubt; otherwise it fails.
+ * be confirmed. A command that blocks on keys may have removed an element and lost only the reply.
+ * With exactly-once writes it returns to the queue, in doubt; otherwise it fails.
  */
 public final class UpstreamWaits {
   /** The reply of a wait that no replica is known to have confirmed. */

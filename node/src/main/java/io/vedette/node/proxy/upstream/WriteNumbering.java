@@ -112,7 +112,8 @@ final class WriteNumbering {
     int selected = db;
     for (int i = sent; i < queue.size(); i++) {
       PendingCommand pending = queue.get(i);
-      boolean isNumbered = pending.isWrite() ? pending.longBytes <= MAX_VALUE_BYTES : isReadBeforeWrite(pending);
+      boolean isNumbered =
+          pending.isWrite() ? pending.longBytes <= MAX_VALUE_BYTES : isReadBeforeWrite(pending);
       pending.number = isNumbered ? ++lastNumber : 0;
       mask.repeat('0', pending.blockReplies + (pending.db == selected ? 0 : 1));
       mask.append(isNumbered ? '1' : '0');

@@ -85,7 +85,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
             "client|confirm",
             x ->
                 ClientReplies.confirm(
-                    x.request(), x.session(), policy -> {
+                    x.request(),
+                    x.session(),
+                    policy -> {
                       choose(x.session(), policy);
                       ProxyPolicyNotifier.writeExactlyOnceIfChanged(copy, x.session(), x.reply());
                     }));

@@ -76,7 +76,8 @@ final class CommitDelivery {
   }
 
   /** Sends a logged record as soon as it is durable, and then runs {@code durable}. */
-  void start(CommitRecord record, int protocol, ConfirmPolicy policy, long finished, Runnable durable) {
+  void start(
+      CommitRecord record, int protocol, ConfirmPolicy policy, long finished, Runnable durable) {
     Delivery delivery = new Delivery(record, operationsOf(record), protocol, policy);
     delivery.finished = finished;
     deliveries.put(record.id(), delivery);
@@ -111,7 +112,13 @@ final class CommitDelivery {
         (shard, operations) ->
             context.peers.send(
                 shard,
-                new Commit(delivery.id, true, delivery.protocol, delivery.policy, operations, delivery.finished)));
+                new Commit(
+                    delivery.id,
+                    true,
+                    delivery.protocol,
+                    delivery.policy,
+                    operations,
+                    delivery.finished)));
   }
 
   /** Takes a participant's replies for a transaction that an earlier master coordinated. */
@@ -125,7 +132,10 @@ final class CommitDelivery {
     if (result.isPresent()) {
       delivery.awaited = null;
       RecordedReply reply = new RecordedReply(awaited.number, awaited.number, result.get());
-      context.commands.replyRecorder().recordResult(awaited.sequenceId, reply, context.commands.mayWrite());
+      context
+          .commands
+          .replyRecorder()
+          .recordResult(awaited.sequenceId, reply, context.commands.mayWrite());
     }
   }
 
@@ -201,7 +211,9 @@ final class CommitDelivery {
     for (long id : table.ids()) {
       for (RecordedReply reply : table.get(id).unsent()) {
         PartialResult.in(reply.reply())
-            .ifPresent(result -> all.put(result.transactionId(), new AwaitedResult(id, reply.number(), result)));
+            .ifPresent(
+                result ->
+                    all.put(result.transactionId(), new AwaitedResult(id, reply.number(), result)));
       }
     }
     return all;

@@ -51,7 +51,8 @@ final class OperationRunner {
         false,
         () -> {
           context.unlock(lock.id());
-          Operation.decode(commit.operations()).forEach(operation -> perform(lock, operation, replies));
+          Operation.decode(commit.operations())
+              .forEach(operation -> perform(lock, operation, replies));
           recorded.record(commit, replies);
         },
         () -> {});

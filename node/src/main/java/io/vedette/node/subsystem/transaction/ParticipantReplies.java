@@ -49,7 +49,9 @@ final class ParticipantReplies {
   /** Returns the replies of a commit that was applied before, if they are still known. */
   Optional<List<byte[]>> find(PeerMessage.Commit commit) {
     WriteSequence sequence =
-        commit.wantsRecord() ? context.copy.keyspace().replies().get(sequenceOf(commit.id())) : null;
+        commit.wantsRecord()
+            ? context.copy.keyspace().replies().get(sequenceOf(commit.id()))
+            : null;
     if (sequence == null) {
       return Optional.empty();
     }

@@ -177,7 +177,12 @@ sealed interface PeerMessage {
       case "refused" -> new Refused(id, words.text());
       case "commit" ->
           new Commit(
-              id, words.flag(), words.integer(), ConfirmPolicy.valueOf(words.text()), words.word(), words.hasWord() ? words.number() : Commit.NO_RECORD);
+              id,
+              words.flag(),
+              words.integer(),
+              ConfirmPolicy.valueOf(words.text()),
+              words.word(),
+              words.hasWord() ? words.number() : Commit.NO_RECORD);
       case "committed" -> {
         List<byte[]> replies = new ArrayList<>();
         while (words.hasWord()) {

@@ -4,7 +4,6 @@ import io.vedette.node.engine.WriteConfirmation;
 import io.vedette.node.subsystem.transaction.PeerMessage.Acknowledged;
 import io.vedette.node.subsystem.transaction.PeerMessage.Inquire;
 import io.vedette.node.subsystem.transaction.TransactionCoordinator.Event;
-import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.TransactionRequest;
 import io.vedette.store.command.CommandError;

@@ -534,7 +534,11 @@ final class TransactionCoordinator {
 
   private void recordResult(byte[] result) {
     NumberedCommands source = call.number().source();
-    RecordedReply reply = new RecordedReply(call.number().number(), source.deferredPosition(), result);
-    context.commands.replyRecorder().recordResult(source.sequenceId(), reply, context.commands.mayWrite());
+    RecordedReply reply =
+        new RecordedReply(call.number().number(), source.deferredPosition(), result);
+    context
+        .commands
+        .replyRecorder()
+        .recordResult(source.sequenceId(), reply, context.commands.mayWrite());
   }
 }

@@ -191,8 +191,7 @@ final class TransactionParticipant {
       release(commit.id());
       refuse(coordinator, commit.id(), lostLock());
     } else {
-      Committed result =
-          new Committed(commit.id(), runner.commit(lock, commit));
+      Committed result = new Committed(commit.id(), runner.commit(lock, commit));
       Runnable reply = () -> context.peers.send(coordinator, result);
       context.durability.afterPolicy(commit.policy(), false, context.stepDeadlineMs(), reply).run();
     }
@@ -227,8 +226,7 @@ final class TransactionParticipant {
           });
       return;
     }
-    Committed result =
-        new Committed(commit.id(), runner.commit(lock, commit));
+    Committed result = new Committed(commit.id(), runner.commit(lock, commit));
     if (commit.policy() == ConfirmPolicy.NO && !context.copy.state().holdsReplies()) {
       peers.send(coordinator, result);
       context.durability.awaitMajorityLazily(() -> peers.sendLazily(coordinator, acknowledged));
