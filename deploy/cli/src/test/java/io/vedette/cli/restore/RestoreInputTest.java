@@ -1,0 +1,101 @@
+package io.vedette.cli.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vedette.backup.BackupManifest;
+import io.vedette.cli.restore.RestoreOptions.Flag;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RestoreInputTest {
+  @TempDir private Path dir;
+
+  private RestoreInput find(Optional<String> unfinished, Path... locations) throws Exception {
+    return RestoreInput.find(
+        Stream.of(locations).map(Path::toString).toList(), unfinished, _ -> {});
+  }
+
+  private Path write(String name, byte[] content) throws IOException {
+    Path file = dir.resolve(name);
+    Files.createDirectories(file.getParent());
+    return Files.write(file, content);
+  }
+
+  private Path backup(String name) throws IOException {
+    byte[] manifest = new BackupManifest(Optional.empty(), List.of(), Map.of()).toBytes();
+    return write(name + "/" + BackupManifest.NAME, manifest).getParent();
+  }
+
+  @Test
+  void aScheduledDestinationYieldsItsNewestCompleteBackupOrTheUnfinishedOne() throws Exception {
+    String older = backup("backups/20260101T000000.000Z").toString();
+    String newer = backup("backups/20260102T000000.000Z").toString();
+    write("backups/20260103T000000.000Z/shard-0.rdb", new byte[0]);
+    assertThat(find(Optional.empty(), dir).name()).isEqualTo(newer);
+    assertThat(find(Optional.of("elsewhere"), dir).name()).isEqualTo(newer);
+    assertThat(find(Optional.of(older), dir).name()).isEqualTo(older);
+  }
+
+  @Test
+  void filesAndDirectoriesCanBeCombinedButBackupsCannot() throws Exception {
+    write("cluster/a.rdb", new byte[0]);
+    write("cluster/nodes.conf", new byte[0]);
+    Path file = write("snapshot", new byte[0]);
+    assertThat(find(Optional.empty(), dir.resolve("cluster"), file).files())
+        .extracting(RdbSource::name)
+        .containsExactly(dir + "/cluster/a.rdb", file.toString());
+    assertThatThrownBy(() -> find(Optional.empty(), file, backup("b")))
+        .hasMessageContaining("cannot be combined");
+  }
+
+  @Test
+  void directoriesThatHoldOnlyAPartOfTheDataAreRejected() throws Exception {
+    Path interrupted = write("interrupted/shard-0.rdb", new byte[0]).getParent();
+    write("aof/appendonly.aof.1.base.rdb", new byte[0]);
+    Path aof = write("aof/appendonly.aof.1.incr.aof", new byte[0]).getParent();
+    assertThatThrownBy(() -> find(Optional.empty(), interrupted)).hasMessageContaining("incomplete");
+    assertThatThrownBy(() -> find(Optional.empty(), aof)).hasMessageContaining("append-only file");
+    assertThatThrownBy(() -> find(Optional.empty(), dir.resolve("none")))
+        .hasMessageContaining("no backup or RDB file found");
+  }
+
+  @Test
+  void settingsOfTheOriginalClusterAreLeftOutAndTheOwnUserComesLast() {
+    RestoreInput input =
+        new RestoreInput(
+            "backup",
+            List.of(),
+            List.of("user admin on nopass +@all", "user ann off"),
+            Map.of(
+                "backup-interval", "60",
+                "replicas", "1",
+                "leaving-nodes", "node-1",
+                "maxmemory", "1mb",
+                "min-replicas-to-write", "2"));
+    ConfigurationRestore all =
+        new ConfigurationRestore(
+            input, new RestoreOptions(Optional.empty(), Set.of(Flag.USERS, Flag.SETTINGS)));
+    assertThat(all.changes("admin"))
+        .extracting(change -> String.join(" ", change.command()) + " " + change.canBlockRestore())
+        .containsExactly(
+            "CONFIG SET maxmemory 1mb false",
+            "CONFIG SET min-replicas-to-write 2 true",
+            "ACL SETUSER admin reset on nopass +@all true",
+            "ACL SETUSER ann reset off false");
+    assertThat(all.maxMemoryBytes()).isEqualTo(1 << 20);
+
+    ConfigurationRestore none =
+        new ConfigurationRestore(input, new RestoreOptions(Optional.empty(), Set.of()));
+    assertThat(none.changes("admin")).isEmpty();
+    assertThat(none.maxMemoryBytes()).isZero();
+  }
+}
