@@ -54,7 +54,7 @@ final class ConfigurationRestore {
     }
   }
 
-  /** Returns the changes in order. The last one changes the user that runs the restore. */
+  /** Returns the changes in order: the settings, then the users. */
   List<Change> changes(String ownUser) {
     List<Change> changes = new ArrayList<>();
     if (options.has(RestoreOptions.Flag.SETTINGS)) {
