@@ -5,6 +5,7 @@ import io.vedette.http.WebRoutes;
 import io.vedette.http.metrics.JvmMetrics;
 import io.vedette.http.metrics.MetricSet;
 import io.vedette.sentinel.api.SentinelControl;
+import io.vedette.sentinel.metrics.BackupMetrics;
 import io.vedette.sentinel.metrics.EventCount;
 import io.vedette.sentinel.metrics.SentinelMetrics;
 import io.vedette.sentinel.view.SentinelViews;
@@ -37,6 +38,7 @@ final class SentinelRoutes {
             WebRoutes.Audience.READERS,
             _ ->
                 look(control, views -> SentinelMetrics.of(views, events))
+                    .thenApply(metrics -> BackupMetrics.collect(control.backupStatus(), metrics))
                     .thenApply(JvmMetrics::collect)
                     .thenApply(MetricSet::answer))
         .get(
