@@ -13,7 +13,8 @@ import java.util.function.Consumer;
  * @param role "source" or "target", for messages
  * @param log receives messages for the operator
  */
-public record ImportEndpoint(String role, Address address, ClientAccess access, Consumer<String> log) {
+public record ImportEndpoint(
+    String role, Address address, ClientAccess access, Consumer<String> log) {
   /** Longer than a failover takes, during which a proxy holds commands back. */
   private static final int READ_TIMEOUT_MS = 30_000;
 

@@ -66,7 +66,9 @@ final class KeyWriter implements Closeable {
         }
         isOutOfMemory |= error.code().equals("OOM");
         // A target can reject an MSET and still accept its keys one by one.
-        if (isRetryable(error) || error.code().equals("OOM") || isFirst && isMergeable(sent.get(i))) {
+        if (isRetryable(error)
+            || error.code().equals("OOM")
+            || isFirst && isMergeable(sent.get(i))) {
           remaining.add(sent.get(i));
           failure = failure == null ? rejection(sent.get(i).key(), error) : failure;
         } else if (sent.get(i).content() instanceof DumpedKey.Payload) {

@@ -47,7 +47,8 @@ public final class ParallelKeyWriter implements AutoCloseable {
 
   private final List<Connection> connections;
 
-  public ParallelKeyWriter(ImportEndpoint target, TargetLimits limits, ImportConfirmation confirmation) {
+  public ParallelKeyWriter(
+      ImportEndpoint target, TargetLimits limits, ImportConfirmation confirmation) {
     connections =
         Stream.generate(() -> new Connection(new KeyWriter(target, limits, confirmation)))
             .limit(CONNECTIONS)

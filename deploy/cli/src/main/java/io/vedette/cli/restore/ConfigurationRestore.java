@@ -17,10 +17,12 @@ import java.util.TreeMap;
 final class ConfigurationRestore {
   /** These describe the cluster that was backed up, or a temporary state of it. */
   private static final Set<String> EXCLUDED =
-      Set.of(DatabaseSize.REPLICAS, DatabaseSize.SHARDS, LeavingNodes.SETTING, "keep-expired-until");
+      Set.of(
+          DatabaseSize.REPLICAS, DatabaseSize.SHARDS, LeavingNodes.SETTING, "keep-expired-until");
 
   /** The rules of the user {@code default} in a new database, apart from payload sanitization. */
-  private static final String INITIAL_USER = "user default on nopass (\\S+-payload )?~\\* &\\* \\+@all";
+  private static final String INITIAL_USER =
+      "user default on nopass (\\S+-payload )?~\\* &\\* \\+@all";
 
   /**
    * A command that restores a user or a setting.
@@ -87,14 +89,18 @@ final class ConfigurationRestore {
     List<String> lines = new ArrayList<>();
     if (options.has(RestoreOptions.Flag.USERS)) {
       lines.add(
-          users.isEmpty() ? "warning: the backup has no users" : "restored " + users.size() + " users");
+          users.isEmpty()
+              ? "warning: the backup has no users"
+              : "restored " + users.size() + " users");
     } else if (users.stream().anyMatch(user -> !user.matches(INITIAL_USER))) {
       lines.add("the backup also has ACL users, which --users restores");
     }
     String names = String.join(", ", settings.keySet());
     if (options.has(RestoreOptions.Flag.SETTINGS)) {
       lines.add(
-          settings.isEmpty() ? "warning: the backup has no settings" : "restored settings: " + names);
+          settings.isEmpty()
+              ? "warning: the backup has no settings"
+              : "restored settings: " + names);
     } else if (!settings.isEmpty()) {
       lines.add("the backup also has settings, which --settings restores: " + names);
     }

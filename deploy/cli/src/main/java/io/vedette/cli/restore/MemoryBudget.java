@@ -33,7 +33,8 @@ record MemoryBudget(String name, SlotSet slots, long limitBytes, long usedBytes)
     List<RestoreTarget.Copy> copies =
         target.copies().isEmpty()
             ? List.of(
-                new RestoreTarget.Copy("the target", "the target", target.address(), SlotSet.even(0, 1), 1))
+                new RestoreTarget.Copy(
+                    "the target", "the target", target.address(), SlotSet.even(0, 1), 1))
             : target.copies();
     Map<String, MemoryBudget> budgets = new TreeMap<>();
     for (RestoreTarget.Copy copy : copies) {
@@ -63,7 +64,10 @@ record MemoryBudget(String name, SlotSet slots, long limitBytes, long usedBytes)
     // Without maxmemory, the copies of a node share its whole heap.
     boolean isShared = number(info, "maxmemory") == 0 && newMaxMemoryBytes == 0;
     return new MemoryBudget(
-        isShared ? copy.node() : copy.name(), copy.slots(), limitBytes, number(info, "used_memory"));
+        isShared ? copy.node() : copy.name(),
+        copy.slots(),
+        limitBytes,
+        number(info, "used_memory"));
   }
 
   /** Combines two copies that share their memory. */
@@ -86,7 +90,8 @@ record MemoryBudget(String name, SlotSet slots, long limitBytes, long usedBytes)
 
   /** Describes the shortage, if the slots cannot grow by the given numbers of bytes. */
   Optional<String> findShortage(IntToLongFunction growthBytes) {
-    long growth = IntStream.range(0, Slots.COUNT).filter(slots::contains).mapToLong(growthBytes).sum();
+    long growth =
+        IntStream.range(0, Slots.COUNT).filter(slots::contains).mapToLong(growthBytes).sum();
     return growth <= 0 || usedBytes + growth <= limitBytes
         ? Optional.empty()
         : Optional.of(

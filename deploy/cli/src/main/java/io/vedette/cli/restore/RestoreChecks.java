@@ -28,7 +28,8 @@ final class RestoreChecks {
     if ("1".equals(target.info("cluster").get("cluster_enabled"))
         || !target.call("CONFIG", "GET", "cluster-clients").items().isEmpty()) {
       throw new ClusterException(
-          target.endpoint() + " is one shard of a cluster; --to requires a proxy or a standalone server");
+          target.endpoint()
+              + " is one shard of a cluster; --to requires a proxy or a standalone server");
     }
     if ("slave".equals(target.info("replication").get("role"))) {
       throw new ClusterException(target.endpoint() + " is a replica; restore into its master");
@@ -80,7 +81,8 @@ final class RestoreChecks {
       List<MemoryBudget> budgets, RestorePlan plan, RestoreOptions options, ExistingData existing) {
     Optional<String> shortage;
     if (options.pattern().isEmpty()) {
-      shortage = findShortage(budgets.stream().map(MemoryBudget::emptied).toList(), plan::memoryBytes);
+      shortage =
+          findShortage(budgets.stream().map(MemoryBudget::emptied).toList(), plan::memoryBytes);
     } else {
       shortage = findShortage(budgets, plan::memoryBytes);
       if (shortage.isPresent()) {

@@ -19,7 +19,8 @@ record RestoreMarker(String fingerprint, String input) {
   static final String KEY = "vedette:restore";
 
   static Optional<RestoreMarker> read(ReconnectingClient target) {
-    String[] parts = target.call("GET", KEY) instanceof Reply.Text(String value)
+    String[] parts =
+        target.call("GET", KEY) instanceof Reply.Text(String value)
             ? new String(Latin1.bytes(value), StandardCharsets.UTF_8).split(" ", 2)
             : new String[0];
     return parts.length == 2

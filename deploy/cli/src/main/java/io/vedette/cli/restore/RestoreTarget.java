@@ -44,7 +44,7 @@ public record RestoreTarget(Address address, ClientAccess access, List<Copy> cop
           copies.add(
               new Copy(
                   shard.name() + " on " + node,
- node,
+                  node,
                   copy.address(),
                   SlotSet.parse(shard.slots()),
                   Collections.frequency(view.nodes().values(), node)));

@@ -62,7 +62,8 @@ class RestoreInputTest {
     Path interrupted = write("interrupted/shard-0.rdb", new byte[0]).getParent();
     write("aof/appendonly.aof.1.base.rdb", new byte[0]);
     Path aof = write("aof/appendonly.aof.1.incr.aof", new byte[0]).getParent();
-    assertThatThrownBy(() -> find(Optional.empty(), interrupted)).hasMessageContaining("incomplete");
+    assertThatThrownBy(() -> find(Optional.empty(), interrupted))
+        .hasMessageContaining("incomplete");
     assertThatThrownBy(() -> find(Optional.empty(), aof)).hasMessageContaining("append-only file");
     assertThatThrownBy(() -> find(Optional.empty(), dir.resolve("none")))
         .hasMessageContaining("no backup or RDB file found");

@@ -34,7 +34,11 @@ class RestorePlanTest {
 
   private static RdbSource source(String name, SlotSet slots, String content) {
     return new RdbSource(
-        name, () -> new ByteArrayInputStream(Latin1.bytes(content)), Optional.empty(), slots, false);
+        name,
+        () -> new ByteArrayInputStream(Latin1.bytes(content)),
+        Optional.empty(),
+        slots,
+        false);
   }
 
   private RestorePlan plan(String pattern, RdbSource... files) {

@@ -38,11 +38,13 @@ import org.junit.jupiter.api.Test;
 
 /** Restores backups and RDB files into real clusters and servers. */
 class RestoreIT {
-  private static final Path RESOURCES = Launcher.checkout().resolve("deploy/tests/src/test/resources");
+  private static final Path RESOURCES =
+      Launcher.checkout().resolve("deploy/tests/src/test/resources");
   private static final Path EARLIER_BACKUP = RESOURCES.resolve("released/78e37f04/backup");
 
   /** Holds every type, small and large. */
-  private static final Path ALL_TYPES = RESOURCES.resolve("released/78e37f04/server-snapshot/dump.rdb");
+  private static final Path ALL_TYPES =
+      RESOURCES.resolve("released/78e37f04/server-snapshot/dump.rdb");
 
   private static final String ALL_TYPES_DIGEST = "b0ab8f651ac4312f7a76b347f449e37f98a3edfc";
 
@@ -87,7 +89,8 @@ class RestoreIT {
 
   private void restore(Address to, RestoreInput input, String pattern, Flag... flags) {
     RestoreOptions options = new RestoreOptions(Optional.ofNullable(pattern), Set.of(flags));
-    try (Restore restore = new Restore(RestoreTarget.at(to, ClientAccess.OPEN), options, log::add)) {
+    try (Restore restore =
+        new Restore(RestoreTarget.at(to, ClientAccess.OPEN), options, log::add)) {
       restore.run(input);
     }
   }
