@@ -184,7 +184,8 @@ public final class SentinelSettings {
           get(FAILOVER_TIMEOUT),
           get(SPREAD_AFTER),
           get(REPLACE_AFTER),
-          get(BALANCE_AFTER), get(ControlDirectives.ZONE));
+          get(BALANCE_AFTER),
+          get(ControlDirectives.ZONE));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(e.getMessage());
     }

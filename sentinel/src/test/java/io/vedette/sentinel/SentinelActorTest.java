@@ -56,7 +56,8 @@ class SentinelActorTest {
         10_000,
         0,
         0,
-        0, "");
+        0,
+        "");
   }
 
   @TempDir Path dir;

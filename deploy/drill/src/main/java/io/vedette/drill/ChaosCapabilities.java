@@ -50,7 +50,8 @@ record ChaosCapabilities(
             isLocal,
             view.shards().stream().noneMatch(shard -> shard.replicas().isEmpty()),
             isDurable,
-            allMastersHave(view, "enable-drills", "yes"), !view.zones().isEmpty() && view.zoneWarnings().isEmpty());
+            allMastersHave(view, "enable-drills", "yes"),
+            !view.zones().isEmpty() && view.zoneWarnings().isEmpty());
     List<ChaosFault> faults = new ArrayList<>();
     Map<ChaosFault, String> impossible = new EnumMap<>(ChaosFault.class);
     for (ChaosFault fault : options.faults()) {

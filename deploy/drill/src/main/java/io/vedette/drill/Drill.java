@@ -199,7 +199,9 @@ public final class Drill {
                 .toList());
     List<List<Integer>> proxyShards = shardsOfProxyClients(before);
     long intervalNanos =
-        1_000_000_000L * (proxyShards.size() + SENTINEL_CLIENTS + STAYING_CLIENTS) / options.ratePerSecond();
+        1_000_000_000L
+            * (proxyShards.size() + SENTINEL_CLIENTS + STAYING_CLIENTS)
+            / options.ratePerSecond();
     WriteLog viaProxy = WriteLog.ofClients("via the proxy", proxyShards.size());
     WriteLog viaSentinels =
         WriteLog.ofClients("via sentinels", isForProxies ? 0 : SENTINEL_CLIENTS);
@@ -215,7 +217,8 @@ public final class Drill {
             intervalNanos);
     WriteLog atOldMaster =
         WriteLog.ofClients("at the old master", isForProxies ? 0 : STAYING_CLIENTS);
-    List<PinnedClient> stayingClients = staying(atOldMaster, oldMaster, access, keys, intervalNanos);
+    List<PinnedClient> stayingClients =
+        staying(atOldMaster, oldMaster, access, keys, intervalNanos);
     List<Consumer<SentinelEventRecorder.Event>> reconnecting =
         List.of(
             event -> {

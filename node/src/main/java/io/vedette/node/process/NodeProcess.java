@@ -237,7 +237,8 @@ public final class NodeProcess {
         NodeDirectives.required(config, NodeDirectives.NAME),
         new SecureRandom().nextLong(),
         host,
-        NodeDirectives.required(config, NodeDirectives.PORT_BASE), config.get(ControlDirectives.ZONE));
+        NodeDirectives.required(config, NodeDirectives.PORT_BASE),
+        config.get(ControlDirectives.ZONE));
   }
 
   private static NodeActor.Stay stay(

@@ -78,7 +78,8 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
             config.get(ProxyDirectives.PARK_BYTES),
             config.get(ProxyDirectives.ATOMIC),
             EVENT_LOOPS,
-            config.get(CpuList.SERVER_CPULIST), node.zone());
+            config.get(CpuList.SERVER_CPULIST),
+            node.zone());
     Map<String, String> shown = new TreeMap<>(config.matching(SHARED));
     shown.put("port", Integer.toString(port));
     shown.put("io-threads", Integer.toString(EVENT_LOOPS));

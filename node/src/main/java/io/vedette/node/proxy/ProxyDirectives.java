@@ -158,7 +158,8 @@ public final class ProxyDirectives {
           values.get(PARK_BYTES),
           values.get(ATOMIC),
           values.get(IO_THREADS),
-          values.get(CpuList.SERVER_CPULIST), values.get(ControlDirectives.ZONE));
+          values.get(CpuList.SERVER_CPULIST),
+          values.get(ControlDirectives.ZONE));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(e.getMessage());
     }

@@ -100,7 +100,8 @@ public final class ProxyHarness implements ProxyCore.Shell {
             PARK_MAX_BYTES,
             isAtomic,
             1,
-            CpuList.ANY, "");
+            CpuList.ANY,
+            "");
     ProxySettings settings = new ProxySettings(config, Map.of("port", "6379"), registry);
     settings.setPublisher(told::put);
     ProxyProcessInfo facts =

@@ -78,7 +78,8 @@ public final class ProxyPorts {
         64 << 20,
         false,
         eventLoops,
-        CpuList.ANY, "");
+        CpuList.ANY,
+        "");
   }
 
   /** The slots split evenly over the shards, all mastered by one node. */

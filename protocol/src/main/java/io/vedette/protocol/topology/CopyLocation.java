@@ -29,6 +29,8 @@ public record CopyLocation(String node, Endpoint endpoint, Endpoint control, Str
 
   /** Returns whether the two are equal apart from the zone. */
   public boolean hasSameAddress(CopyLocation other) {
-    return node.equals(other.node) && endpoint.equals(other.endpoint) && control.equals(other.control);
+    return node.equals(other.node)
+        && endpoint.equals(other.endpoint)
+        && control.equals(other.control);
   }
 }

@@ -14,7 +14,11 @@ final class SentinelConnectionCommands {
     this.context = context;
     this.login =
         new Login(
-            context.users().authenticator(), context.users().access(), () -> "sentinel", null, () -> "");
+            context.users().authenticator(),
+            context.users().access(),
+            () -> "sentinel",
+            null,
+            () -> "");
   }
 
   List<ApiCommand> all() {

@@ -21,8 +21,8 @@ import java.util.Optional;
  * and the known processes.
  *
  * <p>The reply is a map of {@code epoch}, {@code revision}, {@code shards}, {@code processes},
- * {@code moves}, {@code disk}, {@code members}, {@code zones} and {@code zone-warnings}. {@code disk} is {@code ok} or the reason why
- * this sentinel cannot vote. Maps are flat arrays in RESP2.
+ * {@code moves}, {@code disk}, {@code members}, {@code zones} and {@code zone-warnings}. {@code
+ * disk} is {@code ok} or the reason why this sentinel cannot vote. Maps are flat arrays in RESP2.
  *
  * <ul>
  *   <li>A shard has {@code name slots epoch master replicas bytes commands-per-second}. The last

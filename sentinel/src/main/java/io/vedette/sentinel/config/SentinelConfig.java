@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A sentinel's settings. Apart from the identity and the zone, they must be the same on all sentinels of a
- * database.
+ * A sentinel's settings. Apart from the identity and the zone, they must be the same on all
+ * sentinels of a database.
  *
  * @param name {@code sentinel-1}, ...
  * @param database name of the database

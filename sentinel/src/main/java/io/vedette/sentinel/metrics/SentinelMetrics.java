@@ -37,7 +37,8 @@ public final class SentinelMetrics {
   private static final String DOWN = "s_down";
 
   /** Keeps the zone metrics present, as zeros, in a cluster without zones. */
-  private static final ZoneReport.Zone NO_ZONE = new ZoneReport.Zone("", List.of(), List.of(), false);
+  private static final ZoneReport.Zone NO_ZONE =
+      new ZoneReport.Zone("", List.of(), List.of(), false);
 
   private final MetricSet out = new MetricSet();
 

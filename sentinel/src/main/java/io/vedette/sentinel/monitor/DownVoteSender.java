@@ -66,7 +66,8 @@ final class DownVoteSender {
             ledger.committed().version(),
             ledger.state().votedFor(),
             ledger.state().votedEpoch(),
-            down, Optional.of(config.zone()));
+            down,
+            Optional.of(config.zone()));
     peers.forEach(peer -> out.toSentinel(peer, votes));
   }
 

@@ -17,7 +17,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * Computes the next step toward the desired placement of shard copies. It adds missing copies,
- * moves copies off leaving or lost nodes, and rebalances copies over zones and nodes. {@link CopySpread} chooses the nodes.
+ * moves copies off leaving or lost nodes, and rebalances copies over zones and nodes. {@link
+ * CopySpread} chooses the nodes.
  *
  * <p>Copies move one at a time, and each step waits until all other copies have their data. A shard
  * gains the new copy before it loses the old one, so it never has too few. A copy without data does
@@ -139,8 +140,12 @@ public final class CopyPlacement {
       return topology.copies().stream()
           .anyMatch(
               copy ->
-                  monitor.members().node(copy.node())
-                      .filter(node -> node.isFresh(nowMs) && !node.announce().zone().equals(copy.zone()))
+                  monitor
+                      .members()
+                      .node(copy.node())
+                      .filter(
+                          node ->
+                              node.isFresh(nowMs) && !node.announce().zone().equals(copy.zone()))
                       .isPresent());
     }
 

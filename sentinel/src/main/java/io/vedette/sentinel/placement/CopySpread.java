@@ -67,7 +67,10 @@ final class CopySpread {
    * @param isPreferred breaks ties before the nodes' copy counts do
    */
   Optional<CopyLocation> missing(
-      Shard shard, List<CopyLocation> staying, List<Announce> nodes, Predicate<String> isPreferred) {
+      Shard shard,
+      List<CopyLocation> staying,
+      List<Announce> nodes,
+      Predicate<String> isPreferred) {
     int k = topology.shards().indexOf(shard);
     return nodes.stream()
         .filter(node -> shard.copy(node.name()).isEmpty())

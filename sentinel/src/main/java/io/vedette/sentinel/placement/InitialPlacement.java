@@ -37,7 +37,8 @@ public final class InitialPlacement {
       copiesByNode.merge(ring.get(k % ring.size()).name(), 1, Integer::sum);
     }
     // Ring order alone fills the nodes evenly only if the zones are equally large.
-    ToIntFunction<CopyLocation> load = copy -> hasZones ? copiesByNode.getOrDefault(copy.node(), 0) : 0;
+    ToIntFunction<CopyLocation> load =
+        copy -> hasZones ? copiesByNode.getOrDefault(copy.node(), 0) : 0;
     List<Shard> placed = new ArrayList<>(shards);
     for (int k = 0; k < shards; k++) {
       List<CopyLocation> candidates = new ArrayList<>();
@@ -70,6 +71,7 @@ public final class InitialPlacement {
 
   /** Where a node hosts its copy of the k-th shard. */
   public static CopyLocation copyOn(Announce node, int k) {
-    return new CopyLocation(node.name(), new Endpoint(node.host(), node.port() + k), node.from(), node.zone());
+    return new CopyLocation(
+        node.name(), new Endpoint(node.host(), node.port() + k), node.from(), node.zone());
   }
 }

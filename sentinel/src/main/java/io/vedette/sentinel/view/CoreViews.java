@@ -361,11 +361,20 @@ public final class CoreViews implements SentinelViews {
     List<ProcessView> processes = new ArrayList<>();
     monitor.members().nodes().forEach(node -> processes.add(describe(node)));
     monitor.members().proxies().forEach(proxy -> processes.add(describe(proxy)));
-    processes.add(sentinel(config.name(), config.pid(), config.control(), config.api(), true, config.zone()));
+    processes.add(
+        sentinel(config.name(), config.pid(), config.control(), config.api(), true, config.zone()));
     for (PeerObservation peer : monitor.peers()) {
       boolean isAlive = nowMs - peer.lastSeenMs() < Members.FRESH_MS;
       peer.last()
-          .map(last -> sentinel(last.name(), last.pid(), last.from(), last.api(), isAlive, last.zone().orElse("")))
+          .map(
+              last ->
+                  sentinel(
+                      last.name(),
+                      last.pid(),
+                      last.from(),
+                      last.api(),
+                      isAlive,
+                      last.zone().orElse("")))
           .ifPresent(processes::add);
     }
     return processes;
@@ -385,9 +394,18 @@ public final class CoreViews implements SentinelViews {
     return List.copyOf(monitor.members().membership());
   }
 
-  private ProcessView sentinel(String name, long pid, Endpoint control, Endpoint api, boolean up, String zone) {
+  private ProcessView sentinel(
+      String name, long pid, Endpoint control, Endpoint api, boolean up, String zone) {
     return new ProcessView(
-        Role.SENTINEL, name, pid, control, api, up, "", monitor.members().membership(control), zone);
+        Role.SENTINEL,
+        name,
+        pid,
+        control,
+        api,
+        up,
+        "",
+        monitor.members().membership(control),
+        zone);
   }
 
   private ProcessView describe(Member member) {

@@ -216,7 +216,15 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   public List<ProcessView> processes() {
     return List.of(
         new ProcessView(
-            Role.NODE, "node-1", 42, CONTROL, master, true, "", Optional.of(members().getFirst()), "a"));
+            Role.NODE,
+            "node-1",
+            42,
+            CONTROL,
+            master,
+            true,
+            "",
+            Optional.of(members().getFirst()),
+            "a"));
   }
 
   @Override

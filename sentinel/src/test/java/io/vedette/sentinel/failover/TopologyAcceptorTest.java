@@ -45,7 +45,8 @@ class TopologyAcceptorTest {
           9_000,
           0,
           0,
-          0, "");
+          0,
+          "");
 
   /** As committed, in epoch 6. */
   private static final Shard BEFORE =

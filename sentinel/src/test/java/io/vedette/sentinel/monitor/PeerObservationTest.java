@@ -31,7 +31,8 @@ class PeerObservationTest {
           TopologyVersion.NONE,
           Optional.empty(),
           0,
-          List.of(new DownVote("shard-0", "node-1", 1, false)), Optional.of(""));
+          List.of(new DownVote("shard-0", "node-1", 1, false)),
+          Optional.of(""));
 
   private final PeerObservation peer = new PeerObservation(ANY);
 

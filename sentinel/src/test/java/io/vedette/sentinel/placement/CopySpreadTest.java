@@ -35,7 +35,8 @@ class CopySpreadTest {
 
   private static Announce node(int number, String host, String zone) {
     Endpoint control = new Endpoint(host, 9_000 + number);
-    return new Announce(control, "db", Role.NODE, "node-" + number, 1, host, 100 * number, 1, VERSION)
+    return new Announce(
+            control, "db", Role.NODE, "node-" + number, 1, host, 100 * number, 1, VERSION)
         .withZone(zone);
   }
 
@@ -73,7 +74,9 @@ class CopySpreadTest {
     Topology labeled = topology;
     for (Announce node : nodes) {
       for (Shard shard : labeled.shardsOn(node.name())) {
-        labeled = labeled.with(shard.withCopy(shard.copy(node.name()).orElseThrow().withZone(node.zone())));
+        labeled =
+            labeled.with(
+                shard.withCopy(shard.copy(node.name()).orElseThrow().withZone(node.zone())));
       }
     }
     return labeled;
@@ -85,14 +88,20 @@ class CopySpreadTest {
 
   /** Asserts that the fullest zone of each shard holds as few copies as these nodes allow. */
   private static void assertSpread(Topology topology, List<Announce> nodes, String seed) {
-    Map<String, Long> sizes = count(nodes.stream(), it -> it.zone().isEmpty() ? it.name() : it.zone());
+    Map<String, Long> sizes =
+        count(nodes.stream(), it -> it.zone().isEmpty() ? it.name() : it.zone());
     for (Shard shard : topology.shards()) {
       long limit =
           Stream.iterate(1L, n -> n + 1)
-              .filter(n -> sizes.values().stream().mapToLong(size -> Math.min(size, n)).sum() >= shard.copies().size())
+              .filter(
+                  n ->
+                      sizes.values().stream().mapToLong(size -> Math.min(size, n)).sum()
+                          >= shard.copies().size())
               .findFirst()
               .orElseThrow();
-      assertThat(count(shard.copies().stream(), it -> it.zone().isEmpty() ? it.node() : it.zone()).values())
+      assertThat(
+              count(shard.copies().stream(), it -> it.zone().isEmpty() ? it.node() : it.zone())
+                  .values())
           .as("%s: %s", seed, shard)
           .allMatch(copies -> copies <= limit);
     }
@@ -106,7 +115,8 @@ class CopySpreadTest {
         return topology;
       }
       Shard grown = move.get().shard().withCopy(move.get().to());
-      CopyLocation dropped = new CopySpread(topology.with(grown), true).surplus(grown).orElseThrow();
+      CopyLocation dropped =
+          new CopySpread(topology.with(grown), true).surplus(grown).orElseThrow();
       topology = topology.with(grown.withoutCopy(dropped.node()));
     }
     throw new AssertionError(seed + ": copies keep moving");
@@ -140,7 +150,9 @@ class CopySpreadTest {
         List<Announce> nodes = equalZones(nodesPerZone);
         Topology topology = InitialPlacement.place(VERSION, nodes, shards, 2);
         String name = nodesPerZone + " nodes per zone, " + shards + " shards";
-        assertThat(rebalanceMasters(rebalance(topology, nodes, name), name)).as(name).isEqualTo(topology);
+        assertThat(rebalanceMasters(rebalance(topology, nodes, name), name))
+            .as(name)
+            .isEqualTo(topology);
       }
     }
   }
@@ -164,9 +176,15 @@ class CopySpreadTest {
           Topology topology = place(nodes, random);
           String lost = nodes.remove(random.nextInt(nodes.size())).name();
           for (Shard shard : topology.shardsOn(lost)) {
-            List<CopyLocation> staying = shard.copies().stream().filter(copy -> !copy.node().equals(lost)).toList();
-            CopyLocation added = new CopySpread(topology, true).missing(shard, staying, nodes, _ -> true).orElseThrow();
-            topology = topology.with(shard.withCopy(added).withMaster(added.node(), 1, 1).withoutCopy(lost));
+            List<CopyLocation> staying =
+                shard.copies().stream().filter(copy -> !copy.node().equals(lost)).toList();
+            CopyLocation added =
+                new CopySpread(topology, true)
+                    .missing(shard, staying, nodes, _ -> true)
+                    .orElseThrow();
+            topology =
+                topology.with(
+                    shard.withCopy(added).withMaster(added.node(), 1, 1).withoutCopy(lost));
           }
           assertSpread(topology, nodes, seed);
         });

@@ -110,7 +110,8 @@ final class Cluster {
               5_000,
               spreadAfterMs,
               REPLACE_AFTER_MS,
-              balanceAfterMs, String.valueOf((char) ('a' + i % 3)));
+              balanceAfterMs,
+              String.valueOf((char) ('a' + i % 3)));
       sentinels.put(controls.get(i), new SimSentinel(this, config));
     }
     for (int i = 1; i <= nodeCount; i++) {

@@ -93,7 +93,8 @@ final class LargeCluster {
               10_000,
               0,
               0,
-              0, "");
+              0,
+              "");
       Sentinel sentinel = new Sentinel(config);
       sentinels.add(sentinel);
       sentinelAt.put(control, sentinel);

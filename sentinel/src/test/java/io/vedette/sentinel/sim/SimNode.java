@@ -143,7 +143,8 @@ final class SimNode extends Process {
                 portBase,
                 1,
                 known.version())
-            .withCapacity(cluster.roomBytes).withZone(zone);
+            .withCapacity(cluster.roomBytes)
+            .withZone(zone);
     return announce;
   }
 

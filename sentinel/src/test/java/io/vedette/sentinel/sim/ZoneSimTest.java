@@ -84,7 +84,9 @@ class ZoneSimTest {
       while (!isWritable(cluster) && cluster.world.nowMs() - startMs < 5_000) {
         cluster.world.runFor(5);
       }
-      assertThat(cluster.world.nowMs() - startMs).as("seed %d, %s", seed, cluster).isLessThan(1_500);
+      assertThat(cluster.world.nowMs() - startMs)
+          .as("seed %d, %s", seed, cluster)
+          .isLessThan(1_500);
       assertThat(cluster.topology().version().revision()).as("commits, seed %d", seed).isOne();
     }
   }
@@ -129,12 +131,17 @@ class ZoneSimTest {
           50,
           () -> {
             for (Shard shard : cluster.topology().shards()) {
-              assertThat(shard.copies().stream().filter(copy -> !copy.node().equals(leaving.name)).map(CopyLocation::zone))
+              assertThat(
+                      shard.copies().stream()
+                          .filter(copy -> !copy.node().equals(leaving.name))
+                          .map(CopyLocation::zone))
                   .as(name)
                   .doesNotHaveDuplicates();
             }
           });
-      cluster.say(LeavingNodes.SETTING, LeavingNodes.NONE.with(leaving.name, leaving.incarnation).toString());
+      cluster.say(
+          LeavingNodes.SETTING,
+          LeavingNodes.NONE.with(leaving.name, leaving.incarnation).toString());
       cluster.world.runFor(10_000);
       assertThat(cluster.topology().shardsOn(leaving.name)).as(name).isEmpty();
       SimSentinel sentinel = cluster.sentinels.values().iterator().next();

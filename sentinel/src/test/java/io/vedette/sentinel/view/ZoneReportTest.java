@@ -26,7 +26,17 @@ class ZoneReportTest {
     List<ProcessView> sentinels = new ArrayList<>();
     for (char letter : sentinelZones.toCharArray()) {
       boolean isUp = !Character.isUpperCase(letter);
-      sentinels.add(new ProcessView(Role.SENTINEL, "s" + sentinels.size(), 1, ANY, ANY, isUp, "", Optional.empty(), zone(letter)));
+      sentinels.add(
+          new ProcessView(
+              Role.SENTINEL,
+              "s" + sentinels.size(),
+              1,
+              ANY,
+              ANY,
+              isUp,
+              "",
+              Optional.empty(),
+              zone(letter)));
     }
     Shard shard = new Shard("shard-0", SlotSet.even(0, 1), 1, "n0", 1, copies);
     return ZoneReport.of(

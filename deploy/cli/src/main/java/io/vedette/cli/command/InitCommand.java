@@ -76,7 +76,8 @@ final class InitCommand implements Callable<Integer> {
     byte[] password = new byte[PASSWORD_BYTES];
     new SecureRandom().nextBytes(password);
     HostPlan plan =
-        new HostPlan(hosts, shards, tls, HexFormat.of().formatHex(password), installed, data, zones);
+        new HostPlan(
+            hosts, shards, tls, HexFormat.of().formatHex(password), installed, data, zones);
     System.out.print(new HostWriter(dir).write(plan));
     System.out.println("written to " + dir);
     return 0;

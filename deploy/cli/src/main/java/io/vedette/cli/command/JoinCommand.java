@@ -85,7 +85,8 @@ final class JoinCommand implements Callable<Integer> {
 
   private int joinHere() {
     if (host != null || !zone.isEmpty() || noStart || noWait) {
-      throw new ClusterException("--host, --zone, --no-start and --no-wait require a MEMBER argument");
+      throw new ClusterException(
+          "--host, --zone, --no-start and --no-wait require a MEMBER argument");
     }
     ClusterStateFile state =
         ClusterDirectory.cluster(dir).addNode(Timeout.whileProgressing(), JoinCommand::tell);

@@ -31,9 +31,7 @@ final class StatusReport {
     root.put("moves", moves(view).stream().map(StatusReport::moveJson).toList());
     root.put(
         "processes",
-        view.inventory().processes().stream()
-            .map(one -> processJson(one, view))
-            .toList());
+        view.inventory().processes().stream().map(one -> processJson(one, view)).toList());
     root.put("zones", view.zones().stream().map(StatusReport::zoneJson).toList());
     root.put("zoneWarnings", view.zoneWarnings());
     root.put("ready", view.missing().isEmpty());

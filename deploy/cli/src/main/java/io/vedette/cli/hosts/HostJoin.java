@@ -116,7 +116,8 @@ public final class HostJoin {
     }
   }
 
-  private Joined write(JoinQuery inquiry, String host, String zone, List<ProcessDescriptor> processes)
+  private Joined write(
+      JoinQuery inquiry, String host, String zone, List<ProcessDescriptor> processes)
       throws IOException {
     int number = freeNumber(processes);
     List<String> names = new ArrayList<>();
@@ -138,7 +139,8 @@ public final class HostJoin {
                   SharedConfiguration.parse(first(inquiry, alike, SharedConfiguration.SUBJECT)),
                   host,
                   directory,
-                  name, zone)
+                  name,
+                  zone)
               .lines());
     }
     if (Files.exists(directory.resolve(KEY)) && !Files.exists(directory.resolve(CLOSED))) {

@@ -24,7 +24,13 @@ import java.util.stream.Collectors;
  * @param zones the availability zone of each host, in the same order; empty for none
  */
 public record HostPlan(
-    List<String> hosts, int shards, boolean tls, String password, String installed, String data, List<String> zones) {
+    List<String> hosts,
+    int shards,
+    boolean tls,
+    String password,
+    String installed,
+    String data,
+    List<String> zones) {
   static final int PROXY_PORT = 6379;
   static final int COPY_PORT = 7000;
   static final int SENTINEL_PORT = 26379;
@@ -48,7 +54,9 @@ public record HostPlan(
     zones = List.copyOf(zones);
     if (!zones.isEmpty() && (zones.size() != hosts.size() || zones.contains(""))) {
       throw new ClusterException(
-          "--zones must name one zone for each of the " + hosts.size() + " hosts, in the order of --hosts");
+          "--zones must name one zone for each of the "
+              + hosts.size()
+              + " hosts, in the order of --hosts");
     }
   }
 

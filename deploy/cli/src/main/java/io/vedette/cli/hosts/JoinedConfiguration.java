@@ -18,7 +18,8 @@ import java.util.Locale;
  * @param name name of the new process
  * @param zone the availability zone of the new host; empty for none
  */
-record JoinedConfiguration(SharedConfiguration theirs, String host, Path directory, String name, String zone) {
+record JoinedConfiguration(
+    SharedConfiguration theirs, String host, Path directory, String name, String zone) {
   private static final String ANYWHERE = "bind * -::*";
 
   /** Directives that only the operator can adapt to the new host. They are commented out. */

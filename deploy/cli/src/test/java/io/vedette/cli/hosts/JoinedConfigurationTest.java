@@ -21,10 +21,12 @@ class JoinedConfigurationTest {
 
   @Test
   void theOtherHostsZoneIsNotCopied() {
-    SharedConfiguration theirs = new SharedConfiguration("10.0.0.1", DIRECTORY, List.of("availability-zone a"));
+    SharedConfiguration theirs =
+        new SharedConfiguration("10.0.0.1", DIRECTORY, List.of("availability-zone a"));
     assertThat(new JoinedConfiguration(theirs, "10.0.0.4", DIRECTORY, "node-4", "rack 2").lines())
         .containsExactly("availability-zone \"rack 2\"");
-    assertThatThrownBy(() -> joined("10.0.0.4", "10.0.0.1", "availability-zone a")).hasMessageContaining("--zone");
+    assertThatThrownBy(() -> joined("10.0.0.4", "10.0.0.1", "availability-zone a"))
+        .hasMessageContaining("--zone");
   }
 
   @Test

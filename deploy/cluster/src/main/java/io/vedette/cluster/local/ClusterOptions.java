@@ -121,7 +121,9 @@ public record ClusterOptions(
         "--sentinels must be 1 to " + MAX_SENTINELS + ", not " + sentinels);
     require(between(zones, 0, MAX_NODES), "--zones must be 0 to " + MAX_NODES + ", not " + zones);
     require(
-        zones == 0 || settings.stream().noneMatch(it -> it.directive().equals(ControlDirectives.ZONE.name())),
+        zones == 0
+            || settings.stream()
+                .noneMatch(it -> it.directive().equals(ControlDirectives.ZONE.name())),
         "--set availability-zone conflicts with --zones; add --zones 0");
     require(between(port, 1, 65535), "--port must be 1 to 65535, not " + port);
     if (settings.contains(CLOSED)) {
@@ -139,7 +141,14 @@ public record ClusterOptions(
   }
 
   /** Creates the options of a cluster without zones. */
-  public ClusterOptions(int nodes, int shards, int replicas, int sentinels, int port, boolean portFixed, List<Setting> settings) {
+  public ClusterOptions(
+      int nodes,
+      int shards,
+      int replicas,
+      int sentinels,
+      int port,
+      boolean portFixed,
+      List<Setting> settings) {
     this(nodes, shards, replicas, sentinels, port, portFixed, settings, 0);
   }
 

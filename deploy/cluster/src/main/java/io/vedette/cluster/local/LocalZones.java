@@ -5,7 +5,9 @@ import io.vedette.control.wire.ControlDirectives;
 import java.util.Collection;
 import java.util.Map;
 
-/** Assigns the processes of a local cluster to zone-1, zone-2, ... by the numbers in their names. */
+/**
+ * Assigns the processes of a local cluster to zone-1, zone-2, ... by the numbers in their names.
+ */
 final class LocalZones {
   private static final String PREFIX = "zone-";
 

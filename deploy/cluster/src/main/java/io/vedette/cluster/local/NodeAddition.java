@@ -14,8 +14,8 @@ import java.util.List;
 
 /**
  * Adds the configuration for one more node to a local cluster: a copy of the last node's, with its
- * own name, ports and zone. Also updates the node count in the sentinels' files, which the next {@code
- * up} reads.
+ * own name, ports and zone. Also updates the node count in the sentinels' files, which the next
+ * {@code up} reads.
  */
 record NodeAddition(Path dir, ClusterStateFile state) {
   ClusterMember write(FreePorts ports) throws IOException {

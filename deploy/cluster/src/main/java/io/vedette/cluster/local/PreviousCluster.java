@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * @param hasData whether any node has a shard file
  * @param zones the number of availability zones; 0 for none
  */
-public record PreviousCluster(Shape shape, Map<String, ClusterMember> members, boolean hasData, int zones) {
+public record PreviousCluster(
+    Shape shape, Map<String, ClusterMember> members, boolean hasData, int zones) {
   private static final String CONFIG = ".conf";
 
   /** What cannot change while the data stay: the sentinels' journals hold it as well. */
@@ -101,7 +102,8 @@ public record PreviousCluster(Shape shape, Map<String, ClusterMember> members, b
               Integer.parseInt(told.get("shards")),
               Integer.parseInt(told.get("replicas")),
               (int) sentinels);
-      return Optional.of(new PreviousCluster(shape, members, hasData, LocalZones.count(configurations.values())));
+      return Optional.of(
+          new PreviousCluster(shape, members, hasData, LocalZones.count(configurations.values())));
     } catch (NullPointerException | NumberFormatException e) {
       throw new ClusterException(
           "config/sentinel-1.conf lacks valid nodes, shards and replicas directives", e);

@@ -64,7 +64,9 @@ record SentinelReport(
           told.getOrDefault("processes", new Reply.Nil()).items(),
           told.getOrDefault("members", new Reply.Nil()).items(),
           told.getOrDefault("zones", new Reply.Nil()).items().stream().map(ZoneView::of).toList(),
-          told.getOrDefault("zone-warnings", new Reply.Nil()).items().stream().map(Reply::text).toList(),
+          told.getOrDefault("zone-warnings", new Reply.Nil()).items().stream()
+              .map(Reply::text)
+              .toList(),
           client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas").fields());
     } catch (IOException e) {
       return silent(sentinel, !ConnectionFailure.isSilence(e), String.valueOf(e.getMessage()));
@@ -73,7 +75,8 @@ record SentinelReport(
 
   private static SentinelReport silent(Address sentinel, boolean isThere, String refusal) {
     return new SentinelReport(
-        sentinel, isThere, refusal, 0, List.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
+        sentinel, isThere, refusal, 0, List.of(), List.of(), List.of(), List.of(), List.of(),
+        Map.of());
   }
 
   boolean isReachable() {

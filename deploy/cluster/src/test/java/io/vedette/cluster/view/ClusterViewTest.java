@@ -31,7 +31,9 @@ class ClusterViewTest {
             List.of(),
             List.of(),
             List.of(proxies),
-            Map.of("node node-4", new MemberView("1.2", "left", 7, "")), List.of(), List.of())
+            Map.of("node node-4", new MemberView("1.2", "left", 7, "")),
+            List.of(),
+            List.of())
         .missing();
   }
 

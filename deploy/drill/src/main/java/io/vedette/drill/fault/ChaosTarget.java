@@ -38,7 +38,11 @@ public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalClust
    * @param hasZones whether the cluster has zones and tolerates the loss of each
    */
   public record Abilities(
-      boolean isLocal, boolean hasReplicas, boolean isDurable, boolean allowsDrills, boolean hasZones) {
+      boolean isLocal,
+      boolean hasReplicas,
+      boolean isDurable,
+      boolean allowsDrills,
+      boolean hasZones) {
     /** Why the fault is impossible or would lose data by design; empty if it can be injected. */
     public Optional<String> obstacle(ChaosFault fault) {
       Optional<String> remote =
@@ -50,7 +54,8 @@ public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalClust
                     unless(hasReplicas || isDurable, "needs replicas or --confirm majority-disk"));
         case KILL_ALL_NODES ->
             remote.or(() -> unless(isDurable, "needs appendonly yes and --confirm majority-disk"));
-        case LOSE_ZONE -> remote.or(() -> unless(hasZones, "needs three zones ('vedette up --zones 3')"));
+        case LOSE_ZONE ->
+            remote.or(() -> unless(hasZones, "needs three zones ('vedette up --zones 3')"));
         case PAUSE_PROXY, KILL_PROXY -> remote;
         case PAUSE_NODE -> unless(isLocal || allowsDrills, "needs enable-drills yes on the nodes");
         case HANDOVER -> unless(hasReplicas, "needs replicas");

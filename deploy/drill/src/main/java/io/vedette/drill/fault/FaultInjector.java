@@ -49,7 +49,9 @@ public interface FaultInjector {
     return local.orElseThrow(
         () ->
             new ClusterException(
-                "the '" + fault.command() + "' drill starts processes, so it needs a local cluster started by 'vedette up'"));
+                "the '"
+                    + fault.command()
+                    + "' drill starts processes, so it needs a local cluster started by 'vedette up'"));
   }
 
   private static FaultInjector of(
@@ -70,7 +72,8 @@ public interface FaultInjector {
       return new JoinFault(requireLocal(fault, local));
     }
     if (fault == MasterFault.LOSE_ZONE) {
-      return ZoneFault.of(requireLocal(fault, local), ClusterView.look(roster), target.master().address());
+      return ZoneFault.of(
+          requireLocal(fault, local), ClusterView.look(roster), target.master().address());
     }
     if (fault == MasterFault.RESHARD) {
       return new ReshardFault(new ReshardClient(roster, line -> {}), roster);

@@ -116,7 +116,9 @@ public record WriteLog(String route, List<Page> pages) {
         .min();
   }
 
-  /** Returns when the last shard acknowledged a write sent after the fault; empty if one never did. */
+  /**
+   * Returns when the last shard acknowledged a write sent after the fault; empty if one never did.
+   */
   public OptionalLong lastShardAfterFault(long struckNanos) {
     List<OptionalLong> firsts =
         writes()

@@ -19,7 +19,8 @@ class ChaosTargetTest {
   void skipsFaultsThatWouldLoseDataByDesign() {
     assertThat(skipped(new Abilities(true, true, true, false, true))).isEmpty();
     assertThat(skipped(new Abilities(true, true, true, false, false))).containsExactly("lose-zone");
-    assertThat(skipped(new Abilities(true, true, false, false, true))).containsExactly("kill-all-nodes");
+    assertThat(skipped(new Abilities(true, true, false, false, true)))
+        .containsExactly("kill-all-nodes");
     assertThat(skipped(new Abilities(true, false, false, false, true)))
         .containsExactly("kill-node", "handover", "kill-all-nodes");
   }

@@ -66,7 +66,8 @@ class FailoverDrillIT {
 
   @Test
   void aLostZoneIsReplacedWithoutLoss() {
-    DrillOptions options = new DrillOptions(MasterFault.LOSE_ZONE, 0, WRITES_PER_SECOND, 6, "majority");
+    DrillOptions options =
+        new DrillOptions(MasterFault.LOSE_ZONE, 0, WRITES_PER_SECOND, 6, "majority");
     assertGreen(new Drill(cluster.cluster(), options, System.out::println));
   }
 
@@ -82,8 +83,10 @@ class FailoverDrillIT {
 
   private static void assertZone(Address server, String zone) throws IOException {
     try (RespClient client = RespClient.connect(server, 10_000, ClientAccess.OPEN)) {
-      assertThat(client.call("HELLO", "2").fields().get("availability_zone").text()).isEqualTo(zone);
-      assertThat(client.call("INFO", "server").text()).contains("availability_zone:" + zone + "\r\n");
+      assertThat(client.call("HELLO", "2").fields().get("availability_zone").text())
+          .isEqualTo(zone);
+      assertThat(client.call("INFO", "server").text())
+          .contains("availability_zone:" + zone + "\r\n");
     }
   }
 

@@ -69,7 +69,7 @@ public final class TestDeployment implements AutoCloseable {
             port,
             true,
             Stream.of(settings).map(Setting::parse).toList(),
- zones);
+            zones);
     LocalCluster cluster = new LocalCluster(dir, Launcher.ofCheckout());
     return new TestDeployment(
         cluster, cluster.up(options, Timeout.whileProgressing(), System.out::println));

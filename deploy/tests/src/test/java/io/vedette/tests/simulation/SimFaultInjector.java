@@ -139,7 +139,9 @@ final class SimFaultInjector {
     isLossless &= scenario.confirmsWrites();
     String zone = randomShard().masterCopy().zone();
     List<SimProcess> victims =
-        cluster.processes().stream().filter(it -> SimClusterLayout.zoneOf(it.host()).equals(zone)).toList();
+        cluster.processes().stream()
+            .filter(it -> SimClusterLayout.zoneOf(it.host()).equals(zone))
+            .toList();
     if (scheduler.random().nextBoolean()) {
       note("power off " + hosts(victims));
       victims.forEach(SimProcess::powerOff);
@@ -162,7 +164,8 @@ final class SimFaultInjector {
   }
 
   private boolean hasMasterIn(String zone) {
-    return cluster.topology().shards().stream().anyMatch(shard -> shard.masterCopy().zone().equals(zone));
+    return cluster.topology().shards().stream()
+        .anyMatch(shard -> shard.masterCopy().zone().equals(zone));
   }
 
   private void killAndRestart(SimProcess process) {

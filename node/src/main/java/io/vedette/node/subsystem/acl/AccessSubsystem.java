@@ -81,7 +81,8 @@ public final class AccessSubsystem implements Subsystem {
                         authenticator,
                         guard,
                         () -> slots.get().mode(),
-                        () -> copy.state().isReplica() ? "replica" : "master", () -> ControlDirectives.zone(settings.config()))));
+                        () -> copy.state().isReplica() ? "replica" : "master",
+                        () -> ControlDirectives.zone(settings.config()))));
   }
 
   public AccessGuard guard() {

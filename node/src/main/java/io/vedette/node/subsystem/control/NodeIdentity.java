@@ -11,7 +11,13 @@ import io.vedette.protocol.topology.Endpoint;
  * @param zone the value of {@code availability-zone}; empty if not set
  */
 public record NodeIdentity(
-    Endpoint control, String database, String name, long incarnation, String host, int portBase, String zone) {
+    Endpoint control,
+    String database,
+    String name,
+    long incarnation,
+    String host,
+    int portBase,
+    String zone) {
   /** Where this process serves its copy of the k-th shard. */
   public Endpoint copy(int k) {
     return new Endpoint(host, portBase + k);

@@ -91,7 +91,11 @@ public record Announce(
   }
 
   private Announce with(
-      boolean nowLeaving, String newTrouble, long bytes, Optional<AnnouncedAddress> address, String newZone) {
+      boolean nowLeaving,
+      String newTrouble,
+      long bytes,
+      Optional<AnnouncedAddress> address,
+      String newZone) {
     return new Announce(
         from,
         database,

@@ -16,7 +16,8 @@ import java.util.Optional;
  *     with a newer one replies with {@link TopologyUpdate}
  * @param votedFor the control address of the candidate that the sender last voted for
  * @param votedEpoch the epoch of that vote; 0 before the first vote
- * @param zone the sender's {@code availability-zone}, which may be the empty string; absent if the sender's release does not know zones
+ * @param zone the sender's {@code availability-zone}, which may be the empty string; absent if the
+ *     sender's release does not know zones
  */
 public record DownVotes(
     Endpoint from,

@@ -50,7 +50,9 @@ final class MemberMessages {
     return announce
         .withCapacity(in.readLong())
         .withClientAddress(
-            in.hasMore() && in.readBoolean() ? Optional.of(AnnouncedAddress.read(in)) : Optional.empty())
+            in.hasMore() && in.readBoolean()
+                ? Optional.of(AnnouncedAddress.read(in))
+                : Optional.empty())
         .withZone(in.hasMore() ? in.readString() : "");
   }
 

@@ -135,7 +135,8 @@ public final class MessageCodec {
       }
       case ACCEPTED ->
           new Accepted(from, TopologyCodec.readVersion(in), in.readBoolean(), in.readLong());
-      case TOPOLOGY_UPDATE -> new TopologyUpdate(from, TopologyCodec.readZones(in, TopologyCodec.readTopology(in)));
+      case TOPOLOGY_UPDATE ->
+          new TopologyUpdate(from, TopologyCodec.readZones(in, TopologyCodec.readTopology(in)));
       case CATCH_UP -> MemberMessages.readCatchUp(from, in);
       case CAUGHT_UP -> MemberMessages.readCaughtUp(from, in);
       case PUBLISHED -> MemberMessages.readPublished(from, in);

@@ -24,15 +24,16 @@ final class Samples {
     Endpoint from = endpoint();
     return List.of(
         new Announce(
-            from,
-            "vedette",
-            random.nextBoolean() ? Role.NODE : Role.PROXY,
-            text(),
-            random.nextLong(),
-            "::1",
-            port(),
-            random.nextInt(1 << 22),
-            version()).withZone(text()),
+                from,
+                "vedette",
+                random.nextBoolean() ? Role.NODE : Role.PROXY,
+                text(),
+                random.nextLong(),
+                "::1",
+                port(),
+                random.nextInt(1 << 22),
+                version())
+            .withZone(text()),
         new HealthCheck(from, text(), number(), number(), -1, 1_000),
         report(from),
         new Heartbeat(
@@ -70,7 +71,8 @@ final class Samples {
             version(),
             random.nextBoolean() ? Optional.of(endpoint()) : Optional.empty(),
             number(),
-            List.of(new DownVote(text(), text(), number(), random.nextBoolean())), Optional.of(text())),
+            List.of(new DownVote(text(), text(), number(), random.nextBoolean())),
+            Optional.of(text())),
         new RequestVote(from, number(), version(), List.of(text(), text())),
         new Vote(from, number(), random.nextBoolean(), number()),
         new Propose(from, topology(), List.of(text())),
@@ -93,8 +95,10 @@ final class Samples {
     for (int i = 0; i < count; i++) {
       List<CopyLocation> copies =
           List.of(
-              new CopyLocation("node-1", endpoint(), endpoint(), random.nextBoolean() ? "" : text()),
-              new CopyLocation("node-2", endpoint(), endpoint(), random.nextBoolean() ? "" : text()));
+              new CopyLocation(
+                  "node-1", endpoint(), endpoint(), random.nextBoolean() ? "" : text()),
+              new CopyLocation(
+                  "node-2", endpoint(), endpoint(), random.nextBoolean() ? "" : text()));
       shards.add(
           new Shard(
               "shard-" + i, SlotSet.even(i, count), number(), "node-2", random.nextLong(), copies));

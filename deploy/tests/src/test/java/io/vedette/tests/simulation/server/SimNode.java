@@ -187,7 +187,8 @@ public final class SimNode extends SimProcess {
                 host(),
                 incarnation(),
                 host(),
-                PORT_BASE, SimClusterLayout.zoneOf(host())),
+                PORT_BASE,
+                SimClusterLayout.zoneOf(host())),
             layout.sentinels().size(),
             outbox,
             (_, _) -> {},
@@ -224,15 +225,16 @@ public final class SimNode extends SimProcess {
   private void announce() {
     Announce announce =
         new Announce(
-            controlAddress(),
-            SimClusterLayout.DATABASE,
-            Role.NODE,
-            host(),
-            incarnation(),
-            host(),
-            PORT_BASE,
-            1,
-            topology.version()).withZone(SimClusterLayout.zoneOf(host()));
+                controlAddress(),
+                SimClusterLayout.DATABASE,
+                Role.NODE,
+                host(),
+                incarnation(),
+                host(),
+                PORT_BASE,
+                1,
+                topology.version())
+            .withZone(SimClusterLayout.zoneOf(host()));
     layout.sentinels().forEach(sentinel -> network.send(this, sentinel, announce));
   }
 }

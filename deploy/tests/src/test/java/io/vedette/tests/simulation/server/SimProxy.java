@@ -91,7 +91,8 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
             PARK_MAX_BYTES,
             true,
             1,
-            CpuList.ANY, SimClusterLayout.zoneOf(host()));
+            CpuList.ANY,
+            SimClusterLayout.zoneOf(host()));
     sessions.clear();
     topology = Topology.none();
     isFlushScheduled = false;

@@ -79,7 +79,8 @@ public final class SimSentinel extends SimProcess {
             FAILOVER_TIMEOUT_MS,
             0,
             0,
-            0, SimClusterLayout.zoneOf(host()));
+            0,
+            SimClusterLayout.zoneOf(host()));
     connections.clear();
     tickAtMs = Long.MAX_VALUE;
     core = new SentinelCore(config, scheduler.random().split(), ledger, monotonicMs());
