@@ -51,6 +51,7 @@ public final class BackupWriter {
 
   private final BackupStorage storage;
   private final Consumer<String> progress;
+  private final boolean isInBackground;
 
   /**
    * Creates a writer.
@@ -58,8 +59,21 @@ public final class BackupWriter {
    * @param progress called by several threads
    */
   public BackupWriter(BackupStorage storage, Consumer<String> progress) {
+    this(storage, progress, false);
+  }
+
+  private BackupWriter(BackupStorage storage, Consumer<String> progress, boolean isInBackground) {
     this.storage = storage;
     this.progress = progress;
+    this.isInBackground = isInBackground;
+  }
+
+  /**
+   * Returns a writer for use inside a sentinel. It needs little memory whatever the size of the
+   * values, because it verifies only the checksum of each snapshot.
+   */
+  public static BackupWriter inBackground(BackupStorage storage) {
+    return new BackupWriter(storage, _ -> {}, true);
   }
 
   /**
@@ -180,7 +194,9 @@ public final class BackupWriter {
     String name = (shard.equals(BackupFile.NONE) ? "dump" : shard) + ".rdb";
     try (BackupStorage.Upload upload = storage.create(name)) {
       SnapshotFetch.Fetched fetched =
-          fetch.copyTo(upload, keys -> progress.accept(name + ": " + keys + " keys so far"));
+          isInBackground
+              ? fetch.copyUnparsedTo(upload)
+              : fetch.copyTo(upload, keys -> progress.accept(name + ": " + keys + " keys so far"));
       upload.commit();
       long offset = fetched.position().offsetBytes();
       progress.accept(

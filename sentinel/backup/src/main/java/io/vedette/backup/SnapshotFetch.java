@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
@@ -85,6 +86,17 @@ final class SnapshotFetch implements Closeable {
           case PayloadHeader.Mark end -> end.mark();
         };
     return read(to, mark, progress);
+  }
+
+  /** Transfers the snapshot in constant memory. The number of keys in the result is -1. */
+  Fetched copyUnparsedTo(OutputStream to) throws IOException, BackupException {
+    PayloadHeader header = connection.header();
+    if (header instanceof PayloadHeader.Malformed malformed) {
+      throw new BackupException(from + ": " + malformed.reason());
+    }
+    MessageDigest digest = Sha256.begin();
+    long bytes = UnparsedSnapshot.copy(header, in, new DigestOutputStream(to, digest));
+    return new Fetched(position, bytes, Sha256.end(digest), -1);
   }
 
   private Fetched read(OutputStream to, String mark, LongConsumer progress)

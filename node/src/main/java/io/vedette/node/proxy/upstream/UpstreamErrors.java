@@ -17,6 +17,10 @@ final class UpstreamErrors {
   private static final byte[] LOCKED = word("-" + ProxyCommands.LOCKED);
   private static final byte[] BUSY = word("-BUSY ");
   private static final byte[] UNBLOCKED = word("-UNBLOCKED");
+
+  /** Begins "The command was executed, but ..." and "The cross-shard command may or may not ...". */
+  private static final byte[] UNCONFIRMED = word("-UNKNOWN The c");
+
   private static final byte[] EXEC_ABORT = word("-EXECABORT");
 
   /** Begins the error of an EXEC that was refused itself; the refusal follows. */
@@ -61,6 +65,11 @@ final class UpstreamErrors {
     return ReplyBytes.startsWith(BUSY, bytes, from, to);
   }
 
+  /** Whether the master has executed a command but cannot confirm that its writes will survive. */
+  static boolean isUnconfirmed(byte[] bytes, int from, int to) {
+    return ReplyBytes.startsWith(UNCONFIRMED, bytes, from, to);
+  }
+
   static boolean isExecAbort(byte[] bytes, int from, int to) {
     return ReplyBytes.startsWith(EXEC_ABORT, bytes, from, to);
   }
@@ -74,6 +83,12 @@ final class UpstreamErrors {
     return "UNKNOWN The master of "
         + shard
         + " failed while this write was in flight: it may or may not have been executed.";
+  }
+
+  static String unknownAfterMigration(String shard) {
+    return "UNKNOWN The master of "
+        + shard
+        + " failed during a slot migration: this write may or may not have been executed.";
   }
 
   static String lostWhileWaiting(String shard) {

@@ -14,11 +14,13 @@ import io.vedette.runtime.config.InvalidValueException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -170,6 +172,13 @@ public final class Tls {
     } else {
       connecting.pipeline().addFirst(handler(connecting, fresh().client()), failures);
     }
+  }
+
+  /** Returns the factory for blocking connections to other servers; empty for plaintext. */
+  public Optional<SSLSocketFactory> clientSockets() {
+    return contexts == null || contexts.client() == null
+        ? Optional.empty()
+        : Optional.of(fresh().clientSockets().get());
   }
 
   private ChannelHandler pace(Channel accepted) {
