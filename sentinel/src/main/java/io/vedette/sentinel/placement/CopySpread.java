@@ -112,7 +112,10 @@ final class CopySpread {
           Crowding after = crowding(to, others);
           int zoneGain = before.inZone - after.inZone;
           int toCopies = copiesOn(to.node());
-          boolean evensNodes = after.compareTo(before) <= 0 && fromCopies >= toCopies + 2;
+          // A node without a label may really be in the zone of another copy.
+          boolean losesLabel = usesZones && !from.zone().isEmpty() && to.zone().isEmpty();
+          boolean evensNodes =
+              !losesLabel && after.compareTo(before) <= 0 && fromCopies >= toCopies + 2;
           if ((zoneGain > 0 || evensNodes) && shard.copy(to.node()).isEmpty()) {
             Candidate next = new Candidate(new Move(shard, to), zoneGain, fromCopies, toCopies);
             best = best == null || BENEFIT.compare(next, best) > 0 ? next : best;

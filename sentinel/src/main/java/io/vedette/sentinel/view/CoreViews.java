@@ -385,8 +385,12 @@ public final class CoreViews implements SentinelViews {
     return ZoneReport.of(
         topology(),
         processes(),
-        (shard, copy) -> look(shard, copy.node()).down(),
+        (shard, copy) -> !hasData(look(shard, copy.node())),
         Math.max(config.quorum(), config.majority()));
+  }
+
+  private static boolean hasData(CopyView copy) {
+    return !copy.down() && copy.report().filter(it -> it.progress().intact()).isPresent();
   }
 
   @Override

@@ -35,7 +35,7 @@ public record ZoneReport(List<Zone> zones, List<String> unlabeled) {
       String name, List<String> processes, List<String> shardsAtRisk, boolean isQuorumAtRisk) {}
 
   /**
-   * @param isDown whether a copy of a shard is down
+   * @param isDown whether a copy of a shard is down or has no data yet
    * @param neededSentinels the larger of the quorum and the majority
    */
   static ZoneReport of(

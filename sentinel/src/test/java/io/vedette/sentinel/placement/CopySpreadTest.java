@@ -107,6 +107,14 @@ class CopySpreadTest {
     }
   }
 
+  @Test
+  void anUnlabeledNodeTakesNoCopyOfAShardThatIsSpreadOverZones() {
+    List<Announce> nodes = new ArrayList<>(equalZones(1));
+    Topology topology = InitialPlacement.place(VERSION, nodes, 6, 2);
+    nodes.add(node(4, "h4", ""));
+    assertThat(new CopySpread(topology, true).nextMove(nodes)).isEmpty();
+  }
+
   private static Topology rebalance(Topology start, List<Announce> nodes, String seed) {
     Topology topology = start;
     for (int moves = 0; moves < MAX_MOVES; moves++) {
