@@ -1,7 +1,9 @@
 package io.vedette.cli.command;
 
 import io.vedette.backup.BackupException;
+import io.vedette.backup.storage.BackupStorage;
 import io.vedette.cli.importer.Latin1;
+import io.vedette.cli.recovery.PointInTimeRecovery;
 import io.vedette.cli.restore.Restore;
 import io.vedette.cli.restore.RestoreInput;
 import io.vedette.cli.restore.RestoreOptions;
@@ -12,6 +14,7 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.option.ClusterSelection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,16 +80,56 @@ final class RestoreBackupCommand implements Callable<Integer> {
       description = "Restore even if the data does not seem to fit, and accept evictions.")
   private boolean skipsMemoryCheck;
 
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description =
+          "Restore the archive in BACKUP to this time: ISO 8601 (local without an offset), a Unix"
+              + " time, or 'latest'. 'backup --list' shows the restorable times.")
+  private String until;
+
+  @Option(
+      names = "--spool",
+      paramLabel = "DIRECTORY",
+      description = "With --until: where to keep temporary files (default: the system's).")
+  private Path spool;
+
+  @Option(
+      names = "--with-lost-writes",
+      description = "With --until: also use cuts with writes that a failover or restart discarded.")
+  private boolean includesLostWrites;
+
   @Mixin private ClusterSelection cluster;
 
   @Override
   public Integer call() {
     Consumer<String> log = System.out::println;
+    if (until == null && (spool != null || includesLostWrites)) {
+      throw new ClusterException("--spool and --with-lost-writes require --until");
+    }
+    if (until != null && locations.size() > 1) {
+      throw new ClusterException("--until takes one location: the destination of scheduled backups");
+    }
     try (Restore restore = new Restore(target(), options(), log)) {
-      restore.run(RestoreInput.find(locations, restore.unfinishedInput(), log));
+      if (until == null) {
+        restore.run(RestoreInput.find(locations, restore.unfinishedInput(), log));
+      } else {
+        restoreUntil(restore, log);
+      }
       return 0;
     } catch (IOException | BackupException | IllegalArgumentException e) {
       throw new ClusterException(e.getMessage() == null ? e.toString() : e.getMessage(), e);
+    }
+  }
+
+  private void restoreUntil(Restore restore, Consumer<String> log)
+      throws IOException, BackupException {
+    // The replay can take long.
+    restore.checkTarget();
+    BackupStorage destination = BackupStorage.at(locations.getFirst());
+    Path parent = spool == null ? Path.of(System.getProperty("java.io.tmpdir")) : spool;
+    try (var recovery = new PointInTimeRecovery(destination, includesLostWrites, parent, log)) {
+      restore.run(recovery.rebuild(until));
     }
   }
 

@@ -70,6 +70,13 @@ public final class Restore implements AutoCloseable {
     return readMarker().map(RestoreMarker::input);
   }
 
+  /** Refuses a target that has data, unless it may be replaced. {@link #run} checks this too. */
+  public void checkTarget() {
+    if (readMarker().isEmpty() && !options.has(Flag.REPLACE)) {
+      new ExistingData(client, options.pattern()).requireNone();
+    }
+  }
+
   private Optional<RestoreMarker> readMarker() {
     RestoreChecks.requireWholeDatabase(client);
     return RestoreMarker.read(client);
@@ -94,12 +101,10 @@ public final class Restore implements AutoCloseable {
   private void restore(RestoreInput input) {
     long startNs = System.nanoTime();
     ExistingData existing = new ExistingData(client, options.pattern());
+    checkTarget();
     Optional<RestoreMarker> unfinished = readMarker();
-    if (unfinished.isEmpty() && !options.has(Flag.REPLACE)) {
-      existing.requireNone();
-    }
     RestorePlan plan = verify(input);
-    RestoreMarker marker = new RestoreMarker(plan.fingerprint(), input.name());
+    RestoreMarker marker = new RestoreMarker(plan.fingerprint(input), input.name());
     if (unfinished.isPresent() && !options.has(Flag.REPLACE)) {
       requireSame(unfinished.get(), marker);
     }

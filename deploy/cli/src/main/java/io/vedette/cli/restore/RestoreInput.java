@@ -20,11 +20,17 @@ import java.util.function.Consumer;
  * @param name identifies the input in messages
  * @param users one {@code user NAME RULE ...} line per user
  * @param settings the database-wide settings, by directive
+ * @param isRebuilt whether the files differ from run to run, so that the name identifies the data
  */
 public record RestoreInput(
-    String name, List<RdbSource> files, List<String> users, Map<String, String> settings) {
+    String name, List<RdbSource> files, List<String> users, Map<String, String> settings, boolean isRebuilt) {
   private static final String SCHEDULED = "backups";
   private static final String RDB = ".rdb";
+
+  public RestoreInput(
+      String name, List<RdbSource> files, List<String> users, Map<String, String> settings) {
+    this(name, files, users, settings, false);
+  }
 
   /**
    * Finds the files at the locations that the operator has given.

@@ -143,9 +143,9 @@ final class RestorePlan {
   }
 
   /** Returns a text that is equal for two plans if they write the same data. */
-  String fingerprint() {
+  String fingerprint(RestoreInput input) {
     String files =
-        surveys.stream().map(survey -> survey.fingerprint).sorted().collect(Collectors.joining());
+        input.isRebuilt() ? input.name() : surveys.stream().map(survey -> survey.fingerprint).sorted().collect(Collectors.joining());
     return UUID.nameUUIDFromBytes(Latin1.bytes(files + " " + options.pattern())).toString();
   }
 
