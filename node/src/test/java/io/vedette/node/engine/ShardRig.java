@@ -23,6 +23,7 @@ import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
 import io.vedette.node.subsystem.keyspace.KeyspaceSubsystem;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
+import io.vedette.node.subsystem.once.ExactlyOnceSubsystem;
 import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.pubsub.PubSubSubsystem;
 import io.vedette.node.subsystem.replication.Replication;
@@ -109,6 +110,7 @@ public final class ShardRig {
   private final ShardCore core;
   private final ScriptScheduler turn;
   private final MemorySubsystem memoryPart;
+  private ExactlyOnceSubsystem exactlyOnce;
   private long nextId;
 
   /** Null unless the shard takes part in cross-shard transactions. */
@@ -186,6 +188,7 @@ public final class ShardRig {
     if (shard == null) {
       transactions = null;
     } else {
+      InternalCommands internal = new InternalCommands(copy, core, serving, replication, pause, turn);
       transactions =
           new TransactionSubsystem(
               copy,
@@ -195,11 +198,13 @@ public final class ShardRig {
               confirm,
               memory,
               isolation,
-              new InternalCommands(copy, core, serving, replication, pause, turn),
+              internal,
               new CutHolds(),
               peers,
               () -> true);
       parts.add(transactions);
+      exactlyOnce = new ExactlyOnceSubsystem(copy, internal);
+      parts.add(exactlyOnce);
     }
     copy.install(parts);
   }
@@ -382,6 +387,7 @@ public final class ShardRig {
     core.serveWoken();
     if (transactions != null) {
       inTurn(transactions::tick);
+      exactlyOnce.tick();
     }
   }
 
