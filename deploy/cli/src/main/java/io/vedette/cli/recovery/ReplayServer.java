@@ -66,7 +66,7 @@ final class ReplayServer implements AutoCloseable {
     }
     BackupWriter.Source source =
         new BackupWriter.Source(shard.shard().name(), shard.shard().slots(), address);
-    BackupWriter writer = new BackupWriter(result, _ -> {});
+    BackupWriter writer = BackupWriter.inBackground(result);
     return new StoredBackup(result, writer.writeEach(List.of(source), ClientAccess.password(password)));
   }
 
@@ -101,7 +101,7 @@ final class ReplayServer implements AutoCloseable {
             "appendfsync no",
             "aof-load-truncated no",
             "auto-aof-rewrite-percentage 0"));
-    process = Launcher.ofCheckout().start(log, List.of("server", "--config", config.toString()));
+    process = Launcher.ofCheckout().start(log, List.of("server", config.toString()));
   }
 
   private boolean isLoaded() {
