@@ -83,9 +83,9 @@ class PointInTimeRecoveryIT {
 
     long flushMs = System.currentTimeMillis();
     call("FLUSHALL");
+    awaitArchived();
     workload.interrupt();
     workload.join();
-    awaitArchived();
     String listing = run(0, "backup", "--list", destination.toString());
     // An overloaded machine can go without cuts for a while, but must not lose a stream.
     assertThat(listing).doesNotContain("missing", "backlog", "unrelated", "no base");
@@ -114,10 +114,10 @@ class PointInTimeRecoveryIT {
     assertThat(total).isEqualTo(ACCOUNTS * BALANCE);
     assertThat(call("GET", "kept").text()).isEqualTo("v");
     assertThat(call("KEYS", "*").items()).hasSize(ACCOUNTS + OLD_KEYS + 2);
-    assertThat(Long.parseLong(call("GET", "transfers").text()))
-        .isBetween(
-            transfersByTimeMs.lowerEntry(timeMs).getValue(),
-            transfersByTimeMs.higherEntry(timeMs).getValue() + 1);
+    long before = transfersByTimeMs.lowerEntry(timeMs).getValue();
+    // The next transfer restarts the count if it follows the flush.
+    long after = Math.max(before, transfersByTimeMs.higherEntry(timeMs).getValue());
+    assertThat(Long.parseLong(call("GET", "transfers").text())).isBetween(before, after + 1);
   }
 
   /** Overwrites the backlog of one shard while no archiver runs. */
