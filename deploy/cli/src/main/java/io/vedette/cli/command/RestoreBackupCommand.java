@@ -108,7 +108,8 @@ final class RestoreBackupCommand implements Callable<Integer> {
       throw new ClusterException("--spool and --with-lost-writes require --until");
     }
     if (until != null && locations.size() > 1) {
-      throw new ClusterException("--until takes one location: the destination of scheduled backups");
+      throw new ClusterException(
+          "--until takes one location: the destination of scheduled backups");
     }
     try (Restore restore = new Restore(target(), options(), log)) {
       if (until == null) {
@@ -148,7 +149,8 @@ final class RestoreBackupCommand implements Callable<Integer> {
             Flag.SKIP_MODULES, skipsModules,
             Flag.SKIP_MEMORY_CHECK, skipsMemoryCheck);
     return new RestoreOptions(
-        Optional.ofNullable(pattern).map(text -> Latin1.text(text.getBytes(StandardCharsets.UTF_8))),
+        Optional.ofNullable(pattern)
+            .map(text -> Latin1.text(text.getBytes(StandardCharsets.UTF_8))),
         given.keySet().stream().filter(given::get).collect(Collectors.toSet()));
   }
 }

@@ -33,7 +33,10 @@ public final class ArchiveListing {
     section(lines, "backups", backups.entrySet(), one -> describe(one.getKey(), one.getValue()));
     section(lines, "restorable times", catalog.ranges(), one -> period(one.fromMs(), one.toMs()));
     section(
-        lines, "gaps", catalog.gaps(), gap -> period(gap.afterMs(), gap.beforeMs()) + "  " + gap.reason());
+        lines,
+        "gaps",
+        catalog.gaps(),
+        gap -> period(gap.afterMs(), gap.beforeMs()) + "  " + gap.reason());
     section(
         lines,
         "recent flushes",

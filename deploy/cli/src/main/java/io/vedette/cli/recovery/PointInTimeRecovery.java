@@ -53,7 +53,10 @@ public final class PointInTimeRecovery implements AutoCloseable {
    * @param includesLostWrites whether cuts with writes that a failover discarded may be used
    */
   public PointInTimeRecovery(
-      BackupStorage destination, boolean includesLostWrites, Path spoolParent, Consumer<String> log) {
+      BackupStorage destination,
+      boolean includesLostWrites,
+      Path spoolParent,
+      Consumer<String> log) {
     this.destination = destination;
     this.includesLostWrites = includesLostWrites;
     this.log = log;
@@ -61,7 +64,8 @@ public final class PointInTimeRecovery implements AutoCloseable {
       this.spool = Files.createTempDirectory(spoolParent, "vedette-restore-");
     } catch (IOException e) {
       throw new ClusterException(
-          "cannot create a temporary directory in " + spoolParent + "; choose another with --spool", e);
+          "cannot create a temporary directory in " + spoolParent + "; choose another with --spool",
+          e);
     }
     Runtime.getRuntime().addShutdownHook(cleanupHook);
   }
@@ -97,7 +101,8 @@ public final class PointInTimeRecovery implements AutoCloseable {
       long endMs = archive.catalog().endMs();
       if (endMs == 0 && archive.damagedLogs().isEmpty()) {
         throw new BackupException(
-            destination + " contains no archive; --until needs the destination of scheduled backups");
+            destination
+                + " contains no archive; --until needs the destination of scheduled backups");
       }
       if (wantedMs.orElse(0) <= endMs || ageMs < 0 || ageMs > MAX_LAG_MS) {
         return archive;
@@ -115,7 +120,8 @@ public final class PointInTimeRecovery implements AutoCloseable {
   private static Optional<StoredBackup> lastBackup(StoredArchive archive, long timeMs)
       throws IOException {
     return archive.backups().values().stream()
-        .filter(one -> one.manifest().cutTime().filter(at -> at.toEpochMilli() <= timeMs).isPresent())
+        .filter(
+            one -> one.manifest().cutTime().filter(at -> at.toEpochMilli() <= timeMs).isPresent())
         .reduce((_, later) -> later);
   }
 

@@ -61,7 +61,11 @@ final class RecoveryTime {
   private static ZonedDateTime inZone(LocalDateTime time, ZoneId zone) {
     if (zone.getRules().getValidOffsets(time).size() != 1) {
       throw new ClusterException(
-          "--until " + time + " is ambiguous, because the clocks of " + zone + " change then; add an offset such as +01:00");
+          "--until "
+              + time
+              + " is ambiguous, because the clocks of "
+              + zone
+              + " change then; add an offset such as +01:00");
     }
     return time.atZone(zone);
   }

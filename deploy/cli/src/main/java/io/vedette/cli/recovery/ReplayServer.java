@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A temporary server on loopback that loads one shard's snapshot and stream as an append-only
- * file. A server expires no keys while it loads, so the result is exactly the master's data.
+ * A temporary server on loopback that loads one shard's snapshot and stream as an append-only file.
+ * A server expires no keys while it loads, so the result is exactly the master's data.
  */
 final class ReplayServer implements AutoCloseable {
   private static final String AOF_DIRECTORY = "appendonlydir";
@@ -44,8 +44,7 @@ final class ReplayServer implements AutoCloseable {
 
   private final Path directory;
   private final String password = UUID.randomUUID().toString();
-  private final Address address =
-      Address.local(FreePorts.search().block(1));
+  private final Address address = Address.local(FreePorts.search().block(1));
   private ProcessId process = ProcessId.NONE;
   private boolean isClosed;
 
@@ -62,12 +61,16 @@ final class ReplayServer implements AutoCloseable {
     start(log);
     if (!Await.until(LOAD_TIMEOUT, () -> !process.isAlive() || isLoaded()) || !process.isAlive()) {
       throw new BackupException(
-          "the temporary server could not replay " + shard.shard().name() + ": " + Launcher.tailOf(log));
+          "the temporary server could not replay "
+              + shard.shard().name()
+              + ": "
+              + Launcher.tailOf(log));
     }
     BackupWriter.Source source =
         new BackupWriter.Source(shard.shard().name(), shard.shard().slots(), address);
     BackupWriter writer = BackupWriter.inBackground(result);
-    return new StoredBackup(result, writer.writeEach(List.of(source), ClientAccess.password(password)));
+    return new StoredBackup(
+        result, writer.writeEach(List.of(source), ClientAccess.password(password)));
   }
 
   private void writeAof(StoredArchive archive, ShardReplay shard)

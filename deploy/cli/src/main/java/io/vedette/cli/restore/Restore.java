@@ -104,7 +104,8 @@ public final class Restore implements AutoCloseable {
     checkTarget();
     Optional<RestoreMarker> unfinished = readMarker();
     RestorePlan plan = verify(input);
-    RestoreMarker marker = new RestoreMarker(plan.fingerprint(input), input.name());
+    String fingerprint = input.isRebuilt() ? plan.fingerprint(input.name()) : plan.fingerprint();
+    RestoreMarker marker = new RestoreMarker(fingerprint, input.name());
     if (unfinished.isPresent() && !options.has(Flag.REPLACE)) {
       requireSame(unfinished.get(), marker);
     }
@@ -138,14 +139,17 @@ public final class Restore implements AutoCloseable {
   private RestorePlan verify(RestoreInput input) {
     LongAdder read = new LongAdder();
     RestorePlan plan;
-    try (var _ = showProgress(() -> String.format(Locale.ROOT, "verifying: %,d keys", read.sum()))) {
+    try (var _ =
+        showProgress(() -> String.format(Locale.ROOT, "verifying: %,d keys", read.sum()))) {
       plan = new RestorePlan(input.files(), options, read, log);
     }
     if (plan.keys() == 0 && options.pattern().isPresent()) {
       throw new ClusterException(
           "no key in " + input.name() + " matches " + Latin1.quoted(options.pattern().get()));
     }
-    report("verified %,d files; restoring %,d keys to %s", input.files().size(), plan.keys(), target.address());
+    report(
+        "verified %,d files; restoring %,d keys to %s",
+        input.files().size(), plan.keys(), target.address());
     return plan;
   }
 

@@ -23,7 +23,11 @@ import java.util.function.Consumer;
  * @param isRebuilt whether the files differ from run to run, so that the name identifies the data
  */
 public record RestoreInput(
-    String name, List<RdbSource> files, List<String> users, Map<String, String> settings, boolean isRebuilt) {
+    String name,
+    List<RdbSource> files,
+    List<String> users,
+    Map<String, String> settings,
+    boolean isRebuilt) {
   private static final String SCHEDULED = "backups";
   private static final String RDB = ".rdb";
 
@@ -69,7 +73,9 @@ public record RestoreInput(
     BackupManifest manifest = backup.manifest();
     String name = backup.storage().toString();
     log.accept(
-        "using the backup in " + name + manifest.cutTime().map(at -> ", taken at " + at).orElse(""));
+        "using the backup in "
+            + name
+            + manifest.cutTime().map(at -> ", taken at " + at).orElse(""));
     if (manifest.cutTime().isEmpty() && manifest.files().size() > 1) {
       log.accept("warning: its files were taken one after another and can split a transaction");
     }

@@ -143,9 +143,13 @@ final class RestorePlan {
   }
 
   /** Returns a text that is equal for two plans if they write the same data. */
-  String fingerprint(RestoreInput input) {
-    String files =
-        input.isRebuilt() ? input.name() : surveys.stream().map(survey -> survey.fingerprint).sorted().collect(Collectors.joining());
+  String fingerprint() {
+    return fingerprint(
+        surveys.stream().map(survey -> survey.fingerprint).sorted().collect(Collectors.joining()));
+  }
+
+  /** Returns the fingerprint for files whose data the given text identifies. */
+  String fingerprint(String files) {
     return UUID.nameUUIDFromBytes(Latin1.bytes(files + " " + options.pattern())).toString();
   }
 

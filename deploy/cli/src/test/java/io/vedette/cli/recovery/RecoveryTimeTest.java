@@ -29,7 +29,8 @@ class RecoveryTimeTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "yesterday", "2026-12-26", "20261226", "2026-02-30T10:00:00Z"})
   void rejectsOtherText(String text) {
-    assertThatThrownBy(() -> RecoveryTime.parse(text, BERLIN)).hasMessageContaining("is not a time");
+    assertThatThrownBy(() -> RecoveryTime.parse(text, BERLIN))
+        .hasMessageContaining("is not a time");
   }
 
   @Test

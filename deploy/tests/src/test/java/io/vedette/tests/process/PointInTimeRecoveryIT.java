@@ -134,7 +134,8 @@ class PointInTimeRecoveryIT {
 
   private String restore(int status, String until) {
     String proxy = cluster.proxy().toString();
-    return run(status, "restore", destination.toString(), "--until", until, "--to", proxy, "--replace");
+    return run(
+        status, "restore", destination.toString(), "--until", until, "--to", proxy, "--replace");
   }
 
   private void transfer() {
@@ -161,31 +162,31 @@ class PointInTimeRecoveryIT {
   }
 
   private SourceCluster source() {
-    return
-        new SourceCluster() {
-          @Override
-          public ClientAccess access() {
-            return cluster.state().inventory().access();
-          }
+    return new SourceCluster() {
+      @Override
+      public ClientAccess access() {
+        return cluster.state().inventory().access();
+      }
 
-          @Override
-          public Map<String, Address> masters() throws IOException {
-            try (RespClient sentinel =
-                RespClient.connect(cluster.sentinels().getFirst(), TIMEOUT_MS, access())) {
-              Map<String, Address> masters = new TreeMap<>();
-              for (Reply master : sentinel.require("SENTINEL", "MASTERS").items()) {
-                Map<String, Reply> fields = master.fields();
-                int port = Integer.parseInt(fields.get("port").text());
-                masters.put(fields.get("name").text(), new Address(fields.get("ip").text(), port));
-              }
-              return masters;
-            }
+      @Override
+      public Map<String, Address> masters() throws IOException {
+        try (RespClient sentinel =
+            RespClient.connect(cluster.sentinels().getFirst(), TIMEOUT_MS, access())) {
+          Map<String, Address> masters = new TreeMap<>();
+          for (Reply master : sentinel.require("SENTINEL", "MASTERS").items()) {
+            Map<String, Reply> fields = master.fields();
+            int port = Integer.parseInt(fields.get("port").text());
+            masters.put(fields.get("name").text(), new Address(fields.get("ip").text(), port));
           }
-        };
+          return masters;
+        }
+      }
+    };
   }
 
   private void startArchiver() {
-    archiver = new Archiver(source(), BackupStorage.at(destination.toString()), System.out::println);
+    archiver =
+        new Archiver(source(), BackupStorage.at(destination.toString()), System.out::println);
     archivers.add(Thread.ofPlatform().start(archiver::run));
   }
 

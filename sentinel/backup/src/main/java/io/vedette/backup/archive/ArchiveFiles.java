@@ -214,7 +214,9 @@ final class ArchiveFiles {
   /** Opens a backup; empty if it is incomplete or its manifest is damaged. */
   Optional<StoredBackup> backup(String path) throws IOException {
     try {
-      return path.endsWith("/") ? Optional.of(StoredBackup.open(directory(path))) : Optional.empty();
+      return path.endsWith("/")
+          ? Optional.of(StoredBackup.open(directory(path)))
+          : Optional.empty();
     } catch (BackupException _) {
       return Optional.empty();
     }
@@ -226,7 +228,10 @@ final class ArchiveFiles {
         .map(
             file ->
                 new BaseSnapshot(
-                    path, file.name(), timeOf(path), new StreamPosition(file.replicationId(), file.streamOffset())))
+                    path,
+                    file.name(),
+                    timeOf(path),
+                    new StreamPosition(file.replicationId(), file.streamOffset())))
         .toList();
   }
 

@@ -103,7 +103,8 @@ public final class Archiver {
     CutRecorder recorder = new CutRecorder(state, last);
     List<Thread> threads =
         List.of(
-            start("archive-cuts", recorder::run), start("archive-bases", new BaseKeeper(state)::run));
+            start("archive-cuts", recorder::run),
+            start("archive-bases", new BaseKeeper(state)::run));
     try (CutClient cuts = new CutClient(cluster)) {
       takeCuts(cuts, state, recorder);
     } finally {

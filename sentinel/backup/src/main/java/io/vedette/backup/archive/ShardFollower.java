@@ -177,7 +177,8 @@ final class ShardFollower implements Runnable {
         switch (reply) {
           case PsyncReply.Continue partial -> partial.replicationId();
           case PsyncReply.FullResync full -> full.replicationId();
-          default -> throw new IOException(wanted.master + ": " + ReplicaConnection.reasonOf(reply));
+          default ->
+              throw new IOException(wanted.master + ": " + ReplicaConnection.reasonOf(reply));
         };
     if (!history.equals(served)) {
       throw new IOException(wanted.master + " is no longer the master");

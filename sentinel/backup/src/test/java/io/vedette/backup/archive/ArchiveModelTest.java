@@ -115,7 +115,14 @@ class ArchiveModelTest {
       byte[] rdb = (isImporting ? "incomplete" : shard.data).getBytes(StandardCharsets.US_ASCII);
       BackupFile file =
           new BackupFile(
-              "s.rdb", name, "-", rdb.length, Sha256.of(rdb), shard.history, shard.data.length(), isImporting);
+              "s.rdb",
+              name,
+              "-",
+              rdb.length,
+              Sha256.of(rdb),
+              shard.history,
+              shard.data.length(),
+              isImporting);
       storage.write(path + file.name(), rdb);
       storage.write(
           path + BackupManifest.NAME,
@@ -246,7 +253,9 @@ class ArchiveModelTest {
       Model model = new Model(seed);
       StoredArchive archive = new StoredArchive(model.storage, true);
       for (Map.Entry<Long, ModelCut> cut : model.cuts.entrySet()) {
-        assertThat(restore(archive, cut.getKey())).as("seed %d", seed).isEqualTo(cut.getValue().data);
+        assertThat(restore(archive, cut.getKey()))
+            .as("seed %d", seed)
+            .isEqualTo(cut.getValue().data);
       }
     }
   }
@@ -290,8 +299,12 @@ class ArchiveModelTest {
   void aMissingSegmentOrLogNeverChangesWhatATimeRestores() throws Exception {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       Model model = new Model(seed);
-      model.storage.files.keySet()
-          .removeIf(path -> path.matches("archive/(streams|cuts)/.*") && model.random.nextInt(10) == 0);
+      model
+          .storage
+          .files
+          .keySet()
+          .removeIf(
+              path -> path.matches("archive/(streams|cuts)/.*") && model.random.nextInt(10) == 0);
       requireNoWrongRestore(model, Long.MAX_VALUE, seed);
     }
   }
@@ -304,7 +317,9 @@ class ArchiveModelTest {
         .forEach(
             (timeMs, data) -> {
               if (data != null || timeMs >= intactFromMs) {
-                assertThat(data).as("seed %d, time %d", seed, timeMs).isEqualTo(expected.get(timeMs));
+                assertThat(data)
+                    .as("seed %d, time %d", seed, timeMs)
+                    .isEqualTo(expected.get(timeMs));
               }
             });
   }

@@ -72,7 +72,10 @@ public final class ArchiveRetention {
     offsets.forEach(
         (history, range) -> {
           long from = oldestBaseOffset(history, range);
-          timelines.family(history).keySet().forEach(member -> needed.merge(member, from, Math::min));
+          timelines
+              .family(history)
+              .keySet()
+              .forEach(member -> needed.merge(member, from, Math::min));
         });
     return needed;
   }
@@ -84,7 +87,8 @@ public final class ArchiveRetention {
   private long oldestBaseOffset(String history, LongSummaryStatistics range) {
     Long floor = timelines.basesOf(history, bases).floorKey(range.getMin());
     return bases.stream()
-        .filter(base -> base.startMs() == keepFromMs && timelines.contains(history, base.position()))
+        .filter(
+            base -> base.startMs() == keepFromMs && timelines.contains(history, base.position()))
         .map(base -> base.position().offset())
         .filter(offset -> offset > range.getMin() && offset <= range.getMax())
         .findFirst()

@@ -34,7 +34,13 @@ public final class CutLog {
         shards = cut.shards();
         for (ArchivedShard s : shards) {
           line(
-              text, "shard", s.name(), s.history(), s.slots(), s.hidesOtherSlots(), s.streamStart());
+              text,
+              "shard",
+              s.name(),
+              s.history(),
+              s.slots(),
+              s.hidesOtherSlots(),
+              s.streamStart());
         }
       }
       for (ArchivedFlush flush : cut.flushes()) {
@@ -85,7 +91,8 @@ public final class CutLog {
         }
         case "gap" -> gap = line.substring("gap ".length());
         case "cut" -> {
-          cuts.add(cut(words, newShards.isEmpty() ? cuts.getLast().shards() : newShards, flushes, gap));
+          cuts.add(
+              cut(words, newShards.isEmpty() ? cuts.getLast().shards() : newShards, flushes, gap));
           newShards.clear();
           flushes.clear();
           gap = "";

@@ -128,14 +128,16 @@ public final class RecoveryCatalog {
 
   private Optional<Obstacle> obstacleOf(ArchivedCut cut) {
     if (!includesDiscarded && timelines.hasDiscardedWrites(cut)) {
-      return Optional.of(new Obstacle("a failover or restart discarded writes of this time", false));
+      return Optional.of(
+          new Obstacle("a failover or restart discarded writes of this time", false));
     }
     Obstacle obstacle = null;
     for (int i = 0; i < cut.shards().size(); i++) {
       ArchivedShard shard = cut.shards().get(i);
       long offset = cut.offsets().get(i);
       ArchivedStream stream = streamOf(shard);
-      Optional<Long> reach = stream.baseFor(offset).map(b -> stream.reachFrom(b.position().offset()));
+      Optional<Long> reach =
+          stream.baseFor(offset).map(b -> stream.reachFrom(b.position().offset()));
       if (reach.isEmpty()) {
         // A new shard's first snapshot starts just after its first cut.
         boolean isLoss = stream.baseFor(Long.MAX_VALUE).isEmpty();

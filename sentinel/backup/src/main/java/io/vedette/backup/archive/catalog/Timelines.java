@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Relates replication histories through their branches, like PostgreSQL's timelines. Histories
- * that are connected by branches form a family, within which offsets are comparable. Immutable and
+ * Relates replication histories through their branches, like PostgreSQL's timelines. Histories that
+ * are connected by branches form a family, within which offsets are comparable. Immutable and
  * thread-safe.
  */
 public final class Timelines {

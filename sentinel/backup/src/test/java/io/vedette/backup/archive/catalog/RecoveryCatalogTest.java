@@ -33,7 +33,9 @@ class RecoveryCatalogTest {
     return new RecoveryCatalog(
         CutLog.decode(CutLog.encode(cuts)).orElseThrow(),
         new Timelines(branches),
-        Stream.of("a", "b").map(id -> new BaseSnapshot("", id, 0, new StreamPosition(id, 0))).toList(),
+        Stream.of("a", "b")
+            .map(id -> new BaseSnapshot("", id, 0, new StreamPosition(id, 0)))
+            .toList(),
         Stream.of("a", "b").map(id -> new StreamSegment(id, id, 0, storedBytes, 0)).toList(),
         false);
   }
