@@ -70,6 +70,13 @@ public final class Restore implements AutoCloseable {
     return readMarker().map(RestoreMarker::input);
   }
 
+  /** Refuses a target that has data, unless it may be replaced. {@link #run} checks this too. */
+  public void checkTarget() {
+    if (readMarker().isEmpty() && !options.has(Flag.REPLACE)) {
+      new ExistingData(client, options.pattern()).requireNone();
+    }
+  }
+
   private Optional<RestoreMarker> readMarker() {
     RestoreChecks.requireWholeDatabase(client);
     return RestoreMarker.read(client);
@@ -94,12 +101,11 @@ public final class Restore implements AutoCloseable {
   private void restore(RestoreInput input) {
     long startNs = System.nanoTime();
     ExistingData existing = new ExistingData(client, options.pattern());
+    checkTarget();
     Optional<RestoreMarker> unfinished = readMarker();
-    if (unfinished.isEmpty() && !options.has(Flag.REPLACE)) {
-      existing.requireNone();
-    }
     RestorePlan plan = verify(input);
-    RestoreMarker marker = new RestoreMarker(plan.fingerprint(), input.name());
+    String fingerprint = input.isRebuilt() ? plan.fingerprint(input.name()) : plan.fingerprint();
+    RestoreMarker marker = new RestoreMarker(fingerprint, input.name());
     if (unfinished.isPresent() && !options.has(Flag.REPLACE)) {
       requireSame(unfinished.get(), marker);
     }
@@ -133,14 +139,17 @@ public final class Restore implements AutoCloseable {
   private RestorePlan verify(RestoreInput input) {
     LongAdder read = new LongAdder();
     RestorePlan plan;
-    try (var _ = showProgress(() -> String.format(Locale.ROOT, "verifying: %,d keys", read.sum()))) {
+    try (var _ =
+        showProgress(() -> String.format(Locale.ROOT, "verifying: %,d keys", read.sum()))) {
       plan = new RestorePlan(input.files(), options, read, log);
     }
     if (plan.keys() == 0 && options.pattern().isPresent()) {
       throw new ClusterException(
           "no key in " + input.name() + " matches " + Latin1.quoted(options.pattern().get()));
     }
-    report("verified %,d files; restoring %,d keys to %s", input.files().size(), plan.keys(), target.address());
+    report(
+        "verified %,d files; restoring %,d keys to %s",
+        input.files().size(), plan.keys(), target.address());
     return plan;
   }
 
