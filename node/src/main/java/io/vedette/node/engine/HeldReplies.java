@@ -266,7 +266,7 @@ public final class HeldReplies {
     if (held.isPush) {
       replies.discard(held.reply);
     } else {
-      replies.refuse(held.reply, error);
+      replies.refuse(held.reply, error, held.client.session().numberedCommands() != null);
     }
     goOn(held.client);
   }

@@ -184,6 +184,7 @@ final class ForwardedTransaction {
     coordinator = shard;
     PendingCommand part = part(Kind.TRANSACTION);
     part.waitId = core.nextWaitId();
+    part.carried = parsed;
     byte[] payload =
         new TransactionRequest(
                 commands.requests(),

@@ -1,12 +1,13 @@
 package io.vedette.node.proxy.upstream;
 
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
-import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.store.reply.NumberedCommands;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -22,6 +23,11 @@ final class InDoubtCommands {
    * confirm-timeout-ms}, after which a master that is cut off has lost its lease.
    */
   static final long RETRY_MS = 1500;
+
+  private static final long MAX_RETRY_DELAY_MS = 50;
+
+  /** The delay before the next attempt is this fraction of the time waited so far. */
+  private static final int WAITED_DIVISOR = 8;
 
   private static final long NEVER = Long.MAX_VALUE;
   private static final byte[] TRY_AGAIN = ReplyBytes.ascii("-" + ProxyCommands.AGAIN);
@@ -52,6 +58,10 @@ final class InDoubtCommands {
   private boolean isResumeSkipped;
   private long failingSinceMs = NEVER;
   private long askedAtMs;
+
+  /** Whether the last request let the master wait for the participants of a transaction. */
+  private boolean awaitsParticipants;
+
   private long askAgainAtMs = Long.MIN_VALUE;
 
   InDoubtCommands(UpstreamContext core, UpstreamConnection upstream, WriteNumbering numbering) {
@@ -92,18 +102,28 @@ final class InDoubtCommands {
     return core.nowMs() >= askAgainAtMs;
   }
 
-  byte[] resumeRequest() {
+  byte[] resumeRequest(PendingQueue queue) {
     if (sequenceId == 0) {
       long high = 1L + core.randomBelow(Integer.MAX_VALUE);
       sequenceId = high << Integer.SIZE | core.randomBelow(Integer.MAX_VALUE);
     }
     askedAtMs = core.nowMs();
-    return CommandText.of(
-        ProxyCommands.VEDETTE,
-        ProxyCommands.RESUME,
-        Long.toString(sequenceId),
-        Long.toString(++lastGeneration),
-        Long.toString(generation));
+    awaitsParticipants = askedAtMs - failingSinceMs < RETRY_MS && hasTransactionInDoubt(queue);
+    RespArrayBuilder words = new RespArrayBuilder().add(ProxyCommands.VEDETTE);
+    words.add(ProxyCommands.RESUME).add(sequenceId).add(++lastGeneration).add(generation);
+    if (!awaitsParticipants) {
+      words.add(NumberedCommands.NOWAIT);
+    }
+    return words.toBytes();
+  }
+
+  private static boolean hasTransactionInDoubt(PendingQueue queue) {
+    for (int i = 0; i < queue.size(); i++) {
+      if (queue.get(i).kind == Kind.TRANSACTION && queue.get(i).number != 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -143,11 +163,11 @@ final class InDoubtCommands {
       return answers;
     }
     failingSinceMs = Math.min(failingSinceMs, askedAtMs);
-    boolean isTransient =
-        UpstreamErrors.isUnconfirmed(bytes, from, to)
-            || ReplyBytes.startsWith(TRY_AGAIN, bytes, from, to);
-    if (isTransient && core.nowMs() - failingSinceMs < RETRY_MS) {
-      askAgainAtMs = core.nowMs() + 1;
+    long waitedMs = core.nowMs() - failingSinceMs;
+    // After the deadline, one request with NOWAIT still resolves the other commands.
+    boolean hasLastAttempt = awaitsParticipants && ReplyBytes.startsWith(TRY_AGAIN, bytes, from, to);
+    if (hasLastAttempt || waitedMs < RETRY_MS && isTransient(bytes, from, to)) {
+      askAgainAtMs = core.nowMs() + Math.clamp(waitedMs / WAITED_DIVISOR, 1, MAX_RETRY_DELAY_MS);
       return () -> {};
     }
     failingSinceMs = NEVER;
@@ -155,6 +175,13 @@ final class InDoubtCommands {
     // The waiting commands go without numbers, so that they get the master's own errors.
     isResumeSkipped = queue.size() > 0;
     return answers;
+  }
+
+  /** With nothing in doubt, clients get {@code -NOREPLICAS} and {@code -BUSY} without delay. */
+  private boolean isTransient(byte[] bytes, int from, int to) {
+    return UpstreamErrors.isUnconfirmed(bytes, from, to)
+        || ReplyBytes.startsWith(TRY_AGAIN, bytes, from, to)
+        || hasAny && (UpstreamErrors.isNoReplicas(bytes, from, to) || UpstreamErrors.isBusy(bytes, from, to));
   }
 
   /** Removes the writes in doubt from the queue and returns the action that fails them. */
@@ -175,10 +202,11 @@ final class InDoubtCommands {
 
   private Runnable resolve(PendingQueue queue, Outcomes outcomes) {
     hasAny = false;
+    Map<UnconfirmedWrites, Long> lastUnknown = lastUnknownWrites(queue, outcomes);
     List<Runnable> answers = new ArrayList<>();
     for (int left = queue.size(); left > 0; left--) {
       PendingCommand pending = queue.removeFirst();
-      Runnable answer = pending.number == 0 ? null : resolve(pending, outcomes);
+      Runnable answer = pending.number == 0 ? null : resolve(pending, outcomes, lastUnknown);
       if (answer == null) {
         queue.addLast(pending);
       } else {
@@ -194,22 +222,47 @@ final class InDoubtCommands {
     };
   }
 
+  /** Returns, by client, the number of the last write that may be visible without a record. */
+  private Map<UnconfirmedWrites, Long> lastUnknownWrites(PendingQueue queue, Outcomes outcomes) {
+    Map<UnconfirmedWrites, Long> last = new IdentityHashMap<>();
+    for (int i = 0; i < queue.size(); i++) {
+      PendingCommand pending = queue.get(i);
+      if (pending.number != 0
+          && pending.isWrite()
+          && !outcomes.replies().containsKey(pending.number)
+          && (!outcomes.isComplete() || mayHaveMigrated(pending))) {
+        last.merge(pending.client.written(), pending.number, Math::max);
+      }
+    }
+    return last;
+  }
+
   /** Returns the action that answers a command, or null if the command must be resent. */
-  private Runnable resolve(PendingCommand pending, Outcomes outcomes) {
-    byte[] reply = outcomes.replies().get(pending.number);
-    boolean mayBeEvicted = pending.number <= outcomes.evictedNumber();
+  private Runnable resolve(PendingCommand pending, Outcomes outcomes, Map<UnconfirmedWrites, Long> lastUnknown) {
+    long number = pending.number;
     pending.number = 0;
+    byte[] reply = outcomes.replies().get(number);
     if (reply != null && reply.length > 0) {
       return () -> answer(pending, reply);
     }
-    if (reply != null || mayBeEvicted || pending.isWrite() && !outcomes.isComplete()) {
+    // Subscribers get a message before it is replicated, so a missing record proves nothing.
+    if (reply != null
+        || number <= outcomes.evictedNumber()
+        || pending.isWrite() && (!outcomes.isComplete() || pending.publishes())) {
       return () -> failUnknown(pending);
     }
+    String shard = upstream.shard().name();
     if (pending.isWrite() && mayHaveMigrated(pending)) {
-      return () -> fail(pending, UpstreamErrors.unknownAfterMigration(upstream.shard().name()));
+      return () -> fail(pending, UpstreamErrors.unknownAfterMigration(shard));
     }
-    if (pending.kind == Kind.WATCHED_EXEC || pending.client.hasAbandoned(pending)) {
+    if (!pending.isWrite() && number < lastUnknown.getOrDefault(pending.client.written(), 0L)) {
+      return () -> fail(pending, UpstreamErrors.readBeforeUnknownWrite(shard, outcomes.isComplete()));
+    }
+    if (pending.kind == Kind.WATCHED_EXEC) {
       return () -> answer(pending, core.nullArray(upstream.protocol()));
+    }
+    if (pending.client.hasAbandoned(pending)) {
+      return () -> fail(pending, UpstreamErrors.ABANDONED);
     }
     pending.clearedIn = pending.isWrite() ? generation : 0;
     return null;

@@ -13,10 +13,6 @@ import java.util.function.Consumer;
  * connection serves other clients.
  */
 final class LockedCommand {
-  private static final String ABANDONED =
-      "UNBLOCKED The client disconnected while the keys were locked: the command was not"
-          + " executed.";
-
   private final UpstreamContext core;
   private final UpstreamConnection upstream;
   private final PendingCommand refused;
@@ -82,7 +78,7 @@ final class LockedCommand {
     behind.removeAll(abandoned);
     for (PendingCommand pop : abandoned) {
       upstream.release(pop);
-      core.fail(pop, ABANDONED);
+      core.fail(pop, UpstreamErrors.ABANDONED);
     }
     resend.accept(behind);
     if (isReserved) {

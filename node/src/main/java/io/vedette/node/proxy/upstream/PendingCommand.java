@@ -1,6 +1,9 @@
 package io.vedette.node.proxy.upstream;
 
 import io.vedette.offheap.PagedBytes;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import java.util.Arrays;
 import java.util.List;
@@ -122,6 +125,9 @@ public final class PendingCommand {
   /** The generation in which a master reported that this write was not executed; 0 for none. */
   long clearedIn;
 
+  /** The client's commands in a cross-shard transaction, whose request encodes them; else null. */
+  public CommandBatch carried;
+
   /** When the command was accepted. */
   long sinceMs;
 
@@ -193,6 +199,19 @@ public final class PendingCommand {
         || kind == Kind.WATCHED_EXEC
         || kind == Kind.BLOCKING
         || kind == Kind.TRANSACTION;
+  }
+
+  /** Whether the request contains a PUBLISH or SPUBLISH. Parses it, so it is for rare paths. */
+  boolean publishes() {
+    CommandBatch batch = carried == null ? commands() : carried;
+    for (int i = 0; i < batch.size(); i++) {
+      byte[] name = batch.copy(i, 0, Integer.MAX_VALUE);
+      CommandSpec spec = CommandTable.standard().find(name, 0, name.length);
+      if (spec != null && spec.has(CommandFlag.PUBLISHES)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether this is a request from the proxy itself, whose reply no client awaits. */
@@ -271,6 +290,7 @@ public final class PendingCommand {
       pending.number = 0;
       pending.writesBefore = 0;
       pending.clearedIn = 0;
+      pending.carried = null;
       pending.lacked = null;
       pending.lockedKeys = null;
       pending.behind = null;

@@ -270,7 +270,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
         sendResumeIfDue();
       } else if ((hasUrgentRequest || UpstreamBatching.maySend(sentCount, unsentCount()))
           && !numbering.awaitsRead(queue, sentCount)) {
-        sendAll();
+        sendBatch();
       }
     }
     if (queue.size() > sentCount) {
@@ -278,26 +278,30 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     }
   }
 
-  private void sendAll() {
+  private void sendBatch() {
     if (inDoubt.failIfVerdictLost(queue, sentCount)) {
       core.markDirty(this);
       return;
     }
-    byte[] numbers = numbering.assign(queue, sentCount, db);
+    int end = numbering.batchEnd(queue, sentCount);
+    if (end == sentCount) {
+      return;
+    }
+    byte[] numbers = numbering.assign(queue, sentCount, end, db);
     if (numbers != null) {
       socket.write(numbers, 0, numbers.length);
     }
-    db = UpstreamWriter.write(queue, sentCount, db, socket, shard);
+    db = UpstreamWriter.write(queue, sentCount, end, db, socket, shard);
     queue.get(sentCount).skip += numbers == null ? 0 : 1;
-    sentCount = queue.size();
-    hasUrgentRequest = false;
+    sentCount = end;
+    hasUrgentRequest &= end < queue.size();
     socket.flush();
     bufferQuota.clear();
   }
 
   private void sendResumeIfDue() {
     if (sentCount == 0 && inDoubt.isResumeDue()) {
-      byte[] request = inDoubt.resumeRequest();
+      byte[] request = inDoubt.resumeRequest(queue);
       PendingCommand resume = core.pool().take(null, Kind.RESUME);
       resendBuffer.store(resume, request, 0, request.length);
       queue.addFirst(resume);
@@ -412,13 +416,14 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     if (sentCount == 0) {
       return false;
     }
+    boolean isUnconfirmed = numbering.takeUnconfirmedMark();
     PendingCommand pending = queue.get(0);
     if (pending.skip > 0) {
       pending.skip--;
       pending.refused |= type == '-' && UpstreamErrors.isRefusal(bytes, from, to);
       return true;
     }
-    if (type == '-' && isWorthResolving(pending, bytes, from, to)) {
+    if (isUnconfirmed && isWorthResolving(pending)) {
       abandonSocket();
       return true;
     }
@@ -442,11 +447,10 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     return true;
   }
 
-  /** Whether a reply is {@code -UNKNOWN} although this or the next master may know the outcome. */
-  private boolean isWorthResolving(PendingCommand pending, byte[] bytes, int from, int to) {
+  /** Whether this or the next master may know the outcome of an unconfirmed command. */
+  private boolean isWorthResolving(PendingCommand pending) {
     return numbering.isResumed()
         && (pending.number != 0 || !pending.isWrite())
-        && UpstreamErrors.isUnconfirmed(bytes, from, to)
         && core.nowMs() - pending.sinceMs < core.bufferLimit().timeoutMs();
   }
 

@@ -10,12 +10,15 @@ import java.util.List;
  * about a shard.
  */
 final class UpstreamErrors {
+  static final String ABANDONED = "UNBLOCKED The client disconnected: the command was not executed.";
+
   private static final byte[][] REFUSALS = {
     word("READONLY"), word("LOADING"), word("MASTERDOWN"), word(ProxyCommands.STALE_PROXY)
   };
   private static final byte[] ELSEWHERE = word("-" + ProxyCommands.ELSEWHERE + " ");
   private static final byte[] LOCKED = word("-" + ProxyCommands.LOCKED);
   private static final byte[] BUSY = word("-BUSY ");
+  private static final byte[] NO_REPLICAS = word("-NOREPLICAS ");
   private static final byte[] UNBLOCKED = word("-UNBLOCKED");
 
   /**
@@ -67,7 +70,15 @@ final class UpstreamErrors {
     return ReplyBytes.startsWith(BUSY, bytes, from, to);
   }
 
-  /** Whether the master has executed a command but cannot confirm that its writes will survive. */
+  /** Whether the error says that too few replicas are available; nothing was executed. */
+  static boolean isNoReplicas(byte[] bytes, int from, int to) {
+    return ReplyBytes.startsWith(NO_REPLICAS, bytes, from, to);
+  }
+
+  /**
+   * Whether the master has executed a command but cannot confirm that its writes will survive. A
+   * script can return the same text, so this applies only to replies of internal commands.
+   */
   static boolean isUnconfirmed(byte[] bytes, int from, int to) {
     return ReplyBytes.startsWith(UNCONFIRMED, bytes, from, to);
   }
@@ -91,6 +102,13 @@ final class UpstreamErrors {
     return "UNKNOWN The master of "
         + shard
         + " failed during a slot migration: this write may or may not have been executed.";
+  }
+
+  static String readBeforeUnknownWrite(String shard, boolean isMigrating) {
+    return "UNKNOWN The master of "
+        + shard
+        + (isMigrating ? " failed during a slot migration" : " failed")
+        + ": this read was not repeated, because it might see a later write of its pipeline.";
   }
 
   static String lostWhileWaiting(String shard) {

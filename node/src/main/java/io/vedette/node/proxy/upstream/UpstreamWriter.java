@@ -5,19 +5,18 @@ final class UpstreamWriter {
   private UpstreamWriter() {}
 
   /**
-   * Writes the commands from an index on, in as few pieces as they lie in, each behind a SELECT
-   * where its database is another.
+   * Writes the commands from {@code sent} up to {@code end}, merging those that are adjacent in
+   * memory. A SELECT precedes each command that needs another database.
    *
    * @param db the database that the connection has selected
-   * @return the one that it has then
+   * @return the database that it has selected afterwards
    */
-  static int write(PendingQueue queue, int sent, int db, UpstreamSocket socket, ShardState shard) {
+  static int write(PendingQueue queue, int sent, int end, int db, UpstreamSocket socket, ShardState shard) {
     int selected = db;
     ResendBuffer.Chunk chunk = null;
     int from = 0;
     int to = 0;
-    int size = queue.size();
-    for (int i = sent; i < size; i++) {
+    for (int i = sent; i < end; i++) {
       PendingCommand pending = queue.get(i);
       pending.skip = pending.blockReplies;
       boolean selects = pending.db != selected;

@@ -3,6 +3,7 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.store.reply.NumberedCommands;
 
 /**
  * Numbers the commands of an upstream connection whose replies the master must record: writes, and
@@ -18,8 +19,13 @@ final class WriteNumbering {
 
   private static final byte[] ENABLED_PUSH = push(1);
   private static final byte[] DISABLED_PUSH = push(0);
+  private static final byte[] UNCONFIRMED_PUSH =
+      ReplyBytes.ascii(">1\r\n$" + NumberedCommands.UNCONFIRMED_PUSH.length() + "\r\n" + NumberedCommands.UNCONFIRMED_PUSH + "\r\n");
 
   private boolean isEnabled;
+
+  /** Whether the master has announced that its next reply replaces an unconfirmed one. */
+  private boolean isNextReplyUnconfirmed;
 
   /** Whether the master has accepted a generation for the current socket. */
   private boolean isResumed;
@@ -32,14 +38,25 @@ final class WriteNumbering {
     return ReplyBytes.ascii(">2\r\n$" + name.length() + "\r\n" + name + "\r\n:" + flag + "\r\n");
   }
 
-  /** Takes the master's {@code exactly-once} setting; returns false for any other push frame. */
+  /** Handles the push frames of exactly-once writes; returns false for any other push frame. */
   boolean onPush(byte[] bytes, int from, int to) {
+    if (ReplyBytes.startsWith(UNCONFIRMED_PUSH, bytes, from, to)) {
+      isNextReplyUnconfirmed = true;
+      return true;
+    }
     boolean enables = ReplyBytes.startsWith(ENABLED_PUSH, bytes, from, to);
     if (!enables && !ReplyBytes.startsWith(DISABLED_PUSH, bytes, from, to)) {
       return false;
     }
     isEnabled = enables;
     return true;
+  }
+
+  /** Called for each reply; returns whether the master has marked it as unconfirmed. */
+  boolean takeUnconfirmedMark() {
+    boolean isMarked = isNextReplyUnconfirmed;
+    isNextReplyUnconfirmed = false;
+    return isMarked;
   }
 
   /** The master repeats the setting in each handshake if it is on. */
@@ -55,6 +72,7 @@ final class WriteNumbering {
 
   void onSocketLost() {
     isResumed = false;
+    isNextReplyUnconfirmed = false;
   }
 
   boolean isEnabled() {
@@ -98,22 +116,51 @@ final class WriteNumbering {
   }
 
   /**
-   * Numbers the unsent commands.
+   * Returns the index at which the next batch ends. A write without a number waits for the replies
+   * to its client's earlier commands: it leaves no record, so they could be repeated after it.
+   */
+  int batchEnd(PendingQueue queue, int sent) {
+    if (isActive()) {
+      for (int i = sent; i < queue.size(); i++) {
+        if (isOversizedWrite(queue.get(i)) && followsOwnClient(queue, i)) {
+          return i;
+        }
+      }
+    }
+    return queue.size();
+  }
+
+  private static boolean isOversizedWrite(PendingCommand pending) {
+    return pending.longBytes > MAX_VALUE_BYTES && pending.isWrite();
+  }
+
+  private static boolean followsOwnClient(PendingQueue queue, int index) {
+    UnconfirmedWrites client = queue.get(index).client.written();
+    for (int i = 0; i < index; i++) {
+      if (!queue.get(i).isOwn() && queue.get(i).client.written() == client) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Numbers the commands from {@code sent} up to {@code end}.
    *
    * @param db the database that the socket has selected
    * @return the command that must precede them; null if none has a number
    */
-  byte[] assign(PendingQueue queue, int sent, int db) {
+  byte[] assign(PendingQueue queue, int sent, int end, int db) {
     if (!isActive()) {
       return null;
     }
     long first = lastNumber + 1;
     StringBuilder mask = new StringBuilder();
     int selected = db;
-    for (int i = sent; i < queue.size(); i++) {
+    for (int i = sent; i < end; i++) {
       PendingCommand pending = queue.get(i);
       boolean isNumbered =
-          pending.isWrite() ? pending.longBytes <= MAX_VALUE_BYTES : isReadBeforeWrite(pending);
+          pending.isWrite() ? !isOversizedWrite(pending) : isReadBeforeWrite(pending);
       pending.number = isNumbered ? ++lastNumber : 0;
       mask.repeat('0', pending.blockReplies + (pending.db == selected ? 0 : 1));
       mask.append(isNumbered ? '1' : '0');

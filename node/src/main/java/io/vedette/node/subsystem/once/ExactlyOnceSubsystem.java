@@ -70,10 +70,11 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     this.internal = internal;
     copy.commands().register("vedette|resume", this::resume);
     copy.commands().register("vedette|number", this::number);
-    copy.clients().onLeave(this::onClosed);
+    copy.clients().onLeave(this::release);
   }
 
   private void resume(Execution x) {
+    x.requireUnlimitedUser();
     ProxySocket proxy = x.session().proxy();
     if (proxy == null) {
       throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
@@ -81,6 +82,10 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     long id = x.integer(2);
     long generation = x.integer(3);
     long previous = x.integer(4);
+    boolean mayWait = x.argumentCount() == 5;
+    if (!mayWait && (x.argumentCount() > 6 || !x.text(5).equalsIgnoreCase(NumberedCommands.NOWAIT))) {
+      throw new CommandError("ERR syntax error");
+    }
     WriteSequence known = table.get(id);
     if (known != null && known.generation() >= generation) {
       throw new CommandError("ERR a later connection has resumed this write sequence");
@@ -90,9 +95,10 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     }
     Use use = uses.computeIfAbsent(id, _ -> new Use());
     fence(use, x.session());
-    if (known != null && known.unsent().stream().anyMatch(this::awaitsParticipants)) {
+    if (mayWait && known != null && known.unsent().stream().anyMatch(this::awaitsParticipants)) {
       throw new CommandError(ProxyCommands.AGAIN + " a cross-shard transaction is committing");
     }
+    release(x.session());
     use.commands = new NumberedCommands(id);
     use.connection = x.session();
     use.idleMs = 0;
@@ -131,6 +137,10 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     }
   }
 
+  /**
+   * Relies on the permission check of {@link #resume}. The proxy does not read this reply, so
+   * refusing a user who has lost permissions since then would leave numbered writes unrecorded.
+   */
   private void number(Execution x) {
     NumberedCommands commands = x.session().numberedCommands();
     if (commands == null) {
@@ -141,7 +151,8 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     x.reply().ok();
   }
 
-  private void onClosed(Session session) {
+  /** Lets the sequence that a connection has resumed expire. */
+  private void release(Session session) {
     NumberedCommands commands = session.numberedCommands();
     Use use = commands == null ? null : uses.get(commands.sequenceId());
     if (use != null && use.connection == session) {

@@ -51,7 +51,7 @@ final class LegacyProxyCommands {
    * before this shard has made the decision durable.
    */
   private void commit(Execution x) {
-    TransactionContext.requireUnlimitedUser(x);
+    x.requireUnlimitedUser();
     String id = x.text(ID);
     List<KeyValue> values = new ArrayList<>();
     for (int i = FIRST_VALUE; i + WORDS_PER_VALUE <= x.argumentCount(); i += WORDS_PER_VALUE) {
@@ -69,7 +69,7 @@ final class LegacyProxyCommands {
   }
 
   private void outcome(Execution x) {
-    TransactionContext.requireUnlimitedUser(x);
+    x.requireUnlimitedUser();
     RespArrayBuilder words = new RespArrayBuilder();
     if (x.keyspace().commitRecords().get(x.text(ID)) instanceof CommitRecord.Legacy record) {
       record.values().forEach(value -> value.addTo(words));

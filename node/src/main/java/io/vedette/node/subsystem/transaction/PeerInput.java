@@ -49,7 +49,7 @@ final class PeerInput {
   }
 
   void handle(Execution x) {
-    TransactionContext.requireUnlimitedUser(x);
+    x.requireUnlimitedUser();
     if (!context.isMaster()) {
       throw new CommandError("ERR this copy of " + context.shard() + " is not its master");
     }

@@ -56,7 +56,7 @@ final class RunningTransactions {
   /** Handles {@code VEDETTE TRANSACT}. */
   void accept(Execution x) {
     ProxyResults.requireProxy(x);
-    TransactionContext.requireUnlimitedUser(x);
+    x.requireUnlimitedUser();
     Session proxy = x.session();
     long waitId = x.integer(WAIT_ID);
     TransactionRequest request = decode(x);

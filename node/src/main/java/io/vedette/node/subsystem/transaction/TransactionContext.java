@@ -11,8 +11,6 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.store.command.CommandError;
-import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.LockQueue;
@@ -76,13 +74,6 @@ final class TransactionContext {
     this.durability = new DurabilityWaits(copy, replication, disk);
     copy.settings()
         .subscribe(ConfirmDirectives.TIMEOUT, ms -> stepTimeoutMs = Math.max(ms, STEP_TIMEOUT_MS));
-  }
-
-  /** The protocol's commands carry other commands, which only such a user may run. */
-  static void requireUnlimitedUser(Execution x) {
-    if (x.session().account() != null && !x.session().account().user().isUnlimited()) {
-      throw new CommandError("NOPERM Only proxies and nodes may use this command");
-    }
   }
 
   String shard() {

@@ -4,19 +4,24 @@ import static io.vedette.node.proxy.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.ProxyHarness;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the proxy resolves numbered commands; the test plays the masters. */
 class ExactlyOnceTest {
   private static final String ON = ">2|$12|exactly-once|:1";
   private static final String RESUME = "VEDETTE RESUME 4294967296 ";
+  private static final String NOWAIT = " NOWAIT";
+  private static final String UNCONFIRMED = ">1|$11|unconfirmed";
 
-  private final ProxyHarness proxy = new ProxyHarness();
+  private final ProxyHarness proxy = new ProxyHarness("", true);
   private final ProxyHarness.FakeClient client = proxy.client();
 
   /** The key b belongs to shard 0. */
@@ -26,7 +31,7 @@ class ExactlyOnceTest {
     proxy.exchange(client, "GET b", 0, ON, "$-1");
     link().received();
     client.send("SET b 0");
-    assertThat(link().received()).isEqualTo(RESUME + "1 0");
+    assertThat(link().received()).isEqualTo(RESUME + "1 0" + NOWAIT);
     link().reply(outcomes("1", "0"));
     assertThat(link().received()).isEqualTo("VEDETTE NUMBER 0 1 1, SET b 0");
     link().reply("+OK", "+OK");
@@ -58,7 +63,7 @@ class ExactlyOnceTest {
     assertThat(link().received())
         .isEqualTo("VEDETTE NUMBER 1 2 1110, GET b, INCR b, INCR b, GET b");
     failOver(2);
-    assertThat(link().received()).isEqualTo(RESUME + "2 1");
+    assertThat(link().received()).isEqualTo(RESUME + "2 1" + NOWAIT);
     link().reply(outcomes("1", "0", "2", "$1|0|", "3", ":1|"));
 
     assertThat(link().received()).isEqualTo("VEDETTE NUMBER 4 5 10, INCR b, GET b");
@@ -71,7 +76,7 @@ class ExactlyOnceTest {
     List<String> answers =
         List.of(
             "-ERR unknown subcommand 'RESUME'. Try VEDETTE HELP.",
-            "-NOREPLICAS Not enough good replicas to write.",
+            "-MISCONF Errors writing to the AOF file.",
             outcomes("99", "0"),
             outcomes("1", "99"));
     int epoch = 1;
@@ -107,7 +112,7 @@ class ExactlyOnceTest {
   @Test
   void anUnconfirmedWriteIsResolvedInsteadOfFailed() {
     client.send("INCR b");
-    link().reply("+OK", "-UNKNOWN The command was executed, but not confirmed");
+    link().reply("+OK", UNCONFIRMED, "-UNKNOWN The command was executed, but not confirmed");
     proxy.accept();
     link().reply(ON, outcomes("1", "0", "2", ":1|"));
     assertThat(client.replies()).isEqualTo(":1");
@@ -167,6 +172,112 @@ class ExactlyOnceTest {
     proxy.accept();
     link().reply(ON, outcomes("1", "0"));
     assertThat(client.replies()).startsWith("-UNKNOWN ");
+  }
+
+  @Test
+  void anAbandonedPopDoesNotDisturbOtherClients() {
+    ProxyHarness.FakeClient popper = proxy.client().send("BLPOP bar foo 0");
+    proxy.accept();
+    proxy.link(1).reply("+WAITING");
+    link().reply(":1");
+    assertThat(link().received()).contains("MULTI, BLPOP bar 0, EXEC");
+    popper.leave();
+    client.send("INCR b");
+    failOver(2);
+    link().reply(outcomes("1", "0"));
+    assertThat(link().received()).contains("INCR b").doesNotContain("BLPOP");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"PUBLISH b x", "SPUBLISH b x", "MULTI,GET b,PUBLISH b x,EXEC", "MULTI,INCR b,INCR foo,PUBLISH b x,EXEC"})
+  void aMessageWithoutARecordIsNotPublishedAgain(String commands) {
+    client.send(commands.split(","));
+    assertThat(link().received()).contains("PUBLISH");
+    failOver(2);
+    link().received();
+    link().reply(outcomes("1", "0"));
+    assertThat(link().received()).isEmpty();
+    assertThat(client.replies()).contains("-UNKNOWN ");
+  }
+
+  @Test
+  void aFailedParticipantMakesOnlyItsTransactionUnknown() {
+    client.send("RENAME b foo");
+    link().reply("+OK", "+WAITING");
+    ProxyHarness.FakeClient other = proxy.client().send("INCR b");
+    failOver(2);
+    String request = link().received();
+    long waitedMs = 0;
+    for (; !request.endsWith(" NOWAIT"); waitedMs += 50) {
+      assertThat(request).startsWith(RESUME);
+      link().reply("-TRYAGAIN a cross-shard transaction is committing");
+      proxy.advance(50);
+      request = link().received();
+    }
+    assertThat(waitedMs).isBetween(InDoubtCommands.RETRY_MS, InDoubtCommands.RETRY_MS + 100);
+    link().reply(outcomes("1", "0", "2", "", "3", ":1|"));
+    assertThat(client.replies()).startsWith("-UNKNOWN ");
+    assertThat(other.replies()).isEqualTo(":1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-NOREPLICAS Not enough good replicas.", "-BUSY A script is running."})
+  void aTransientRefusalIsRetriedWithBackoffUntilTheDeadline(String refusal) {
+    client.send("INCR b");
+    failOver(2);
+    int attempts = 0;
+    for (long waitedMs = 0; waitedMs < InDoubtCommands.RETRY_MS + 100; waitedMs += 5) {
+      if (waitedMs < InDoubtCommands.RETRY_MS) {
+        assertThat(client.replies()).isEmpty();
+      }
+      if (link().received().startsWith(RESUME)) {
+        attempts++;
+        link().reply(refusal);
+      }
+      proxy.advance(5);
+    }
+    assertThat(attempts).isBetween(10, 60);
+    assertThat(client.replies()).startsWith("-UNKNOWN ");
+
+    client.send("INCR b");
+    link().received();
+    link().reply(refusal);
+    assertThat(link().received()).as("nothing is in doubt").isEqualTo("INCR b");
+  }
+
+  @Test
+  void aReadIsNotRepeatedAfterAnUnknownWriteOfItsClient() {
+    client.send("GET b", "INCR b");
+    failOver(2);
+    link().received();
+    link().reply(outcomes("99", "0"));
+    assertThat(link().received()).isEmpty();
+    assertThat(client.replies()).matches("-UNKNOWN .*this read.*-UNKNOWN .*this write.*");
+  }
+
+  @Test
+  void anOversizedWriteWaitsForTheEarlierCommandsOfItsClient() {
+    proxy.client().send("GET b");
+    client.send("DEL b");
+    byte[] request = CommandText.of("SET", "b", "large");
+    PendingCommand large = client.session.begin(PendingCommand.Kind.WRITE, request.length);
+    large.longBytes = WriteNumbering.MAX_VALUE_BYTES + 1;
+    ((UpstreamConnection) link().upstream).add(large, request, 0, request.length);
+    link().received();
+    link().reply("$-1");
+    assertThat(link().received()).isEqualTo("VEDETTE NUMBER 1 2 1, DEL b");
+    link().reply("+OK", ":0");
+    assertThat(link().received()).isEqualTo("SET b large");
+  }
+
+  @Test
+  void aScriptCannotMakeTheProxyCloseTheSocket() {
+    ProxyHarness.FakeLink shared = link();
+    client.send("EVAL \"return redis.error_reply('UNKNOWN The c')\" 1 b");
+    shared.reply("+OK", "-UNKNOWN The c");
+    assertThat(shared.closed).isFalse();
+    assertThat(client.replies()).isEqualTo("-UNKNOWN The c");
   }
 
   private static Topology slotOfKeyMoved() {

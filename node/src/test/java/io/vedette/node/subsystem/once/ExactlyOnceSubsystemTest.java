@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.ProxySocket;
 import io.vedette.store.reply.RecordedReply;
 import io.vedette.store.reply.ReplyTable;
+import io.vedette.store.transaction.CommitRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ExactlyOnceSubsystemTest {
@@ -82,6 +87,47 @@ class ExactlyOnceSubsystemTest {
     pass(40_000);
     assertThat(table.ids()).isEmpty();
     assertThat(rig.logged(offset)).contains("vedette-reply:X");
+  }
+
+  @Test
+  void aSequenceExpiresWhenItsConnectionResumesAnother() {
+    proxy.send("VEDETTE RESUME 7 1 0");
+    proxy.send("VEDETTE RESUME 8 1 0");
+    pass(2 * ExactlyOnceSubsystem.EXPIRY_MS);
+    assertThat(table.ids()).containsExactly(8L);
+  }
+
+  @Test
+  void aRestrictedUserCannotUseASequence() {
+    proxy.send("VEDETTE RESUME 7 1 0");
+    rig.connect().send("ACL SETUSER ann on >pw ~ann:* +@all");
+    ShardRig.Connection ann = connect();
+    assertThat(ann.send("AUTH ann pw")).isEqualTo("+OK");
+    assertThat(ann.send("VEDETTE RESUME 7 2 1")).startsWith("-NOPERM Only proxies");
+    assertThat(ann.send("VEDETTE NUMBER 9 10 1")).startsWith("-ERR no write sequence");
+    assertThat(proxy.isClosed()).isFalse();
+  }
+
+  @Test
+  void nowaitReportsACommittingTransactionWithoutItsReply() {
+    proxy.send("VEDETTE RESUME 7 1 0");
+    byte[] fields = new RespArrayBuilder().add("t").add(2).add("NO").add("").toBytes();
+    byte[] partial = ("?" + new String(fields, StandardCharsets.US_ASCII)).getBytes(StandardCharsets.US_ASCII);
+    table.add(7, new RecordedReply(5, RecordedReply.UNSENT, partial));
+    rig.keyspace.commitRecords().put(new CommitRecord.Current("t", Map.of()));
+
+    assertThat(proxy.send("VEDETTE RESUME 7 2 1")).startsWith("-TRYAGAIN ");
+    assertThat(proxy.send("VEDETTE RESUME 7 3 1 NOWAIT")).startsWith("*4 $1 1 $1 0 $1 5 $0");
+    assertThat(proxy.send("VEDETTE RESUME 7 4 3 LATER")).isEqualTo("-ERR syntax error");
+  }
+
+  @Test
+  void aPushFramePrecedesTheErrorForAnUnconfirmedWrite() throws Exception {
+    proxy.send("VEDETTE RESUME 7 1 0");
+    rig.config.change(List.of("confirm-writes", "replica"), false);
+    assertThat(proxy.send("SET a 1")).isEmpty();
+    rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
+    assertThat(proxy.take()).startsWith(">1 $11 unconfirmed -UNKNOWN ");
   }
 
   private void pass(long durationMs) {

@@ -219,6 +219,13 @@ public final class Execution {
     return session;
   }
 
+  /** Restricts an internal command to proxies and nodes, whose user has every permission. */
+  public void requireUnlimitedUser() {
+    if (session.account() != null && !session.account().user().isUnlimited()) {
+      throw new CommandError("NOPERM Only proxies and nodes may use this command");
+    }
+  }
+
   public CommandSpec spec() {
     return spec;
   }

@@ -70,11 +70,12 @@ public final class OrderedSocket implements ClientSocket {
   }
 
   /**
-   * The same with an error instead of the held reply, or of each that was held in one piece with
-   * it.
+   * Sends an error instead of each reply in a held part.
+   *
+   * @param isMarked whether a push frame tells a proxy that the error is not a script's reply
    */
-  public void refuse(Part reply, String error) {
-    replace(reply, RefusedReplies.of(reply.bytes, error));
+  public void refuse(Part reply, String error, boolean isMarked) {
+    replace(reply, RefusedReplies.of(reply.bytes, error, isMarked));
   }
 
   /** The same with nothing instead of what was held. */

@@ -4,6 +4,7 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
+import io.vedette.store.reply.NumberedCommands;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -21,7 +22,10 @@ final class RefusedReplies {
 
   private RefusedReplies() {}
 
-  static byte[] of(byte[] replies, String error) {
+  /**
+   * @param isMarked whether {@link NumberedCommands#UNCONFIRMED_PUSH} precedes each error
+   */
+  static byte[] of(byte[] replies, String error, boolean isMarked) {
     ReplyBuffer errors = new ReplyBuffer();
     ReplyScanner scanner = new ReplyScanner();
     int at = 0;
@@ -36,6 +40,10 @@ final class RefusedReplies {
           errors.raw(replies, at, scanner.scan(replies, id, end) - at);
           errors.error(error);
         } else if (replies[at] != PUSH) {
+          if (isMarked) {
+            errors.pushFrame(1);
+            errors.bulk(NumberedCommands.UNCONFIRMED_PUSH);
+          }
           errors.error(error);
         }
         at = end;

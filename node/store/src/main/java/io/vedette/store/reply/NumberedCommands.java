@@ -14,6 +14,12 @@ public final class NumberedCommands {
   /** The number of a command that has none. */
   public static final long NONE = 0;
 
+  /** Last argument of {@code VEDETTE RESUME}: do not wait for committing transactions. */
+  public static final String NOWAIT = "NOWAIT";
+
+  /** The push frame before an error that replaces an unconfirmed reply; no script can send it. */
+  public static final String UNCONFIRMED_PUSH = "unconfirmed";
+
   /** Beyond this, only the numbers of commands that changed nothing are kept. */
   private static final long MAX_UNLOGGED_BYTES = 8L * 1024 * 1024;
 

@@ -25,6 +25,6 @@ class RefusedRepliesTest {
 
   private static String refused(String replies) {
     byte[] bytes = replies.getBytes(StandardCharsets.US_ASCII);
-    return new String(RefusedReplies.of(bytes, "NO"), StandardCharsets.US_ASCII);
+    return new String(RefusedReplies.of(bytes, "NO", false), StandardCharsets.US_ASCII);
   }
 }
