@@ -6,6 +6,7 @@ import io.vedette.node.process.ServerProcess;
 import io.vedette.node.proxy.ProxyGuardian;
 import io.vedette.runtime.config.Usage;
 import io.vedette.runtime.process.NegativeDnsCache;
+import io.vedette.runtime.process.ParentProcess;
 import io.vedette.runtime.process.ProcessSignals;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class NodeMain {
     Locale.setDefault(Locale.ROOT);
     NegativeDnsCache.applyCommandLine();
     ProcessSignals.installServerHandlers();
+    ParentProcess.onExit(() -> Runtime.getRuntime().halt(1));
     String role = args.length == 0 ? "" : args[0];
     List<String> rest = Arrays.asList(args).subList(Math.min(1, args.length), args.length);
     Optional<String> answer = new Usage(role, NodeMain.class, help(role)).answer(rest);

@@ -10,7 +10,7 @@ final class ConnectedReplica {
   /** The payload in flight to the link at which the shard stops producing more. */
   static final long MAX_UNSENT_BYTES = 256 * 1024;
 
-  private static final long NOT_FULL = Long.MIN_VALUE;
+  private static final long NEVER = Long.MIN_VALUE;
 
   final ReplicaProgress progress;
 
@@ -24,7 +24,8 @@ final class ConnectedReplica {
   private ChildActorsAdapter.Child<ReplicaLinkMessage> link;
 
   private long unsentBytes;
-  private long fullSinceMs = NOT_FULL;
+  private long fullSinceMs = NEVER;
+  private long blockingSinceMs = NEVER;
   private long positionSeen = -1;
   private long positionSeenMs;
 
@@ -62,7 +63,7 @@ final class ConnectedReplica {
 
   void onPayloadSent(long bytes) {
     unsentBytes -= bytes;
-    fullSinceMs = NOT_FULL;
+    fullSinceMs = NEVER;
   }
 
   /** Returns for how long the link has been full without sending anything. Called on each tick. */
@@ -70,10 +71,22 @@ final class ConnectedReplica {
     if (hasCapacity()) {
       return 0;
     }
-    if (fullSinceMs == NOT_FULL) {
+    if (fullSinceMs == NEVER) {
       fullSinceMs = nowMs;
     }
     return nowMs - fullSinceMs;
+  }
+
+  /** Returns for how long this peer's snapshot has kept others waiting. Called on each tick. */
+  long updateBlockingMs(boolean isBlocking, long nowMs) {
+    if (!isBlocking) {
+      blockingSinceMs = NEVER;
+      return 0;
+    }
+    if (blockingSinceMs == NEVER) {
+      blockingSinceMs = nowMs;
+    }
+    return nowMs - blockingSinceMs;
   }
 
   /** Returns for how long the peer has left the log unread. Called on each tick. */

@@ -28,6 +28,9 @@ public final class ConnectedReplicas {
   /** How long a backup may read nothing of its snapshot otherwise. */
   private static final long MAX_SNAPSHOT_STALL_MS = 20_000;
 
+  /** How long a replica or an importing shard waits for a backup that makes progress. */
+  private static final long MAX_SNAPSHOT_WAIT_MS = 30_000;
+
   private final ReplicationSettings settings;
   private final ReplicationLog log;
   private final ReplicationHistory history;
@@ -284,7 +287,7 @@ public final class ConnectedReplicas {
         port.logInfo("Disconnecting timed out replica " + member.describe());
         close(member);
       } else if (progress.isBackup() && holdsUpMaster(member, nowMs)) {
-        port.logWarning("Disconnecting stalled backup connection " + member.describe());
+        port.logWarning("Disconnecting slow backup connection " + member.describe());
         close(member);
       } else if (keepAlive && progress.awaitsPayload()) {
         member.link().tell(ReplicaLinkMessage.KeepAlive.INSTANCE);
@@ -295,11 +298,12 @@ public final class ConnectedReplicas {
     }
   }
 
-  /** A stalled backup keeps old values or the log in memory, and blocks other snapshots. */
+  /** A slow backup keeps old values or the log in memory, and blocks other snapshots. */
   private boolean holdsUpMaster(ConnectedReplica backup, long nowMs) {
     if (backup.progress.state() == ReplicaProgress.State.RECEIVING) {
-      long limitMs = fullResyncs.hasWaitingReplica() ? MAX_STALL_MS : MAX_SNAPSHOT_STALL_MS;
-      return backup.updateStalledMs(nowMs) > limitMs;
+      boolean isBlocking = fullResyncs.hasWaitingReplica();
+      return backup.updateBlockingMs(isBlocking, nowMs) > MAX_SNAPSHOT_WAIT_MS
+          || backup.updateStalledMs(nowMs) > (isBlocking ? MAX_STALL_MS : MAX_SNAPSHOT_STALL_MS);
     }
     LogReader cursor = backup.progress.reader();
     if (cursor == null) {

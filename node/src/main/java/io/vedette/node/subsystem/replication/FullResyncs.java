@@ -60,8 +60,14 @@ final class FullResyncs {
     return begun;
   }
 
-  /** A replica needs a snapshot. */
+  /** Queues a peer for a snapshot. An archiver gets only the reply, which tells it of its gap. */
   void add(ConnectedReplica member, String reason, long nowMs) {
+    if (member.progress.isArchiver()) {
+      port.logInfo("Cannot continue the stream of archiver " + member.describe() + ": " + reason);
+      member.link().tell(new ReplicaLinkMessage.FullResync(history.id(), log.offset(), false));
+      member.link().tell(ReplicaLinkMessage.Finish.INSTANCE);
+      return;
+    }
     member.progress.markWaitingForSnapshot();
     port.logInfo("Full resynchronization of " + member.describe() + ": " + reason);
     if (transfer == null && dueMs == 0) {

@@ -240,6 +240,11 @@ public final class ReplicaProgress {
     return slots;
   }
 
+  /** Whether the peer wants only the stream, and never a snapshot. */
+  boolean isArchiver() {
+    return isArchiver;
+  }
+
   /** Whether the peer is an archiver or wants only a snapshot. */
   boolean isBackup() {
     return isArchiver || wantsSnapshotOnly;

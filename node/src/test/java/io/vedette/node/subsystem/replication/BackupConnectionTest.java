@@ -127,6 +127,35 @@ class BackupConnectionTest {
   }
 
   @Test
+  void aSlowBackupYieldsToAReplicaAfterAFixedTime() {
+    writeValues();
+    requestSnapshot();
+    pass(1_000);
+    rig.connect().send("PSYNC ? -1");
+    for (int second = 0; second < 32; second++) {
+      assertThat(isPeerConnected() || second > 28).isTrue();
+      pass(1_000);
+      rig.replication.on(new ReplicationMessage.PayloadSent(PEER_SESSION, 1), rig.nowMs);
+    }
+
+    assertThat(isPeerConnected()).isFalse();
+    assertThat(replicas.progress(3).state()).isNotEqualTo(ReplicaProgress.State.WAITING);
+  }
+
+  @Test
+  void anArchiverThatMissedTheBacklogGetsNoSnapshot() {
+    rig.log.resizeBacklog(1 << 20);
+    writeValues();
+    peer.send(ARCHIVER);
+    peer.send("PSYNC " + rig.replication.history().id() + " 1");
+    assertThat(replicas.progress(PEER_SESSION).state()).isNotEqualTo(ReplicaProgress.State.WAITING);
+
+    pass(1_000);
+    assertThat(replicas.refusedPartialResyncs()).isEqualTo(1);
+    assertThat(replicas.fullResyncs()).isZero();
+  }
+
+  @Test
   void aReplicaGoesFirstAndDoesNotShareItsSnapshotWithABackup() {
     writeValues();
     requestSnapshot();

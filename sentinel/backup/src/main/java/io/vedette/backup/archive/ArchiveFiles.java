@@ -8,6 +8,7 @@ import io.vedette.backup.archive.catalog.BaseSnapshot;
 import io.vedette.backup.archive.catalog.CutLog;
 import io.vedette.backup.archive.catalog.HistoryBranch;
 import io.vedette.backup.archive.catalog.StreamPosition;
+import io.vedette.backup.archive.catalog.StreamRun;
 import io.vedette.backup.archive.catalog.StreamSegment;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -135,20 +137,38 @@ final class ArchiveFiles {
     return directory(path).list().stream().filter(name -> name.endsWith("/")).toList();
   }
 
-  List<StreamSegment> segments(SegmentDirectory hour) throws IOException {
+  /** Returns the ranges that the segments of an hour cover. */
+  List<StreamRun> runs(SegmentDirectory hour) throws IOException {
+    List<StreamRun> runs = new ArrayList<>();
+    for (StreamSegment segment : segments(hour.path, hour.history)) {
+      long from = segment.from();
+      long to = segment.to();
+      if (!runs.isEmpty() && from <= runs.getLast().to()) {
+        StreamRun previous = runs.removeLast();
+        from = previous.from();
+        to = Math.max(to, previous.to());
+      }
+      runs.add(new StreamRun(hour.path, hour.history, from, to));
+    }
+    return runs;
+  }
+
+  /** Returns the segments in a directory, sorted by their first offset. */
+  List<StreamSegment> segments(String path, String history) throws IOException {
     List<StreamSegment> segments = new ArrayList<>();
-    for (String name : directory(hour.path).list()) {
+    for (String name : directory(path).list()) {
       Matcher parts = SEGMENT.matcher(name);
       if (parts.matches()) {
         segments.add(
             new StreamSegment(
-                hour.path + name,
-                hour.history,
+                path + name,
+                history,
                 Long.parseLong(parts.group(1)),
                 Long.parseLong(parts.group(2)),
                 Long.parseLong(parts.group(3), 16)));
       }
     }
+    segments.sort(Comparator.comparingLong(StreamSegment::from));
     return segments;
   }
 

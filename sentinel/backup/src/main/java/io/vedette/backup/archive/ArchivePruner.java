@@ -69,7 +69,7 @@ final class ArchivePruner {
         continue;
       }
       long neededFrom = retention.neededFrom(hour.history(), hour.endMs());
-      for (StreamSegment segment : files.segments(hour)) {
+      for (StreamSegment segment : files.segments(hour.path(), hour.history())) {
         if (segment.to() <= neededFrom) {
           destination.delete(segment.file());
         } else {

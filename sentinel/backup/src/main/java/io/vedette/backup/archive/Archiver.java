@@ -144,6 +144,7 @@ public final class Archiver {
         health.onSuccess(CUTTING);
       } catch (IOException | RuntimeException e) {
         health.onFailure(CUTTING, e);
+        cuts.reportedMasters().forEach((shard, master) -> followKnown(state, shard, master));
         Thread.sleep(CUT_RETRY_MS);
         continue;
       }
@@ -154,6 +155,17 @@ public final class Archiver {
           && status().lastCutMs() != 0
           && state.followers.values().stream().allMatch(ShardFollower::isIdle));
     }
+  }
+
+  /** A failover must be recorded even while another shard prevents cuts. */
+  private static void followKnown(ArchiveState state, ShardPosition shard, Address master) {
+    StreamPosition position = new StreamPosition(shard.replicationId(), shard.offset());
+    state.followers.computeIfPresent(
+        shard.shard(),
+        (_, follower) -> {
+          follower.follow(new ShardFollower.Target(master, position, System.currentTimeMillis()));
+          return follower;
+        });
   }
 
   /** Atomic, because the recorder removes the followers of shards that it believes to be gone. */

@@ -9,6 +9,7 @@ import io.vedette.backup.cut.Cut;
 import io.vedette.backup.cut.ShardPosition;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.NavigableSet;
@@ -19,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 
 /**
  * Stores the streams up to the cuts that were taken, and then records those cuts. While the
@@ -51,8 +53,26 @@ final class CutRecorder {
   void add(Cut cut) {
     pending.add(cut);
     if (pending.size() > Math.max(MIN_PENDING_CUTS, MAX_PENDING_POSITIONS / cut.shards().size())) {
-      pending.poll();
+      thinOut();
     }
+  }
+
+  /**
+   * Drops the cut whose neighbors are closest in time. The oldest stays, because a lagging stream
+   * reaches it first.
+   */
+  private void thinOut() {
+    List<Cut> cuts = pendingCuts();
+    IntStream.range(1, cuts.size() - 1)
+        .boxed()
+        .min(Comparator.comparingLong(i -> cuts.get(i + 1).timeMs() - cuts.get(i - 1).timeMs()))
+        .map(cuts::get)
+        .ifPresent(pending::remove);
+  }
+
+  /** Returns the cuts that wait for their streams, oldest first. */
+  List<Cut> pendingCuts() {
+    return List.copyOf(pending);
   }
 
   void run() throws InterruptedException {
@@ -71,7 +91,7 @@ final class CutRecorder {
   private void record() throws IOException, InterruptedException {
     // The log must not grow while it cannot be written.
     storeLog();
-    List<Cut> cuts = List.copyOf(pending);
+    List<Cut> cuts = pendingCuts();
     if (!cuts.stream().allMatch(this::isUnchanged)) {
       storeStreams();
     }

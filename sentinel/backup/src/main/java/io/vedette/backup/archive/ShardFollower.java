@@ -30,11 +30,11 @@ import java.util.stream.Collectors;
  * following --unrelated history, or backlog too short--> no stream, after recording the gap
  * </pre>
  *
- * <p>It accepts only the replication ID that the latest cut has shown. A cut needs the master's
- * lease, so a deposed master can never be recorded as the successor of the real one.
+ * <p>It accepts only the replication ID that the master has reported in the latest attempt at a
+ * cut. That needs the lease, so a deposed master is never recorded as the successor of the real one.
  */
 final class ShardFollower implements Runnable {
-  /** The master and its position at the latest cut. */
+  /** The master and its position at the latest attempt at a cut. */
   record Target(Address master, StreamPosition position, long cutMs) {}
 
   /**
@@ -85,7 +85,7 @@ final class ShardFollower implements Runnable {
     begin(new StreamPosition(archived.history(), offset), archived.streamStart());
   }
 
-  /** Passes on what a cut has shown. Never blocks. */
+  /** Passes on what the master has reported. Never blocks. */
   void follow(Target latest) {
     Target previous = target;
     target = latest;

@@ -7,6 +7,7 @@ import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.BaseSnapshot;
 import io.vedette.backup.archive.catalog.RecoveryCatalog;
 import io.vedette.backup.archive.catalog.ShardReplay;
+import io.vedette.backup.archive.catalog.StreamRun;
 import io.vedette.backup.archive.catalog.StreamSegment;
 import io.vedette.backup.archive.catalog.Timelines;
 import io.vedette.backup.storage.BackupStorage;
@@ -42,12 +43,12 @@ public final class StoredArchive {
       files.readLog(log).ifPresentOrElse(cuts::addAll, () -> damagedLogs.add(log));
     }
     lastCutMs = cuts.stream().mapToLong(ArchivedCut::timeMs).max().orElse(0);
-    List<StreamSegment> segments = new ArrayList<>();
+    List<StreamRun> runs = new ArrayList<>();
     for (ArchiveFiles.SegmentDirectory hour : files.segmentDirectories()) {
-      segments.addAll(files.segments(hour));
+      runs.addAll(files.runs(hour));
     }
     Timelines timelines = new Timelines(files.branches());
-    catalog = new RecoveryCatalog(cuts, timelines, files.bases(), segments, includesDiscarded);
+    catalog = new RecoveryCatalog(cuts, timelines, files.bases(), runs, includesDiscarded);
   }
 
   public RecoveryCatalog catalog() {
@@ -106,8 +107,20 @@ public final class StoredArchive {
   public void copyStream(List<ShardReplay.Part> stream, OutputStream to)
       throws IOException, BackupException {
     for (ShardReplay.Part part : stream) {
-      int skipped = (int) (part.from() - part.segment().from());
-      to.write(files.readSegment(part.segment()), skipped, (int) (part.to() - part.from()));
+      StreamRun run = part.run();
+      long offset = part.from();
+      for (StreamSegment segment : files.segments(run.directory(), run.history())) {
+        long end = Math.min(segment.to(), part.to());
+        if (segment.from() <= offset && offset < end) {
+          int skipped = (int) (offset - segment.from());
+          to.write(files.readSegment(segment), skipped, (int) (end - offset));
+          offset = end;
+        }
+      }
+      if (offset < part.to()) {
+        throw new BackupException(
+            "the segment at offset " + offset + " was deleted from " + run.directory());
+      }
     }
   }
 }

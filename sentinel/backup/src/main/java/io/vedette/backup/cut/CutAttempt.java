@@ -45,7 +45,7 @@ public final class CutAttempt {
   private final long limitMs;
   private final boolean needsSnapshots;
   private final Set<String> shards;
-  private final List<ShardPosition> positions = new ArrayList<>();
+  private List<ShardPosition> positions = List.of();
   private Set<String> partial;
   private State state = State.PROBING;
   private String failure = "";
@@ -127,6 +127,7 @@ public final class CutAttempt {
   private void onProbed(Map<String, Map<String, Reply>> reports) {
     reports.values().removeIf(report -> slotsOf(report).isEmpty());
     shards.retainAll(reports.keySet());
+    positions = positionsIn(reports);
     state = State.BLOCKING;
     if (!ownAllSlots(reports)) {
       fail(failure.isEmpty() ? "slots are moving" : failure);
@@ -151,9 +152,15 @@ public final class CutAttempt {
       return State.FAILED;
     }
     timeMs = nowMs;
+    positions = positionsIn(reports);
+    return State.RESUMING;
+  }
+
+  private static List<ShardPosition> positionsIn(Map<String, Map<String, Reply>> reports) {
+    List<ShardPosition> reported = new ArrayList<>();
     reports.forEach(
         (shard, report) ->
-            positions.add(
+            reported.add(
                 new ShardPosition(
                     shard,
                     slotsOf(report),
@@ -161,7 +168,7 @@ public final class CutAttempt {
                     report.get("importing").text().equals("1"),
                     report.get("replication-id").text(),
                     Long.parseLong(report.get("offset").text()))));
-    return State.RESUMING;
+    return List.copyOf(reported);
   }
 
   private static SlotSet slotsOf(Map<String, Reply> report) {
@@ -206,6 +213,11 @@ public final class CutAttempt {
   /** Whether a longer time limit might have helped. */
   public boolean hasTimedOut() {
     return hasTimedOut;
+  }
+
+  /** Returns the positions that masters have reported. After a failure, they are not a cut. */
+  public List<ShardPosition> positions() {
+    return positions;
   }
 
   /** Returns the cut. It is known from RESUMING on, but valid only in DONE. */

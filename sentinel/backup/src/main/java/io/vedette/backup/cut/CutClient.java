@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Takes cuts of a cluster over one connection to each master, which it keeps between cuts. Not
@@ -43,6 +44,7 @@ public final class CutClient implements Closeable {
   private final SourceCluster cluster;
   private final Map<Address, RespClient> connections = new HashMap<>();
   private Map<String, Address> masters = Map.of();
+  private Map<ShardPosition, Address> reported = Map.of();
   private long limitMs = MIN_LIMIT_MS;
   private int timeouts;
   private Set<String> undrained = Set.of();
@@ -65,6 +67,7 @@ public final class CutClient implements Closeable {
 
   /** Makes one attempt, and starts a snapshot of each shard at the cut. */
   public Cut take(Snapshots snapshots) throws IOException {
+    reported = Map.of();
     if (isStale) {
       close();
     }
@@ -78,6 +81,9 @@ public final class CutClient implements Closeable {
       close();
       throw e;
     }
+    reported =
+        attempt.positions().stream()
+            .collect(Collectors.toUnmodifiableMap(at -> at, at -> masters.get(at.shard())));
     undrained = attempt.partialTransactions();
     isStale = !attempt.failure().isEmpty();
     if (attempt.state() == CutAttempt.State.DONE) {
@@ -95,6 +101,11 @@ public final class CutClient implements Closeable {
   /** Returns the master of a shard in the cut that was just taken. */
   public Address masterOf(String shard) {
     return masters.get(shard);
+  }
+
+  /** Returns the position of each master that answered the last attempt, even if it failed. */
+  public Map<ShardPosition, Address> reportedMasters() {
+    return reported;
   }
 
   private void run(CutAttempt attempt, Snapshots snapshots) throws IOException {

@@ -12,6 +12,7 @@ import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.archive.catalog.CutLog;
 import io.vedette.backup.archive.catalog.HistoryBranch;
 import io.vedette.backup.archive.catalog.ShardReplay;
+import io.vedette.backup.archive.catalog.StreamRun;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -316,6 +317,30 @@ class ArchiveModelTest {
     model.storage.files.replaceAll(
         (path, bytes) -> path.matches(paths) ? new byte[bytes.length] : bytes);
     assertThatThrownBy(model::restoreAll).hasMessageContaining("is damaged");
+  }
+
+  @Test
+  void adjacentSegmentsFormOneRunAndARestoreNoticesTheirDeletion() throws Exception {
+    MapStorage storage = new MapStorage();
+    ArchiveFiles files = new ArchiveFiles(storage);
+    for (long from : List.of(0L, 5L, 8L, 13L, 100L)) {
+      files.writeSegment("shard-0", "a", from, new byte[5], 5);
+    }
+    // The test may cross an hour.
+    String hour = files.segmentDirectories().getFirst().path();
+    for (String path : List.copyOf(storage.files.keySet())) {
+      byte[] bytes = storage.files.remove(path);
+      storage.files.put(hour + path.substring(hour.length()), bytes);
+    }
+    StreamRun run = new StreamRun(hour, "a", 0, 18);
+    assertThat(files.runs(files.segmentDirectories().getFirst()))
+        .containsExactly(run, new StreamRun(hour, "a", 100, 105));
+
+    StoredArchive archive = new StoredArchive(storage, false);
+    storage.files.keySet().removeIf(path -> path.startsWith(hour + "8-"));
+    List<ShardReplay.Part> stream = List.of(new ShardReplay.Part(run, 0, 18));
+    assertThatThrownBy(() -> archive.copyStream(stream, new ByteArrayOutputStream()))
+        .hasMessageContaining("the segment at offset 10 was deleted");
   }
 
   @Test

@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Keeps files in a map. */
 final class MapStorage implements BackupStorage {
@@ -16,7 +16,7 @@ final class MapStorage implements BackupStorage {
   private final String prefix;
 
   MapStorage() {
-    this(new TreeMap<>(), "");
+    this(new ConcurrentSkipListMap<>(), "");
   }
 
   private MapStorage(NavigableMap<String, byte[]> files, String prefix) {

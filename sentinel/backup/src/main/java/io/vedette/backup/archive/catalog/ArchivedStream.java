@@ -10,24 +10,24 @@ import java.util.TreeMap;
 final class ArchivedStream {
   private final NavigableMap<Long, BaseSnapshot> bases;
 
-  /** Contiguous parts of segments by first offset. They do not overlap. */
+  /** Contiguous parts of runs by first offset. They do not overlap. */
   private final NavigableMap<Long, ShardReplay.Part> parts = new TreeMap<>();
 
-  /** The end of each run of adjacent parts, by its first offset. */
-  private final NavigableMap<Long, Long> runs = new TreeMap<>();
+  /** The end of each sequence of adjacent parts, by its first offset. */
+  private final NavigableMap<Long, Long> reaches = new TreeMap<>();
 
-  /** Takes the segments of the whole archive, sorted by their first offset. */
+  /** Takes the runs of the whole archive, sorted by their first offset. */
   ArchivedStream(
-      String history, Timelines timelines, List<BaseSnapshot> bases, List<StreamSegment> segments) {
+      String history, Timelines timelines, List<BaseSnapshot> bases, List<StreamRun> runs) {
     this.bases = timelines.basesOf(history, bases);
     Map<String, Long> family = timelines.family(history);
     long end = -1;
-    for (StreamSegment segment : segments) {
-      long from = Math.max(segment.from(), end);
-      long to = Math.min(segment.to(), family.getOrDefault(segment.history(), Timelines.UNRELATED));
+    for (StreamRun run : runs) {
+      long from = Math.max(run.from(), end);
+      long to = Math.min(run.to(), family.getOrDefault(run.history(), Timelines.UNRELATED));
       if (from < to) {
-        parts.put(from, new ShardReplay.Part(segment, from, to));
-        runs.put(from == end ? runs.lastKey() : from, to);
+        parts.put(from, new ShardReplay.Part(run, from, to));
+        reaches.put(from == end ? reaches.lastKey() : from, to);
         end = to;
       }
     }
@@ -40,8 +40,8 @@ final class ArchivedStream {
 
   /** Returns the offset up to which the stream is stored without a gap. */
   long reachFrom(long offset) {
-    Map.Entry<Long, Long> run = runs.floorEntry(offset);
-    return run == null ? offset : Math.max(offset, run.getValue());
+    Map.Entry<Long, Long> reach = reaches.floorEntry(offset);
+    return reach == null ? offset : Math.max(offset, reach.getValue());
   }
 
   /** Returns the parts that make up a range without a gap. */
@@ -50,7 +50,7 @@ final class ArchivedStream {
       return List.of();
     }
     return parts.subMap(parts.floorKey(from), to).values().stream()
-        .map(p -> new ShardReplay.Part(p.segment(), Math.max(p.from(), from), Math.min(p.to(), to)))
+        .map(p -> new ShardReplay.Part(p.run(), Math.max(p.from(), from), Math.min(p.to(), to)))
         .toList();
   }
 }

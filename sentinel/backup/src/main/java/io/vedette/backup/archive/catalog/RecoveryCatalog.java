@@ -42,7 +42,7 @@ public final class RecoveryCatalog {
 
   private final Timelines timelines;
   private final List<BaseSnapshot> bases;
-  private final List<StreamSegment> segments;
+  private final List<StreamRun> runs;
   private final boolean includesDiscarded;
   private final Map<String, ArchivedStream> streams = new HashMap<>();
   private final NavigableMap<Long, ArchivedCut> restorable = new TreeMap<>();
@@ -60,12 +60,11 @@ public final class RecoveryCatalog {
       List<ArchivedCut> cuts,
       Timelines timelines,
       List<BaseSnapshot> bases,
-      List<StreamSegment> segments,
+      List<StreamRun> runs,
       boolean includesDiscarded) {
     this.timelines = timelines;
     this.bases = bases;
-    this.segments =
-        segments.stream().sorted(Comparator.comparingLong(StreamSegment::from)).toList();
+    this.runs = runs.stream().sorted(Comparator.comparingLong(StreamRun::from)).toList();
     this.includesDiscarded = includesDiscarded;
     classify(cuts.stream().sorted(Comparator.comparingLong(ArchivedCut::timeMs)).toList());
   }
@@ -150,7 +149,7 @@ public final class RecoveryCatalog {
 
   private ArchivedStream streamOf(ArchivedShard shard) {
     return streams.computeIfAbsent(
-        shard.history(), history -> new ArchivedStream(history, timelines, bases, segments));
+        shard.history(), history -> new ArchivedStream(history, timelines, bases, runs));
   }
 
   /** A flush that is sent to each shard separately can fall on both sides of a cut. */
@@ -168,7 +167,7 @@ public final class RecoveryCatalog {
       flushes.set(
           flushes.size() - 1, new Flush(last.command, last.timeMs, shards, last.lastBeforeMs));
     } else {
-      long lastBeforeMs = lastTimeWithout(flush);
+      long lastBeforeMs = lastTimeWithout(flush, cut);
       if (lastBeforeMs != 0) {
         flushes.add(new Flush(flush.command(), cut.timeMs(), List.of(flush.shard()), lastBeforeMs));
       }
@@ -176,9 +175,9 @@ public final class RecoveryCatalog {
   }
 
   /** Compares positions, because a cut of another archiver can already contain the flush. */
-  private long lastTimeWithout(ArchivedFlush flush) {
+  private long lastTimeWithout(ArchivedFlush flush, ArchivedCut flushed) {
     StreamPosition at = flush.position();
-    long limitMs = Long.MAX_VALUE;
+    long limitMs = flushed.timeMs() - 1;
     for (ArchivedCut cut : restorable.descendingMap().values()) {
       if (cut.positions().stream()
           .noneMatch(p -> p.offset() >= at.offset() && timelines.contains(p.history(), at))) {

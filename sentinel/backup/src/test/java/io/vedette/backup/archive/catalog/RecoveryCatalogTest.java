@@ -34,7 +34,7 @@ class RecoveryCatalogTest {
         CutLog.decode(CutLog.encode(cuts)).orElseThrow(),
         new Timelines(branches),
         Stream.of("a", "b").map(id -> new BaseSnapshot("", id, 0, new StreamPosition(id, 0))).toList(),
-        Stream.of("a", "b").map(id -> new StreamSegment(id, id, 0, storedBytes, 0)).toList(),
+        Stream.of("a", "b").map(id -> new StreamRun(id, id, 0, storedBytes)).toList(),
         false);
   }
 
@@ -75,6 +75,14 @@ class RecoveryCatalogTest {
         .containsExactly(
             new RecoveryCatalog.Flush("FLUSHALL", 5_500, List.of("shard-0", "shard-1"), 5_000),
             new RecoveryCatalog.Flush("FLUSHALL", 6_500, List.of("shard-0"), 6_000));
+  }
+
+  @Test
+  void theTimeBeforeAFlushExcludesItAlthoughAnotherArchiverSawNoChangeUntilLater() throws Exception {
+    cut(1_000, 5_600, 10);
+    cut(5_500, 5_500, 20, flush(0, 15));
+    long suggestedMs = catalog().flushes().getFirst().lastBeforeMs();
+    assertThat(catalog().cutAt(suggestedMs).timeMs()).isEqualTo(1_000);
   }
 
   @Test
