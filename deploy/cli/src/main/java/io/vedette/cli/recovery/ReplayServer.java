@@ -17,6 +17,7 @@ import io.vedette.cluster.process.FreePorts;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.runtime.config.ConfigTokenizer;
+import io.vedette.runtime.process.ParentProcess;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -104,7 +105,8 @@ final class ReplayServer implements AutoCloseable {
             "appendfsync no",
             "aof-load-truncated no",
             "auto-aof-rewrite-percentage 0"));
-    process = Launcher.ofCheckout().start(log, List.of("server", config.toString()));
+    Launcher launcher = Launcher.ofCheckout().withJvmOptions(ParentProcess.jvmOption());
+    process = launcher.start(log, List.of("server", config.toString()));
   }
 
   private boolean isLoaded() {

@@ -2,7 +2,7 @@ package io.vedette.runtime.process;
 
 /** Ties a temporary process to the one that started it, even if that one is killed with SIGKILL. */
 public final class ParentProcess {
-  private static final String PID_PROPERTY = "vedette.parent.pid";
+  static final String PID_PROPERTY = "vedette.parent.pid";
 
   private ParentProcess() {}
 
