@@ -25,7 +25,7 @@ class BackupConfigTest {
     assertThat(config.set(List.of("BACKUP-DESTINATION", "", "backup-interval", "7200")))
         .isEqualTo("OK");
     assertThat(published)
-        .containsExactly(Map.entry("backup-interval", "2h"), Map.entry("backup-destination", ""));
+        .containsExactly(Map.entry("backup-destination", ""), Map.entry("backup-interval", "2h"));
     assertThat(config.current())
         .isEqualTo(new BackupSettings("", Duration.ofHours(2), Duration.ofDays(30), false));
     assertThat(config.get(List.of("backup-*"))).containsOnlyKeys(BackupQueries.SETTINGS);

@@ -40,6 +40,8 @@ class RestoreInputTest {
     String older = backup("backups/20260101T000000.000Z").toString();
     String newer = backup("backups/20260102T000000.000Z").toString();
     write("backups/20260103T000000.000Z/shard-0.rdb", new byte[0]);
+    backup("backups/before-upgrade");
+    backup("backups/29990101T000000.000Z");
     assertThat(find(Optional.empty(), dir).name()).isEqualTo(newer);
     assertThat(find(Optional.of("elsewhere"), dir).name()).isEqualTo(newer);
     assertThat(find(Optional.of(older), dir).name()).isEqualTo(older);
@@ -98,5 +100,18 @@ class RestoreInputTest {
         new ConfigurationRestore(input, new RestoreOptions(Optional.empty(), Set.of()));
     assertThat(none.changes("admin")).isEmpty();
     assertThat(none.maxMemoryBytes()).isZero();
+  }
+
+  @Test
+  void aSnapshotBesideAnAppendOnlyFileIsRestoredOnlyByName() throws Exception {
+    Path snapshot = write("redis/dump.rdb", new byte[0]);
+    write("redis/appendonlydir/appendonly.aof.1.incr.aof", new byte[0]);
+    write("redis6/dump.rdb", new byte[0]);
+    write("redis6/appendonly.aof", new byte[0]);
+    for (String name : List.of("redis", "redis6")) {
+      assertThatThrownBy(() -> find(Optional.empty(), dir.resolve(name)))
+          .hasMessageContaining("append-only file");
+    }
+    assertThat(find(Optional.empty(), snapshot).files()).hasSize(1);
   }
 }

@@ -98,10 +98,17 @@ class RestorePlanTest {
   }
 
   @Test
-  void theMarkerOfAnUnfinishedRestoreIsReportedAndNotRestored() {
-    assertThat(written(plan(null, file("f", SlotSet.NONE, RestoreMarker.KEY, "k"))))
-        .containsExactly("f k");
-    assertThat(log).containsExactly("warning: f was saved during a restore and may lack keys");
+  void aFileWithTheMarkerOfAnUnfinishedRestoreIsRefused() {
+    assertThatThrownBy(() -> plan(null, file("f", SlotSet.NONE, RestoreMarker.KEY, "k")))
+        .hasMessageContaining("--allow-partial");
+  }
+
+  @Test
+  void aHashWithExpiringFieldsCountsAsExpiring() {
+    // Type 24: the earliest expiration time, the number of fields, and each TTL, name and value.
+    String hash = "\30\1h" + "\1\0\0\0\0\1\0\0" + "\1" + "\1\1f\1v";
+    RdbSource file = source("f", SlotSet.NONE, "REDIS0012" + hash + "\u00ff" + "\0".repeat(8));
+    assertThat(plan(null, file).sum(survey -> survey.expiringKeys)).isEqualTo(1);
   }
 
   @Test

@@ -130,4 +130,23 @@ class BackupJobTest {
   void anOutOfMemoryErrorIsReportedAndRetried() {
     assertThat(runUntil(_ -> attempts.get() >= 2).error()).contains("OutOfMemoryError");
   }
+
+  @Test
+  void aBackupThatLacksAFileStaysForTheRetentionPeriod() throws Exception {
+    destination().claim(Set.of("a"));
+    byte[] manifest =
+        new BackupManifest(Optional.empty(), List.of(), Map.of("users.acl", "0".repeat(64)))
+            .toBytes();
+    Path expired = Files.write(addBackup(6).resolve(BackupManifest.NAME), manifest).getParent();
+    Path recent = Files.write(addBackup(4).resolve(BackupManifest.NAME), manifest).getParent();
+    // Deletion proceeds from the oldest backup, so this one is the last to go.
+    Path incomplete = addBackup(3);
+    Files.delete(incomplete.resolve(BackupManifest.NAME));
+    addBackup(1);
+
+    runUntil(_ -> !Files.exists(incomplete));
+
+    assertThat(recent.resolve("shard-0.rdb")).exists();
+    assertThat(expired).doesNotExist();
+  }
 }

@@ -50,6 +50,7 @@ class BackupPlanTest {
   @Test
   void anIncompleteBackupStaysWhileAnotherSentinelMayBeWritingIt() {
     assertThat(plan(good(1), incomplete(0.1)).obsolete()).isEmpty();
+    assertThat(plan(good(9), incomplete(8)).obsolete()).isEmpty();
     assertThat(plan(good(0.05), incomplete(0.1)).obsolete()).containsExactly(incomplete(0.1));
   }
 

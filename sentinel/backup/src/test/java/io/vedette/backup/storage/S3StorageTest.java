@@ -13,9 +13,11 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -170,5 +172,57 @@ class S3StorageTest {
         .isEqualTo("https://localhost/b");
     S3Account account = new S3Account(Map.of("AWS_ENDPOINT_URL", "http://a:secret@localhost"));
     assertThatThrownBy(() -> account.bucketUrl("b")).hasMessageNotContaining("secret");
+  }
+
+  @Test
+  void onlyUploadsWithoutRecentActivityAreAborted() throws IOException {
+    String old = "2020-01-01T00:00:00Z";
+    String upload = "<Upload><Key>db/%1$s</Key><UploadId>%1$s</UploadId>%2$s</Upload>";
+    String initiated = "<Initiated>" + old + "</Initiated>";
+    String uploads =
+        upload.formatted("own", initiated)
+            + upload.formatted("active", initiated)
+            + upload.formatted("undated", "")
+            + upload.formatted("idle", initiated);
+    List<String> aborted = new CopyOnWriteArrayList<>();
+    BackupStorage storage =
+        storage(
+            exchange -> {
+              String key = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
+              String part = "<Part><LastModified>%s</LastModified></Part>";
+              String body =
+                  switch (exchange.getRequestMethod() + " " + key) {
+                    case "POST own" -> "<UploadId>own</UploadId>";
+                    case "GET " -> uploads;
+                    case "GET active" -> part.formatted(old) + part.formatted(Instant.now());
+                    case "GET own", "GET idle" -> part.formatted(old);
+                    default -> "";
+                  };
+              if (exchange.getRequestMethod().equals("DELETE")) {
+                aborted.add(key);
+              }
+              reply(exchange, 200, "<R>" + body + "</R>");
+            });
+    try (BackupStorage.Upload own = storage.create("own")) {
+      own.write(new byte[(int) S3Upload.MIN_PART_BYTES + 1]);
+      storage.discardUploads(_ -> true, Instant.parse(old).toEpochMilli() + 1);
+      assertThat(aborted).containsExactly("idle");
+    }
+  }
+
+  @Test
+  void aReplyThatKeepsArrivingDoesNotTimeOut() throws IOException {
+    storage(
+        exchange -> {
+          exchange.sendResponseHeaders(200, 0);
+          for (int i = 0; i < 45; i++) {
+            exchange.getResponseBody().write(' ');
+            exchange.getResponseBody().flush();
+            LockSupport.parkNanos(20_000_000);
+          }
+          exchange.getResponseBody().write("<R></R>".getBytes(StandardCharsets.US_ASCII));
+          exchange.close();
+        });
+    assertThat(storageAt(server.getAddress().getPort(), 400).list()).isEmpty();
   }
 }
