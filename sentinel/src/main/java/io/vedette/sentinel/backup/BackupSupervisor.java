@@ -59,6 +59,9 @@ public final class BackupSupervisor {
   private volatile Report own = new Report(State.INELIGIBLE, BackupStatus.OFF, 0);
   private Supplier<CompletableFuture<SentinelViews>> views;
 
+  /** The settings that were read last; null before the first round. */
+  private BackupSettings seen;
+
   /** Null unless this sentinel runs the job. */
   private BackupJob job;
 
@@ -125,7 +128,7 @@ public final class BackupSupervisor {
   private void run() {
     while (true) {
       try {
-        runRound(settings.current());
+        runRound(awaitStableSettings());
       } catch (InvalidValueException | RuntimeException | Error e) {
         stopJob();
         BackupStatus failed = BackupStatus.failed(settings.destination(), e.toString());
@@ -140,6 +143,21 @@ public final class BackupSupervisor {
         LockSupport.park();
       }
     }
+  }
+
+  /**
+   * Returns the settings once they have not changed for a round. The values of one CONFIG SET
+   * arrive separately, and a retention with the wrong destination would delete backups.
+   */
+  private BackupSettings awaitStableSettings() throws InvalidValueException {
+    for (BackupSettings next = settings.current(); !next.equals(seen); next = settings.current()) {
+      seen = next;
+      long endNs = System.nanoTime() + ROUND_NS;
+      while (endNs - System.nanoTime() > 0) {
+        LockSupport.parkNanos(endNs - System.nanoTime());
+      }
+    }
+    return seen;
   }
 
   private void runRound(BackupSettings wanted) {

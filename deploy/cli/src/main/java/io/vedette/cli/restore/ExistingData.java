@@ -11,13 +11,17 @@ import io.vedette.protocol.slot.Slots;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * The data in the target that a restore replaces: all keys and function libraries, or only the keys
  * that match the pattern.
  */
 final class ExistingData {
+  private static final int MAX_DELETE_PASSES = 5;
+
   private final ReconnectingClient target;
   private final Optional<String> pattern;
 
@@ -53,17 +57,37 @@ final class ExistingData {
     return !target.call("FUNCTION", "LIST").items().isEmpty();
   }
 
-  void delete(ParallelKeyWriter writer) {
+  void delete(ParallelKeyWriter writer, Consumer<String> log) {
     if (pattern.isPresent()) {
-      forMatchingKeys(
-          (database, keys) -> keys.forEach(key -> writer.write(database, DumpedKey.missing(key))));
-      writer.drain();
+      // A scan can miss keys during a failover, so only a pass that finds none is conclusive.
+      for (int pass = 1; deleteMatchingKeys(writer); pass++) {
+        if (pass == MAX_DELETE_PASSES) {
+          log.accept("warning: clients keep writing keys that match the pattern; some may remain");
+          break;
+        }
+      }
       return;
     }
     writer.executeIdempotent(0, Latin1.bytes("FLUSHALL"));
     if (hasLibraries()) {
       writer.executeIdempotent(0, Latin1.command(List.of("FUNCTION", "FLUSH")));
     }
+  }
+
+  /** Returns whether the scan found any key. */
+  private boolean deleteMatchingKeys(ParallelKeyWriter writer) {
+    AtomicBoolean hasFound = new AtomicBoolean();
+    forMatchingKeys(
+        (database, keys) -> {
+          for (String key : keys) {
+            if (database != 0 || !key.equals(RestoreMarker.KEY)) {
+              hasFound.set(true);
+              writer.write(database, DumpedKey.missing(key));
+            }
+          }
+        });
+    writer.drain();
+    return hasFound.get();
   }
 
   /** Returns the memory that the keys that match the pattern use, by slot. */

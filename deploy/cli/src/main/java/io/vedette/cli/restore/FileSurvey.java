@@ -93,7 +93,10 @@ final class FileSurvey extends KeyVisitor {
     if (type == RdbFormat.TYPE_STRING) {
       longestStringBytes = Math.max(longestStringBytes, valueBytes);
     }
-    expiringKeys += expireAtMs == RdbFormat.NO_EXPIRY ? 0 : 1;
+    // A hash disappears when its last field expires.
+    if (expireAtMs != RdbFormat.NO_EXPIRY || RdbFormat.hasExpiringFields(type)) {
+      expiringKeys++;
+    }
     if (expireAtMs != RdbFormat.NO_EXPIRY && expireAtMs < nowMs) {
       expiredKeys++;
     } else {

@@ -6,6 +6,7 @@ import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
 
@@ -16,6 +17,8 @@ final class RestoreChecks {
 
   /** The buffer of a serialized value is one array, which grows by doubling. */
   private static final int MAX_VALUE_BYTES = Integer.MAX_VALUE - (1 << 20);
+
+  private static final String UNDEFINED_VARIABLE = "vedette_restore_check";
 
   private RestoreChecks() {}
 
@@ -49,6 +52,41 @@ final class RestoreChecks {
               highest,
               message));
     }
+  }
+
+  /**
+   * Requires that the target can load each library. FUNCTION LOAD has no dry run, so the library is
+   * followed by a statement that always fails, and the target keeps the libraries that it has.
+   *
+   * @param libraries the source code, by name
+   */
+  static void requireLibraries(ReconnectingClient target, Map<String, String> libraries) {
+    libraries.forEach(
+        (name, source) -> {
+          // A full target refuses the command until its data is deleted.
+          if (target.call("FUNCTION", "LOAD", "REPLACE", dryRun(source))
+                  instanceof Reply.Failure failure
+              && !failure.text().contains(UNDEFINED_VARIABLE)
+              && !failure.code().equals("OOM")) {
+            throw new ClusterException(
+                target.endpoint()
+                    + " cannot load the function library '"
+                    + name
+                    + "' (to restore only the keys, use --match '*'): "
+                    + failure.text());
+          }
+        });
+  }
+
+  /** Wraps the code in a function, because it may end with a return statement. */
+  private static String dryRun(String source) {
+    int code = source.indexOf('\n') + 1;
+    return source.substring(0, code)
+        + "(function(...) "
+        + source.substring(code)
+        + "\nend)() return "
+        + UNDEFINED_VARIABLE
+        + ".x";
   }
 
   static void requireValueSizes(TargetLimits limits, RestorePlan plan) {

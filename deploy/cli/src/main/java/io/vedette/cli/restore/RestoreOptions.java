@@ -21,6 +21,8 @@ public record RestoreOptions(Optional<String> pattern, Set<Flag> flags) {
     SETTINGS,
     /** Skip module data instead of failing. */
     SKIP_MODULES,
+    /** Accept files that were saved during an unfinished restore. */
+    ALLOW_PARTIAL,
     /** Continue if the data does not seem to fit, and accept evictions. */
     SKIP_MEMORY_CHECK
   }

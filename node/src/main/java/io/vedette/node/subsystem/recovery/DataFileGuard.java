@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.recovery;
 
 import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.subsystem.snapshot.KnownSnapshots;
 import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
@@ -8,13 +9,17 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.MigratingKeys;
 import io.vedette.store.snapshot.ShardOrigin;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stops a node whose data files do not match the slots of their shard, before the copy takes a
- * role. Does no I/O. Confined to the shard's thread.
+ * role. Confined to the shard's thread.
  *
  * <p>Keys of other shards' slots do not prove a mismatch: a copy's own files can predate a slot
  * migration, and direct clients can store any key before the first one. The check therefore depends
@@ -29,6 +34,10 @@ import java.util.function.Consumer;
  *   <tr><td>a copy, with only an epoch</td><td>none; earlier releases write these files</td></tr>
  *   <tr><td>any other</td><td>no key outside the shard's slots</td></tr>
  * </table>
+ *
+ * <p>{@link KnownSnapshots} refines this for a snapshot. One that the copy saved or admitted is
+ * accepted after any migration, and a migration does not excuse one that replaced it. Without that
+ * record, and for an append-only file, the table alone applies.
  */
 public final class DataFileGuard {
   private enum State {
@@ -39,6 +48,7 @@ public final class DataFileGuard {
     REFUSED
   }
 
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final int MAX_RANGES_SHOWN = 8;
 
   private final String database;
@@ -52,6 +62,8 @@ public final class DataFileGuard {
   private Optional<ShardOrigin> fileOrigin = Optional.empty();
   private String backupSlots;
   private boolean hasEpoch;
+  private Optional<String> identity = Optional.empty();
+  private List<String> knownIdentities = List.of();
 
   /**
    * Creates a guard for one shard copy.
@@ -71,6 +83,8 @@ public final class DataFileGuard {
     file = loadedFile;
     fileOrigin = ShardOrigin.parse(data.fields().getOrDefault(ShardOrigin.FIELD, ""));
     backupSlots = data.fields().get(CutFields.SLOTS);
+    identity = KnownSnapshots.identify(file);
+    knownIdentities = identity.isPresent() ? KnownSnapshots.read(file) : List.of();
     hasEpoch = data.epoch() > 0;
     state = State.PENDING;
     return admit(topology);
@@ -101,6 +115,36 @@ public final class DataFileGuard {
 
   private void check(Shard shard) {
     state = State.CLEAR;
+    if (!isKnown() || topology.handovers() == 0) {
+      checkSlots(shard);
+    } else if (fileOrigin.filter(origin -> isAheadOfTopology(origin, shard)).isPresent()) {
+      state = State.PENDING;
+    }
+    if (state == State.CLEAR && identity.isPresent()) {
+      try {
+        KnownSnapshots.admit(file, identity.get());
+      } catch (IOException e) {
+        LOG.warn("Could not record that {} was loaded: {}", file, e.toString());
+      }
+    }
+  }
+
+  private boolean isKnown() {
+    return identity.filter(knownIdentities::contains).isPresent();
+  }
+
+  private boolean isSameShard(ShardOrigin origin) {
+    return origin.database().equals(database) && origin.shard().equals(shardName);
+  }
+
+  /** The topology may come from a sentinel that has missed a slot migration. */
+  private boolean isAheadOfTopology(ShardOrigin origin, Shard shard) {
+    return isSameShard(origin)
+        && origin.handovers() > topology.handovers()
+        && origin.epoch() > shard.epoch();
+  }
+
+  private void checkSlots(Shard shard) {
     if (backupSlots != null) {
       if (!backupSlots.equals(shard.slots().toString())) {
         refuse("it is a backup of " + describe(backupSlots), shard);
@@ -116,15 +160,12 @@ public final class DataFileGuard {
   }
 
   private void checkOrigin(ShardOrigin origin, Shard shard) {
-    boolean isSameShard = origin.database().equals(database) && origin.shard().equals(shardName);
+    boolean isSameShard = isSameShard(origin);
     if (origin.slots().equals(shard.slots())
-        || isSameShard && origin.handovers() < topology.handovers()) {
+        || isSameShard && knownIdentities.isEmpty() && origin.handovers() < topology.handovers()) {
       return;
     }
-    if (isSameShard
-        && origin.handovers() > topology.handovers()
-        && origin.epoch() > shard.epoch()) {
-      // The topology may come from a sentinel that has missed a slot migration.
+    if (isAheadOfTopology(origin, shard)) {
       state = State.PENDING;
       return;
     }

@@ -21,7 +21,7 @@ final class SnapshotFileWriter {
   /** As Redis: the disk works off at most this much at once. */
   private static final long SYNC_EVERY_BYTES = 4L << 20;
 
-  private final Path target;
+  private final SnapshotTarget target;
   private final Path temporary;
   private final SnapshotSettings settings;
   private final RdbFinisher finisher;
@@ -31,6 +31,10 @@ final class SnapshotFileWriter {
   private long syncedBytes;
 
   SnapshotFileWriter(Path target, Path temporary, SnapshotSettings settings) {
+    this(new SnapshotTarget(target, false), temporary, settings);
+  }
+
+  SnapshotFileWriter(SnapshotTarget target, Path temporary, SnapshotSettings settings) {
     this.target = target;
     this.temporary = temporary;
     this.settings = settings;
@@ -84,7 +88,11 @@ final class SnapshotFileWriter {
     }
     channel.force(true);
     channel.close();
-    DurableFile.install(temporary, target);
+    if (target.aofBase()) {
+      DurableFile.install(temporary, target.path());
+    } else {
+      KnownSnapshots.install(temporary, target.path());
+    }
     return bytes;
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.subsystem.snapshot.KnownSnapshots;
 import io.vedette.node.subsystem.standalone.ServerDirectives;
 import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.rdb.RdbFormat;
@@ -59,7 +60,11 @@ class DataFileGuardTest {
 
   private boolean start(Topology topology, Map<String, String> fields, String... keys)
       throws Exception {
-    guard.admit(topology);
+    write("dump.rdb", fields, keys);
+    return load(guard, topology);
+  }
+
+  private Path write(String name, Map<String, String> fields, String... keys) throws Exception {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbWriter out = new RdbWriter(bytes::write, true);
     out.writeHeader();
@@ -69,11 +74,19 @@ class DataFileGuardTest {
       out.string(key.getBytes(US_ASCII), 0, 1, new byte[1], 0, 1, RdbFormat.NO_EXPIRY);
     }
     out.finish();
-    Files.write(directory.resolve("dump.rdb"), bytes.toByteArray());
+    return Files.write(directory.resolve(name), bytes.toByteArray());
+  }
+
+  private void save(Map<String, String> fields, String... keys) throws Exception {
+    KnownSnapshots.install(write("temp.rdb", fields, keys), directory.resolve("dump.rdb"));
+  }
+
+  private boolean load(DataFileGuard started, Topology topology) throws Exception {
+    started.admit(topology);
     LoadRequest request = CopyRecovery.files(directory, config, true).orElseThrow();
     RecoveredState data = new DataLoader(request, LoadObserver.NOBODY).load();
     keyspace.adopt(data.keyspace());
-    return guard.admit(request.files().loadedFrom(data), data);
+    return started.admit(request.files().loadedFrom(data), data);
   }
 
   private void assertRefused(String mismatch) {
@@ -167,5 +180,28 @@ class DataFileGuardTest {
     assertThat(guard.origin()).isEmpty();
     assertThat(guard.admit(topology(2, 1, 0))).isFalse();
     assertRefused("1 of its 1 keys");
+  }
+
+  @Test
+  void acceptsItsLastSaveFromBeforeAMigration() throws Exception {
+    save(origin("db", 0, 1, 1, 0), "a", "b");
+    assertThat(load(guard, topology(2, 5, 1))).isTrue();
+  }
+
+  @Test
+  void refusesAnEarlierSaveThatIsCopiedBackAfterAMigration() throws Exception {
+    save(origin("db", 0, 1, 1, 0), "a", "b");
+    byte[] earlier = Files.readAllBytes(directory.resolve("dump.rdb"));
+    save(origin("db", 0, 2, 5, 1), "b");
+    Files.write(directory.resolve("dump.rdb"), earlier);
+    assertThat(load(guard, topology(2, 5, 1))).isFalse();
+    assertRefused("it was written for slots 0-16383");
+  }
+
+  @Test
+  void acceptsAnAdmittedFileAfterALaterMigration() throws Exception {
+    assertThat(start(topology(1, 1, 0), Map.of(CutFields.SLOTS, "0-16383"), "a", "b")).isTrue();
+    DataFileGuard restarted = new DataFileGuard("db", "shard-0", keyspace, failures::add);
+    assertThat(load(restarted, topology(2, 5, 1))).isTrue();
   }
 }

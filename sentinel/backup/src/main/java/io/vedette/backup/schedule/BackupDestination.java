@@ -3,6 +3,7 @@ package io.vedette.backup.schedule;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupManifest;
 import io.vedette.backup.StoredBackup;
+import io.vedette.backup.schedule.BackupPlan.State;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -98,8 +99,8 @@ final class BackupDestination {
     for (String name : backups.list()) {
       try {
         long startMs = Instant.from(NAME.parse(name)).toEpochMilli();
-        entries.add(
-            new BackupPlan.Entry(startMs, complete.contains(startMs) || isComplete(startMs)));
+        State state = complete.contains(startMs) ? State.COMPLETE : inspect(startMs);
+        entries.add(new BackupPlan.Entry(startMs, state));
       } catch (DateTimeParseException _) {
         // The schedule did not create it.
       } catch (BackupException _) {
@@ -114,15 +115,16 @@ final class BackupDestination {
     return entries;
   }
 
-  /** Whether the backup has a manifest and every file that it names. */
-  boolean isComplete(long startMs) throws IOException, BackupException {
+  State inspect(long startMs) throws IOException, BackupException {
     List<String> names = backup(startMs).list();
     if (!names.contains(BackupManifest.NAME)) {
-      return false;
+      return State.INCOMPLETE;
     }
     BackupManifest manifest = StoredBackup.open(backup(startMs)).manifest();
     return manifest.files().stream().allMatch(file -> names.contains(file.name()))
-        && names.containsAll(manifest.attachments().keySet());
+            && names.containsAll(manifest.attachments().keySet())
+        ? State.COMPLETE
+        : State.DAMAGED;
   }
 
   /** Deletes a backup and returns whether it had any files. */

@@ -8,6 +8,7 @@ import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -30,6 +31,9 @@ public final class BackupJob {
 
   /** The interval at which the destination is checked between backups. */
   private static final long CHECK_MS = 60_000;
+
+  /** Another process's upload is abandoned after this long without a write. */
+  private static final long MAX_UPLOAD_IDLE_MS = 3_600_000;
 
   private static final Duration CUT_TIMEOUT = Duration.ofSeconds(30);
 
@@ -195,7 +199,7 @@ public final class BackupJob {
       }
       throw e;
     }
-    if (!destination.isComplete(startMs)) {
+    if (destination.inspect(startMs) != BackupPlan.State.COMPLETE) {
       destination.delete(startMs);
       throw new BackupException("files of " + backup + " were deleted while it was being written");
     }
@@ -203,10 +207,10 @@ public final class BackupJob {
   }
 
   private void prune(BackupPlan plan) throws IOException {
-    destination.discardUploads(System.currentTimeMillis() - BackupPlan.ABANDONED_AFTER_MS);
+    destination.discardUploads(System.currentTimeMillis() - MAX_UPLOAD_IDLE_MS);
     for (BackupPlan.Entry entry : plan.obsolete()) {
       if (destination.delete(entry.startMs())) {
-        String kind = entry.isComplete() ? "expired" : "incomplete";
+        String kind = entry.isComplete() ? "expired" : entry.state().name().toLowerCase(Locale.ROOT);
         log.accept("Deleted the " + kind + " backup " + destination.backup(entry.startMs()));
       }
     }

@@ -13,8 +13,11 @@ import java.util.List;
  * @param obsolete the backups to delete, oldest first
  */
 record BackupPlan(long lastGoodMs, long dueMs, long keepFromMs, List<Entry> obsolete) {
-  /** After this time, no other sentinel is assumed to be writing an incomplete backup. */
-  static final long ABANDONED_AFTER_MS = 600_000;
+  /**
+   * After this time, no other sentinel is assumed to be writing a backup without a manifest. Two
+   * sentinels that cannot reach each other can both run the schedule, and a backup can take hours.
+   */
+  private static final long ABANDONED_AFTER_MS = 86_400_000;
 
   /** A backup that is further in the future was written with a wrong clock, or ours is wrong. */
   static final long MAX_CLOCK_SKEW_MS = 60_000;
@@ -22,8 +25,21 @@ record BackupPlan(long lastGoodMs, long dueMs, long keepFromMs, List<Entry> obso
   private static final long FIRST_RETRY_MS = 1_000;
   private static final long MAX_RETRY_MS = 900_000;
 
-  /** A backup directory; it is complete if it has a manifest. */
-  record Entry(long startMs, boolean isComplete) {}
+  enum State {
+    /** The backup has a manifest and every file that it names. */
+    COMPLETE,
+    /** A file of the manifest is missing. The other files can still be restored. */
+    DAMAGED,
+    /** The backup has no manifest. */
+    INCOMPLETE
+  }
+
+  /** A backup directory. */
+  record Entry(long startMs, State state) {
+    boolean isComplete() {
+      return state == State.COMPLETE;
+    }
+  }
 
   static BackupPlan of(List<Entry> entries, BackupSettings settings, long nowMs) {
     // Backups from the future neither postpone the next one nor are deleted.
@@ -46,7 +62,11 @@ record BackupPlan(long lastGoodMs, long dueMs, long keepFromMs, List<Entry> obso
         good.isEmpty() ? nowMs : lastGoodMs + settings.interval().toMillis(),
         keepFromMs,
         past.stream()
-            .filter(entry -> entry.startMs() < (entry.isComplete() ? keepFromMs : abandonedMs))
+            .filter(entry -> entry.startMs() < switch (entry.state()) {
+                      case COMPLETE -> keepFromMs;
+                      case DAMAGED -> Math.min(windowMs, lastGoodMs);
+                      case INCOMPLETE -> abandonedMs;
+                    })
             .toList());
   }
 

@@ -28,8 +28,10 @@ public record BackupSettings(
   public static final Directive<Boolean> ARCHIVE = Directive.yesNo("backup-archive", false);
 
   /** The destination is last, so that a change of several settings starts no job too early. */
+
+  /** In the order of publication, so that a new retention never applies to the old destination. */
   public static final List<Directive<?>> DIRECTIVES =
-      List.of(INTERVAL, RETENTION, ARCHIVE, DESTINATION);
+      List.of(DESTINATION, INTERVAL, RETENTION, ARCHIVE);
 
   public static BackupSettings of(ConfigSet config) {
     return new BackupSettings(

@@ -65,7 +65,8 @@ public interface BackupStorage {
    * and below. A storage that keeps nothing of such uploads has nothing to do.
    *
    * @param names selects uploads by the name that their file would have had
-   * @param beforeMs spares uploads that started at this Unix time or later
+   * @param beforeMs spares uploads that were active at this Unix time or later. An upload that this
+   *     process has open is active now.
    */
   default void discardUploads(Predicate<String> names, long beforeMs) throws IOException {}
 

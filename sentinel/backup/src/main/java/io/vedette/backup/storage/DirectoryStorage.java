@@ -10,12 +10,15 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +28,9 @@ import java.util.stream.Stream;
 public final class DirectoryStorage implements BackupStorage {
   private static final int BUFFER_BYTES = 64 * 1024;
   private static final Pattern UNFINISHED = Pattern.compile("(.*/)?\\.([^/]+)\\.\\d+\\.part");
+
+  /** The file names of this process's open uploads, which contain a random number. */
+  private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
 
   private final Path root;
   private final Path path;
@@ -82,6 +88,10 @@ public final class DirectoryStorage implements BackupStorage {
     Files.deleteIfExists(file);
     try {
       for (Path dir = file.getParent(); dir != null && !dir.equals(root); dir = dir.getParent()) {
+        if (!Files.isDirectory(dir, LinkOption.NOFOLLOW_LINKS)) {
+          // A symbolic link would be deleted even if its directory had files.
+          break;
+        }
         Files.deleteIfExists(dir);
       }
     } catch (DirectoryNotEmptyException _) {
@@ -98,9 +108,11 @@ public final class DirectoryStorage implements BackupStorage {
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
               throws IOException {
             Matcher name = UNFINISHED.matcher(path.relativize(file).toString());
-            if (name.matches()
-                && attributes.lastModifiedTime().toMillis() < beforeMs
-                && names.test(name.replaceFirst("$1$2"))) {
+            long activeMs =
+                OPEN.contains(file.getFileName())
+                    ? System.currentTimeMillis()
+                    : attributes.lastModifiedTime().toMillis();
+            if (name.matches() && activeMs < beforeMs && names.test(name.replaceFirst("$1$2"))) {
               delete(path.relativize(file).toString());
             }
             return FileVisitResult.CONTINUE;
@@ -134,6 +146,7 @@ public final class DirectoryStorage implements BackupStorage {
           Files.createTempFile(target.getParent(), "." + target.getFileName() + ".", ".part");
       channel = FileChannel.open(temporary, StandardOpenOption.WRITE);
       out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
+      OPEN.add(temporary.getFileName());
     }
 
     @Override
@@ -150,6 +163,7 @@ public final class DirectoryStorage implements BackupStorage {
 
     @Override
     public void close() throws IOException {
+      OPEN.remove(temporary.getFileName());
       channel.close();
       Files.deleteIfExists(temporary);
     }

@@ -5,6 +5,7 @@ import com.github.davidmoten.aws.lw.client.internal.auth.AwsSignatureVersion4;
 import com.github.davidmoten.aws.lw.client.internal.util.Util;
 import com.github.davidmoten.aws.lw.client.xml.XmlElement;
 import com.github.davidmoten.aws.lw.client.xml.XmlParseException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -78,7 +79,7 @@ final class S3Bucket {
   }
 
   private interface ReplyReader<T> {
-    T read(HttpURLConnection connection) throws IOException;
+    T read(HttpURLConnection connection, AtomicLong progressBytes) throws IOException;
   }
 
   private final String name;
@@ -104,8 +105,8 @@ final class S3Bucket {
   String send(Request request) throws IOException {
     return retry(
         request,
-        connection -> {
-          text(connection.getInputStream());
+        (connection, progressBytes) -> {
+          text(connection.getInputStream(), progressBytes);
           return connection.getHeaderField("ETag");
         });
   }
@@ -114,8 +115,8 @@ final class S3Bucket {
   XmlElement query(Request request) throws IOException {
     return retry(
         request,
-        connection -> {
-          String text = text(connection.getInputStream());
+        (connection, progressBytes) -> {
+          String text = text(connection.getInputStream(), progressBytes);
           try {
             XmlElement document = XmlElement.parse(text.strip());
             // CompleteMultipartUpload reports its status before it knows the result.
@@ -132,7 +133,7 @@ final class S3Bucket {
   Download download(Request request) throws IOException {
     return retry(
         request,
-        connection ->
+        (connection, _) ->
             new Download(
                 connection.getInputStream(),
                 connection.getContentLengthLong(),
@@ -182,16 +183,17 @@ final class S3Bucket {
    */
   private <T> T attempt(Request request, URL url, S3Account.Keys keys, ReplyReader<T> reader)
       throws IOException, InterruptedException {
-    AtomicLong sentBytes = new AtomicLong();
+    AtomicLong progressBytes = new AtomicLong();
     FutureTask<T> exchange =
-        new FutureTask<>(() -> reader.read(exchange(request, url, keys, sentBytes)));
+        new FutureTask<>(
+            () -> reader.read(exchange(request, url, keys, progressBytes), progressBytes));
     Thread thread = Thread.startVirtualThread(exchange);
     try {
-      for (long before = 0; ; before = sentBytes.get()) {
+      for (long before = 0; ; before = progressBytes.get()) {
         try {
           return exchange.get(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
-          if (sentBytes.get() == before) {
+          if (progressBytes.get() == before) {
             throw new SocketTimeoutException("no progress for " + timeoutMs + " ms");
           }
         }
@@ -204,7 +206,7 @@ final class S3Bucket {
   }
 
   private HttpURLConnection exchange(
-      Request request, URL url, S3Account.Keys keys, AtomicLong sentBytes) throws IOException {
+      Request request, URL url, S3Account.Keys keys, AtomicLong progressBytes) throws IOException {
     HttpURLConnection connection = (HttpURLConnection) url.openConnection();
     connection.setRequestMethod(request.method());
     connection.setInstanceFollowRedirects(false);
@@ -219,13 +221,13 @@ final class S3Bucket {
         byte[] buffer = new byte[BUFFER_BYTES];
         for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
           out.write(buffer, 0, length);
-          sentBytes.addAndGet(length);
+          progressBytes.addAndGet(length);
         }
       }
     }
     int status = connection.getResponseCode();
     if (status / 100 != 2) {
-      throw rejection(status, text(connection.getErrorStream()));
+      throw rejection(status, text(connection.getErrorStream(), progressBytes));
     }
     return connection;
   }
@@ -271,12 +273,18 @@ final class S3Bucket {
     return URI.create(query.isEmpty() ? path : path + "?" + query).toURL();
   }
 
-  private static String text(InputStream body) throws IOException {
+  /** Received bytes count as progress, because a slow CompleteMultipartUpload sends whitespace. */
+  private static String text(InputStream body, AtomicLong progressBytes) throws IOException {
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
     try (body) {
-      return body == null
-          ? ""
-          : new String(body.readNBytes(MAX_REPLY_BYTES), StandardCharsets.UTF_8);
+      byte[] buffer = new byte[BUFFER_BYTES];
+      int length;
+      while (body != null && text.size() < MAX_REPLY_BYTES && (length = body.read(buffer)) > 0) {
+        text.write(buffer, 0, length);
+        progressBytes.addAndGet(length);
+      }
     }
+    return text.toString(StandardCharsets.UTF_8);
   }
 
   /** Quotes only the code and the message, because other fields repeat the credentials. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,15 +123,41 @@ public final class S3Storage implements BackupStorage {
       page = bucket.query(new Request("GET", "", Map.copyOf(query), S3Body.EMPTY));
       for (XmlElement upload : page.childrenWithName("Upload")) {
         String key = field(upload, "Key");
-        // Some servers omit the time. Aborting a live upload only makes its writer retry.
-        String started = field(upload, "Initiated");
         if (key.startsWith(prefix)
             && names.test(key.substring(prefix.length()))
-            && (started.isEmpty() || Instant.parse(started).toEpochMilli() < beforeMs)) {
+            && lastActivityMs(upload) < beforeMs) {
           S3Upload.abort(bucket, key, field(upload, "UploadId"));
         }
       }
     } while (hasNext(page, query, markers));
+  }
+
+  /** Returns the time of an upload's newest part; the current time if it is open or unknown. */
+  private long lastActivityMs(XmlElement upload) throws IOException {
+    String id = field(upload, "UploadId");
+    if (S3Upload.isOpenInThisProcess(id)) {
+      return System.currentTimeMillis();
+    }
+    List<String> times = new ArrayList<>(List.of(field(upload, "Initiated")));
+    Map<String, String> query = new HashMap<>(Map.of("uploadId", id));
+    XmlElement page;
+    try {
+      do {
+        page =
+            bucket.query(new Request("GET", field(upload, "Key"), Map.copyOf(query), S3Body.EMPTY));
+        page.childrenWithName("Part").forEach(part -> times.add(field(part, "LastModified")));
+      } while (hasNext(page, query, Map.of("part-number-marker", "NextPartNumberMarker")));
+    } catch (S3Bucket.RejectedException e) {
+      if (!e.code().equals("NoSuchUpload")) {
+        throw e;
+      }
+    }
+    // Some servers omit the times.
+    return times.stream()
+        .filter(time -> !time.isEmpty())
+        .mapToLong(time -> Instant.parse(time).toEpochMilli())
+        .max()
+        .orElseGet(System::currentTimeMillis);
   }
 
   @Override

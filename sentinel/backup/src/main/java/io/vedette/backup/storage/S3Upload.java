@@ -4,6 +4,8 @@ import io.vedette.backup.storage.S3Bucket.Request;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +27,9 @@ final class S3Upload extends BackupStorage.Upload {
   private static final int SMALL_PARTS = 4_000;
   private static final int PARTS_PER_DOUBLING = 750;
   private static final long PACING_MS = 10;
+
+  /** The IDs of this process's open multipart uploads. */
+  private static final Set<String> OPEN = ConcurrentHashMap.newKeySet();
 
   /** A part that another thread is sending. */
   private record Transfer(S3Part part, FutureTask<String> etag) {}
@@ -74,6 +79,7 @@ final class S3Upload extends BackupStorage.Upload {
     if (uploadId == null) {
       Request create = new Request("POST", key, Map.of("uploads", ""), S3Body.EMPTY);
       uploadId = S3Bucket.field(bucket.query(create), "UploadId");
+      OPEN.add(uploadId);
     }
     String number = Integer.toString(++startedParts);
     Request request =
@@ -114,11 +120,15 @@ final class S3Upload extends BackupStorage.Upload {
     awaitSent(Long.MAX_VALUE);
     S3Body list = S3Body.of("<CompleteMultipartUpload>" + partList + "</CompleteMultipartUpload>");
     bucket.query(new Request("POST", key, Map.of("uploadId", uploadId), list));
+    OPEN.remove(uploadId);
     uploadId = null;
   }
 
   @Override
   public void close() throws IOException {
+    if (uploadId != null) {
+      OPEN.remove(uploadId);
+    }
     filling.close();
     if (transfer != null) {
       transfer.etag().cancel(true);
@@ -137,6 +147,10 @@ final class S3Upload extends BackupStorage.Upload {
         Thread.currentThread().interrupt();
       }
     }
+  }
+
+  static boolean isOpenInThisProcess(String uploadId) {
+    return OPEN.contains(uploadId);
   }
 
   static void abort(S3Bucket bucket, String key, String uploadId) throws IOException {

@@ -3,6 +3,7 @@ package io.vedette.backup.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.backup.schedule.BackupPlan.Entry;
+import io.vedette.backup.schedule.BackupPlan.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,11 +16,11 @@ class BackupPlanTest {
       new BackupSettings("/backups", Duration.ofHours(1), Duration.ofHours(24), true);
 
   private static Entry good(double hoursAgo) {
-    return new Entry(NOW_MS - (long) (hoursAgo * HOUR_MS), true);
+    return new Entry(NOW_MS - (long) (hoursAgo * HOUR_MS), State.COMPLETE);
   }
 
   private static Entry incomplete(double hoursAgo) {
-    return new Entry(good(hoursAgo).startMs(), false);
+    return new Entry(good(hoursAgo).startMs(), State.INCOMPLETE);
   }
 
   private static BackupPlan plan(Entry... entries) {
