@@ -144,8 +144,12 @@ final class RestorePlan {
 
   /** Returns a text that is equal for two plans if they write the same data. */
   String fingerprint() {
-    String files =
-        surveys.stream().map(survey -> survey.fingerprint).sorted().collect(Collectors.joining());
+    return fingerprint(
+        surveys.stream().map(survey -> survey.fingerprint).sorted().collect(Collectors.joining()));
+  }
+
+  /** Returns the fingerprint for files whose data the given text identifies. */
+  String fingerprint(String files) {
     return UUID.nameUUIDFromBytes(Latin1.bytes(files + " " + options.pattern())).toString();
   }
 
