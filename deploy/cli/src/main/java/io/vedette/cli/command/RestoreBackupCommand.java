@@ -5,7 +5,6 @@ import io.vedette.backup.storage.BackupStorage;
 import io.vedette.cli.importer.Latin1;
 import io.vedette.cli.recovery.PointInTimeRecovery;
 import io.vedette.cli.restore.Restore;
-import io.vedette.cli.restore.RestoreInput;
 import io.vedette.cli.restore.RestoreOptions;
 import io.vedette.cli.restore.RestoreOptions.Flag;
 import io.vedette.cli.restore.RestoreTarget;
@@ -81,6 +80,11 @@ final class RestoreBackupCommand implements Callable<Integer> {
   private boolean skipsMemoryCheck;
 
   @Option(
+      names = "--allow-partial",
+      description = "Accept a backup that was taken during an unfinished restore.")
+  private boolean allowsPartial;
+
+  @Option(
       names = "--until",
       paramLabel = "TIME",
       description =
@@ -113,7 +117,7 @@ final class RestoreBackupCommand implements Callable<Integer> {
     }
     try (Restore restore = new Restore(target(), options(), log)) {
       if (until == null) {
-        restore.run(RestoreInput.find(locations, restore.unfinishedInput(), log));
+        restore.run(locations);
       } else {
         restoreUntil(restore, log);
       }
@@ -146,6 +150,7 @@ final class RestoreBackupCommand implements Callable<Integer> {
             Flag.REPLACE, replaces,
             Flag.USERS, restoresUsers,
             Flag.SETTINGS, restoresSettings,
+            Flag.ALLOW_PARTIAL, allowsPartial,
             Flag.SKIP_MODULES, skipsModules,
             Flag.SKIP_MEMORY_CHECK, skipsMemoryCheck);
     return new RestoreOptions(

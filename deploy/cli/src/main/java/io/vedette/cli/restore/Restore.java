@@ -1,5 +1,6 @@
 package io.vedette.cli.restore;
 
+import io.vedette.backup.BackupException;
 import io.vedette.cli.importer.ImportConfirmation;
 import io.vedette.cli.importer.ImportEndpoint;
 import io.vedette.cli.importer.ImportProgress;
@@ -14,12 +15,15 @@ import io.vedette.client.Await;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.protocol.rdb.RdbReader;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -65,11 +69,6 @@ public final class Restore implements AutoCloseable {
             new ImportEndpoint("target", target.address(), target.access(), log));
   }
 
-  /** Returns the name of the input whose restore into this target was interrupted. */
-  public Optional<String> unfinishedInput() {
-    return readMarker().map(RestoreMarker::input);
-  }
-
   /** Refuses a target that has data, unless it may be replaced. {@link #run} checks this too. */
   public void checkTarget() {
     if (readMarker().isEmpty() && !options.has(Flag.REPLACE)) {
@@ -83,6 +82,31 @@ public final class Restore implements AutoCloseable {
   }
 
   /**
+   * Restores the files at these locations. A scheduled destination yields its newest backup that
+   * was not taken during another restore.
+   *
+   * @throws ClusterException if it is refused or fails
+   */
+  public void run(List<String> locations) throws IOException, BackupException {
+    Optional<String> unfinished = readMarker().map(RestoreMarker::input);
+    Set<String> skipped = new HashSet<>();
+    while (true) {
+      RestoreInput input = RestoreInput.find(locations, unfinished, skipped, log);
+      try {
+        run(input);
+        return;
+      } catch (ClusterException e) {
+        if (!(e.getCause() instanceof PartialBackupException)
+            || !RestoreInput.isScheduledDestination(locations.getFirst())) {
+          throw e;
+        }
+        log.accept("warning: skipping " + input.name() + ": " + e.getMessage());
+        skipped.add(input.name());
+      }
+    }
+  }
+
+  /**
    * Runs the restore.
    *
    * @throws ClusterException if it is refused or fails
@@ -90,6 +114,8 @@ public final class Restore implements AutoCloseable {
   public void run(RestoreInput input) {
     try {
       restore(input);
+    } catch (PartialBackupException e) {
+      throw new ClusterException(e.getMessage(), e);
     } catch (OutOfMemoryError | CompletionException e) {
       if (e instanceof CompletionException failure && !(e.getCause() instanceof OutOfMemoryError)) {
         throw failure;
@@ -106,13 +132,15 @@ public final class Restore implements AutoCloseable {
     RestorePlan plan = verify(input);
     String fingerprint = input.isRebuilt() ? plan.fingerprint(input.name()) : plan.fingerprint();
     RestoreMarker marker = new RestoreMarker(fingerprint, input.name());
-    if (unfinished.isPresent() && !options.has(Flag.REPLACE)) {
+    // Only replacing all data supersedes another unfinished restore.
+    if (unfinished.isPresent() && (!options.has(Flag.REPLACE) || options.pattern().isPresent())) {
       requireSame(unfinished.get(), marker);
     }
     ConfigurationRestore configuration = new ConfigurationRestore(input, options);
     TargetLimits limits = TargetLimits.of(client);
     RestoreChecks.requireDatabases(client, plan);
     RestoreChecks.requireValueSizes(limits, plan);
+    RestoreChecks.requireLibraries(client, plan.libraries());
     if (!options.has(Flag.SKIP_MEMORY_CHECK)) {
       List<MemoryBudget> budgets = MemoryBudget.of(target, configuration.maxMemoryBytes(), log);
       RestoreChecks.requireMemory(budgets, plan, options, existing);
@@ -120,7 +148,7 @@ public final class Restore implements AutoCloseable {
 
     try (ParallelKeyWriter writer = newWriter(limits)) {
       if (options.has(Flag.REPLACE)) {
-        existing.delete(writer);
+        existing.delete(writer, log);
       }
       marker.write(writer);
       long evictedKeys = evictedKeys();
@@ -132,7 +160,7 @@ public final class Restore implements AutoCloseable {
     report(
         "restored %,d keys and %,d function libraries in %.1f s",
         Math.max(0, plan.keys() - plan.sum(survey -> survey.expiredKeys)),
-        plan.libraries(),
+        plan.libraries().size(),
         (System.nanoTime() - startNs) / 1e9);
   }
 
@@ -159,7 +187,8 @@ public final class Restore implements AutoCloseable {
           client.endpoint()
               + " holds an unfinished restore of other data, from "
               + unfinished.input()
-              + "; run that restore again, or use --replace");
+              + "; run that restore again, use --replace without --match, or delete the key "
+              + RestoreMarker.KEY);
     }
     log.accept("repeating an interrupted restore");
   }

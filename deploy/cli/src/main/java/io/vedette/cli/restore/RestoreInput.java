@@ -3,6 +3,7 @@ package io.vedette.cli.restore;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupManifest;
 import io.vedette.backup.StoredBackup;
+import io.vedette.backup.schedule.ScheduledBackupName;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -41,9 +43,10 @@ public record RestoreInput(
    *
    * @param unfinished the name of the input of an interrupted restore. A scheduled destination
    *     yields this backup again, because a newer one may hold the partly restored database.
+   * @param skipped the names of the backups that a scheduled destination must not yield
    */
   public static RestoreInput find(
-      List<String> locations, Optional<String> unfinished, Consumer<String> log)
+      List<String> locations, Optional<String> unfinished, Set<String> skipped, Consumer<String> log)
       throws IOException, BackupException {
     List<RdbSource> files = new ArrayList<>();
     for (String location : locations) {
@@ -61,7 +64,8 @@ public record RestoreInput(
       } else if (locations.size() > 1) {
         throw new BackupException(location + " is a backup and cannot be combined with others");
       } else {
-        return of(StoredBackup.open(isBackup ? storage : scheduled(storage, unfinished)), log);
+        BackupStorage backup = isBackup ? storage : scheduled(storage, unfinished, skipped);
+        return of(StoredBackup.open(backup), log);
       }
     }
     return new RestoreInput(String.join(" ", locations), files, List.of(), Map.of());
@@ -85,22 +89,30 @@ public record RestoreInput(
     return new RestoreInput(name, files, backup.users(), backup.settings());
   }
 
+  static boolean isScheduledDestination(String location) throws IOException {
+    List<String> names = isFile(location) ? List.of() : BackupStorage.at(location).list();
+    return names.contains(SCHEDULED + "/") && !names.contains(BackupManifest.NAME);
+  }
+
   private static boolean isFile(String location) {
     Path path = Path.of(location);
     return !Files.isDirectory(path) && (Files.isRegularFile(path) || location.endsWith(RDB));
   }
 
-  private static BackupStorage scheduled(BackupStorage destination, Optional<String> unfinished)
+  private static BackupStorage scheduled(
+      BackupStorage destination, Optional<String> unfinished, Set<String> skipped)
       throws IOException, BackupException {
     BackupStorage backups = destination.directory(SCHEDULED);
+    long nowMs = System.currentTimeMillis();
     List<BackupStorage> candidates =
         backups.list().reversed().stream()
-            .filter(name -> name.endsWith("/"))
+            .filter(name -> ScheduledBackupName.isPast(name, nowMs))
             .map(name -> backups.directory(name.substring(0, name.length() - 1)))
             .sorted(Comparator.comparing(one -> !unfinished.equals(Optional.of(one.toString()))))
             .toList();
     for (BackupStorage candidate : candidates) {
-      if (candidate.list().contains(BackupManifest.NAME)) {
+      if (!skipped.contains(candidate.toString())
+          && candidate.list().contains(BackupManifest.NAME)) {
         return candidate;
       }
     }
@@ -116,10 +128,11 @@ public record RestoreInput(
               + BackupManifest.NAME
               + ", so the backup is incomplete; to restore its RDB files anyway, name each of them");
     }
-    if (names.stream().anyMatch(name -> name.endsWith(".incr.aof"))) {
+    if (names.stream().anyMatch(name -> name.endsWith(".aof") || name.equals("appendonlydir/"))) {
       throw new BackupException(
           directory
-              + " holds an append-only file; load it with 'vedette server' and back up that server");
+              + " holds an append-only file, which can be newer than a snapshot; load it with"
+              + " 'vedette server' and back up that server, or name the RDB file itself");
     }
     List<RdbSource> files =
         names.stream()

@@ -47,6 +47,11 @@ final class RestorePlan {
       List<RdbSource> files, RestoreOptions options, LongAdder progress, Consumer<String> log) {
     this.options = options;
     this.surveys = inParallel(files, file -> FileSurvey.of(file, options, progress));
+    for (FileSurvey survey : surveys) {
+      if (survey.hasMarker && !options.has(RestoreOptions.Flag.ALLOW_PARTIAL)) {
+        throw new PartialBackupException(survey.file.name());
+      }
+    }
     this.duplicates = new DuplicateKeys(surveys, options);
     surveys.forEach(survey -> warnAbout(survey, log));
     duplicates.warnings().forEach(log);
@@ -125,8 +130,9 @@ final class RestorePlan {
     return sum(survey -> survey.keys) - duplicates.skippedKeys();
   }
 
-  int libraries() {
-    return libraries.size();
+  /** Returns the source code of the libraries to load, by name. */
+  Map<String, String> libraries() {
+    return Map.copyOf(libraries);
   }
 
   long sum(ToLongFunction<FileSurvey> measure) {

@@ -21,7 +21,7 @@ class RestoreInputTest {
 
   private RestoreInput find(Optional<String> unfinished, Path... locations) throws Exception {
     return RestoreInput.find(
-        Stream.of(locations).map(Path::toString).toList(), unfinished, _ -> {});
+        Stream.of(locations).map(Path::toString).toList(), unfinished, Set.of(), _ -> {});
   }
 
   private Path write(String name, byte[] content) throws IOException {
@@ -45,6 +45,9 @@ class RestoreInputTest {
     assertThat(find(Optional.empty(), dir).name()).isEqualTo(newer);
     assertThat(find(Optional.of("elsewhere"), dir).name()).isEqualTo(newer);
     assertThat(find(Optional.of(older), dir).name()).isEqualTo(older);
+    assertThat(RestoreInput.find(List.of(dir.toString()), Optional.empty(), Set.of(newer), _ -> {}))
+        .extracting(RestoreInput::name)
+        .isEqualTo(older);
   }
 
   @Test

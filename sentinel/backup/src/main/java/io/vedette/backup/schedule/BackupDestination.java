@@ -8,14 +8,11 @@ import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -32,9 +29,6 @@ final class BackupDestination {
 
   private static final String BACKUPS = "backups/";
   private static final String ARCHIVE = "archive/";
-  private static final DateTimeFormatter NAME =
-      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z/'", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
   private static final Pattern BACKUP_FILE =
       Pattern.compile("shard-\\d+\\.rdb|users\\.acl|settings\\.conf|backup\\.manifest");
   private static final Pattern BACKUP_PATH =
@@ -91,14 +85,14 @@ final class BackupDestination {
   }
 
   BackupStorage backup(long startMs) {
-    return backups.directory(NAME.format(Instant.ofEpochMilli(startMs)));
+    return backups.directory(ScheduledBackupName.FORMAT.format(Instant.ofEpochMilli(startMs)));
   }
 
   List<BackupPlan.Entry> list() throws IOException {
     List<BackupPlan.Entry> entries = new ArrayList<>();
     for (String name : backups.list()) {
       try {
-        long startMs = Instant.from(NAME.parse(name)).toEpochMilli();
+        long startMs = Instant.from(ScheduledBackupName.FORMAT.parse(name)).toEpochMilli();
         State state = complete.contains(startMs) ? State.COMPLETE : inspect(startMs);
         entries.add(new BackupPlan.Entry(startMs, state));
       } catch (DateTimeParseException _) {

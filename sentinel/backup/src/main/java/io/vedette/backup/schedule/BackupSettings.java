@@ -27,8 +27,6 @@ public record BackupSettings(
       Directive.of("backup-retention", new DurationType(), Duration.ofDays(7));
   public static final Directive<Boolean> ARCHIVE = Directive.yesNo("backup-archive", false);
 
-  /** The destination is last, so that a change of several settings starts no job too early. */
-
   /** In the order of publication, so that a new retention never applies to the old destination. */
   public static final List<Directive<?>> DIRECTIVES =
       List.of(DESTINATION, INTERVAL, RETENTION, ARCHIVE);
