@@ -3,18 +3,16 @@ package io.vedette.backup.schedule;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupManifest;
 import io.vedette.backup.StoredBackup;
+import io.vedette.backup.schedule.BackupPlan.State;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -31,9 +29,6 @@ final class BackupDestination {
 
   private static final String BACKUPS = "backups/";
   private static final String ARCHIVE = "archive/";
-  private static final DateTimeFormatter NAME =
-      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z/'", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
   private static final Pattern BACKUP_FILE =
       Pattern.compile("shard-\\d+\\.rdb|users\\.acl|settings\\.conf|backup\\.manifest");
   private static final Pattern BACKUP_PATH =
@@ -90,16 +85,16 @@ final class BackupDestination {
   }
 
   BackupStorage backup(long startMs) {
-    return backups.directory(NAME.format(Instant.ofEpochMilli(startMs)));
+    return backups.directory(ScheduledBackupName.FORMAT.format(Instant.ofEpochMilli(startMs)));
   }
 
   List<BackupPlan.Entry> list() throws IOException {
     List<BackupPlan.Entry> entries = new ArrayList<>();
     for (String name : backups.list()) {
       try {
-        long startMs = Instant.from(NAME.parse(name)).toEpochMilli();
-        entries.add(
-            new BackupPlan.Entry(startMs, complete.contains(startMs) || isComplete(startMs)));
+        long startMs = Instant.from(ScheduledBackupName.FORMAT.parse(name)).toEpochMilli();
+        State state = complete.contains(startMs) ? State.COMPLETE : inspect(startMs);
+        entries.add(new BackupPlan.Entry(startMs, state));
       } catch (DateTimeParseException _) {
         // The schedule did not create it.
       } catch (BackupException _) {
@@ -114,15 +109,16 @@ final class BackupDestination {
     return entries;
   }
 
-  /** Whether the backup has a manifest and every file that it names. */
-  boolean isComplete(long startMs) throws IOException, BackupException {
+  State inspect(long startMs) throws IOException, BackupException {
     List<String> names = backup(startMs).list();
     if (!names.contains(BackupManifest.NAME)) {
-      return false;
+      return State.INCOMPLETE;
     }
     BackupManifest manifest = StoredBackup.open(backup(startMs)).manifest();
     return manifest.files().stream().allMatch(file -> names.contains(file.name()))
-        && names.containsAll(manifest.attachments().keySet());
+            && names.containsAll(manifest.attachments().keySet())
+        ? State.COMPLETE
+        : State.DAMAGED;
   }
 
   /** Deletes a backup and returns whether it had any files. */
