@@ -47,6 +47,11 @@ final class RestorePlan {
       List<RdbSource> files, RestoreOptions options, LongAdder progress, Consumer<String> log) {
     this.options = options;
     this.surveys = inParallel(files, file -> FileSurvey.of(file, options, progress));
+    for (FileSurvey survey : surveys) {
+      if (survey.hasMarker && !options.has(RestoreOptions.Flag.ALLOW_PARTIAL)) {
+        throw new PartialBackupException(survey.file.name());
+      }
+    }
     this.duplicates = new DuplicateKeys(surveys, options);
     surveys.forEach(survey -> warnAbout(survey, log));
     duplicates.warnings().forEach(log);
@@ -125,8 +130,9 @@ final class RestorePlan {
     return sum(survey -> survey.keys) - duplicates.skippedKeys();
   }
 
-  int libraries() {
-    return libraries.size();
+  /** Returns the source code of the libraries to load, by name. */
+  Map<String, String> libraries() {
+    return Map.copyOf(libraries);
   }
 
   long sum(ToLongFunction<FileSurvey> measure) {
@@ -144,8 +150,12 @@ final class RestorePlan {
 
   /** Returns a text that is equal for two plans if they write the same data. */
   String fingerprint() {
-    String files =
-        surveys.stream().map(survey -> survey.fingerprint).sorted().collect(Collectors.joining());
+    return fingerprint(
+        surveys.stream().map(survey -> survey.fingerprint).sorted().collect(Collectors.joining()));
+  }
+
+  /** Returns the fingerprint for files whose data the given text identifies. */
+  String fingerprint(String files) {
     return UUID.nameUUIDFromBytes(Latin1.bytes(files + " " + options.pattern())).toString();
   }
 

@@ -12,6 +12,7 @@ import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.archive.catalog.CutLog;
 import io.vedette.backup.archive.catalog.HistoryBranch;
 import io.vedette.backup.archive.catalog.ShardReplay;
+import io.vedette.backup.archive.catalog.StreamRun;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -115,7 +116,14 @@ class ArchiveModelTest {
       byte[] rdb = (isImporting ? "incomplete" : shard.data).getBytes(StandardCharsets.US_ASCII);
       BackupFile file =
           new BackupFile(
-              "s.rdb", name, "-", rdb.length, Sha256.of(rdb), shard.history, shard.data.length(), isImporting);
+              "s.rdb",
+              name,
+              "-",
+              rdb.length,
+              Sha256.of(rdb),
+              shard.history,
+              shard.data.length(),
+              isImporting);
       storage.write(path + file.name(), rdb);
       storage.write(
           path + BackupManifest.NAME,
@@ -246,7 +254,9 @@ class ArchiveModelTest {
       Model model = new Model(seed);
       StoredArchive archive = new StoredArchive(model.storage, true);
       for (Map.Entry<Long, ModelCut> cut : model.cuts.entrySet()) {
-        assertThat(restore(archive, cut.getKey())).as("seed %d", seed).isEqualTo(cut.getValue().data);
+        assertThat(restore(archive, cut.getKey()))
+            .as("seed %d", seed)
+            .isEqualTo(cut.getValue().data);
       }
     }
   }
@@ -290,8 +300,12 @@ class ArchiveModelTest {
   void aMissingSegmentOrLogNeverChangesWhatATimeRestores() throws Exception {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       Model model = new Model(seed);
-      model.storage.files.keySet()
-          .removeIf(path -> path.matches("archive/(streams|cuts)/.*") && model.random.nextInt(10) == 0);
+      model
+          .storage
+          .files
+          .keySet()
+          .removeIf(
+              path -> path.matches("archive/(streams|cuts)/.*") && model.random.nextInt(10) == 0);
       requireNoWrongRestore(model, Long.MAX_VALUE, seed);
     }
   }
@@ -304,7 +318,9 @@ class ArchiveModelTest {
         .forEach(
             (timeMs, data) -> {
               if (data != null || timeMs >= intactFromMs) {
-                assertThat(data).as("seed %d, time %d", seed, timeMs).isEqualTo(expected.get(timeMs));
+                assertThat(data)
+                    .as("seed %d, time %d", seed, timeMs)
+                    .isEqualTo(expected.get(timeMs));
               }
             });
   }
@@ -316,6 +332,30 @@ class ArchiveModelTest {
     model.storage.files.replaceAll(
         (path, bytes) -> path.matches(paths) ? new byte[bytes.length] : bytes);
     assertThatThrownBy(model::restoreAll).hasMessageContaining("is damaged");
+  }
+
+  @Test
+  void adjacentSegmentsFormOneRunAndARestoreNoticesTheirDeletion() throws Exception {
+    MapStorage storage = new MapStorage();
+    ArchiveFiles files = new ArchiveFiles(storage);
+    for (long from : List.of(0L, 5L, 8L, 13L, 100L)) {
+      files.writeSegment("shard-0", "a", from, new byte[5], 5);
+    }
+    // The test may cross an hour.
+    String hour = files.segmentDirectories().getFirst().path();
+    for (String path : List.copyOf(storage.files.keySet())) {
+      byte[] bytes = storage.files.remove(path);
+      storage.files.put(hour + path.substring(hour.length()), bytes);
+    }
+    StreamRun run = new StreamRun(hour, "a", 0, 18);
+    assertThat(files.runs(files.segmentDirectories().getFirst()))
+        .containsExactly(run, new StreamRun(hour, "a", 100, 105));
+
+    StoredArchive archive = new StoredArchive(storage, false);
+    storage.files.keySet().removeIf(path -> path.startsWith(hour + "8-"));
+    List<ShardReplay.Part> stream = List.of(new ShardReplay.Part(run, 0, 18));
+    assertThatThrownBy(() -> archive.copyStream(stream, new ByteArrayOutputStream()))
+        .hasMessageContaining("the segment at offset 10 was deleted");
   }
 
   @Test
