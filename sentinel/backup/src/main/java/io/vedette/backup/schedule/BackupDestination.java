@@ -1,6 +1,7 @@
 package io.vedette.backup.schedule;
 
 import io.vedette.backup.BackupException;
+import io.vedette.backup.BackupFile;
 import io.vedette.backup.BackupManifest;
 import io.vedette.backup.StoredBackup;
 import io.vedette.backup.schedule.BackupPlan.State;
@@ -11,8 +12,9 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -34,11 +36,16 @@ final class BackupDestination {
   private static final Pattern BACKUP_PATH =
       Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}Z/(" + BACKUP_FILE + ")");
 
+  /** A search of the archive for unfinished uploads visits every one of its files. */
+  private static final long ARCHIVE_SEARCH_INTERVAL_MS = 6 * 3_600_000;
+
   private final BackupStorage root;
   private final BackupStorage backups;
 
   /** Backups that were seen complete, so that a pass needs few requests. */
-  private final Set<Long> complete = new HashSet<>();
+  private final Map<Long, State> complete = new HashMap<>();
+
+  private long archiveDiscardedBeforeMs;
 
   BackupDestination(BackupStorage root) {
     this.root = root;
@@ -93,7 +100,7 @@ final class BackupDestination {
     for (String name : backups.list()) {
       try {
         long startMs = Instant.from(ScheduledBackupName.FORMAT.parse(name)).toEpochMilli();
-        State state = complete.contains(startMs) ? State.COMPLETE : inspect(startMs);
+        State state = complete.containsKey(startMs) ? complete.get(startMs) : inspect(startMs);
         entries.add(new BackupPlan.Entry(startMs, state));
       } catch (DateTimeParseException _) {
         // The schedule did not create it.
@@ -103,9 +110,11 @@ final class BackupDestination {
       }
     }
     complete.clear();
-    entries.stream().filter(BackupPlan.Entry::isComplete).forEach(e -> complete.add(e.startMs()));
+    entries.stream()
+        .filter(BackupPlan.Entry::isComplete)
+        .forEach(entry -> complete.put(entry.startMs(), entry.state()));
     // The newest one decides the schedule and protects the others, so it is checked every time.
-    complete.stream().max(Long::compare).ifPresent(complete::remove);
+    complete.keySet().stream().max(Long::compare).ifPresent(complete::remove);
     return entries;
   }
 
@@ -115,10 +124,12 @@ final class BackupDestination {
       return State.INCOMPLETE;
     }
     BackupManifest manifest = StoredBackup.open(backup(startMs)).manifest();
-    return manifest.files().stream().allMatch(file -> names.contains(file.name()))
-            && names.containsAll(manifest.attachments().keySet())
-        ? State.COMPLETE
-        : State.DAMAGED;
+    if (!manifest.files().stream().allMatch(file -> names.contains(file.name()))
+        || !names.containsAll(manifest.attachments().keySet())) {
+      return State.DAMAGED;
+    }
+    boolean isImporting = manifest.files().stream().anyMatch(BackupFile::isImporting);
+    return isImporting ? State.IMPORTING : State.COMPLETE;
   }
 
   /** Deletes a backup and returns whether it had any files. */
@@ -139,6 +150,9 @@ final class BackupDestination {
   /** Discards the unfinished uploads of processes that crashed. */
   void discardUploads(long beforeMs) throws IOException {
     backups.discardUploads(BACKUP_PATH.asMatchPredicate(), beforeMs);
-    root.directory(ARCHIVE).discardUploads(_ -> true, beforeMs);
+    if (beforeMs - archiveDiscardedBeforeMs >= ARCHIVE_SEARCH_INTERVAL_MS) {
+      root.directory(ARCHIVE).discardUploads(_ -> true, beforeMs);
+      archiveDiscardedBeforeMs = beforeMs;
+    }
   }
 }

@@ -199,7 +199,7 @@ public final class BackupJob {
       }
       throw e;
     }
-    if (destination.inspect(startMs) != BackupPlan.State.COMPLETE) {
+    if (!destination.inspect(startMs).isComplete()) {
       destination.delete(startMs);
       throw new BackupException("files of " + backup + " were deleted while it was being written");
     }

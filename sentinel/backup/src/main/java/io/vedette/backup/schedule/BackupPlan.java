@@ -28,16 +28,22 @@ record BackupPlan(long lastGoodMs, long dueMs, long keepFromMs, List<Entry> obso
   enum State {
     /** The backup has a manifest and every file that it names. */
     COMPLETE,
+    /** Complete, but a shard was importing slots, so its stream cannot be replayed on top. */
+    IMPORTING,
     /** A file of the manifest is missing. The other files can still be restored. */
     DAMAGED,
     /** The backup has no manifest. */
-    INCOMPLETE
+    INCOMPLETE;
+
+    boolean isComplete() {
+      return this == COMPLETE || this == IMPORTING;
+    }
   }
 
   /** A backup directory. */
   record Entry(long startMs, State state) {
     boolean isComplete() {
-      return state == State.COMPLETE;
+      return state.isComplete();
     }
   }
 
@@ -53,8 +59,10 @@ record BackupPlan(long lastGoodMs, long dueMs, long keepFromMs, List<Entry> obso
     // The newest backup before the window is the base for restoring to the start of the window.
     long windowMs = nowMs - settings.retention().toMillis();
     long keepFromMs =
-        good.stream()
-            .filter(startMs -> startMs <= windowMs)
+        past.stream()
+            .filter(entry -> entry.isComplete() && entry.startMs() <= windowMs)
+            .filter(entry -> entry.state() != State.IMPORTING || !settings.isArchiving())
+            .map(Entry::startMs)
             .reduce(good.isEmpty() ? 0 : good.getFirst(), Math::max);
     long abandonedMs = Math.max(lastGoodMs, nowMs - ABANDONED_AFTER_MS);
     return new BackupPlan(
@@ -63,7 +71,7 @@ record BackupPlan(long lastGoodMs, long dueMs, long keepFromMs, List<Entry> obso
         keepFromMs,
         past.stream()
             .filter(entry -> entry.startMs() < switch (entry.state()) {
-                      case COMPLETE -> keepFromMs;
+                      case COMPLETE, IMPORTING -> keepFromMs;
                       case DAMAGED -> Math.min(windowMs, lastGoodMs);
                       case INCOMPLETE -> abandonedMs;
                     })

@@ -43,6 +43,19 @@ class BackupPlanTest {
   }
 
   @Test
+  void aBackupOfAnImportingShardDoesNotReplaceTheBaseOfTheArchive() {
+    Entry importing = new Entry(good(25).startMs(), State.IMPORTING);
+    List<Entry> entries = List.of(good(1), importing, good(26), good(27));
+    assertThat(BackupPlan.of(entries, HOURLY, NOW_MS).obsolete()).containsExactly(good(27));
+    assertThat(plan(importing).lastGoodMs()).isEqualTo(importing.startMs());
+
+    BackupSettings withoutArchive =
+        new BackupSettings("/backups", HOURLY.interval(), HOURLY.retention(), false);
+    assertThat(BackupPlan.of(entries, withoutArchive, NOW_MS).obsolete())
+        .containsExactly(good(27), good(26));
+  }
+
+  @Test
   void theLastGoodBackupOutlivesTheRetention() {
     assertThat(plan(good(500), good(600), incomplete(30)).obsolete())
         .containsExactly(good(600), incomplete(30));
