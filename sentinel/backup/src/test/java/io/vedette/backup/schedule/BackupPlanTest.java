@@ -3,6 +3,7 @@ package io.vedette.backup.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.backup.schedule.BackupPlan.Entry;
+import io.vedette.backup.schedule.BackupPlan.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,11 +16,11 @@ class BackupPlanTest {
       new BackupSettings("/backups", Duration.ofHours(1), Duration.ofHours(24), true);
 
   private static Entry good(double hoursAgo) {
-    return new Entry(NOW_MS - (long) (hoursAgo * HOUR_MS), true);
+    return new Entry(NOW_MS - (long) (hoursAgo * HOUR_MS), State.COMPLETE);
   }
 
   private static Entry incomplete(double hoursAgo) {
-    return new Entry(good(hoursAgo).startMs(), false);
+    return new Entry(good(hoursAgo).startMs(), State.INCOMPLETE);
   }
 
   private static BackupPlan plan(Entry... entries) {
@@ -42,6 +43,19 @@ class BackupPlanTest {
   }
 
   @Test
+  void aBackupOfAnImportingShardDoesNotReplaceTheBaseOfTheArchive() {
+    Entry importing = new Entry(good(25).startMs(), State.IMPORTING);
+    List<Entry> entries = List.of(good(1), importing, good(26), good(27));
+    assertThat(BackupPlan.of(entries, HOURLY, NOW_MS).obsolete()).containsExactly(good(27));
+    assertThat(plan(importing).lastGoodMs()).isEqualTo(importing.startMs());
+
+    BackupSettings withoutArchive =
+        new BackupSettings("/backups", HOURLY.interval(), HOURLY.retention(), false);
+    assertThat(BackupPlan.of(entries, withoutArchive, NOW_MS).obsolete())
+        .containsExactly(good(27), good(26));
+  }
+
+  @Test
   void theLastGoodBackupOutlivesTheRetention() {
     assertThat(plan(good(500), good(600), incomplete(30)).obsolete())
         .containsExactly(good(600), incomplete(30));
@@ -50,6 +64,7 @@ class BackupPlanTest {
   @Test
   void anIncompleteBackupStaysWhileAnotherSentinelMayBeWritingIt() {
     assertThat(plan(good(1), incomplete(0.1)).obsolete()).isEmpty();
+    assertThat(plan(good(9), incomplete(8)).obsolete()).isEmpty();
     assertThat(plan(good(0.05), incomplete(0.1)).obsolete()).containsExactly(incomplete(0.1));
   }
 
