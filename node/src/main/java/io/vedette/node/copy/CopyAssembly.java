@@ -36,6 +36,7 @@ import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.once.ExactlyOnceSubsystem;
 import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.pubsub.PubSubSubsystem;
+import io.vedette.node.subsystem.reads.ReplicaReadCommands;
 import io.vedette.node.subsystem.recovery.DataFileGuard;
 import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.recovery.RecoverySubsystem;
@@ -232,6 +233,7 @@ public final class CopyAssembly {
     if (membership != null) {
       control.connect(pipeline.blocking().proxied());
       slots.connect();
+      ReplicaReadCommands.register(copy, control.control(), replication);
       ClusterSubsystem cluster =
           new ClusterSubsystem(
               copy, membership, replication, control, slots.migrationState(), pubSub);

@@ -12,6 +12,7 @@ import io.vedette.node.subsystem.lostwrites.LostWritesSubsystem;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.once.ExactlyOnceSubsystem;
 import io.vedette.node.subsystem.pubsub.PubSubSubsystem;
+import io.vedette.node.subsystem.reads.ReplicaReadCommands;
 import io.vedette.node.subsystem.recovery.RecoverySubsystem;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
 import io.vedette.node.subsystem.script.ScriptSubsystem;
@@ -37,6 +38,7 @@ public final class CopySubsystems {
           ClientSubsystem.DESCRIPTOR,
           DiagnosticsSubsystem.DESCRIPTOR,
           ConfirmSubsystem.DESCRIPTOR,
+          ReplicaReadCommands.DESCRIPTOR,
           ReplicationSubsystem.DESCRIPTOR,
           SnapshotSubsystem.DESCRIPTOR,
           AofSubsystem.DESCRIPTOR,

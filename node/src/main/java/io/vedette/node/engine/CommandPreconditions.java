@@ -110,12 +110,18 @@ public final class CommandPreconditions {
     if (session.kind() == ClientKind.MASTER) {
       return null;
     }
+    String misrouted = routingRefusal(spec, session, batch, command);
+    return misrouted == null ? refusalByCopy(spec, session, transaction) : misrouted;
+  }
+
+  /** Returns the error for a command that another copy must serve, or null. */
+  private String routingRefusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
+    ProxySocket proxy = session.proxy();
+    if (proxy == null) {
+      return slots.isOn() ? slots.refusal(spec, session, batch, command) : null;
+    }
     // A proxy either knows the current slot owners or is refused because of its stale epoch.
-    String moved =
-        slots.isOn() && session.proxy() == null
-            ? slots.refusal(spec, session, batch, command)
-            : null;
-    return moved == null ? refusalByCopy(spec, session, transaction) : moved;
+    return proxy.readGate() == null ? null : proxy.readGate().refusal(spec, batch, command);
   }
 
   /**

@@ -43,6 +43,7 @@ final class CommandRouter implements CommandDispatch {
   private final PubSubRoutes pubSub;
   private final ScriptBroadcast scripts;
   private final TransactionRouter transactions;
+  private final ReplicaReadRouter replicaReads;
 
   CommandRouter(ProxyCore core, CommandTable table, LocalCommands local) {
     this.core = core;
@@ -54,6 +55,7 @@ final class CommandRouter implements CommandDispatch {
     this.pubSub = new PubSubRoutes(core);
     this.scripts = new ScriptBroadcast(core);
     this.transactions = new TransactionRouter(core, routes, scatter, local, scripts);
+    this.replicaReads = new ReplicaReadRouter(core, table, routes, local.config().isAtomic());
     core.shardResolver(new KeyShardResolver(core, table, routes, scatter, pops, local.config()));
     core.across(new TransactionForwarder(core));
   }
@@ -119,6 +121,9 @@ final class CommandRouter implements CommandDispatch {
     if (refusal != null) {
       session.transaction.refuse(refusal);
       return true;
+    }
+    if (session.reads() != null && !replicaReads.tryBegin(session, batch, command, spec, route)) {
+      return false;
     }
     if (route == Route.TRANSACTION) {
       return transactions.control(session, batch, command, spec);
@@ -310,6 +315,9 @@ final class CommandRouter implements CommandDispatch {
 
   private void send(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
+    if (session.reads() != null && replicaReads.trySend(session, batch, command, shard)) {
+      return;
+    }
     Kind kind = RouteTable.kindOf(spec);
     UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
     int start = batch.rawStart(command);

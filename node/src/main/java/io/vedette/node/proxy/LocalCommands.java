@@ -46,6 +46,7 @@ final class LocalCommands {
     this.clients = new ProxyClientCommands(core, processInfo.clients(), users.users());
     this.monitors = processInfo.clients().monitors();
     this.atStart = processInfo.config();
+    core.replicas().configure(atStart.zone(), processInfo.clients().replicaReads());
     this.info = new ProxyInfo(core, processInfo);
     this.config =
         new ProxyConfigCommands(
@@ -85,7 +86,7 @@ final class LocalCommands {
     // earlier ones.
     boolean needsQuiet =
         switch (spec.name()) {
-          case "hello", "reset", "client|confirm" -> true;
+          case "hello", "reset", "client|confirm", "client|read-from" -> true;
           case "auth" -> core.knowsPolicies();
           default -> false;
         };
@@ -264,8 +265,10 @@ final class LocalCommands {
     session.info().evictable(true);
     session.info().wantsMaintenanceNotices(false);
     session.info().confirmedBy(null);
+    session.info().readFrom = null;
     session.replyMode(ReplyMode.ON);
     users.onConnected(session.info());
+    session.onPolicyChanged();
     call.out().simple("RESET");
   }
 }

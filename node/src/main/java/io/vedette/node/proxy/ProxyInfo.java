@@ -7,6 +7,7 @@ import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.gather.InfoMerge;
 import io.vedette.node.proxy.gather.Scatter;
+import io.vedette.node.proxy.replica.ReplicaReadStats;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.runtime.RedisVersion;
 import java.util.HashSet;
@@ -113,6 +114,9 @@ final class ProxyInfo {
         fields.put("instantaneous_ops_per_sec", processInfo.commands().perSecond());
         fields.put("rejected_connections", processInfo.rejected().sum());
         fields.put("proxy_parked_bytes", core.bufferLimit().bytes());
+        ReplicaReadStats replicaReads = processInfo.clients().replicaReads();
+        fields.put("proxy_replica_reads", replicaReads.served().sum());
+        fields.put("proxy_replica_read_fallbacks", replicaReads.fallbacks().sum());
         DenialLog refusals = processInfo.clients().denialLog();
         fields.put("acl_access_denied_auth", refusals.total("auth"));
         fields.put("acl_access_denied_cmd", refusals.total("command"));

@@ -45,6 +45,14 @@ final class ProxyMetrics {
         "vedette_proxy_commands_total",
         "Total number of commands received from clients",
         processInfo.commands().sum());
+    out.counter(
+        "vedette_proxy_replica_reads_total",
+        "Total number of reads that a replica served",
+        processInfo.clients().replicaReads().served().sum());
+    out.counter(
+        "vedette_proxy_replica_read_fallbacks_total",
+        "Total number of reads that were meant for a replica but went to the master",
+        processInfo.clients().replicaReads().fallbacks().sum());
     out.gauge(
         "vedette_proxy_parked_bytes",
         "Size in bytes of the commands queued until a master is available",

@@ -40,6 +40,7 @@ enum QueueMode {
           "monitor",
           "client|caching",
           "client|confirm",
+          "client|read-from",
           "client|reply",
           "client|tracking");
 

@@ -61,6 +61,7 @@ class ProxyPortTest {
             "VEDETTE PROXY proxy-1 shard-1 1",
             "VEDETTE LOCKS",
             "VEDETTE CONFIRM",
+            "VEDETTE READFROM",
             "SET foo 1");
   }
 

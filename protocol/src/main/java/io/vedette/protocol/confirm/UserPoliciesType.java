@@ -6,18 +6,33 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * The directive type for per-user write confirmation policies, such as {@code ledger=majority-disk
+ * The directive type for per-user policies, such as {@code ledger=majority-disk
  * cache=no}. The list may be empty.
  */
-public enum UserPoliciesType implements DirectiveType<Map<String, ConfirmPolicy>> {
-  INSTANCE;
+public final class UserPoliciesType<P> implements DirectiveType<Map<String, P>> {
+  /** The type of {@code confirm-writes-users}. */
+  public static final UserPoliciesType<ConfirmPolicy> CONFIRM =
+      new UserPoliciesType<>(ConfirmPolicy::of, ConfirmPolicy::word, ConfirmPolicy.words());
+
+  private final Function<String, Optional<P>> parser;
+  private final Function<P, String> formatter;
+  private final String allowedWords;
+
+  public UserPoliciesType(
+      Function<String, Optional<P>> parser, Function<P, String> formatter, String allowedWords) {
+    this.parser = parser;
+    this.formatter = formatter;
+    this.allowedWords = allowedWords;
+  }
 
   @Override
-  public Map<String, ConfirmPolicy> parse(
-      List<String> arguments, Map<String, ConfirmPolicy> current) throws InvalidValueException {
-    Map<String, ConfirmPolicy> policies = new LinkedHashMap<>();
+  public Map<String, P> parse(
+      List<String> arguments, Map<String, P> current) throws InvalidValueException {
+    Map<String, P> policies = new LinkedHashMap<>();
     for (String argument : arguments.equals(List.of("")) ? List.<String>of() : arguments) {
       // A user's name may have an equals sign, a policy's has none.
       int equals = argument.lastIndexOf('=');
@@ -26,8 +41,8 @@ public enum UserPoliciesType implements DirectiveType<Map<String, ConfirmPolicy>
       }
       String user = argument.substring(0, equals);
       String word = argument.substring(equals + 1);
-      ConfirmPolicy policy =
-          ConfirmPolicy.of(word)
+      P policy =
+          parser.apply(word)
               .orElseThrow(
                   () ->
                       new InvalidValueException(
@@ -36,7 +51,7 @@ public enum UserPoliciesType implements DirectiveType<Map<String, ConfirmPolicy>
                               + "': '"
                               + word
                               + "' must be one of the following: "
-                              + ConfirmPolicy.words()));
+                              + allowedWords));
       if (policies.put(user, policy) != null) {
         throw new InvalidValueException("user '" + user + "' is listed more than once");
       }
@@ -45,10 +60,10 @@ public enum UserPoliciesType implements DirectiveType<Map<String, ConfirmPolicy>
   }
 
   @Override
-  public List<String> format(Map<String, ConfirmPolicy> value) {
+  public List<String> format(Map<String, P> value) {
     return value.isEmpty()
         ? List.of("")
-        : value.entrySet().stream().map(e -> e.getKey() + "=" + e.getValue().word()).toList();
+        : value.entrySet().stream().map(e -> e.getKey() + "=" + formatter.apply(e.getValue())).toList();
   }
 
   @Override

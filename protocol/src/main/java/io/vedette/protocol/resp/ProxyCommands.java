@@ -72,6 +72,16 @@ package io.vedette.protocol.resp;
  * confirm-writes-users}. Later changes arrive in the push frame {@code >2 $7 confirm <policies>}.
  * After {@code CLIENT CONFIRM <policy>}, that policy applies to all clients of the connection.
  *
+ * <p><b>Reads from replicas.</b> {@code VEDETTE READFROM} returns the master's read settings. Later
+ * changes arrive in the push frame {@code >2 $8 readfrom <settings>}. {@code VEDETTE POSITION}
+ * returns {@code *2 :<epoch> :<offset>}, or null if the master may not acknowledge writes.
+ *
+ * <p>On a connection to a replica, {@code VEDETTE READER <shard name> <epoch>} replaces the
+ * handshake. Every command is rejected with {@code -STALEPROXY} unless the replica's role and data
+ * belong to that epoch. After {@code VEDETTE AFTER <offset>}, the next read is rejected with {@link
+ * #BEHIND} unless the replica has reached the offset. So is a read of a locked key. Both commands
+ * return the replica's offset.
+ *
  * <p><b>Scripts.</b> {@code VEDETTE SCRIPT <source>} adds a script to the shard's cache, as {@code
  * EVAL} would.
  *
@@ -160,6 +170,24 @@ public final class ProxyCommands {
 
   /** First element of the push frame that tells of other ones. */
   public static final String CONFIRM_PUSH = "confirm";
+
+  /** Subcommand that asks a master for the settings of reads from replicas. */
+  public static final String READ_FROM = "READFROM";
+
+  /** First element of the push frame that reports a change of these settings. */
+  public static final String READ_FROM_PUSH = "readfrom";
+
+  /** Subcommand that asks a master for its epoch and replication offset. */
+  public static final String POSITION = "POSITION";
+
+  /** Subcommand of the handshake with a replica. */
+  public static final String READER = "READER";
+
+  /** Subcommand that sets the offset that a replica must have reached for the next read. */
+  public static final String AFTER = "AFTER";
+
+  /** Error prefix of a read that a replica cannot serve yet. Later commands are not affected. */
+  public static final String BEHIND = "REPLICABEHIND";
 
   /** Subcommand that has a master coordinate a {@link TransactionRequest}. */
   public static final String TRANSACT = "TRANSACT";

@@ -6,6 +6,7 @@ public enum Check {
   DURABILITY("durability", "no lost confirmed write"),
   AT_MOST_ONCE("at_most_once", "no write applied twice, no refused write applied"),
   EXACTLY_ONCE("exactly_once", "no unknown outcome when a master fails or hands over"),
+  SESSION_GUARANTEES("session_guarantees", "no read from a replica goes back in time"),
   KEYS_WRITABLE("keys_writable", "every key is readable and writable at the end"),
   LOCK_TABLES("lock_tables", "no lock or commit record is left at a master"),
   RECOVERY("recovery", "the cluster recovers from every fault"),

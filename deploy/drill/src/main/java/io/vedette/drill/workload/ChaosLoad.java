@@ -83,6 +83,7 @@ public final class ChaosLoad {
       addWriter(ChaosWorkload.SINGLE_KEY, "write-" + i, counters, seeds);
       addTransferClients(i, seeds);
       clients.add(new JobClient(keys, lists, new Random(seeds.nextLong())));
+      clients.add(new ReplicaReadClient(keys, new Random(seeds.nextLong()), findings));
     }
     clients.add(SnapshotClient.ofAccounts(accounts.keys(), accounts.total(), findings));
     clients.add(SnapshotClient.ofJobs(lists, jobs, findings));

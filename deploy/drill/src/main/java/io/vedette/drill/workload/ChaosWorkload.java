@@ -6,6 +6,7 @@ public enum ChaosWorkload {
   MULTI_TRANSFER("MULTI/EXEC transfers"),
   SCRIPT_TRANSFER("script transfers"),
   SNAPSHOT_READ("read-only transactions"),
+  REPLICA_READ("reads from replicas"),
   JOB_MOVE("LMOVE and BLMOVE"),
   RENAME("RENAME");
 

@@ -10,6 +10,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -83,6 +84,31 @@ class ManyShardsIT {
       }
       for (String key : List.of(FIRST, THIRD)) {
         assertThat(client.call("GET", key).text().equals(key + value)).as(key).isTrue();
+      }
+    }
+  }
+
+  @Test
+  @Order(1)
+  void aClientReadsItsOwnWritesFromReplicas() throws IOException {
+    try (RespClient client = cluster.connect()) {
+      client.require("CONFIG", "SET", "read-from-users", "default=replica");
+      try {
+        await()
+            .pollInterval(Duration.ofMillis(1))
+            .atMost(WAIT_TIMEOUT)
+            .until(
+                () -> {
+                  String first = client.call("INCR", FIRST + "own").text();
+                  String third = client.call("INCR", THIRD + "own").text();
+                  assertThat(client.call("GET", FIRST + "own").text()).isEqualTo(first);
+                  assertThat(client.call("MGET", FIRST + "own", THIRD + "own").items())
+                      .containsExactly(new Reply.Text(first), new Reply.Text(third));
+                  String stats = client.call("INFO", "stats").text();
+                  return stats.lines().anyMatch(line -> line.matches("proxy_replica_reads:..+"));
+                });
+      } finally {
+        client.require("CONFIG", "SET", "read-from-users", "");
       }
     }
   }

@@ -7,6 +7,7 @@ import io.vedette.tests.simulation.workload.AppendWorkload;
 import io.vedette.tests.simulation.workload.History;
 import io.vedette.tests.simulation.workload.PipelineWorkload;
 import io.vedette.tests.simulation.workload.QueueWorkload;
+import io.vedette.tests.simulation.workload.SessionWorkload;
 import io.vedette.tests.simulation.workload.SimClients;
 import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.workload.SimViolation;
@@ -87,6 +88,7 @@ final class Simulation {
         List.of(
             appends,
             new QueueWorkload(scheduler, history),
+            new SessionWorkload(scheduler, history, this::connectToAnyProxy),
             new PipelineWorkload(scheduler, history, scenario.isExactlyOnce()),
             TransferWorkload.moves(scheduler, history),
             TransferWorkload.renames(scheduler, history));
@@ -128,6 +130,10 @@ final class Simulation {
             .limit(MAX_STACK_FRAMES)
             .map(frame -> "\n    at " + frame)
             .collect(Collectors.joining("", failure.toString(), ""));
+  }
+
+  private SimRespConnection connectToAnyProxy() {
+    return new SimRespConnection(clients, scheduler.pick(cluster.proxies()).address());
   }
 
   private void start() {

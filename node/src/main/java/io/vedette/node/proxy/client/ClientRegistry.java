@@ -2,6 +2,7 @@ package io.vedette.node.proxy.client;
 
 import io.vedette.auth.acl.DenialLog;
 import io.vedette.auth.login.AuthRateLimiter;
+import io.vedette.node.proxy.replica.ReplicaReadStats;
 import java.util.Collection;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,6 +22,7 @@ public final class ClientRegistry {
   private final ProxyMonitors monitors = new ProxyMonitors();
   private final DenialLog denialLog = new DenialLog();
   private final AuthRateLimiter authRateLimiter = new AuthRateLimiter();
+  private final ReplicaReadStats replicaReads = new ReplicaReadStats();
   private volatile int maxClients;
 
   public ClientRegistry(int maxClients) {
@@ -75,6 +77,11 @@ public final class ClientRegistry {
   /** Those among them that watch the others. */
   public ProxyMonitors monitors() {
     return monitors;
+  }
+
+  /** Returns the counters of the clients' reads from replicas. */
+  public ReplicaReadStats replicaReads() {
+    return replicaReads;
   }
 
   /** What they were refused. */

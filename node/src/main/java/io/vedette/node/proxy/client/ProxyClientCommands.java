@@ -5,6 +5,7 @@ import io.vedette.auth.login.ClientReplies;
 import io.vedette.auth.login.ClientState;
 import io.vedette.node.subsystem.tracking.TrackingOptions;
 import io.vedette.node.subsystem.tracking.TrackingReplies;
+import io.vedette.protocol.reads.ReadFrom;
 import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.store.command.ClientUnblocker;
@@ -58,6 +59,7 @@ public final class ProxyClientCommands implements ClientReplies.Port {
                 me.confirmedBy(policy);
                 call.session().onPolicyChanged();
               });
+      case "read-from" -> readFrom(call, me);
       case "unblock" -> unblock(call);
       case "reply" -> reply(call);
       case "tracking" -> track(call, me);
@@ -67,6 +69,26 @@ public final class ProxyClientCommands implements ClientReplies.Port {
       case "help" -> help(call);
       default -> call.error(CommandErrors.impossible(call.spec(), core.routing().topology()));
     }
+  }
+
+  private static void readFrom(LocalCall call, ProxyClientInfo me) {
+    if (call.arguments() > 3) {
+      call.error(CommandErrors.wrongArity(call.spec()));
+      return;
+    }
+    if (call.arguments() == 2) {
+      call.out().bulk(me.readFrom == null ? "default" : me.readFrom.word());
+      return;
+    }
+    ReadFrom mode = ReadFrom.of(call.text(2)).orElse(null);
+    if (mode == null && !call.is(2, "DEFAULT")) {
+      call.error(
+          "ERR CLIENT READ-FROM argument must be one of the following: default, " + ReadFrom.WORDS);
+      return;
+    }
+    me.readFrom = mode;
+    call.session().onPolicyChanged();
+    call.out().ok();
   }
 
   private void track(LocalCall call, ProxyClientInfo me) {
@@ -165,6 +187,8 @@ public final class ProxyClientCommands implements ClientReplies.Port {
         "    Enable/disable RESP3 notifications about failovers and slot migrations.",
         "NO-EVICT (ON|OFF)",
         "    Protect current client connection from eviction.",
+        "READ-FROM [MASTER|REPLICA|NEAREST|DEFAULT]",
+        "    Set or return the shard copy that serves the reads of the current connection.",
         "REPLY (ON|OFF|SKIP)",
         "    Control the replies sent to the current connection.",
         "SETINFO <option> <value>",

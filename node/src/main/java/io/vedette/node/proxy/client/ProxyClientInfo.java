@@ -4,6 +4,7 @@ import io.vedette.auth.acl.User;
 import io.vedette.auth.login.ClientState;
 import io.vedette.auth.login.ClientStats;
 import io.vedette.node.subsystem.tracking.TrackingReplies;
+import io.vedette.protocol.reads.ReadFrom;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.Subscriptions;
 import java.util.concurrent.Executor;
@@ -28,6 +29,9 @@ public final class ProxyClientInfo extends ClientState {
 
   /** What it chose by CLIENT TRACKING; null while it does not track. */
   ClientTracking tracking;
+
+  /** The mode set with CLIENT READ-FROM; null for that of the user or the database. */
+  public ReadFrom readFrom;
 
   public String lastCommand = "NULL";
   int db;

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.replica.ReplicaPool;
 import io.vedette.node.proxy.upstream.FailoverBufferLimit;
 import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.ReplyCollector;
@@ -8,6 +9,7 @@ import io.vedette.node.proxy.upstream.SocketOwner;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.UpstreamContext;
 import io.vedette.node.proxy.upstream.UpstreamSocket;
+import io.vedette.protocol.reads.ReadFrom;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Topology;
@@ -28,18 +30,16 @@ import java.util.Optional;
  */
 public final class ProxyCore implements UpstreamContext {
   /** The services that the core needs from its event loop. */
-  public interface Shell extends SiblingLoop {
+  public interface Shell extends SiblingLoop, ReplicaPool.Loop {
     /** Opens a socket to the owner's target and reports the outcome to the owner. */
     UpstreamSocket connect(SocketOwner upstream);
 
     /** Schedules a call of {@link ProxyCore#flush} at the end of this loop iteration. */
+    @Override
     void scheduleFlush();
 
     /** Schedules a call of {@link ProxyCore#tick} in a few milliseconds. */
     void scheduleTick();
-
-    /** Runs a task after a delay; returns an action that cancels it. */
-    Runnable after(long delayMs, Runnable task);
 
     /** Returns the client sessions of this loop. */
     Iterable<ProxySession> sessions();
@@ -70,6 +70,7 @@ public final class ProxyCore implements UpstreamContext {
   private final LoopTrackers trackers = new LoopTrackers(this);
 
   private final PublishOrder publishOrder;
+  private final ReplicaPool replicas;
   private final LoopMaintenanceNotifier maintenance;
 
   private final KnownShards shards = new KnownShards(this);
@@ -87,13 +88,14 @@ public final class ProxyCore implements UpstreamContext {
   private long nowMs;
   private long lastWaitId;
 
-  /** Counts the changes to users' confirmation policies. */
+  /** Counts the changes to users' confirmation policies and read modes. */
   private int policies;
 
   public ProxyCore(FailoverBufferLimit parking, Shell shell) {
     this.parking = parking;
     this.shell = shell;
     this.publishOrder = new PublishOrder(this, shell);
+    this.replicas = new ReplicaPool(this, shell);
     this.maintenance = new LoopMaintenanceNotifier(this, shell);
   }
 
@@ -126,6 +128,23 @@ public final class ProxyCore implements UpstreamContext {
 
   public LoopMaintenanceNotifier maintenance() {
     return maintenance;
+  }
+
+  /** Returns this loop's connections to replicas. */
+  public ReplicaPool replicas() {
+    return replicas;
+  }
+
+  /** Whether a client's {@code read-from} differs from {@code master} on any shard. */
+  boolean mayReadFromReplicas(ProxySession session) {
+    if (session.info().readFrom != null) {
+      return session.info().readFrom != ReadFrom.MASTER;
+    }
+    return knowsPolicies()
+        && shards
+            .all()
+            .map(ShardState::readSettings)
+            .anyMatch(settings -> settings != null && session.readFrom(settings) != ReadFrom.MASTER);
   }
 
   /** Returns the component that decides when a client may publish. */
@@ -247,6 +266,7 @@ public final class ProxyCore implements UpstreamContext {
       return;
     }
     maintenance.onTopology(routing().topology(), topology);
+    replicas.onTopology(topology);
     shards.applyTopology(topology, shell.sessions());
     subscribers.onTopology();
     shell.scheduleFlush();
@@ -260,6 +280,9 @@ public final class ProxyCore implements UpstreamContext {
 
   @Override
   public void reroute(UpstreamConnection upstream, PendingCommand misrouted) {
+    if (misrouted.client instanceof ProxySession session && session.reads() != null) {
+      session.reads().onUntrackedCommand();
+    }
     misroutedRouter.reroute(upstream, misrouted);
   }
 
@@ -330,6 +353,7 @@ public final class ProxyCore implements UpstreamContext {
       upstream.flush();
     }
     upstreams.clear();
+    replicas.flush();
     if (subscriptionsAreDirty) {
       subscriptionsAreDirty = false;
       shards.flushSubscriptions();
@@ -351,7 +375,7 @@ public final class ProxyCore implements UpstreamContext {
    * Does periodic work: upstream connections reconnect and time out commands that waited too long.
    */
   public void tick() {
-    if (subscribers.tick() | maintenance.tick() | shards.tick()) {
+    if (subscribers.tick() | maintenance.tick() | replicas.tick() | shards.tick()) {
       shell.scheduleTick();
     }
   }
@@ -396,7 +420,7 @@ public final class ProxyCore implements UpstreamContext {
     policies++;
   }
 
-  /** Whether any user's confirmation policy has ever required separate upstream connections. */
+  /** Whether any user's confirmation policy or read mode has ever differed from the default. */
   public boolean knowsPolicies() {
     return policies > 0;
   }

@@ -1,15 +1,17 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.replica.SessionReads;
 import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.ReplyCollector;
-import io.vedette.node.proxy.upstream.Requester;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UnconfirmedWrites;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.WaitLocation;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.reads.ReadFrom;
+import io.vedette.protocol.reads.ReadSettings;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespLimits;
@@ -29,7 +31,7 @@ import java.util.List;
  * replies or for a publish permit. The rest of the batch then waits, and the proxy stops reading
  * from the client. Pausing is independent of the lifecycle, and several reasons can apply at once.
  */
-public final class ProxySession implements Requester {
+public final class ProxySession implements SessionReads.Client {
   /**
    * Limit on buffered reply bytes, whether they wait for earlier replies or for the client to read
    * them. It is well above the share of one client in {@link
@@ -79,6 +81,12 @@ public final class ProxySession implements Requester {
   /** The value of {@link ProxyCore#policies} when the upstream connections were chosen. */
   private int policyVersion;
 
+  /** Null while the client reads only from masters. */
+  private SessionReads reads;
+
+  /** Whether a command may have reached a shard, also through an earlier proxy process. */
+  boolean hasUsedShards;
+
   public final ProxyTransaction transaction;
 
   /** Receives the reply of the deferred command that is being started; null at all other times. */
@@ -109,7 +117,6 @@ public final class ProxySession implements Requester {
     this.output = output;
     this.info = info;
     this.replies = new ReplyOrder(core.pool(), output);
-    this.policyVersion = core.policies();
     info.session = this;
     this.transaction = new ProxyTransaction(core, this);
   }
@@ -154,23 +161,41 @@ public final class ProxySession implements Requester {
   }
 
   /** Returns the client's write confirmation policy on a shard, or null for the default. */
+  @Override
   public ConfirmPolicy policyAt(ShardState shard) {
     ConfirmPolicy own = info.confirmedBy();
     return own != null || !shard.hasPolicies() ? own : shard.policyOf(info.account().user().name());
   }
 
   /** Returns the shared upstream connection for the client's RESP version and policy. */
+  @Override
   public UpstreamConnection sharedUpstream(ShardState to) {
     return to.upstream(protocol(), policyAt(to));
   }
 
-  /** Handles a possible change of the write confirmation policy. No command may be in flight. */
+  @Override
+  public ReadFrom readFrom(ReadSettings settings) {
+    return info.readFrom != null ? info.readFrom : settings.of(info.account().user().name());
+  }
+
+  /** Returns the state of the client's reads from replicas; null if it reads only from masters. */
+  public SessionReads reads() {
+    return reads;
+  }
+
+  /** Handles a possible change of the confirmation policy or read mode. Nothing may be in flight. */
   public void onPolicyChanged() {
     policyVersion = core.policies();
+    if (!core.mayReadFromReplicas(this)) {
+      reads = null;
+    } else if (reads == null) {
+      reads = new SessionReads(core.replicas(), this, (int) info.id(), hasUsedShards);
+    }
     transaction.breakWatchOnPolicyChange();
     core.trackers().onUpstreamsChanged(this);
   }
 
+  @Override
   public int db() {
     return db;
   }
@@ -207,6 +232,7 @@ public final class ProxySession implements Requester {
   }
 
   /** Returns whether any command is still waiting for its reply. */
+  @Override
   public boolean hasUnanswered() {
     return !replies.isEmpty();
   }
@@ -283,6 +309,9 @@ public final class ProxySession implements Requester {
       if (closeAfterCommand) {
         closeAfterReplies();
       }
+    }
+    if (reads != null) {
+      reads.onBatchStarted();
     }
     if (nextCommand < size && state.startsCommands()) {
       return false;
@@ -379,6 +408,7 @@ public final class ProxySession implements Requester {
   }
 
   private PendingCommand begin(PendingCommand pending, int requestBytes) {
+    hasUsedShards = true;
     pending.db = db;
     byte[] preface = preface();
     pending.length = preface == null ? requestBytes : preface.length + requestBytes;

@@ -90,7 +90,7 @@ public final class ProxyTransaction {
   }
 
   /** Whether there is nothing that the next EXEC would have to know. */
-  boolean isIdle() {
+  public boolean isIdle() {
     return !open && watches.isIdle();
   }
 

@@ -6,6 +6,7 @@ import io.vedette.control.message.WireWriter;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UnconfirmedWrites;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.reads.ReadFrom;
 import java.util.List;
 
 /**
@@ -18,6 +19,7 @@ import java.util.List;
  *     was replaced
  * @param ageMs the time since the client connected
  * @param confirmedBy the policy set with CLIENT CONFIRM; null for none
+ * @param readFrom the mode set with CLIENT READ-FROM; null for none
  */
 public record SessionSnapshot(
     long id,
@@ -33,7 +35,8 @@ public record SessionSnapshot(
     List<String> lost,
     long ageMs,
     ConfirmPolicy confirmedBy,
-    boolean hearsOfMaintenance) {
+    boolean hearsOfMaintenance,
+    ReadFrom readFrom) {
   /** Captures the state that another process needs to continue a session. */
   public static SessionSnapshot capture(ProxySession session) {
     ProxyCore core = session.core();
@@ -53,7 +56,8 @@ public record SessionSnapshot(
         core.shards().all().filter(writes::hasLost).map(ShardState::name).toList(),
         core.nowMs() - info.connectedAtMs(),
         info.confirmedBy(),
-        info.wantsMaintenanceNotices());
+        info.wantsMaintenanceNotices(),
+        info.readFrom);
   }
 
   /** Reads what {@link #toBytes} has written. */
@@ -73,7 +77,8 @@ public record SessionSnapshot(
         in.readList(WireReader::readString),
         in.readLong(),
         in.hasMore() ? ConfirmPolicy.of(in.readString()).orElse(null) : null,
-        in.hasMore() && in.readBoolean());
+        in.hasMore() && in.readBoolean(),
+        in.hasMore() ? ReadFrom.of(in.readString()).orElse(null) : null);
   }
 
   /** For another process. */
@@ -93,6 +98,7 @@ public record SessionSnapshot(
     out.writeLong(ageMs);
     out.writeString(confirmedBy == null ? "" : confirmedBy.word());
     out.writeBoolean(hearsOfMaintenance);
+    out.writeString(readFrom == null ? "" : readFrom.word());
     return out.toByteArray();
   }
 
@@ -112,6 +118,9 @@ public record SessionSnapshot(
     info.evictable(evictable);
     info.confirmedBy(confirmedBy);
     info.wantsMaintenanceNotices(hearsOfMaintenance);
+    info.readFrom = readFrom;
+    session.hasUsedShards = true;
+    session.onPolicyChanged();
     session.select(db);
     session
         .core()

@@ -3,6 +3,7 @@ package io.vedette.node.proxy.gather;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.replica.ShardReads;
 import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.ShardState;
@@ -111,11 +112,17 @@ public final class Scatter {
           }
         }
         ShardState home = core.shard(shard);
+        PendingCommand part = gather.part(partOfShard[shard], kind, place.db);
+        ShardReads replica =
+            from == null && session.reads() != null ? session.reads().select(home) : null;
+        if (replica != null) {
+          replica.add(part, request.bytes(), 0, request.size());
+          continue;
+        }
         UpstreamConnection upstream =
             from == null
                 ? session.transaction.upstreamFor(home)
                 : home.upstream(from.protocol(), from.policy());
-        PendingCommand part = gather.part(partOfShard[shard], kind, place.db);
         upstream.add(part, preface, request.bytes(), 0, request.size());
       }
     }

@@ -2,6 +2,7 @@ package io.vedette.node.proxy.upstream;
 
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.confirm.UserPoliciesType;
+import io.vedette.protocol.reads.ReadSettings;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.config.InvalidValueException;
@@ -13,12 +14,15 @@ import java.util.Map;
  * Exchanges write confirmation policies between an upstream connection and its shard. The shard
  * reports which users have their own policy, in the handshake and after each change. The connection
  * sets the policy for all of its commands, and also announces that it retries commands whose keys
- * are locked.
+ * are locked. The shard reports its {@link ReadSettings} in the same way as the policies.
  */
 final class ConfirmPolicyExchange {
   private static final byte[] UNKNOWN = "-ERR unknown ".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] POLICIES_PUSH =
       (">2\r\n$7\r\n" + ProxyCommands.CONFIRM_PUSH + "\r\n").getBytes(StandardCharsets.US_ASCII);
+
+  private static final byte[] READ_SETTINGS_PUSH =
+      (">2\r\n$8\r\n" + ProxyCommands.READ_FROM_PUSH + "\r\n").getBytes(StandardCharsets.US_ASCII);
 
   private final ShardState shard;
 
@@ -27,6 +31,7 @@ final class ConfirmPolicyExchange {
 
   private boolean hasLocksReply;
   private boolean hasUsersReply;
+  private boolean hasReadSettingsReply;
 
   ConfirmPolicyExchange(ShardState shard, ConfirmPolicy policy) {
     this.shard = shard;
@@ -37,25 +42,29 @@ final class ConfirmPolicyExchange {
   int write(ReplyBuffer out) {
     hasLocksReply = false;
     hasUsersReply = false;
+    hasReadSettingsReply = false;
     out.array(2);
     out.bulk(ProxyCommands.VEDETTE);
     out.bulk(ProxyCommands.LOCKS);
     out.array(2);
     out.bulk(ProxyCommands.VEDETTE);
     out.bulk(ProxyCommands.CONFIRM);
+    out.array(2);
+    out.bulk(ProxyCommands.VEDETTE);
+    out.bulk(ProxyCommands.READ_FROM);
     if (policy == null) {
-      return 2;
+      return 3;
     }
     out.array(3);
     out.bulk("CLIENT");
     out.bulk("CONFIRM");
     out.bulk(policy.word());
-    return 3;
+    return 4;
   }
 
   /** Handles the next handshake reply and returns whether the connection is usable. */
   boolean onReply(byte[] bytes, int from, int to) {
-    // A plain Redis server knows neither VEDETTE command, and release 78e37f04 lacks LOCKS.
+    // A plain Redis server knows no VEDETTE command, and release 78e37f04 knows only CONFIRM.
     boolean isAccepted = bytes[from] != '-';
     boolean isAcceptedOrUnknown = isAccepted || ReplyBytes.startsWith(UNKNOWN, bytes, from, to);
     if (!hasLocksReply) {
@@ -69,11 +78,22 @@ final class ConfirmPolicyExchange {
       }
       return isAcceptedOrUnknown;
     }
+    if (!hasReadSettingsReply) {
+      hasReadSettingsReply = true;
+      if (isAcceptedOrUnknown) {
+        shard.setReadSettings(bytes[from] == '$' ? ReadSettings.parse(text(bytes, from)) : null);
+      }
+      return isAcceptedOrUnknown;
+    }
     return isAccepted;
   }
 
-  /** Handles a push message with user policies; returns false for any other message. */
+  /** Handles a push message with policies or read settings; returns false for any other message. */
   boolean onPush(byte[] bytes, int from, int to) {
+    if (ReplyBytes.startsWith(READ_SETTINGS_PUSH, bytes, from, to)) {
+      shard.setReadSettings(ReadSettings.parse(text(bytes, from + READ_SETTINGS_PUSH.length)));
+      return true;
+    }
     if (!ReplyBytes.startsWith(POLICIES_PUSH, bytes, from, to)) {
       return false;
     }
@@ -81,12 +101,16 @@ final class ConfirmPolicyExchange {
     return true;
   }
 
-  private static Map<String, ConfirmPolicy> policies(byte[] bytes, int from) {
+  private static String text(byte[] bytes, int from) {
     int start = ReplyBytes.afterLine(bytes, from);
     int length = (int) ReplyBytes.numberOf(bytes, from);
-    String text = new String(bytes, start, length, StandardCharsets.ISO_8859_1);
+    return new String(bytes, start, length, StandardCharsets.ISO_8859_1);
+  }
+
+  private static Map<String, ConfirmPolicy> policies(byte[] bytes, int from) {
+    String text = text(bytes, from);
     try {
-      return UserPoliciesType.INSTANCE.parse(List.of(text.split(" ")), Map.of());
+      return UserPoliciesType.CONFIRM.parse(List.of(text.split(" ")), Map.of());
     } catch (InvalidValueException e) {
       throw new IllegalStateException(
           "cannot parse the write confirmation policies that the shard accepted: " + text, e);

@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.upstream;
 
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.reads.ReadSettings;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ public final class ShardState {
   private final SubscriptionConnection subscriptions;
   private final List<DirectRequest> questions = new ArrayList<>();
   private ShardTarget target;
+  private ReadSettings readSettings;
 
   /** What confirms the writes of some users, as its master has said. */
   private Map<String, ConfirmPolicy> users = Map.of();
@@ -156,6 +158,20 @@ public final class ShardState {
   /** What confirms a user's writes; null: what confirms all others'. */
   public ConfirmPolicy policyOf(String user) {
     return users.get(user);
+  }
+
+  /** Returns the master's settings; null until it reports them, or if its release has none. */
+  public ReadSettings readSettings() {
+    return readSettings;
+  }
+
+  /** Stores the master's settings, and notifies the sessions if a user's mode has changed. */
+  void setReadSettings(ReadSettings now) {
+    ReadSettings before = readSettings;
+    readSettings = now;
+    if (now != null && now.changesModesOf(before)) {
+      core.policiesChanged();
+    }
   }
 
   /** Whether any user has a policy. */

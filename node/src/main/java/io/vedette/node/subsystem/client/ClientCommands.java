@@ -27,6 +27,7 @@ public final class ClientCommands {
     }
     commands
         .register("client|no-touch", ClientCommands::noTouch)
+        .register("client|read-from", ClientCommands::rejectReadFrom)
         .register("client|reply", ClientCommands::reply)
         .register("client|unblock", ClientCommands::unblock)
         .register("client|help", HelpText.handler(HELP));
@@ -47,6 +48,11 @@ public final class ClientCommands {
     public void closeAfterReply(ClientState client) {
       ((Session) client).closeAfterReply(true);
     }
+  }
+
+  private static void rejectReadFrom(Execution x) {
+    throw new CommandError(
+        "ERR CLIENT READ-FROM requires a connection to a proxy; this server answers reads itself");
   }
 
   private static void noTouch(Execution x) {

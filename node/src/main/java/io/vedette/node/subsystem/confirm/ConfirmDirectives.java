@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** The directives about confirmed writes. */
 public final class ConfirmDirectives {
-  static final Directive<ConfirmPolicy> WRITES =
+  public static final Directive<ConfirmPolicy> WRITES =
       Directive.choice("confirm-writes", ConfirmPolicy.NO);
 
   /**
@@ -16,10 +16,10 @@ public final class ConfirmDirectives {
    * those, and refuse what they do not know.
    */
   static final Directive<Map<String, ConfirmPolicy>> USERS =
-      Directive.of("confirm-writes-users", UserPoliciesType.INSTANCE, Map.of());
+      Directive.of("confirm-writes-users", UserPoliciesType.CONFIRM, Map.of());
 
   /** Whether what is not confirmed yet is kept from readers, too. */
-  static final Directive<Boolean> READS = Directive.yesNo("confirm-reads", true);
+  public static final Directive<Boolean> READS = Directive.yesNo("confirm-reads", true);
 
   /** How long a reply waits before it is an error. */
   public static final Directive<Long> TIMEOUT =

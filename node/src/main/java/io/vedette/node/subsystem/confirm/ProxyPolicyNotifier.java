@@ -76,7 +76,7 @@ final class ProxyPolicyNotifier {
 
   private static byte[] policies(ShardCopyContext copy) {
     return String.join(
-            " ", UserPoliciesType.INSTANCE.format(copy.settings().get(ConfirmDirectives.USERS)))
+            " ", UserPoliciesType.CONFIRM.format(copy.settings().get(ConfirmDirectives.USERS)))
         .getBytes(StandardCharsets.ISO_8859_1);
   }
 }

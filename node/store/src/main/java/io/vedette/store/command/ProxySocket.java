@@ -1,6 +1,7 @@
 package io.vedette.store.command;
 
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.store.reply.NumberedCommands;
 import java.util.Locale;
@@ -12,6 +13,12 @@ import java.util.Locale;
  * ProxyCommands}.
  */
 public final class ProxySocket {
+  /** Checks the commands of a connection on which a proxy reads from a replica. */
+  public interface ReadGate {
+    /** Returns the error that refuses the command, or null if it may run. */
+    String refusal(CommandSpec spec, CommandBatch batch, int command);
+  }
+
   private static final String HANDSHAKE =
       (ProxyCommands.VEDETTE + "|" + ProxyCommands.PROXY).toLowerCase(Locale.ROOT);
 
@@ -23,6 +30,8 @@ public final class ProxySocket {
   private long waitId = NO_WAIT;
   private boolean hearsOfPolicies;
   private boolean retriesLockedKeys;
+  private boolean wantsReadSettings;
+  private ReadGate readGate;
   private boolean isExactlyOnce;
   private NumberedCommands numberedCommands;
 
@@ -54,6 +63,23 @@ public final class ProxySocket {
 
   public boolean wantsPolicyUpdates() {
     return hearsOfPolicies;
+  }
+
+  public void subscribeToReadSettings() {
+    wantsReadSettings = true;
+  }
+
+  public boolean wantsReadSettings() {
+    return wantsReadSettings;
+  }
+
+  public void setReadGate(ReadGate gate) {
+    readGate = gate;
+  }
+
+  /** Returns null on a connection to a master. */
+  public ReadGate readGate() {
+    return readGate;
   }
 
   /** Notes that the proxy understands {@link ProxyCommands#LOCKED}. */

@@ -11,6 +11,7 @@ public record SimViolation(Kind kind, String detail) {
     LOST_JOB,
     DUPLICATED_JOB,
     NOT_SERIALIZABLE,
+    SESSION_GUARANTEE,
     UNEXPECTED_REPLY,
     INDETERMINATE_RESULT,
     UNRELATED_KEY_STALLED,

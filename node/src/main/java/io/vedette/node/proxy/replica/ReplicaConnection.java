@@ -1,0 +1,234 @@
+package io.vedette.node.proxy.replica;
+
+import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.node.proxy.upstream.ReplyCollector;
+import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.ShardTarget;
+import io.vedette.node.proxy.upstream.SocketOwner;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.UpstreamSocket;
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ProxyCommands;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One socket to one replica in one epoch, shared by an event loop's clients. The replica's data
+ * only moves forward while the socket is open, so reads on it are monotonic. After any failure the
+ * connection closes for good, and its reads fall back to the master.
+ */
+final class ReplicaConnection implements SocketOwner {
+  /** How long the replica may be silent with reads in flight. */
+  static final long REPLY_TIMEOUT_MS = 200;
+
+  /** How long a replica that was too far behind gets only reads that it can serve at once. */
+  static final long LAG_PENALTY_MS = 500;
+
+  private static final long RETRY_DELAY_MS = 1;
+
+  private enum State {
+    CONNECTING,
+    READY,
+    CLOSED
+  }
+
+  private final ReplicaPool pool;
+  private final ShardState shard;
+  private final ShardTarget target;
+  private final int protocol;
+
+  /** The receiver of each outstanding reply, in order. */
+  private final ArrayDeque<ReplyCollector> expected = new ArrayDeque<>();
+
+  private final ReplyCollector offsetReply = (_, bytes, from, _) -> onOffset(bytes, from);
+  private final ReplyCollector selectReply = (_, bytes, from, _) -> closeUnless(bytes[from] == '+');
+  private final List<ShardReads> awaitingRetry = new ArrayList<>();
+  private final UpstreamSocket socket;
+  private State state = State.CONNECTING;
+  private boolean wasReady;
+  private boolean hasUnflushed;
+  private int db;
+
+  /** The latest offset that the replica has reported. */
+  private long reachedOffset;
+
+  private long lastProgressMs;
+  private long laggingUntilMs = Long.MIN_VALUE;
+
+  ReplicaConnection(ReplicaPool pool, ShardState shard, ShardTarget target, int protocol) {
+    this.pool = pool;
+    this.shard = shard;
+    this.target = target;
+    this.protocol = protocol;
+    this.lastProgressMs = pool.context().nowMs();
+    this.socket = pool.context().connect(this);
+    pool.context().scheduleTick();
+  }
+
+  @Override
+  public ShardState shard() {
+    return shard;
+  }
+
+  @Override
+  public ShardTarget target() {
+    return target;
+  }
+
+  @Override
+  public boolean wantsMaster() {
+    return false;
+  }
+
+  @Override
+  public int protocol() {
+    return protocol;
+  }
+
+  boolean isClosed() {
+    return state == State.CLOSED;
+  }
+
+  /** Whether the replica accepted the handshake, even if the connection has closed since. */
+  boolean wasReady() {
+    return wasReady;
+  }
+
+  /** Whether a read that requires this offset is likely to be served. */
+  boolean isSuitableFor(long offset) {
+    return state == State.READY
+        && (offset <= reachedOffset || pool.context().nowMs() >= laggingUntilMs);
+  }
+
+  /** Records that a read has given up waiting for this offset. */
+  void onWaitExpired(long offset) {
+    if (offset > reachedOffset) {
+      laggingUntilMs = pool.context().nowMs() + LAG_PENALTY_MS;
+    }
+  }
+
+  /** Sends a read that the replica must refuse unless it has reached the offset. */
+  void send(ShardReads reader, byte[] request, int inDb, long offset) {
+    if (expected.isEmpty()) {
+      lastProgressMs = pool.context().nowMs();
+    }
+    if (inDb != db) {
+      db = inDb;
+      write(CommandText.of("SELECT", Integer.toString(inDb)), selectReply);
+    }
+    if (offset > reachedOffset) {
+      write(
+          CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.AFTER, Long.toString(offset)),
+          offsetReply);
+    }
+    write(request, reader);
+  }
+
+  private void write(byte[] request, ReplyCollector receiver) {
+    socket.write(request, 0, request.length);
+    expected.addLast(receiver);
+    if (!hasUnflushed) {
+      hasUnflushed = true;
+      pool.flushLater(this);
+    }
+  }
+
+  void flush() {
+    hasUnflushed = false;
+    if (state != State.CLOSED) {
+      socket.flush();
+    }
+  }
+
+  /** Calls {@link ShardReads#retry} shortly. The proxy waits, so the replica never blocks. */
+  void retryLater(ShardReads reader) {
+    if (awaitingRetry.isEmpty()) {
+      pool.after(RETRY_DELAY_MS, () -> takeAwaitingRetry().forEach(ShardReads::retry));
+    }
+    awaitingRetry.add(reader);
+  }
+
+  private List<ShardReads> takeAwaitingRetry() {
+    List<ShardReads> readers = new ArrayList<>(awaitingRetry);
+    awaitingRetry.clear();
+    return readers;
+  }
+
+  @Override
+  public void onReady(UpstreamSocket which) {
+    if (state == State.CONNECTING) {
+      String epoch = Long.toString(target.epoch());
+      write(
+          CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.READER, target.shard(), epoch),
+          offsetReply);
+    }
+  }
+
+  private void onOffset(byte[] bytes, int from) {
+    closeUnless(bytes[from] == ':');
+    if (state != State.CLOSED) {
+      reachedOffset = ReplyBytes.numberOf(bytes, from);
+      state = State.READY;
+      wasReady = true;
+    }
+  }
+
+  @Override
+  public void onProgress() {
+    lastProgressMs = pool.context().nowMs();
+  }
+
+  @Override
+  public boolean onReply(byte[] bytes, int from, int to) {
+    ReplyCollector receiver = expected.pollFirst();
+    if (receiver != null) {
+      receiver.onPart(0, bytes, from, to);
+    }
+    return receiver != null || state == State.CLOSED;
+  }
+
+  @Override
+  public void onConnectFailed(UpstreamSocket which) {
+    close();
+  }
+
+  @Override
+  public void onSocketLost(UpstreamSocket which) {
+    close();
+  }
+
+  /** Applies the timeouts; returns whether it needs another tick. */
+  boolean tick() {
+    long silentMs = pool.context().nowMs() - lastProgressMs;
+    if (state == State.CONNECTING) {
+      closeUnless(silentMs <= UpstreamConnection.CONNECT_TIMEOUT_MS);
+    } else if (!expected.isEmpty()) {
+      closeUnless(silentMs <= REPLY_TIMEOUT_MS);
+    }
+    return state == State.CONNECTING || !expected.isEmpty();
+  }
+
+  private void closeUnless(boolean isHealthy) {
+    if (!isHealthy) {
+      close();
+    }
+  }
+
+  /** Closes the socket and sends all unanswered reads to the master. */
+  void close() {
+    if (state == State.CLOSED) {
+      return;
+    }
+    state = State.CLOSED;
+    socket.close();
+    List<ShardReads> readers = takeAwaitingRetry();
+    for (ReplyCollector receiver : expected) {
+      if (receiver instanceof ShardReads reader) {
+        readers.add(reader);
+      }
+    }
+    expected.clear();
+    readers.forEach(ShardReads::fallBack);
+  }
+}

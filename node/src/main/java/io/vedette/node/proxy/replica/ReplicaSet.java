@@ -1,0 +1,135 @@
+package io.vedette.node.proxy.replica;
+
+import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.ShardTarget;
+import io.vedette.protocol.reads.ReadFrom;
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One event loop's connections to the replicas of one shard in one epoch. It chooses the replica
+ * for a client and connects in the background, so a read never waits for a connection.
+ */
+final class ReplicaSet {
+  static final long MIN_BACKOFF_MS = 50;
+  private static final long MAX_BACKOFF_MS = 2_000;
+
+  /** The successive connections to one replica for one RESP version. */
+  private final class Link {
+    private final ShardTarget target;
+    private final int protocol;
+    private final boolean isNear;
+    private ReplicaConnection connection;
+    private long backoffMs = MIN_BACKOFF_MS;
+    private long reconnectAtMs = Long.MIN_VALUE;
+
+    Link(CopyLocation replica, int protocol) {
+      this.target = new ShardTarget(shard.name(), replica.endpoint(), layout.epoch(), 0);
+      this.protocol = protocol;
+      this.isNear = pool.isNear(replica);
+    }
+
+    void connectIfDue() {
+      long nowMs = pool.context().nowMs();
+      if ((connection == null || connection.isClosed()) && nowMs >= reconnectAtMs) {
+        boolean hasFailed = connection != null && !connection.wasReady();
+        backoffMs = hasFailed ? Math.min(2 * backoffMs, MAX_BACKOFF_MS) : MIN_BACKOFF_MS;
+        reconnectAtMs = nowMs + backoffMs;
+        connection = new ReplicaConnection(pool, shard, target, protocol);
+      }
+    }
+  }
+
+  private final ReplicaPool pool;
+  private final ShardState shard;
+  private final Shard layout;
+  private final StalenessBound staleness;
+  private final List<Link> resp2 = new ArrayList<>();
+  private final List<Link> resp3 = new ArrayList<>();
+  private final boolean isMasterNear;
+  private final boolean hasNearReplica;
+
+  ReplicaSet(ReplicaPool pool, ShardState shard, Shard layout) {
+    this.pool = pool;
+    this.shard = shard;
+    this.layout = layout;
+    this.staleness = new StalenessBound(pool, shard, layout.epoch());
+    for (CopyLocation replica : layout.replicas()) {
+      resp2.add(new Link(replica, 2));
+      resp3.add(new Link(replica, 3));
+    }
+    this.isMasterNear = pool.isNear(layout.masterCopy());
+    this.hasNearReplica = layout.replicas().stream().anyMatch(pool::isNear);
+  }
+
+  Shard layout() {
+    return layout;
+  }
+
+  StalenessBound staleness() {
+    return staleness;
+  }
+
+  /** Whether reads in this mode belong on a replica while all copies are healthy. */
+  boolean prefersReplica(ReadFrom mode) {
+    return switch (mode) {
+      case MASTER -> false;
+      case REPLICA -> !resp2.isEmpty();
+      case NEAREST -> hasNearReplica || !isMasterNear && !resp2.isEmpty();
+    };
+  }
+
+  /**
+   * Returns the best connection for a read that requires an offset; null for the master.
+   *
+   * @param spread distributes the clients over equally good replicas
+   */
+  ReplicaConnection choose(ReadFrom mode, int protocol, int spread, long offset) {
+    List<Link> links = protocol == 2 ? resp2 : resp3;
+    ReplicaConnection best = null;
+    boolean isBestNear = false;
+    for (int i = 0; i < links.size(); i++) {
+      Link link = links.get(Math.floorMod(spread + i, links.size()));
+      link.connectIfDue();
+      boolean isBetter = best == null || mode == ReadFrom.NEAREST && link.isNear && !isBestNear;
+      if (isBetter && link.connection.isSuitableFor(offset)) {
+        best = link.connection;
+        isBestNear = link.isNear;
+      }
+    }
+    boolean isMasterBetter =
+        mode == ReadFrom.NEAREST && isMasterNear && !isBestNear && isMasterResponsive();
+    return isMasterBetter ? null : best;
+  }
+
+  boolean isMasterResponsive() {
+    return staleness.isMasterResponsive() && !shard.awaitsMaster();
+  }
+
+  /** Applies the timeouts; returns whether it needs another tick. */
+  boolean tick() {
+    boolean again = false;
+    for (ReplicaConnection connection : connections()) {
+      again |= connection.tick();
+    }
+    return again;
+  }
+
+  void close() {
+    connections().forEach(ReplicaConnection::close);
+  }
+
+  private List<ReplicaConnection> connections() {
+    List<ReplicaConnection> connections = new ArrayList<>();
+    for (List<Link> links : List.of(resp2, resp3)) {
+      for (Link link : links) {
+        if (link.connection != null) {
+          connections.add(link.connection);
+        }
+      }
+    }
+    return connections;
+  }
+}

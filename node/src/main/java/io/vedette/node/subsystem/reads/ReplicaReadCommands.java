@@ -1,0 +1,130 @@
+package io.vedette.node.subsystem.reads;
+
+import io.vedette.node.engine.CopySettings;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.WriteStream;
+import io.vedette.node.subsystem.confirm.ConfirmDirectives;
+import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.protocol.reads.ReadFrom;
+import io.vedette.protocol.reads.ReadSettings;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.config.Directive;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.ProxySocket;
+import io.vedette.store.command.Session;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Implements the commands that a proxy needs to read from replicas. A master reports the settings
+ * and its position; a replica serves reads once it has reached a position. See "Reads from
+ * replicas" in {@link ProxyCommands}.
+ */
+public final class ReplicaReadCommands {
+  private static final Directive<ReadFrom> DATABASE =
+      Directive.choice("read-from", ReadFrom.MASTER);
+  private static final Directive<Map<String, ReadFrom>> USERS =
+      Directive.of("read-from-users", ReadSettings.USERS_TYPE, Map.of());
+  private static final Directive<Long> MAX_STALENESS =
+      Directive.number("read-max-staleness-ms", 0, 0, 3_600_000);
+
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(List.of(DATABASE, USERS, MAX_STALENESS));
+
+  private final ShardCopyContext copy;
+  private final CopyRoleController control;
+  private final WriteStream stream;
+
+  private ReplicaReadCommands(
+      ShardCopyContext copy, CopyRoleController control, WriteStream stream) {
+    this.copy = copy;
+    this.control = control;
+    this.stream = stream;
+  }
+
+  /** Adds the commands to a copy that sentinels control. */
+  public static void register(
+      ShardCopyContext copy, CopyRoleController control, WriteStream stream) {
+    ReplicaReadCommands handlers = new ReplicaReadCommands(copy, control, stream);
+    copy.commands()
+        .register("vedette|readfrom", handlers::reportSettings)
+        .register("vedette|position", handlers::reportPosition)
+        .register("vedette|reader", handlers::acceptReader)
+        .register("vedette|after", ReplicaReadCommands::requireOffset);
+    copy.settings()
+        .subscribe(
+            List.of(
+                DATABASE, USERS, MAX_STALENESS, ConfirmDirectives.READS, ConfirmDirectives.WRITES),
+            handlers::pushSettings);
+  }
+
+  private void reportSettings(Execution x) {
+    proxyOf(x).subscribeToReadSettings();
+    x.reply().bulk(settings());
+  }
+
+  private void pushSettings() {
+    ReplyBuffer frame = new ReplyBuffer();
+    frame.pushFrame(2);
+    frame.bulk(ProxyCommands.READ_FROM_PUSH);
+    frame.bulk(settings());
+    for (Session session : copy.clients().sessions()) {
+      if (session.proxy() != null && session.proxy().wantsReadSettings()) {
+        session.socket().send(frame.bytes(), 0, frame.size());
+      }
+    }
+  }
+
+  private byte[] settings() {
+    CopySettings now = copy.settings();
+    return new ReadSettings(
+            now.get(DATABASE),
+            now.get(USERS),
+            now.get(MAX_STALENESS),
+            now.get(ConfirmDirectives.READS),
+            now.get(ConfirmDirectives.WRITES))
+        .toText()
+        .getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  private void reportPosition(Execution x) {
+    // Without a lease, or during a handover, another master may already have later writes.
+    if (control.refusal(copy.clock().leaseMs()) != null) {
+      x.reply().nullArray();
+      return;
+    }
+    x.reply().array(2);
+    x.reply().integer(control.epoch());
+    x.reply().integer(stream.writtenOffset());
+  }
+
+  private void acceptReader(Execution x) {
+    ReplicaReadGate gate =
+        new ReplicaReadGate(control, stream, copy.keyspace().locks(), x.integer(3));
+    if (!x.text(2).equals(control.shardName()) || !gate.isInEpoch()) {
+      throw new CommandError(ReplicaReadGate.OTHER_EPOCH);
+    }
+    ProxySocket proxy = new ProxySocket(x.session().name());
+    proxy.setReadGate(gate);
+    x.session().proxy(proxy);
+    x.reply().integer(stream.offset());
+  }
+
+  private static void requireOffset(Execution x) {
+    if (!(proxyOf(x).readGate() instanceof ReplicaReadGate gate)) {
+      throw new CommandError("ERR VEDETTE AFTER requires VEDETTE READER");
+    }
+    x.reply().integer(gate.require(x.integer(2)));
+  }
+
+  private static ProxySocket proxyOf(Execution x) {
+    if (x.session().proxy() == null) {
+      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
+    }
+    return x.session().proxy();
+  }
+}

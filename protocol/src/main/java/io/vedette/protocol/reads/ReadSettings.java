@@ -1,0 +1,84 @@
+package io.vedette.protocol.reads;
+
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.confirm.UserPoliciesType;
+import io.vedette.runtime.config.InvalidValueException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The directives that decide where a proxy sends reads, as a master reports them.
+ *
+ * @param database {@code read-from}
+ * @param users {@code read-from-users}
+ * @param maxStalenessMs {@code read-max-staleness-ms}; 0 for no limit
+ * @param confirmsReads {@code confirm-reads}
+ * @param confirmPolicy {@code confirm-writes}
+ */
+public record ReadSettings(
+    ReadFrom database,
+    Map<String, ReadFrom> users,
+    long maxStalenessMs,
+    boolean confirmsReads,
+    ConfirmPolicy confirmPolicy) {
+  /** The type of {@code read-from-users}. */
+  public static final UserPoliciesType<ReadFrom> USERS_TYPE =
+      new UserPoliciesType<>(ReadFrom::of, ReadFrom::word, ReadFrom.WORDS);
+
+  private static final int USERS_INDEX = 4;
+
+  /** Parses the result of {@link #toText}. */
+  public static ReadSettings parse(String text) {
+    List<String> words = List.of(text.split(" "));
+    try {
+      return new ReadSettings(
+          ReadFrom.of(words.get(0)).orElseThrow(),
+          USERS_TYPE.parse(words.subList(USERS_INDEX, words.size()), Map.of()),
+          Long.parseLong(words.get(1)),
+          Boolean.parseBoolean(words.get(2)),
+          ConfirmPolicy.of(words.get(3)).orElseThrow());
+    } catch (InvalidValueException e) {
+      throw new IllegalArgumentException("invalid read settings: " + text, e);
+    }
+  }
+
+  /** Returns the form in which a master sends the settings to a proxy. */
+  public String toText() {
+    return String.join(
+        " ",
+        database.word(),
+        Long.toString(maxStalenessMs),
+        Boolean.toString(confirmsReads),
+        confirmPolicy.word(),
+        String.join(" ", USERS_TYPE.format(users)));
+  }
+
+  /** Returns the value for a user's connections that have not chosen their own. */
+  public ReadFrom of(String user) {
+    return users.getOrDefault(user, database);
+  }
+
+  /** Whether any user's mode differs from that in earlier settings, or in the defaults if null. */
+  public boolean changesModesOf(ReadSettings before) {
+    return before == null
+        ? database != ReadFrom.MASTER || !users.isEmpty()
+        : database != before.database || !users.equals(before.users);
+  }
+
+  /**
+   * Returns whether a client may see everything that a replica has. With {@code confirm-reads}, it
+   * may only if a write is confirmed once the master and one replica have it in memory.
+   *
+   * @param clientPolicy the policy of the connection or its user; null for none
+   * @param copies the number of the shard's copies
+   */
+  public boolean allowsReplicas(ConfirmPolicy clientPolicy, int copies) {
+    return !confirmsReads
+        || isMetByOneReplica(confirmPolicy, copies)
+            && (clientPolicy == null || isMetByOneReplica(clientPolicy, copies));
+  }
+
+  private static boolean isMetByOneReplica(ConfirmPolicy policy, int copies) {
+    return !policy.wantsDisk() && policy.replicas(copies) <= 1;
+  }
+}

@@ -1,0 +1,2 @@
+/** The settings for reads from replicas, which nodes store and proxies apply. */
+package io.vedette.protocol.reads;
