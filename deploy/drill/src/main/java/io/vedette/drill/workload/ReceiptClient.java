@@ -92,7 +92,7 @@ final class ReceiptClient implements ChaosClient {
                   new String[] {"HINCRBY", from, id, "1"},
                   new String[] {"HINCRBY", to, Accounts.BALANCE, amount},
                   new String[] {"HINCRBY", to, id, "1"}));
-      case SNAPSHOT_READ, JOB_MOVE, RENAME ->
+      case SNAPSHOT_READ, REPLICA_READ, JOB_MOVE, RENAME ->
           throw new IllegalStateException(workload + " writes no receipts");
     };
   }
