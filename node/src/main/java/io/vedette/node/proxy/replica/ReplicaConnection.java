@@ -7,6 +7,7 @@ import io.vedette.node.proxy.upstream.ShardTarget;
 import io.vedette.node.proxy.upstream.SocketOwner;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.UpstreamSocket;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import java.util.ArrayDeque;
@@ -19,8 +20,14 @@ import java.util.List;
  * connection closes for good, and its reads fall back to the master.
  */
 final class ReplicaConnection implements SocketOwner {
-  /** How long the replica may be silent with reads in flight. */
-  static final long REPLY_TIMEOUT_MS = 200;
+  /** After this much silence with reads in flight, the replica is not chosen until it replies. */
+  private static final long STALL_MS = 200;
+
+  /** After this much silence, the reads in flight are repeated on a responsive master. */
+  private static final long REPLY_TIMEOUT_MS = 1_000;
+
+  /** The reply timeout while the master is unresponsive and could not serve the reads either. */
+  private static final long MAX_SILENCE_MS = 10_000;
 
   /** How long a replica that was too far behind gets only reads that it can serve at once. */
   static final long LAG_PENALTY_MS = 500;
@@ -52,6 +59,9 @@ final class ReplicaConnection implements SocketOwner {
 
   /** The latest offset that the replica has reported. */
   private long reachedOffset;
+
+  /** The offset of the last VEDETTE AFTER, which the replica applies to all later reads. */
+  private long requiredOffset;
 
   private long lastProgressMs;
   private long laggingUntilMs = Long.MIN_VALUE;
@@ -98,7 +108,12 @@ final class ReplicaConnection implements SocketOwner {
   /** Whether a read that requires this offset is likely to be served. */
   boolean isSuitableFor(long offset) {
     return state == State.READY
+        && (expected.isEmpty() || silentMs() <= STALL_MS)
         && (offset <= reachedOffset || pool.context().nowMs() >= laggingUntilMs);
+  }
+
+  private long silentMs() {
+    return pool.context().nowMs() - lastProgressMs;
   }
 
   /** Records that a read has given up waiting for this offset. */
@@ -117,7 +132,9 @@ final class ReplicaConnection implements SocketOwner {
       db = inDb;
       write(CommandText.of("SELECT", Integer.toString(inDb)), selectReply);
     }
-    if (offset > reachedOffset) {
+    // Another client's requirement must not hold up this read.
+    if (offset > reachedOffset || requiredOffset > reachedOffset) {
+      requiredOffset = offset;
       write(
           CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.AFTER, Long.toString(offset)),
           offsetReply);
@@ -189,6 +206,16 @@ final class ReplicaConnection implements SocketOwner {
   }
 
   @Override
+  public boolean onReply(PagedBytes reply) {
+    if (expected.peekFirst() instanceof ShardReads reader && reader.canForward()) {
+      expected.removeFirst();
+      reader.forward(reply);
+      return true;
+    }
+    return SocketOwner.super.onReply(reply);
+  }
+
+  @Override
   public void onConnectFailed(UpstreamSocket which) {
     close();
   }
@@ -199,12 +226,11 @@ final class ReplicaConnection implements SocketOwner {
   }
 
   /** Applies the timeouts; returns whether it needs another tick. */
-  boolean tick() {
-    long silentMs = pool.context().nowMs() - lastProgressMs;
+  boolean tick(boolean isMasterResponsive) {
     if (state == State.CONNECTING) {
-      closeUnless(silentMs <= UpstreamConnection.CONNECT_TIMEOUT_MS);
+      closeUnless(silentMs() <= UpstreamConnection.CONNECT_TIMEOUT_MS);
     } else if (!expected.isEmpty()) {
-      closeUnless(silentMs <= REPLY_TIMEOUT_MS);
+      closeUnless(silentMs() <= (isMasterResponsive ? REPLY_TIMEOUT_MS : MAX_SILENCE_MS));
     }
     return state == State.CONNECTING || !expected.isEmpty();
   }

@@ -112,7 +112,7 @@ final class ReplicaSet {
   boolean tick() {
     boolean again = false;
     for (ReplicaConnection connection : connections()) {
-      again |= connection.tick();
+      again |= connection.tick(isMasterResponsive());
     }
     return again;
   }

@@ -5,7 +5,7 @@ import io.vedette.node.proxy.upstream.ReplyBytes;
 import io.vedette.node.proxy.upstream.ReplyCollector;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
-import io.vedette.protocol.reads.ReadFrom;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.reads.ReadSettings;
 import io.vedette.protocol.resp.ProxyCommands;
 import java.nio.charset.StandardCharsets;
@@ -103,6 +103,7 @@ public final class ShardReads implements ReplyCollector {
     boolean mustFollow = !reads.isEmpty();
     ReadSettings settings = shard.readSettings();
     if (!prefersReplica()) {
+      readsBehindMaster = 0;
       requiredOffset = mustFollow ? StalenessBound.UNKNOWN : requiredOffset;
       return mustFollow;
     }
@@ -121,7 +122,7 @@ public final class ShardReads implements ReplyCollector {
     ReplicaConnection best =
         set.choose(client.readFrom(settings), client.protocol(), session.spread(), requiredOffset);
     if (position == null || requiredOffset == StalenessBound.UNKNOWN || !tryUse(best, set)) {
-      readsBehindMaster += best == null ? 0 : 1;
+      readsBehindMaster = best == null ? 0 : readsBehindMaster + 1;
       pool.stats().fallbacks().increment();
       return false;
     }
@@ -205,13 +206,29 @@ public final class ShardReads implements ReplyCollector {
       isRefused |= ReplyBytes.startsWith(BEHIND, bytes, from, to);
     }
     if (!isRefused) {
-      isWaiting = false;
-      session.onReadsInFlightChanged(-1);
-      pool.stats().served().increment();
-      pool.context().answer(reads.removeFirst().pending(), bytes, from, to);
+      pool.context().answer(takeServed(), bytes, from, to);
     } else if (repliesOutstanding == 0) {
       waitOrFallBack();
     }
+  }
+
+  /** Whether the next reply goes to the client unchanged, so {@link #forward} may take it. */
+  boolean canForward() {
+    return !isRefused && reads.getFirst().pending().gather == null;
+  }
+
+  /** Passes a large value to the client without copying it. */
+  void forward(PagedBytes reply) {
+    repliesOutstanding--;
+    PendingCommand pending = takeServed();
+    pending.client.onReply(pending, reply);
+  }
+
+  private PendingCommand takeServed() {
+    isWaiting = false;
+    session.onReadsInFlightChanged(-1);
+    pool.stats().served().increment();
+    return reads.removeFirst().pending();
   }
 
   private void waitOrFallBack() {

@@ -104,7 +104,7 @@ public final class ReplicaReadCommands {
 
   private void acceptReader(Execution x) {
     ReplicaReadGate gate =
-        new ReplicaReadGate(control, stream, copy.keyspace().locks(), x.integer(3));
+        new ReplicaReadGate(control, stream, copy.keyspace(), x.session(), x.integer(3));
     if (!x.text(2).equals(control.shardName()) || !gate.isInEpoch()) {
       throw new CommandError(ReplicaReadGate.OTHER_EPOCH);
     }

@@ -8,6 +8,9 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.store.command.ProxySocket;
+import io.vedette.store.command.Session;
+import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.transaction.LockTable;
 
 /**
@@ -22,19 +25,28 @@ final class ReplicaReadGate implements ProxySocket.ReadGate {
       ProxyCommands.BEHIND + " this replica has not reached the required offset";
   private static final String LOCKED =
       ProxyCommands.BEHIND + " this replica lacks the outcome of a cross-shard transaction";
+  private static final String EXPIRED =
+      ProxyCommands.BEHIND + " only the master can decide whether the key has expired";
 
   private final CopyRoleController control;
   private final WriteStream stream;
-  private final LockTable locks;
+  private final Keyspace keyspace;
+  private final Session session;
   private final long epoch;
 
-  /** Applies to the next read only. */
+  /** Applies to all reads until the proxy replaces it. */
   private long requiredOffset;
 
-  ReplicaReadGate(CopyRoleController control, WriteStream stream, LockTable locks, long epoch) {
+  ReplicaReadGate(
+      CopyRoleController control,
+      WriteStream stream,
+      Keyspace keyspace,
+      Session session,
+      long epoch) {
     this.control = control;
     this.stream = stream;
-    this.locks = locks;
+    this.keyspace = keyspace;
+    this.session = session;
     this.epoch = epoch;
   }
 
@@ -46,7 +58,7 @@ final class ReplicaReadGate implements ProxySocket.ReadGate {
         && control.hasDataOfOwnSlots();
   }
 
-  /** Sets the offset that the next read requires, and returns the replica's current offset. */
+  /** Sets the offset that later reads require, and returns the replica's current offset. */
   long require(long offset) {
     requiredOffset = offset;
     return stream.offset();
@@ -60,22 +72,27 @@ final class ReplicaReadGate implements ProxySocket.ReadGate {
     if (!spec.has(CommandFlag.READONLY)) {
       return null;
     }
-    boolean isBehind = stream.offset() < requiredOffset;
-    requiredOffset = 0;
-    if (isBehind) {
-      return BEHIND;
-    }
-    return !locks.isEmpty() && hasLockedKey(spec, batch, command) ? LOCKED : null;
+    return stream.offset() < requiredOffset ? BEHIND : keyRefusal(spec, batch, command);
   }
 
-  /** The transaction that holds the lock may already be committed and visible on other shards. */
-  private boolean hasLockedKey(CommandSpec spec, CommandBatch batch, int command) {
+  private String keyRefusal(CommandSpec spec, CommandBatch batch, int command) {
+    LockTable locks = keyspace.locks();
+    Database database = keyspace.database(session.db());
+    if (locks.isEmpty() && !database.hasExpiries()) {
+      return null;
+    }
     for (int key : spec.keysIn(batch, command, 0)) {
-      if (locks.isLocked(
-          batch.bytes(), batch.offset(command, key), batch.length(command, key), false)) {
-        return true;
+      int offset = batch.offset(command, key);
+      int length = batch.length(command, key);
+      // The transaction that holds the lock may already be committed and visible on other shards.
+      if (!locks.isEmpty() && locks.isLocked(batch.bytes(), offset, length, false)) {
+        return LOCKED;
+      }
+      // The master may have renewed the TTL, so the key would disappear and then return.
+      if (database.hasExpiredData(batch.bytes(), offset, length)) {
+        return EXPIRED;
       }
     }
-    return false;
+    return null;
   }
 }

@@ -6,6 +6,7 @@ import io.vedette.node.proxy.ProxyHarness;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
 import io.vedette.node.proxy.ProxyHarness.FakeLink;
 import io.vedette.node.proxy.client.SessionSnapshot;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -192,19 +193,103 @@ class ReplicaReadsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lost", "silent", "-LOADING data", "-STALEPROXY epoch", "-BUSY script"})
+  @ValueSource(strings = {"lost", "-LOADING data", "-STALEPROXY epoch", "-BUSY script"})
   void aFailedReplicaCausesNoError(String failure) {
     start();
     client.send("GET 1", "GET 2");
-    switch (failure) {
-      case "lost" -> replica.lose();
-      case "silent" -> proxy.advance(ReplicaConnection.REPLY_TIMEOUT_MS + 10);
-      default -> replica.reply(failure);
+    if (failure.equals("lost")) {
+      replica.lose();
+    } else {
+      replica.reply(failure);
     }
     assertThat(replica.closed).isTrue();
     assertThat(master.received()).isEqualTo("GET 1, GET 2, " + POSITION);
     master.reply("+1", "+2", position(100));
     assertThat(client.replies()).isEqualTo("+1|+2");
+  }
+
+  @Test
+  void aSlowReadRunsOnceWhileNewClientsUseAnotherReplica() {
+    start();
+    client.send("GET slow");
+    proxy.advance(300);
+    proxy.client().send("GET 1");
+    proxy.client().send("GET 2");
+    assertThat(other.received()).isEqualTo("GET 1, GET 2");
+    assertThat(replica.received()).isEqualTo("GET slow");
+    assertThat(master.received()).isEmpty();
+    replica.reply("+v");
+    assertThat(client.replies()).isEqualTo("+v");
+    readFromReplica();
+  }
+
+  @Test
+  void theReadsOfASilentReplicaGoToTheMaster() {
+    start();
+    client.send("GET 1", "GET 2");
+    proxy.advance(1_010);
+    assertThat(replica.closed).isTrue();
+    assertThat(master.received()).isEqualTo("GET 1, GET 2, " + POSITION);
+    master.reply("+1", "+2", position(100));
+    assertThat(client.replies()).isEqualTo("+1|+2");
+  }
+
+  @Test
+  void withoutAMasterASilentReplicaIsKeptLonger() {
+    start();
+    master.lose();
+    proxy.advance(StalenessBound.MAX_SAMPLE_PERIOD_MS);
+    client.send("GET slow");
+    proxy.advance(9_000);
+    assertThat(replica.closed).isFalse();
+    proxy.advance(1_010);
+    assertThat(replica.closed).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPipelineDoesNotPauseForReplicasThatItCannotUse(boolean areLost) {
+    start();
+    client.send("SET k new", "GET 1", "GET 2", "GET 3", "GET 4", "GET 5", "GET 6", "GET 7");
+    master.received();
+    if (areLost) {
+      replica.lose();
+      other.lose();
+    } else {
+      report("replica 0 true majority-disk");
+    }
+    master.reply("+OK", "+1", "+2", "+3", "+4", position(150));
+    assertThat(master.received()).startsWith("GET 5, GET 6, GET 7");
+  }
+
+  @Test
+  void anOffsetThatOneClientRequiresIsLiftedForTheNextClient() {
+    start();
+    writeUpTo(150);
+    other.lose();
+    client.send("GET k");
+    proxy.client().send("GET x", "GET y");
+    assertThat(replica.received())
+        .isEqualTo("VEDETTE AFTER 150, GET k, VEDETTE AFTER 0, GET x, GET y");
+  }
+
+  @Test
+  void aLargeValueReachesTheClientUnlessAnEarlierReadWasRefused() {
+    start();
+    writeUpTo(150);
+    String value = "v".repeat(PagedBytes.MIN_BYTES);
+    byte[] bulk = ("$" + value.length() + "\r\n" + value + "\r\n").getBytes(StandardCharsets.UTF_8);
+    PagedBytes large = PagedBytes.copyOf(bulk, 0, bulk.length);
+    client.send("GET k", "GET large");
+    replica.reply(":100", BEHIND, ":150");
+    assertThat(replica.upstream.onReply(large)).isTrue();
+    assertThat(client.replies()).isEmpty();
+    replica.reply("+new");
+    assertThat(replica.upstream.onReply(large)).isTrue();
+    large.release();
+    assertThat(client.replies()).isEqualTo("+new|$" + value.length() + "|" + value);
+    client.send("SET k newer");
+    assertThat(master.received()).startsWith("SET k newer");
   }
 
   @Test

@@ -461,6 +461,21 @@ public final class Database {
     return expiresAtMs >= 0 && expiresAtMs <= keyspace.nowMs() && keyspace.expires();
   }
 
+  /** Whether any key or hash field has an expiry. */
+  public boolean hasExpiries() {
+    return table.hasExpiring();
+  }
+
+  /** Whether the key, or one of its hash fields, is past its expiry time but not deleted yet. */
+  public boolean hasExpiredData(byte[] key, int offset, int length) {
+    Object entry = table.get(key, offset, length);
+    if (entry == null) {
+      return false;
+    }
+    PartlyExpiring value = FieldExpiryPolicy.of(entry);
+    return isExpired(entry) || value != null && value.hasExpiredAt(keyspace.nowMs());
+  }
+
   /** Removes all keys by dropping the table at once. */
   public void clear() {
     keyspace.beforeReplacingDatabase();

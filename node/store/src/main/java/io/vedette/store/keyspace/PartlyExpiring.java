@@ -10,6 +10,9 @@ public interface PartlyExpiring extends Value {
   /** No field expires before this time, in Unix milliseconds. */
   long earliestExpiryMs();
 
+  /** Whether a field has expired by this time. */
+  boolean hasExpiredAt(long nowMs);
+
   /** Removes up to {@code maximum} expired fields and returns their names. */
   List<byte[]> removeExpired(long nowMs, int maximum);
 

@@ -97,6 +97,12 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
   }
 
   @Override
+  public boolean hasExpiredAt(long nowMs) {
+    // The earliest time may be one that has since been replaced.
+    return earliestExpiryMs() <= nowMs && livingAt(nowMs).elements() < elements();
+  }
+
+  @Override
   public List<byte[]> removeExpired(long nowMs, int maximum) {
     living = null;
     List<byte[]> removed = new ArrayList<>();
