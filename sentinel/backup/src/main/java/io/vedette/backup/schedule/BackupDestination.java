@@ -1,20 +1,20 @@
 package io.vedette.backup.schedule;
 
 import io.vedette.backup.BackupException;
+import io.vedette.backup.BackupFile;
 import io.vedette.backup.BackupManifest;
 import io.vedette.backup.StoredBackup;
+import io.vedette.backup.schedule.BackupPlan.State;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -31,19 +31,21 @@ final class BackupDestination {
 
   private static final String BACKUPS = "backups/";
   private static final String ARCHIVE = "archive/";
-  private static final DateTimeFormatter NAME =
-      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z/'", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
   private static final Pattern BACKUP_FILE =
       Pattern.compile("shard-\\d+\\.rdb|users\\.acl|settings\\.conf|backup\\.manifest");
   private static final Pattern BACKUP_PATH =
       Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}Z/(" + BACKUP_FILE + ")");
 
+  /** A search of the archive for unfinished uploads visits every one of its files. */
+  private static final long ARCHIVE_SEARCH_INTERVAL_MS = 6 * 3_600_000;
+
   private final BackupStorage root;
   private final BackupStorage backups;
 
   /** Backups that were seen complete, so that a pass needs few requests. */
-  private final Set<Long> complete = new HashSet<>();
+  private final Map<Long, State> complete = new HashMap<>();
+
+  private long archiveDiscardedBeforeMs;
 
   BackupDestination(BackupStorage root) {
     this.root = root;
@@ -90,16 +92,16 @@ final class BackupDestination {
   }
 
   BackupStorage backup(long startMs) {
-    return backups.directory(NAME.format(Instant.ofEpochMilli(startMs)));
+    return backups.directory(ScheduledBackupName.FORMAT.format(Instant.ofEpochMilli(startMs)));
   }
 
   List<BackupPlan.Entry> list() throws IOException {
     List<BackupPlan.Entry> entries = new ArrayList<>();
     for (String name : backups.list()) {
       try {
-        long startMs = Instant.from(NAME.parse(name)).toEpochMilli();
-        entries.add(
-            new BackupPlan.Entry(startMs, complete.contains(startMs) || isComplete(startMs)));
+        long startMs = Instant.from(ScheduledBackupName.FORMAT.parse(name)).toEpochMilli();
+        State state = complete.containsKey(startMs) ? complete.get(startMs) : inspect(startMs);
+        entries.add(new BackupPlan.Entry(startMs, state));
       } catch (DateTimeParseException _) {
         // The schedule did not create it.
       } catch (BackupException _) {
@@ -108,21 +110,26 @@ final class BackupDestination {
       }
     }
     complete.clear();
-    entries.stream().filter(BackupPlan.Entry::isComplete).forEach(e -> complete.add(e.startMs()));
+    entries.stream()
+        .filter(BackupPlan.Entry::isComplete)
+        .forEach(entry -> complete.put(entry.startMs(), entry.state()));
     // The newest one decides the schedule and protects the others, so it is checked every time.
-    complete.stream().max(Long::compare).ifPresent(complete::remove);
+    complete.keySet().stream().max(Long::compare).ifPresent(complete::remove);
     return entries;
   }
 
-  /** Whether the backup has a manifest and every file that it names. */
-  boolean isComplete(long startMs) throws IOException, BackupException {
+  State inspect(long startMs) throws IOException, BackupException {
     List<String> names = backup(startMs).list();
     if (!names.contains(BackupManifest.NAME)) {
-      return false;
+      return State.INCOMPLETE;
     }
     BackupManifest manifest = StoredBackup.open(backup(startMs)).manifest();
-    return manifest.files().stream().allMatch(file -> names.contains(file.name()))
-        && names.containsAll(manifest.attachments().keySet());
+    if (!manifest.files().stream().allMatch(file -> names.contains(file.name()))
+        || !names.containsAll(manifest.attachments().keySet())) {
+      return State.DAMAGED;
+    }
+    boolean isImporting = manifest.files().stream().anyMatch(BackupFile::isImporting);
+    return isImporting ? State.IMPORTING : State.COMPLETE;
   }
 
   /** Deletes a backup and returns whether it had any files. */
@@ -143,6 +150,9 @@ final class BackupDestination {
   /** Discards the unfinished uploads of processes that crashed. */
   void discardUploads(long beforeMs) throws IOException {
     backups.discardUploads(BACKUP_PATH.asMatchPredicate(), beforeMs);
-    root.directory(ARCHIVE).discardUploads(_ -> true, beforeMs);
+    if (beforeMs - archiveDiscardedBeforeMs >= ARCHIVE_SEARCH_INTERVAL_MS) {
+      root.directory(ARCHIVE).discardUploads(_ -> true, beforeMs);
+      archiveDiscardedBeforeMs = beforeMs;
+    }
   }
 }
