@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.ProxySocket;
 import io.vedette.store.reply.RecordedReply;
 import io.vedette.store.reply.ReplyTable;
@@ -82,6 +83,34 @@ class ExactlyOnceSubsystemTest {
     pass(40_000);
     assertThat(table.ids()).isEmpty();
     assertThat(rig.logged(offset)).contains("vedette-reply:X");
+  }
+
+  @Test
+  void aSequenceExpiresWhenItsConnectionResumesAnother() {
+    proxy.send("VEDETTE RESUME 7 1 0");
+    proxy.send("VEDETTE RESUME 8 1 0");
+    pass(2 * ExactlyOnceSubsystem.EXPIRY_MS);
+    assertThat(table.ids()).containsExactly(8L);
+  }
+
+  @Test
+  void aRestrictedUserCannotUseASequence() {
+    proxy.send("VEDETTE RESUME 7 1 0");
+    rig.connect().send("ACL SETUSER ann on >pw ~ann:* +@all");
+    ShardRig.Connection ann = connect();
+    assertThat(ann.send("AUTH ann pw")).isEqualTo("+OK");
+    assertThat(ann.send("VEDETTE RESUME 7 2 1")).startsWith("-NOPERM Only proxies");
+    assertThat(ann.send("VEDETTE NUMBER 9 10 1")).startsWith("-ERR no write sequence");
+    assertThat(proxy.isClosed()).isFalse();
+  }
+
+  @Test
+  void aPushFramePrecedesTheErrorForAnUnconfirmedWrite() throws Exception {
+    proxy.send("VEDETTE RESUME 7 1 0");
+    rig.config.change(List.of("confirm-writes", "replica"), false);
+    assertThat(proxy.send("SET a 1")).isEmpty();
+    rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
+    assertThat(proxy.take()).startsWith(">1 $11 unconfirmed -UNKNOWN ");
   }
 
   private void pass(long durationMs) {
