@@ -78,9 +78,10 @@ package io.vedette.protocol.resp;
  *
  * <p>On a connection to a replica, {@code VEDETTE READER <shard name> <epoch>} replaces the
  * handshake. Every command is rejected with {@code -STALEPROXY} unless the replica's role and data
- * belong to that epoch. After {@code VEDETTE AFTER <offset>}, the next read is rejected with {@link
- * #BEHIND} unless the replica has reached the offset. So is a read of a locked key. Both commands
- * return the replica's offset.
+ * belong to that epoch. After {@code VEDETTE AFTER <offset>}, reads are rejected with {@link
+ * #BEHIND} until the replica reaches the offset or the command is sent with a lower one. So is a
+ * read of a locked key, or of expired data that the master has not deleted. Both commands return
+ * the replica's offset.
  *
  * <p><b>Scripts.</b> {@code VEDETTE SCRIPT <source>} adds a script to the shard's cache, as {@code
  * EVAL} would.

@@ -2,11 +2,12 @@ package io.vedette.node.subsystem.snapshot;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.nio.file.StandardOpenOption;
+import java.nio.channels.FileChannel;
 import io.vedette.runtime.file.DurableFile;
 import io.vedette.store.snapshot.ShardOrigin;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +28,12 @@ public final class KnownSnapshots {
 
   /** Returns the identity of a snapshot; empty if the path is not a readable file. */
   public static Optional<String> identify(Path snapshot) {
-    try (RandomAccessFile file = new RandomAccessFile(snapshot.toFile(), "r")) {
-      file.seek(file.length() - Long.BYTES);
-      return Optional.of(file.length() + " " + Long.toHexString(file.readLong()));
+    try (FileChannel file = FileChannel.open(snapshot, StandardOpenOption.READ)) {
+      ByteBuffer checksum = ByteBuffer.allocate(Long.BYTES);
+      long size = file.size();
+      return size >= Long.BYTES && file.read(checksum, size - Long.BYTES) == Long.BYTES
+          ? Optional.of(size + " " + Long.toHexString(checksum.getLong(0)))
+          : Optional.empty();
     } catch (IOException _) {
       return Optional.empty();
     }
