@@ -3,6 +3,7 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.store.reply.NumberedCommands;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -110,6 +111,9 @@ final class InDoubtCommands {
     awaitsParticipants = askedAtMs - failingSinceMs < RETRY_MS && hasTransactionInDoubt(queue);
     RespArrayBuilder words = new RespArrayBuilder().add(ProxyCommands.VEDETTE);
     words.add(ProxyCommands.RESUME).add(sequenceId).add(++lastGeneration).add(generation);
+    if (!awaitsParticipants) {
+      words.add(NumberedCommands.NOWAIT);
+    }
     return words.toBytes();
   }
 
