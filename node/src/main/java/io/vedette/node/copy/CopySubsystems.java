@@ -53,7 +53,10 @@ public final class CopySubsystems {
       List.of(CommandPipeline.DESCRIPTOR, ScriptSubsystem.DESCRIPTOR, ServerSubsystem.DESCRIPTOR);
 
   private static final List<SubsystemDescriptor> CLUSTER =
-      List.of(SlotsSubsystem.DESCRIPTOR, TransactionSubsystem.DESCRIPTOR, ExactlyOnceSubsystem.DESCRIPTOR);
+      List.of(
+          SlotsSubsystem.DESCRIPTOR,
+          TransactionSubsystem.DESCRIPTOR,
+          ExactlyOnceSubsystem.DESCRIPTOR);
 
   private CopySubsystems() {}
 

@@ -115,7 +115,8 @@ public final class CommandPreconditions {
   }
 
   /** Returns the error for a command that another copy must serve, or null. */
-  private String routingRefusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
+  private String routingRefusal(
+      CommandSpec spec, Session session, CommandBatch batch, int command) {
     ProxySocket proxy = session.proxy();
     if (proxy == null) {
       return slots.isOn() ? slots.refusal(spec, session, batch, command) : null;

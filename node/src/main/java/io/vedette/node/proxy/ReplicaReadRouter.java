@@ -58,7 +58,9 @@ final class ReplicaReadRouter {
     if (!session.transaction.isIdle() || session.info().isTracking()) {
       return session.reads().tryBegin(Access.UNTRACKED, null);
     }
-    if (isPlainRead[spec.id()] && batch.largeArgument(command) <= 0 && core.routing().shards() > 0) {
+    if (isPlainRead[spec.id()]
+        && batch.largeArgument(command) <= 0
+        && core.routing().shards() > 0) {
       int shard = CommandShard.of(core.routing(), batch, command, spec);
       if (shard != SlotRouting.CROSS) {
         return session.reads().tryBegin(Access.REPLICA, core.shard(shard));

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The directive type for per-user policies, such as {@code ledger=majority-disk
- * cache=no}. The list may be empty.
+ * The directive type for per-user policies, such as {@code ledger=majority-disk cache=no}. The list
+ * may be empty.
  */
 public final class UserPoliciesType<P> implements DirectiveType<Map<String, P>> {
   /** The type of {@code confirm-writes-users}. */
@@ -30,8 +30,8 @@ public final class UserPoliciesType<P> implements DirectiveType<Map<String, P>> 
   }
 
   @Override
-  public Map<String, P> parse(
-      List<String> arguments, Map<String, P> current) throws InvalidValueException {
+  public Map<String, P> parse(List<String> arguments, Map<String, P> current)
+      throws InvalidValueException {
     Map<String, P> policies = new LinkedHashMap<>();
     for (String argument : arguments.equals(List.of("")) ? List.<String>of() : arguments) {
       // A user's name may have an equals sign, a policy's has none.
@@ -42,7 +42,8 @@ public final class UserPoliciesType<P> implements DirectiveType<Map<String, P>> 
       String user = argument.substring(0, equals);
       String word = argument.substring(equals + 1);
       P policy =
-          parser.apply(word)
+          parser
+              .apply(word)
               .orElseThrow(
                   () ->
                       new InvalidValueException(
@@ -63,7 +64,9 @@ public final class UserPoliciesType<P> implements DirectiveType<Map<String, P>> 
   public List<String> format(Map<String, P> value) {
     return value.isEmpty()
         ? List.of("")
-        : value.entrySet().stream().map(e -> e.getKey() + "=" + formatter.apply(e.getValue())).toList();
+        : value.entrySet().stream()
+            .map(e -> e.getKey() + "=" + formatter.apply(e.getValue()))
+            .toList();
   }
 
   @Override

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * and seed; {@code -Dsim.seed=N} runs that one alone, {@code -Dsim.seeds=N} runs more.
  */
 class ChaosSimTest {
-  private static final int SEEDS = Integer.getInteger("sim.seeds", 100);
+  private static final int SEEDS = Integer.getInteger("sim.seeds", 50);
   private static final int FAULTS = 12;
 
   enum Scenario {

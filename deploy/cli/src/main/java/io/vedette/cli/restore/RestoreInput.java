@@ -46,7 +46,10 @@ public record RestoreInput(
    * @param skipped the names of the backups that a scheduled destination must not yield
    */
   public static RestoreInput find(
-      List<String> locations, Optional<String> unfinished, Set<String> skipped, Consumer<String> log)
+      List<String> locations,
+      Optional<String> unfinished,
+      Set<String> skipped,
+      Consumer<String> log)
       throws IOException, BackupException {
     List<RdbSource> files = new ArrayList<>();
     for (String location : locations) {

@@ -1,11 +1,11 @@
 package io.vedette.drill.workload;
 
+import io.vedette.client.Reply;
 import io.vedette.drill.check.Check;
 import io.vedette.drill.check.Findings;
 import io.vedette.drill.check.Outcome;
 import io.vedette.drill.check.Violation;
 import io.vedette.drill.workload.ChaosConnection.Result;
-import io.vedette.client.Reply;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

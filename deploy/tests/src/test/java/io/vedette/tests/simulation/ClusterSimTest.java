@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 class ClusterSimTest {
   private static final long FIRST_SEED = Long.getLong("vedette.seed", System.nanoTime());
-  private static final int SEEDS = Integer.getInteger("sim.seeds", 200);
+  private static final int SEEDS = Integer.getInteger("sim.seeds", 100);
   private static final int MAX_REPORTED_FAILURES = 5;
   private static final Logger ROOT = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
 

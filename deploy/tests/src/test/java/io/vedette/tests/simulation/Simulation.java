@@ -205,7 +205,8 @@ final class Simulation {
       history.indeterminate().stream()
           .filter(result -> result.endMs() - result.startMs() < MIN_INDETERMINATE_MS)
           .filter(result -> !result.error().contains("during a slot migration"))
-          .forEach(result -> history.report(SimViolation.Kind.INDETERMINATE_RESULT, result.toString()));
+          .forEach(
+              result -> history.report(SimViolation.Kind.INDETERMINATE_RESULT, result.toString()));
     }
   }
 

@@ -144,7 +144,8 @@ public final class ProxyCore implements UpstreamContext {
         && shards
             .all()
             .map(ShardState::readSettings)
-            .anyMatch(settings -> settings != null && session.readFrom(settings) != ReadFrom.MASTER);
+            .anyMatch(
+                settings -> settings != null && session.readFrom(settings) != ReadFrom.MASTER);
   }
 
   /** Returns the component that decides when a client may publish. */

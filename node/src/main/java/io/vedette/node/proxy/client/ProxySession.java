@@ -183,7 +183,9 @@ public final class ProxySession implements SessionReads.Client {
     return reads;
   }
 
-  /** Handles a possible change of the confirmation policy or read mode. Nothing may be in flight. */
+  /**
+   * Handles a possible change of the confirmation policy or read mode. Nothing may be in flight.
+   */
   public void onPolicyChanged() {
     policyVersion = core.policies();
     if (!core.mayReadFromReplicas(this)) {

@@ -165,7 +165,8 @@ final class InDoubtCommands {
     failingSinceMs = Math.min(failingSinceMs, askedAtMs);
     long waitedMs = core.nowMs() - failingSinceMs;
     // After the deadline, one request with NOWAIT still resolves the other commands.
-    boolean hasLastAttempt = awaitsParticipants && ReplyBytes.startsWith(TRY_AGAIN, bytes, from, to);
+    boolean hasLastAttempt =
+        awaitsParticipants && ReplyBytes.startsWith(TRY_AGAIN, bytes, from, to);
     if (hasLastAttempt || waitedMs < RETRY_MS && isTransient(bytes, from, to)) {
       askAgainAtMs = core.nowMs() + Math.clamp(waitedMs / WAITED_DIVISOR, 1, MAX_RETRY_DELAY_MS);
       return () -> {};
@@ -181,7 +182,9 @@ final class InDoubtCommands {
   private boolean isTransient(byte[] bytes, int from, int to) {
     return UpstreamErrors.isUnconfirmed(bytes, from, to)
         || ReplyBytes.startsWith(TRY_AGAIN, bytes, from, to)
-        || hasAny && (UpstreamErrors.isNoReplicas(bytes, from, to) || UpstreamErrors.isBusy(bytes, from, to));
+        || hasAny
+            && (UpstreamErrors.isNoReplicas(bytes, from, to)
+                || UpstreamErrors.isBusy(bytes, from, to));
   }
 
   /** Removes the writes in doubt from the queue and returns the action that fails them. */
@@ -238,7 +241,8 @@ final class InDoubtCommands {
   }
 
   /** Returns the action that answers a command, or null if the command must be resent. */
-  private Runnable resolve(PendingCommand pending, Outcomes outcomes, Map<UnconfirmedWrites, Long> lastUnknown) {
+  private Runnable resolve(
+      PendingCommand pending, Outcomes outcomes, Map<UnconfirmedWrites, Long> lastUnknown) {
     long number = pending.number;
     pending.number = 0;
     byte[] reply = outcomes.replies().get(number);
@@ -256,7 +260,8 @@ final class InDoubtCommands {
       return () -> fail(pending, UpstreamErrors.unknownAfterMigration(shard));
     }
     if (!pending.isWrite() && number < lastUnknown.getOrDefault(pending.client.written(), 0L)) {
-      return () -> fail(pending, UpstreamErrors.readBeforeUnknownWrite(shard, outcomes.isComplete()));
+      return () ->
+          fail(pending, UpstreamErrors.readBeforeUnknownWrite(shard, outcomes.isComplete()));
     }
     if (pending.kind == Kind.WATCHED_EXEC) {
       return () -> answer(pending, core.nullArray(upstream.protocol()));

@@ -10,7 +10,8 @@ import java.util.List;
  * about a shard.
  */
 final class UpstreamErrors {
-  static final String ABANDONED = "UNBLOCKED The client disconnected: the command was not executed.";
+  static final String ABANDONED =
+      "UNBLOCKED The client disconnected: the command was not executed.";
 
   private static final byte[][] REFUSALS = {
     word("READONLY"), word("LOADING"), word("MASTERDOWN"), word(ProxyCommands.STALE_PROXY)

@@ -11,7 +11,8 @@ final class UpstreamWriter {
    * @param db the database that the connection has selected
    * @return the database that it has selected afterwards
    */
-  static int write(PendingQueue queue, int sent, int end, int db, UpstreamSocket socket, ShardState shard) {
+  static int write(
+      PendingQueue queue, int sent, int end, int db, UpstreamSocket socket, ShardState shard) {
     int selected = db;
     ResendBuffer.Chunk chunk = null;
     int from = 0;

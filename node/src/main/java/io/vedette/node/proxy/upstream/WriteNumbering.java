@@ -20,7 +20,12 @@ final class WriteNumbering {
   private static final byte[] ENABLED_PUSH = push(1);
   private static final byte[] DISABLED_PUSH = push(0);
   private static final byte[] UNCONFIRMED_PUSH =
-      ReplyBytes.ascii(">1\r\n$" + NumberedCommands.UNCONFIRMED_PUSH.length() + "\r\n" + NumberedCommands.UNCONFIRMED_PUSH + "\r\n");
+      ReplyBytes.ascii(
+          ">1\r\n$"
+              + NumberedCommands.UNCONFIRMED_PUSH.length()
+              + "\r\n"
+              + NumberedCommands.UNCONFIRMED_PUSH
+              + "\r\n");
 
   private boolean isEnabled;
 

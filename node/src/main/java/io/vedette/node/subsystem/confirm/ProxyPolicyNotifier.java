@@ -58,7 +58,8 @@ final class ProxyPolicyNotifier {
       return false;
     }
     ConfirmPolicy policy =
-        Objects.requireNonNullElse(client.confirmedBy(), copy.settings().get(ConfirmDirectives.WRITES));
+        Objects.requireNonNullElse(
+            client.confirmedBy(), copy.settings().get(ConfirmDirectives.WRITES));
     boolean isOn =
         switch (copy.settings().get(ConfirmDirectives.EXACTLY_ONCE)) {
           case YES -> true;

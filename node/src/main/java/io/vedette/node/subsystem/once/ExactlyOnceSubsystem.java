@@ -83,7 +83,8 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     long generation = x.integer(3);
     long previous = x.integer(4);
     boolean mayWait = x.argumentCount() == 5;
-    if (!mayWait && (x.argumentCount() > 6 || !x.text(5).equalsIgnoreCase(NumberedCommands.NOWAIT))) {
+    if (!mayWait
+        && (x.argumentCount() > 6 || !x.text(5).equalsIgnoreCase(NumberedCommands.NOWAIT))) {
       throw new CommandError("ERR syntax error");
     }
     WriteSequence known = table.get(id);

@@ -2,15 +2,15 @@ package io.vedette.node.subsystem.snapshot;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.nio.file.StandardOpenOption;
-import java.nio.channels.FileChannel;
 import io.vedette.runtime.file.DurableFile;
 import io.vedette.store.snapshot.ShardOrigin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -190,7 +190,12 @@ class ExactlyOnceTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"PUBLISH b x", "SPUBLISH b x", "MULTI,GET b,PUBLISH b x,EXEC", "MULTI,INCR b,INCR foo,PUBLISH b x,EXEC"})
+      strings = {
+        "PUBLISH b x",
+        "SPUBLISH b x",
+        "MULTI,GET b,PUBLISH b x,EXEC",
+        "MULTI,INCR b,INCR foo,PUBLISH b x,EXEC"
+      })
   void aMessageWithoutARecordIsNotPublishedAgain(String commands) {
     client.send(commands.split(","));
     assertThat(link().received()).contains("PUBLISH");

@@ -112,7 +112,8 @@ class ExactlyOnceSubsystemTest {
   void nowaitReportsACommittingTransactionWithoutItsReply() {
     proxy.send("VEDETTE RESUME 7 1 0");
     byte[] fields = new RespArrayBuilder().add("t").add(2).add("NO").add("").toBytes();
-    byte[] partial = ("?" + new String(fields, StandardCharsets.US_ASCII)).getBytes(StandardCharsets.US_ASCII);
+    byte[] partial =
+        ("?" + new String(fields, StandardCharsets.US_ASCII)).getBytes(StandardCharsets.US_ASCII);
     table.add(7, new RecordedReply(5, RecordedReply.UNSENT, partial));
     rig.keyspace.commitRecords().put(new CommitRecord.Current("t", Map.of()));
 

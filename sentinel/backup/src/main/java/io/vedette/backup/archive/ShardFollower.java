@@ -31,7 +31,8 @@ import java.util.stream.Collectors;
  * </pre>
  *
  * <p>It accepts only the replication ID that the master has reported in the latest attempt at a
- * cut. That needs the lease, so a deposed master is never recorded as the successor of the real one.
+ * cut. That needs the lease, so a deposed master is never recorded as the successor of the real
+ * one.
  */
 final class ShardFollower implements Runnable {
   /** The master and its position at the latest attempt at a cut. */

@@ -39,7 +39,7 @@ public final class CutClient implements Closeable {
   private static final long MAX_LIMIT_MS = 640;
 
   /** The time limit doubles after this many timeouts, as on a slow network or disk. */
-  private static final int MAX_TIMEOUTS = 8;
+  private static final int MAX_TIMEOUTS = 4;
 
   private final SourceCluster cluster;
   private final Map<Address, RespClient> connections = new HashMap<>();

@@ -210,7 +210,8 @@ public final class BackupJob {
     destination.discardUploads(System.currentTimeMillis() - MAX_UPLOAD_IDLE_MS);
     for (BackupPlan.Entry entry : plan.obsolete()) {
       if (destination.delete(entry.startMs())) {
-        String kind = entry.isComplete() ? "expired" : entry.state().name().toLowerCase(Locale.ROOT);
+        String kind =
+            entry.isComplete() ? "expired" : entry.state().name().toLowerCase(Locale.ROOT);
         log.accept("Deleted the " + kind + " backup " + destination.backup(entry.startMs()));
       }
     }

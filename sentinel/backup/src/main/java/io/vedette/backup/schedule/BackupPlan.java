@@ -70,11 +70,14 @@ record BackupPlan(long lastGoodMs, long dueMs, long keepFromMs, List<Entry> obso
         good.isEmpty() ? nowMs : lastGoodMs + settings.interval().toMillis(),
         keepFromMs,
         past.stream()
-            .filter(entry -> entry.startMs() < switch (entry.state()) {
-                      case COMPLETE, IMPORTING -> keepFromMs;
-                      case DAMAGED -> Math.min(windowMs, lastGoodMs);
-                      case INCOMPLETE -> abandonedMs;
-                    })
+            .filter(
+                entry ->
+                    entry.startMs()
+                        < switch (entry.state()) {
+                          case COMPLETE, IMPORTING -> keepFromMs;
+                          case DAMAGED -> Math.min(windowMs, lastGoodMs);
+                          case INCOMPLETE -> abandonedMs;
+                        })
             .toList());
   }
 

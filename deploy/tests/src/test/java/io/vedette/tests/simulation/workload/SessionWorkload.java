@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Appends to lists and reads them on connections with {@code CLIENT READ-FROM replica}, in pipelines
- * and around cross-shard transactions. {@link SessionChecker} checks each connection's history.
+ * Appends to lists and reads them on connections with {@code CLIENT READ-FROM replica}, in
+ * pipelines and around cross-shard transactions. {@link SessionChecker} checks each connection's
+ * history.
  */
 public final class SessionWorkload implements SimWorkload {
   private static final int KEYS = 4;

@@ -80,7 +80,8 @@ class RecoveryCatalogTest {
   }
 
   @Test
-  void theTimeBeforeAFlushExcludesItAlthoughAnotherArchiverSawNoChangeUntilLater() throws Exception {
+  void theTimeBeforeAFlushExcludesItAlthoughAnotherArchiverSawNoChangeUntilLater()
+      throws Exception {
     cut(1_000, 5_600, 10);
     cut(5_500, 5_500, 20, flush(0, 15));
     long suggestedMs = catalog().flushes().getFirst().lastBeforeMs();
