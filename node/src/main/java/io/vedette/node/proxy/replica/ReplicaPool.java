@@ -22,7 +22,7 @@ public final class ReplicaPool {
 
   private final UpstreamContext context;
   private final Loop loop;
-  private final List<ReplicaConnection> unflushed = new ArrayList<>();
+  private final List<ReplicaUpstream> unflushed = new ArrayList<>();
   private Topology topology = Topology.none();
 
   /** By shard index; null for a shard whose replicas are not in use. */
@@ -90,7 +90,7 @@ public final class ReplicaPool {
     return !zone.isEmpty() && zone.equals(copy.zone());
   }
 
-  void flushLater(ReplicaConnection connection) {
+  void flushLater(ReplicaUpstream connection) {
     unflushed.add(connection);
     loop.scheduleFlush();
   }

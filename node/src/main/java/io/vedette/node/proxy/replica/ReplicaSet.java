@@ -21,7 +21,7 @@ final class ReplicaSet {
     private final ShardTarget target;
     private final int protocol;
     private final boolean isNear;
-    private ReplicaConnection connection;
+    private ReplicaUpstream connection;
     private long backoffMs = MIN_BACKOFF_MS;
     private long reconnectAtMs = Long.MIN_VALUE;
 
@@ -37,7 +37,7 @@ final class ReplicaSet {
         boolean hasFailed = connection != null && !connection.wasReady();
         backoffMs = hasFailed ? Math.min(2 * backoffMs, MAX_BACKOFF_MS) : MIN_BACKOFF_MS;
         reconnectAtMs = nowMs + backoffMs;
-        connection = new ReplicaConnection(pool, shard, target, protocol);
+        connection = new ReplicaUpstream(pool, shard, target, protocol);
       }
     }
   }
@@ -86,9 +86,9 @@ final class ReplicaSet {
    *
    * @param spread distributes the clients over equally good replicas
    */
-  ReplicaConnection choose(ReadFrom mode, int protocol, int spread, long offset) {
+  ReplicaUpstream choose(ReadFrom mode, int protocol, int spread, long offset) {
     List<Link> links = protocol == 2 ? resp2 : resp3;
-    ReplicaConnection best = null;
+    ReplicaUpstream best = null;
     boolean isBestNear = false;
     for (int i = 0; i < links.size(); i++) {
       Link link = links.get(Math.floorMod(spread + i, links.size()));
@@ -111,18 +111,18 @@ final class ReplicaSet {
   /** Applies the timeouts; returns whether it needs another tick. */
   boolean tick() {
     boolean again = false;
-    for (ReplicaConnection connection : connections()) {
+    for (ReplicaUpstream connection : connections()) {
       again |= connection.tick(isMasterResponsive());
     }
     return again;
   }
 
   void close() {
-    connections().forEach(ReplicaConnection::close);
+    connections().forEach(ReplicaUpstream::close);
   }
 
-  private List<ReplicaConnection> connections() {
-    List<ReplicaConnection> connections = new ArrayList<>();
+  private List<ReplicaUpstream> connections() {
+    List<ReplicaUpstream> connections = new ArrayList<>();
     for (List<Link> links : List.of(resp2, resp3)) {
       for (Link link : links) {
         if (link.connection != null) {

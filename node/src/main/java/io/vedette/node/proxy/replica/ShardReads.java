@@ -56,7 +56,7 @@ public final class ShardReads implements ReplyCollector {
   private long version;
 
   /** The connection that has served the client since {@link #position}; null if none has. */
-  private ReplicaConnection connection;
+  private ReplicaUpstream connection;
 
   private long requiredOffset;
   private int repliesOutstanding;
@@ -119,7 +119,7 @@ public final class ShardReads implements ReplyCollector {
     }
     requiredOffset = position == null ? minOffset : Math.max(position.offset(), minOffset);
     SessionReads.Client client = session.client();
-    ReplicaConnection best =
+    ReplicaUpstream best =
         set.choose(client.readFrom(settings), client.protocol(), session.spread(), requiredOffset);
     if (position == null || requiredOffset == StalenessBound.UNKNOWN || !tryUse(best, set)) {
       readsBehindMaster = best == null ? 0 : readsBehindMaster + 1;
@@ -130,7 +130,7 @@ public final class ShardReads implements ReplyCollector {
     return true;
   }
 
-  private boolean tryUse(ReplicaConnection best, ReplicaSet set) {
+  private boolean tryUse(ReplicaUpstream best, ReplicaSet set) {
     if (connection == null || connection == best) {
       connection = best;
       return best != null;

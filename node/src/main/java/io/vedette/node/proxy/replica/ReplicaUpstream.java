@@ -19,7 +19,7 @@ import java.util.List;
  * only moves forward while the socket is open, so reads on it are monotonic. After any failure the
  * connection closes for good, and its reads fall back to the master.
  */
-final class ReplicaConnection implements SocketOwner {
+final class ReplicaUpstream implements SocketOwner {
   /** After this much silence with reads in flight, the replica is not chosen until it replies. */
   private static final long STALL_MS = 200;
 
@@ -66,7 +66,7 @@ final class ReplicaConnection implements SocketOwner {
   private long lastProgressMs;
   private long laggingUntilMs = Long.MIN_VALUE;
 
-  ReplicaConnection(ReplicaPool pool, ShardState shard, ShardTarget target, int protocol) {
+  ReplicaUpstream(ReplicaPool pool, ShardState shard, ShardTarget target, int protocol) {
     this.pool = pool;
     this.shard = shard;
     this.target = target;
