@@ -37,6 +37,7 @@ import java.util.zip.CRC32C;
  * archive/branches/TIME-FROM-TO-OFFSET                 empty; the name is the record
  * archive/cuts/TIME-WRITER                             a {@link CutLog}
  * archive/bases/TIME-WRITER/                           a backup of one shard
+ * archive/pruned/TIME                                  empty; older cuts may have lost their files
  * </pre>
  *
  * <p>Two archivers cannot overwrite each other's data: a name either identifies the content or
@@ -50,6 +51,7 @@ final class ArchiveFiles {
   static final String BASES = "archive/bases/";
   private static final String STREAMS = "archive/streams/";
   private static final String BRANCHES = "archive/branches/";
+  private static final String PRUNED = "archive/pruned/";
   private static final String CUTS = "archive/cuts/";
 
   private static final long HOUR_MS = 3_600_000;
@@ -197,6 +199,21 @@ final class ArchiveFiles {
   /** Writes a log, or atomically replaces this writer's shorter version of it. */
   void writeLog(long firstCutMs, byte[] log) throws IOException {
     destination.write(CUTS + format(firstCutMs) + "-" + writer, log);
+  }
+
+  /** Returns the time before which pruning may have deleted files; 0 if it has never run. */
+  long prunedBeforeMs() throws IOException {
+    return timed(PRUNED).stream().mapToLong(ArchiveFiles::timeOf).max().orElse(0);
+  }
+
+  void markPrunedBefore(long timeMs) throws IOException {
+    if (timeMs > prunedBeforeMs()) {
+      List<String> earlier = timed(PRUNED);
+      destination.write(PRUNED + format(timeMs), new byte[0]);
+      for (String marker : earlier) {
+        destination.delete(marker);
+      }
+    }
   }
 
   List<String> logs() throws IOException {

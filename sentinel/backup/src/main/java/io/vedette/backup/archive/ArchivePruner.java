@@ -20,6 +20,7 @@ final class ArchivePruner {
 
   static void prune(BackupStorage destination, long keepFromMs) throws IOException {
     ArchiveFiles files = new ArchiveFiles(destination);
+    files.markPrunedBefore(keepFromMs);
     List<HistoryBranch> branches = files.branches();
     List<BaseSnapshot> bases = files.bases();
     ArchiveRetention retention = new ArchiveRetention(keepFromMs, new Timelines(branches), bases);

@@ -48,7 +48,7 @@ public final class StoredArchive {
       runs.addAll(files.runs(hour));
     }
     Timelines timelines = new Timelines(files.branches());
-    catalog = new RecoveryCatalog(cuts, timelines, files.bases(), runs, includesDiscarded);
+    catalog = new RecoveryCatalog(cuts, timelines, files.bases(), runs, files.prunedBeforeMs(), includesDiscarded);
   }
 
   public RecoveryCatalog catalog() {

@@ -43,6 +43,7 @@ public final class RecoveryCatalog {
   private final Timelines timelines;
   private final List<BaseSnapshot> bases;
   private final List<StreamRun> runs;
+  private final long prunedBeforeMs;
   private final boolean includesDiscarded;
   private final Map<String, ArchivedStream> streams = new HashMap<>();
   private final NavigableMap<Long, ArchivedCut> restorable = new TreeMap<>();
@@ -54,6 +55,7 @@ public final class RecoveryCatalog {
    * Builds the catalog.
    *
    * @param cuts in any order and with duplicates, as overlapping archivers record them
+   * @param prunedBeforeMs older cuts may have lost their snapshots to the retention
    * @param includesDiscarded whether cuts with writes that a failover discarded are restorable
    */
   public RecoveryCatalog(
@@ -61,10 +63,12 @@ public final class RecoveryCatalog {
       Timelines timelines,
       List<BaseSnapshot> bases,
       List<StreamRun> runs,
+      long prunedBeforeMs,
       boolean includesDiscarded) {
     this.timelines = timelines;
     this.bases = bases;
     this.runs = runs.stream().sorted(Comparator.comparingLong(StreamRun::from)).toList();
+    this.prunedBeforeMs = prunedBeforeMs;
     this.includesDiscarded = includesDiscarded;
     classify(cuts.stream().sorted(Comparator.comparingLong(ArchivedCut::timeMs)).toList());
   }
@@ -139,7 +143,7 @@ public final class RecoveryCatalog {
           stream.baseFor(offset).map(b -> stream.reachFrom(b.position().offset()));
       if (reach.isEmpty()) {
         // A new shard's first snapshot starts just after its first cut.
-        boolean isLoss = stream.baseFor(Long.MAX_VALUE).isEmpty();
+        boolean isLoss = cut.timeMs() < prunedBeforeMs || stream.baseFor(Long.MAX_VALUE).isEmpty();
         obstacle = worse(obstacle, new Obstacle(shard.name() + " has no base snapshot", isLoss));
       } else if (reach.get() < offset) {
         String reason = "the stream of " + shard.name() + " is missing from offset " + reach.get();
