@@ -424,7 +424,8 @@ public final class Drill {
 
   private static void readBack(Address proxy, ClientAccess access, List<Write> writes)
       throws IOException {
-    try (RespClient client = RespClient.connect(proxy, READ_BACK_TIMEOUT_MS, access)) {
+    try (RespClient client =
+        RespClient.connect(proxy, READ_BACK_TIMEOUT_MS, access).readFromMasters()) {
       for (int from = 0; from < writes.size(); from += READ_BACK_BATCH) {
         List<Write> batch = writes.subList(from, Math.min(writes.size(), from + READ_BACK_BATCH));
         for (Write write : batch) {

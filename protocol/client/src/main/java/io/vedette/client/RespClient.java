@@ -128,6 +128,21 @@ public final class RespClient implements Closeable {
     return this;
   }
 
+  /**
+   * Overrides the database's {@code read-from} setting, so that reads see the writes of other
+   * connections. A server without the command rejects it and needs no override. Closes this client
+   * if the connection fails.
+   */
+  public RespClient readFromMasters() throws IOException {
+    try {
+      call("CLIENT", "READ-FROM", "master");
+      return this;
+    } catch (IOException e) {
+      close();
+      throw e;
+    }
+  }
+
   /** Bounds each later read; 0 waits for ever. */
   public void setReadTimeoutMs(int timeoutMs) throws IOException {
     socket.setSoTimeout(timeoutMs);

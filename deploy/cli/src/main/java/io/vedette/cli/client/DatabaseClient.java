@@ -28,7 +28,8 @@ public final class DatabaseClient implements CommandChannel, Closeable {
   /** Through a proxy, or at a server. */
   public static DatabaseClient connect(Address at, ClientAccess access) {
     try {
-      return new DatabaseClient(at, RespClient.connect(at, TIMEOUT_MS, access).withBytes());
+      return new DatabaseClient(
+          at, RespClient.connect(at, TIMEOUT_MS, access).withBytes().readFromMasters());
     } catch (IOException e) {
       throw failed(at, e);
     }

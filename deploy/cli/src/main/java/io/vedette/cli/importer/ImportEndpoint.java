@@ -20,7 +20,8 @@ public record ImportEndpoint(
 
   /** Opens a connection whose strings hold one byte per char. */
   RespClient connect() throws IOException {
-    return RespClient.connect(address, READ_TIMEOUT_MS, access).withBytes();
+    RespClient client = RespClient.connect(address, READ_TIMEOUT_MS, access).withBytes();
+    return role.equals("target") ? client.readFromMasters() : client;
   }
 
   void reportLoss(IOException cause) {

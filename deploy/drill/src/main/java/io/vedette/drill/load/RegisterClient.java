@@ -65,7 +65,8 @@ final class RegisterClient implements Runnable {
   @Override
   public void run() {
     while (!stopped) {
-      try (RespClient client = RespClient.connect(server, READ_TIMEOUT_MS, access)) {
+      try (RespClient client =
+          RespClient.connect(server, READ_TIMEOUT_MS, access).readFromMasters()) {
         while (!stopped) {
           int key = random.nextInt(keys.size());
           if (random.nextInt(3) == 0) {

@@ -115,7 +115,8 @@ final class ChaosConnection implements AutoCloseable {
 
   private void connect() throws IOException {
     if (connection == null) {
-      connection = RespClient.connect(endpoint.proxy(), timeoutMs, endpoint.access());
+      connection =
+          RespClient.connect(endpoint.proxy(), timeoutMs, endpoint.access()).readFromMasters();
       if (!endpoint.confirmPolicy().isEmpty()) {
         connection.require("CLIENT", "CONFIRM", endpoint.confirmPolicy());
       }

@@ -48,7 +48,9 @@ public final class StoredArchive {
       runs.addAll(files.runs(hour));
     }
     Timelines timelines = new Timelines(files.branches());
-    catalog = new RecoveryCatalog(cuts, timelines, files.bases(), runs, files.prunedBeforeMs(), includesDiscarded);
+    catalog =
+        new RecoveryCatalog(
+            cuts, timelines, files.bases(), runs, files.prunedBeforeMs(), includesDiscarded);
   }
 
   public RecoveryCatalog catalog() {

@@ -37,7 +37,7 @@ class RecoveryCatalogTest {
             .map(id -> new BaseSnapshot("", id, 0, new StreamPosition(id, 0)))
             .toList(),
         Stream.of("a", "b").map(id -> new StreamRun(id, id, 0, storedBytes)).toList(),
- 0,
+        0,
         false);
   }
 
