@@ -34,6 +34,10 @@ public final class BackupSupervisor {
   private static final Logger LOG = LoggerFactory.getLogger("Backup");
   private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
+
+  /** The peers' answers are a round old, and a new setting reaches them at different times. */
+  private static final int START_ROUNDS = 3;
+
   private static final String NO_MAJORITY =
       "this sentinel has no topology or no contact with a majority of the sentinels";
 
@@ -64,6 +68,8 @@ public final class BackupSupervisor {
 
   /** Null unless this sentinel runs the job. */
   private BackupJob job;
+
+  private long unopposedRounds;
 
   /**
    * Creates a supervisor that does nothing until {@link #start}.
@@ -168,6 +174,10 @@ public final class BackupSupervisor {
       return;
     }
     State next = RunnerChoice.next(own.state(), refreshDatabase(), pollPeers());
+    unopposedRounds = next == State.RUNNING ? unopposedRounds + 1 : 0;
+    if (next == State.RUNNING && unopposedRounds < START_ROUNDS) {
+      next = State.STANDBY;
+    }
     if (next != State.RUNNING || !own.status().destination().equals(wanted.destination())) {
       stopJob();
     }

@@ -26,7 +26,7 @@ final class SeaweedServer implements AutoCloseable {
       {"identities": [{"name": "test", "actions": ["Admin", "Read", "Write", "List"],
         "credentials": [{"accessKey": "test-key", "secretKey": "%s"}]}]}
       """
-          .formatted(SECRET);
+          .replace("%s", SECRET);
 
   private final Process process;
   private final int s3Port;

@@ -3,6 +3,7 @@ package io.vedette.backup.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Locale;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -180,10 +181,10 @@ class S3StorageTest {
     String upload = "<Upload><Key>db/%1$s</Key><UploadId>%1$s</UploadId>%2$s</Upload>";
     String initiated = "<Initiated>" + old + "</Initiated>";
     String uploads =
-        upload.formatted("own", initiated)
-            + upload.formatted("active", initiated)
-            + upload.formatted("undated", "")
-            + upload.formatted("idle", initiated);
+        String.format(Locale.ROOT, upload, "own", initiated)
+            + String.format(Locale.ROOT, upload, "active", initiated)
+            + String.format(Locale.ROOT, upload, "undated", "")
+            + String.format(Locale.ROOT, upload, "idle", initiated);
     List<String> aborted = new CopyOnWriteArrayList<>();
     BackupStorage storage =
         storage(
@@ -194,8 +195,8 @@ class S3StorageTest {
                   switch (exchange.getRequestMethod() + " " + key) {
                     case "POST own" -> "<UploadId>own</UploadId>";
                     case "GET " -> uploads;
-                    case "GET active" -> part.formatted(old) + part.formatted(Instant.now());
-                    case "GET own", "GET idle" -> part.formatted(old);
+                    case "GET active" -> String.format(Locale.ROOT, part, old) + String.format(Locale.ROOT, part, Instant.now());
+                    case "GET own", "GET idle" -> String.format(Locale.ROOT, part, old);
                     default -> "";
                   };
               if (exchange.getRequestMethod().equals("DELETE")) {
