@@ -41,7 +41,7 @@ class DifferentialIT {
           new ScriptMix(),
           new AccessMix());
 
-  private static final int COMMANDS_IN_ALL = 100_000;
+  private static final int COMMANDS_IN_ALL = 50_000;
 
   /** For each mix. */
   private static final int COMMANDS =

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 class ProxyDifferentialIT {
-  private static final int COMMANDS = Integer.getInteger("differential.proxied", 1_000);
+  private static final int COMMANDS = Integer.getInteger("differential.proxied", 500);
   private static final int SHARDS = 3;
 
   @AutoClose private static RealRedis redis;

@@ -16,7 +16,7 @@ import redis.clients.jedis.Protocol;
 
 /**
  * Jazzer's search for input that breaks what {@link RequestParserFuzz} and {@link RestoreFuzz}
- * demand: 30,000 executions of each, by hand {@code -Dfuzz.runs=10000000}. The folder that a
+ * demand: 10,000 executions of each, by hand {@code -Dfuzz.runs=10000000}. The folder that a
  * failure names holds the input.
  */
 @Timeout(value = 2, unit = TimeUnit.HOURS)

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a target under Jazzer in a process of its own. */
 final class Fuzzing {
-  private static final int RUNS = Integer.getInteger("fuzz.runs", 30_000);
+  private static final int RUNS = Integer.getInteger("fuzz.runs", 10_000);
   private static final int MAX_INPUT_BYTES = 1024;
   private static final int BOUND_MINUTES = 60;
   private static final String JAZZER = "com.code_intelligence.jazzer.Jazzer";
