@@ -3,7 +3,6 @@ package io.vedette.backup.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Locale;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -16,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
@@ -195,7 +195,9 @@ class S3StorageTest {
                   switch (exchange.getRequestMethod() + " " + key) {
                     case "POST own" -> "<UploadId>own</UploadId>";
                     case "GET " -> uploads;
-                    case "GET active" -> String.format(Locale.ROOT, part, old) + String.format(Locale.ROOT, part, Instant.now());
+                    case "GET active" ->
+                        String.format(Locale.ROOT, part, old)
+                            + String.format(Locale.ROOT, part, Instant.now());
                     case "GET own", "GET idle" -> String.format(Locale.ROOT, part, old);
                     default -> "";
                   };
