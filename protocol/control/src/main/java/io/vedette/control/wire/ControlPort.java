@@ -269,6 +269,7 @@ final class ControlPort {
   private final class Caller extends FrameHandler {
     private final Channel channel;
     private final long number = ++acceptedCallers;
+    private final DownListDeduplication downLists = new DownListDeduplication();
 
     /** Null until the peer is admitted. */
     private ControlFrames.Greeting peer;
@@ -309,7 +310,7 @@ final class ControlPort {
         case ControlFrames.MESSAGE -> {
           int role = in.readByte();
           if (role < ROLES.length) {
-            listener.onMessage(ROLES[role], MessageCodec.decode(in.readRest()));
+            listener.onMessage(ROLES[role], downLists.restore(MessageCodec.decode(in.readRest())));
           }
         }
         case ControlFrames.USERS,

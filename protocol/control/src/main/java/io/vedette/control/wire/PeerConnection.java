@@ -1,5 +1,6 @@
 package io.vedette.control.wire;
 
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
@@ -34,6 +35,13 @@ final class PeerConnection {
   /** A message that has waited this long for a connection is dropped. */
   private static final int STALE_MS = 1_000;
 
+  /**
+   * Messages are dropped while more than this is waiting to be written. A whole round of health
+   * checks must fit, or the same copies would miss their checks in every round.
+   */
+  private static final WriteBufferWaterMark UNSENT_BYTES =
+      new WriteBufferWaterMark(512 * 1024, 1024 * 1024);
+
   private static final int GATHER_MS = 1;
 
   private record Waiting(Role to, ControlMessage message, long sinceMs) {}
@@ -49,6 +57,7 @@ final class PeerConnection {
   /** Null unless the connection is open. */
   private Channel channel;
 
+  private DownListDeduplication downLists;
   private long incarnation;
   private long gatheredMs;
   private boolean isFlushDue;
@@ -107,8 +116,8 @@ final class PeerConnection {
       writeSoon(ControlFrames.message(to, message));
     } else if (message instanceof Published) {
       writeInFull(ControlFrames.message(to, message));
-    } else {
-      write(ControlFrames.message(to, message));
+    } else if (channel.isWritable()) {
+      FrameHandler.write(channel, ControlFrames.message(to, downLists.shorten(message)));
     }
   }
 
@@ -242,6 +251,8 @@ final class PeerConnection {
         return;
       }
       channel = opened;
+      channel.config().setWriteBufferWaterMark(UNSENT_BYTES);
+      downLists = new DownListDeduplication();
       incarnation = greeting.incarnation();
       isFailureLogged = false;
       state.onOpen(nowMs());

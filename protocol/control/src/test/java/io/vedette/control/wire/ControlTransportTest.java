@@ -3,6 +3,18 @@ package io.vedette.control.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Set;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Queue;
+import java.util.ArrayList;
+import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.DownVote;
+import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.protocol.topology.Endpoint;
@@ -63,6 +75,42 @@ class ControlTransportTest {
         second.users().publish("anna", "deleted");
         awaitUsers(first, Map.of("anna", "deleted"));
       }
+    }
+  }
+
+  @Test
+  void deliversEveryHealthCheckOfARoundWhileManyCopiesAreDown(@TempDir Path directory) throws Exception {
+    List<HealthCheck> round = new ArrayList<>();
+    for (int downCopies : new int[] {200, 100, 0, 100}) {
+      List<DownVote> down =
+          IntStream.range(0, downCopies)
+              .mapToObj(i -> new DownVote("shard-" + i, "node-2", 1, true))
+              .toList();
+      for (int i = 0; i < 250; i++) {
+        round.add(new HealthCheck(sentinelAddress, "shard-" + i, round.size(), 1, -1, 1000, down));
+      }
+    }
+    Endpoint nodeAddress = freeAddress();
+    Queue<ControlMessage> received = new ConcurrentLinkedQueue<>();
+    // With TLS, a burst of frames stays buffered until the event loop's next task.
+    Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef".repeat(4));
+    Files.setPosixFilePermissions(secret, Set.of(PosixFilePermission.OWNER_READ));
+    PeerAuthentication tls =
+        PeerAuthentication.of(secret.toString(), Openness.UNLESS_SECRET, "db", BIND);
+    try (ControlTransport sentinel = ControlTransport.open(sentinelAddress, BIND, 1, tls);
+        ControlTransport node = ControlTransport.open(nodeAddress, BIND, 2, tls)) {
+      node.receive(Role.NODE, received::add);
+      await()
+          .until(
+              () -> {
+                sentinel.send(Role.SENTINEL, nodeAddress, round.getFirst());
+                return sentinel.openPeers().contains(nodeAddress);
+              });
+
+      sentinel.thread().execute(() -> round.forEach(c -> sentinel.send(Role.NODE, nodeAddress, c)));
+
+      await().until(received::size, size -> size == round.size());
+      assertThat(List.copyOf(received)).isEqualTo(round);
     }
   }
 
