@@ -1,5 +1,6 @@
 package io.vedette.transport;
 
+import io.netty.channel.Channel;
 import io.netty.channel.IoEvent;
 import io.netty.channel.IoHandle;
 import io.netty.channel.IoHandler;
@@ -16,6 +17,9 @@ import io.netty.channel.uring.IoUringIoHandle;
 final class FairIoHandler implements IoHandler {
   /** IORING_CQE_F_BUFFER and IORING_CQE_F_MORE: a buffer was filled, and the receive goes on. */
   private static final int RECEIVES_ON = 0b11;
+
+  private static final byte IORING_OP_RECV = 27;
+  private static final int ECANCELED = -125;
 
   private final IoHandler sockets;
   private final int turnBytes;
@@ -87,10 +91,25 @@ final class FairIoHandler implements IoHandler {
     @Override
     public void handle(IoRegistration registration, IoEvent event) {
       IoUringIoEvent completion = (IoUringIoEvent) event;
+      if (completion.res() == ECANCELED
+          && completion.opcode() == IORING_OP_RECV
+          && socket instanceof Channel.Unsafe unsafe) {
+        onReceiveCanceled(unsafe.voidPromise().channel(), registration, event);
+        return;
+      }
       int bytes = (completion.flags() & RECEIVES_ON) == RECEIVES_ON ? completion.res() : 0;
       socket.handle(registration, event);
       if (bytes > 0) {
         received(bytes);
+      }
+    }
+
+    private void onReceiveCanceled(Channel channel, IoRegistration registration, IoEvent event) {
+      ReceiveBuffers.onReceiveCanceled(channel);
+      socket.handle(registration, event);
+      // Netty forgets that reading was turned on again if data arrives before the cancellation.
+      if (channel.isActive() && channel.config().isAutoRead()) {
+        channel.read();
       }
     }
 

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.RecvByteBufAllocator;
+import io.netty.channel.uring.IoUringSocketChannel;
 import io.netty.util.UncheckedBooleanSupplier;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
@@ -24,7 +25,12 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
   private final RecvByteBufAllocator usual;
   private final Supplier<PagedBytes> incomplete;
 
-  private ReceiveBuffers(RecvByteBufAllocator usual, Supplier<PagedBytes> incomplete) {
+  /** Null unless the channel uses io_uring's buffer ring. */
+  private final RingBypass bypass;
+
+  private ReceiveBuffers(
+      RecvByteBufAllocator usual, Supplier<PagedBytes> incomplete, RingBypass bypass) {
+    this.bypass = bypass;
     this.usual = usual;
     this.incomplete = incomplete;
   }
@@ -32,7 +38,17 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
   /** Asks from now on for the value of which more bytes are to come, or null. */
   public static void install(Channel channel, Supplier<PagedBytes> incomplete) {
     RecvByteBufAllocator usual = channel.config().getRecvByteBufAllocator();
-    channel.config().setRecvByteBufAllocator(new ReceiveBuffers(usual, incomplete));
+    RingBypass bypass =
+        channel instanceof IoUringSocketChannel socket ? RingBypass.of(socket) : null;
+    channel.config().setRecvByteBufAllocator(new ReceiveBuffers(usual, incomplete, bypass));
+  }
+
+  /** See {@link RingBypass#onReceiveCanceled}. */
+  static void onReceiveCanceled(Channel channel) {
+    if (channel.config().getRecvByteBufAllocator() instanceof ReceiveBuffers own
+        && own.bypass != null) {
+      own.bypass.onReceiveCanceled();
+    }
   }
 
   /** Whether more may have arrived than one read brought. */
@@ -90,6 +106,14 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
         return PagesBuf.toFill(allocator, value);
       }
       return wasBehindValue ? allocator.directBuffer(HEAD_BYTES) : super.allocate(allocator);
+    }
+
+    @Override
+    public void lastBytesRead(int bytes) {
+      super.lastBytesRead(bytes);
+      if (bypass != null && bytes > 0) {
+        bypass.onRead(incomplete.get() != null);
+      }
     }
 
     @Override

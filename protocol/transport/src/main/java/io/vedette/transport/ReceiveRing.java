@@ -27,7 +27,7 @@ final class ReceiveRing {
 
   private ReceiveRing() {}
 
-  private static boolean isAvailable() {
+  static boolean isAvailable() {
     return IoUring.isRegisterBufferRingSupported() && IoUring.isRecvMultishotEnabled();
   }
 
