@@ -3,6 +3,7 @@ package io.vedette.store.type.stream;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * The id of an entry: a time and a number within it, both unsigned. Its text is {@code ms-seq}.
@@ -83,7 +84,8 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
 
   /** The text as bytes. */
   public byte[] text() {
-    return toString().getBytes(StandardCharsets.ISO_8859_1);
+    byte[] text = new byte[LONGEST_TEXT];
+    return Arrays.copyOf(text, write(ms, seq, '-', text, 0));
   }
 
   /** Replies with the text as a bulk string. */

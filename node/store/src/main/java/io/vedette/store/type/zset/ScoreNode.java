@@ -130,15 +130,24 @@ final class ScoreNode {
 
   /** Index of the first slot that is not less than this score and member; the end if all are. */
   int firstNotBelow(double score, byte[] member, int offset, int length) {
+    // Unlike a binary search, a scan has no unpredictable branches and no dependent cache misses.
     int low = firstBound();
     int high = slots;
+    while (low < high && scores[low] < score) {
+      low++;
+    }
+    if (low == high || scores[low] != score) {
+      return low;
+    }
+    if (low + 1 < high && scores[low + 1] != score) {
+      high = low + 1;
+    }
     while (low < high) {
       int middle = low + high >>> 1;
       double there = scores[middle];
       boolean below =
-          there < score
-              || there == score
-                  && ScoredMember.compareMember(elements[middle], member, offset, length) < 0;
+          there == score
+              && ScoredMember.compareMember(elements[middle], member, offset, length) < 0;
       if (below) {
         low = middle + 1;
       } else {

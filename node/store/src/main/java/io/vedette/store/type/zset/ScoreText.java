@@ -22,6 +22,8 @@ public final class ScoreText {
 
   private static final int MIN_PLAIN_EXPONENT = -4;
 
+  private static final int MAX_EXACT_DIGITS = 15;
+
   private ScoreText() {}
 
   /** A number that fills the range; NaN if it is none, out of range, or "nan". */
@@ -29,12 +31,42 @@ public final class ScoreText {
     if (Decimal.isLong(text, offset, length)) {
       return Decimal.parse(text, offset, length);
     }
+    double plain = parsePlain(text, offset, length);
+    if (!Double.isNaN(plain)) {
+      return plain;
+    }
     if (length == 0 || CDouble.isBlank(text[offset])) {
       return Double.NaN;
     }
     CDouble read = new CDouble(text, offset, length);
     boolean whole = read.end() == offset + length;
     return !whole || read.isOverflow() || read.isUnderflow() ? Double.NaN : read.value();
+  }
+
+  /**
+   * Parses up to 15 digits with an optional point, such as a price or a timestamp; returns NaN for
+   * any other text. The digits and the power of ten are both exact doubles, so their quotient is
+   * rounded correctly.
+   */
+  private static double parsePlain(byte[] text, int offset, int length) {
+    if (length > MAX_EXACT_DIGITS + 1) {
+      return Double.NaN;
+    }
+    long mantissa = 0;
+    long divisor = 1;
+    boolean hasPoint = false;
+    for (int i = offset; i < offset + length; i++) {
+      if (text[i] >= '0' && text[i] <= '9') {
+        mantissa = 10 * mantissa + text[i] - '0';
+        divisor *= hasPoint ? 10 : 1;
+      } else if (text[i] == '.' && !hasPoint) {
+        hasPoint = true;
+      } else {
+        return Double.NaN;
+      }
+    }
+    int digits = hasPoint ? length - 1 : length;
+    return digits == 0 || digits > MAX_EXACT_DIGITS ? Double.NaN : (double) mantissa / divisor;
   }
 
   /** A limit of a range: blanks before it, and nothing at all, are allowed; NaN if it is none. */

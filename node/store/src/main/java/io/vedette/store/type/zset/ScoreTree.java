@@ -174,9 +174,12 @@ final class ScoreTree {
   }
 
   private ScoreNode ownChild(ScoreNode node, int slot) {
-    ScoreNode mine = own(node.children[slot]);
-    node.children[slot] = mine;
-    return mine;
+    ScoreNode child = node.children[slot];
+    if (child.epoch != epoch) {
+      child = child.copy(epoch);
+      node.children[slot] = child;
+    }
+    return child;
   }
 
   // ---- ranks

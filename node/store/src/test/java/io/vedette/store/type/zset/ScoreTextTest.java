@@ -3,6 +3,7 @@ package io.vedette.store.type.zset;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,5 +82,21 @@ class ScoreTextTest {
         assertThat(parse(ScoreText.inFull(score))).as("seed %d", seed).isEqualTo(score);
       }
     }
+  }
+
+  @Test
+  void parsesShortDecimalsLikeTheJdk() {
+    for (long n = 1; n < 100_000_000_000_000_000L; n += n / 7 + 1) {
+      String digits = "0" + n;
+      for (int point = 0; point <= digits.length(); point++) {
+        String text = digits.substring(0, point) + "." + digits.substring(point);
+        byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
+        assertThat(ScoreText.parse(bytes, 0, bytes.length))
+            .as(text)
+            .isEqualTo(Double.parseDouble(text));
+      }
+    }
+    assertThat(ScoreText.parse(new byte[] {'.'}, 0, 1)).isNaN();
+    assertThat(ScoreText.parse(new byte[] {'1', '.', '.'}, 0, 3)).isNaN();
   }
 }
