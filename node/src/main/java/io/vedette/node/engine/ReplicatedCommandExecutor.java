@@ -19,6 +19,9 @@ public interface ReplicatedCommandExecutor {
   /** The commands that follow come from this master; null: the link to it has ended. */
   default void setMaster(Session master) {}
 
+  /** Called before the commands of a batch from the master are executed. */
+  default void beginBatch() {}
+
   /** All commands that came together are executed. */
   default void endBatch() {}
 

@@ -46,8 +46,13 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
 
   private CommandObserver observation;
 
-  /** When those began that came together; 0: none has. */
-  private long beganNs;
+  /** When the current batch of the master's stream began. */
+  private long batchStartNs;
+
+  /** Whether a batch is being applied. Its commands share one reading of the clock. */
+  private boolean isInBatch;
+
+  private boolean hasExecutedInBatch;
 
   private final ReplyBuffer unread = ReplyBuffer.limited();
   private final Keyspace keyspace;
@@ -89,12 +94,20 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
   }
 
   @Override
+  public void beginBatch() {
+    isInBatch = true;
+    batchStartNs = clock.monotonicNs();
+    keyspace.advanceTo(clock.wallMs());
+  }
+
+  @Override
   public void endBatch() {
-    if (beganNs != 0) {
-      stats.recordBatchDuration(clock.monotonicNs() - beganNs);
-      beganNs = 0;
+    if (hasExecutedInBatch && stats != null) {
+      stats.recordBatchDuration(clock.monotonicNs() - batchStartNs);
     }
-    master.markActive(clock.wallMs());
+    isInBatch = false;
+    hasExecutedInBatch = false;
+    master.markActive(keyspace.nowMs());
   }
 
   @Override
@@ -156,11 +169,13 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
     if (handler == null) {
       return false;
     }
-    long nowMs = clock.wallMs();
-    keyspace.advanceTo(nowMs);
-    if (stats != null && beganNs == 0) {
-      beganNs = clock.monotonicNs();
+    if (isInBatch) {
+      hasExecutedInBatch = true;
+      prefetcher.reached(batch, command, keyspace.database(database));
+    } else {
+      keyspace.advanceTo(clock.wallMs());
     }
+    long nowMs = keyspace.nowMs();
     master.select(database);
     master.onCommandStart(spec, nowMs);
     execution.begin(batch, command, spec, master, nowMs);
@@ -192,8 +207,6 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
       if (observation.isMonitored()) {
         observation.feedMonitors(spec, master, batch, command, nowMs * 1000);
       }
-    }
-    if (stats != null) {
       stats.recordChanges(execution.changes());
     }
     unread.clear();

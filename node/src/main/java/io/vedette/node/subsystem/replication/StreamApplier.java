@@ -81,6 +81,7 @@ public final class StreamApplier {
    */
   public String apply(CommandBatch batch) {
     unsupported = null;
+    executor.beginBatch();
     applyAndHold(batch);
     executor.endBatch();
     return unsupported;
