@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
     },
     mixinStandardHelpOptions = true,
     subcommands = {
+      CompareBenchCommand.class,
       PersistenceBenchCommand.class,
       TypeBenchCommand.class,
       ScriptBenchCommand.class,

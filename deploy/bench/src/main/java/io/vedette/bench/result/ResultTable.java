@@ -11,7 +11,7 @@ import java.util.Map;
 /**
  * A table of benchmark results that compares Vedette with Redis and with a target.
  *
- * @param title the table's title, in upper case
+ * @param title the heading of the first column
  */
 public record ResultTable(String title, List<Row> rows) {
   /**

@@ -33,7 +33,12 @@ public final class BenchDirectory implements AutoCloseable {
 
   /** The same with {@code redis-server}. */
   public BenchServer redis(String name, String... directives) {
-    return BenchServer.redis(resolve(name), directives);
+    return peer("redis-server", name, directives);
+  }
+
+  /** Starts the given {@code redis-server} or {@code valkey-server} program. */
+  public BenchServer peer(String program, String name, String... directives) {
+    return BenchServer.redis(program, resolve(name), directives);
   }
 
   @Override

@@ -38,22 +38,24 @@ public final class BenchServer implements AutoCloseable {
 
   /** Starts {@code vedette server} and waits until it serves. */
   static BenchServer vedette(Launcher launcher, Path dir, String... directives) {
-    return start("vedette", dir, directives, (command, log) -> launcher.start(log, command));
+    return start(
+        "vedette", "server", dir, directives, (command, log) -> launcher.start(log, command));
   }
 
-  /** Starts {@code redis-server} and waits until it serves. */
-  static BenchServer redis(Path dir, String... directives) {
-    return start("redis", dir, directives, BenchServer::startRedis);
+  /** Starts a {@code redis-server} or {@code valkey-server} program and waits until it serves. */
+  static BenchServer redis(String program, Path dir, String... directives) {
+    return start("redis", program, dir, directives, BenchServer::startRedis);
   }
 
   private interface Starter {
     ProcessId start(List<String> command, Path log) throws IOException;
   }
 
-  private static BenchServer start(String name, Path dir, String[] directives, Starter starter) {
+  private static BenchServer start(
+      String name, String program, Path dir, String[] directives, Starter starter) {
     Address at = Address.local(FreePorts.search().block(1));
     List<String> command = new ArrayList<>();
-    command.add(name.equals("redis") ? "redis-server" : "server");
+    command.add(program);
     command.addAll(List.of("--port", Integer.toString(at.port()), "--bind", at.host()));
     command.addAll(List.of("--save", "", "--dir", dir.toString()));
     command.addAll(List.of("--enable-debug-command", "yes"));

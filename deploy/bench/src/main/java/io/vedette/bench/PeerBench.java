@@ -1,0 +1,174 @@
+package io.vedette.bench;
+
+import io.vedette.bench.load.RedisBenchmark;
+import io.vedette.bench.result.ResultTable;
+import io.vedette.bench.result.ResultTable.Bound;
+import io.vedette.bench.result.ResultTable.Row;
+import io.vedette.bench.result.Round;
+import io.vedette.bench.server.BenchDirectory;
+import io.vedette.bench.server.BenchServer;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.process.Launcher;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Compares a single Vedette server with given Redis or Valkey programs. The servers take short
+ * turns, so that drift in machine speed affects all of them equally. Blocking; stops the processes
+ * that it starts.
+ */
+public final class PeerBench {
+  private static final int KEYS = 100_000;
+  private static final int WARM_UP_ROUNDS = 4;
+
+  /**
+   * A {@code redis-benchmark} load.
+   *
+   * @param keys the range of {@code __rand_int__}
+   */
+  private record Load(
+      String name, int clients, int pipeline, int requests, int keys, String args, Bound target) {
+    static Load single(String name, String args) {
+      return new Load(name, 50, 1, 30_000, KEYS, args, Bound.ratioAtMost(0.8));
+    }
+
+    static Load pipelined(String name, String args, double target) {
+      return new Load(
+          name + ", pipeline of 16", 50, 16, 200_000, KEYS, args, Bound.ratioAtMost(target));
+    }
+
+    static Load large(String name, String args) {
+      return new Load(name + " of 100 kB", 10, 1, 6_000, 100, args, Bound.ratioAtMost(1));
+    }
+  }
+
+  private static final List<Load> LOADS =
+      List.of(
+          Load.pipelined("SET", "-d 32 -t set", 0.6),
+          Load.pipelined("GET", "-t get", 0.6),
+          Load.single("SET", "-d 32 -t set"),
+          Load.single("GET", "-t get"),
+          Load.pipelined("HSET", "hset h:__rand_int__ f v", 0.75),
+          Load.pipelined("LPUSH", "-t lpush", 0.75),
+          Load.pipelined("XADD", "xadd s maxlen ~ 1000 * a b", 0.75),
+          Load.pipelined("ZADD", "zadd z __rand_int__ m:__rand_int__", 0.75),
+          Load.large("SET", "-d 100000 -t set"),
+          Load.large("GET", "-t get"));
+
+  private static final Load NEW_KEYS =
+      new Load(
+          "SET of new keys", 50, 16, 400_000, 1_000_000_000, "-d 32 -t set", Bound.ratioAtMost(1));
+
+  private static final Load DURABLE =
+      new Load("durable SET", 50, 1, 20_000, KEYS, "-d 32 -t set", Bound.ratioAtLeast(1.3));
+
+  private final List<String> peers;
+  private final int divisor;
+  private final int rounds;
+  private final Consumer<String> progress;
+  private final List<List<Row>> rowsByPeer = new ArrayList<>();
+
+  /**
+   * Creates the benchmark.
+   *
+   * @param peers the paths or names of the other servers' programs
+   * @param quick whether to send only a fifth of the commands
+   */
+  public PeerBench(List<String> peers, boolean quick, int rounds, Consumer<String> progress) {
+    if (rounds < 1) {
+      throw new ClusterException("--rounds must be at least 1");
+    }
+    this.peers = peers.stream().distinct().toList();
+    this.divisor = quick ? 5 : 1;
+    this.rounds = rounds;
+    this.progress = progress;
+    this.peers.forEach(_ -> rowsByPeer.add(new ArrayList<>()));
+  }
+
+  /** Returns one table for each peer, with the peer's program as its title. */
+  public List<ResultTable> run() {
+    try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress)) {
+      compareCpuTime(scratch);
+      compareDurableWrites(scratch);
+    } catch (IOException e) {
+      throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
+    }
+    return IntStream.range(0, peers.size())
+        .mapToObj(i -> new ResultTable(peers.get(i), rowsByPeer.get(i)))
+        .toList();
+  }
+
+  private void compareCpuTime(BenchDirectory scratch) {
+    List<BenchServer> servers = new ArrayList<>();
+    try {
+      servers.add(scratch.vedette("vedette"));
+      peers.forEach(peer -> servers.add(scratch.peer(peer, "peer-" + servers.size())));
+      for (Load load : LOADS) {
+        warmUp(servers, load);
+        compare(servers, load, "us/op", Round::cpuMicros);
+      }
+      warmUp(servers, NEW_KEYS);
+      compare(servers, NEW_KEYS, "us/op", Round::cpuMicros);
+    } finally {
+      servers.forEach(BenchServer::close);
+    }
+  }
+
+  private void compareDurableWrites(BenchDirectory scratch) {
+    String[] always = {"--appendonly", "yes", "--appendfsync", "always"};
+    List<BenchServer> servers = new ArrayList<>();
+    try {
+      servers.add(scratch.vedette("durable", "--appendonly", "yes", "--confirm-writes", "disk"));
+      peers.forEach(peer -> servers.add(scratch.peer(peer, "durable-" + servers.size(), always)));
+      warmUp(servers, DURABLE);
+      compare(servers, DURABLE, "requests/s", Round::requestsPerSecond);
+    } finally {
+      servers.forEach(BenchServer::close);
+    }
+  }
+
+  /** Gives the JIT compiler time to compile the load. New keys go to all servers equally. */
+  private void warmUp(List<BenchServer> servers, Load load) {
+    progress.accept(load.name());
+    boolean addsKeys = load.keys() > KEYS;
+    for (BenchServer server : servers) {
+      int warmUps = server == servers.getFirst() && !addsKeys ? WARM_UP_ROUNDS : 1;
+      for (int i = 0; i < warmUps; i++) {
+        measure(server, load);
+      }
+    }
+  }
+
+  private void compare(
+      List<BenchServer> servers, Load load, String unit, ToDoubleFunction<Round> result) {
+    List<List<Double>> results = new ArrayList<>();
+    servers.forEach(_ -> results.add(new ArrayList<>()));
+    for (int round = 0; round < rounds; round++) {
+      for (int i = 0; i < servers.size(); i++) {
+        results.get(i).add(result.applyAsDouble(measure(servers.get(i), load)));
+      }
+    }
+    for (int i = 0; i < peers.size(); i++) {
+      rowsByPeer
+          .get(i)
+          .add(
+              Row.ofRounds(
+                  load.name(), unit, results.getFirst(), results.get(i + 1), load.target()));
+    }
+  }
+
+  private Round measure(BenchServer server, Load load) {
+    return RedisBenchmark.run(
+        server.at(),
+        server.process(),
+        load.clients(),
+        load.pipeline(),
+        load.requests() / divisor,
+        load.keys(),
+        List.of(load.args().split(" ")));
+  }
+}
