@@ -60,6 +60,7 @@ public final class NodeDirectives {
         ClusterDirectives.CLUSTER_CLIENTS,
         ProxyDirectives.PARK_TIMEOUT,
         ProxyDirectives.PARK_BYTES,
+        ProxyDirectives.COALESCE_US,
         ProxyDirectives.ATOMIC);
   }
 

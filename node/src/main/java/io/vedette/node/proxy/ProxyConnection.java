@@ -66,6 +66,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   private CommandBatch batch;
 
   private ByteBuf out;
+  private long lastReadNs;
   private boolean closeAfterOutput;
   private boolean violated;
 
@@ -152,6 +153,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
     }
     loop.updateClock();
     session.info().markActive(loop.core().nowMs());
+    lastReadNs = loop.coalescing().onRequests(lastReadNs);
     CommandBatch input = batch != null ? batch : loop.takeBatch();
     ReceiveBuffers.read(bytes, input);
     bytes.release();

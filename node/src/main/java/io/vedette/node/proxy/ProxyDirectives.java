@@ -15,6 +15,7 @@ import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.CpuList;
+import io.vedette.transport.RequestCoalescing;
 import io.vedette.transport.tls.TlsDirectives;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,6 +69,10 @@ public final class ProxyDirectives {
   public static final Directive<Boolean> ATOMIC =
       Directive.yesNo("proxy-atomic-commands", false).immutable();
 
+  /** The longest pause to batch the requests of many clients; see {@link RequestCoalescing}. */
+  public static final Directive<Integer> COALESCE_US =
+      Directive.integer("proxy-coalesce-requests-us", 200, 0, 1000).immutable();
+
   public static final Directives ALL =
       TlsDirectives.with(
           NAME,
@@ -93,6 +98,7 @@ public final class ProxyDirectives {
           PARK_TIMEOUT,
           PARK_BYTES,
           ATOMIC,
+          COALESCE_US,
           TAKE_OVER,
           WebDirectives.PORT,
           WebDirectives.OPEN,
@@ -157,6 +163,7 @@ public final class ProxyDirectives {
           values.get(PARK_TIMEOUT),
           values.get(PARK_BYTES),
           values.get(ATOMIC),
+          values.get(COALESCE_US),
           values.get(IO_THREADS),
           values.get(CpuList.SERVER_CPULIST),
           values.get(ControlDirectives.ZONE));

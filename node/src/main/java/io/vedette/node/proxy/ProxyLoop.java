@@ -19,6 +19,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.process.PeriodicTask;
+import io.vedette.transport.RequestCoalescing;
 import io.vedette.transport.SocketHandoffChannel;
 import io.vedette.transport.Transport;
 import io.vedette.transport.mux.Dialer;
@@ -50,6 +51,7 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   private final Dialer dialer;
   private final EventLoop loop;
+  private final RequestCoalescing coalescing;
   private final ProxyCore core;
   private final CommandRouter router;
   private final ProxyUsers users;
@@ -85,6 +87,11 @@ final class ProxyLoop implements ProxyCore.Shell {
       UpstreamHandshake handshake) {
     this.dialer = new Dialer(transport, loop);
     this.loop = loop;
+    this.coalescing = RequestCoalescing.of(loop);
+    if (config.coalesceUs() > 0) {
+      loop.execute(
+          () -> coalescing.setMaxPause(TimeUnit.MICROSECONDS.toNanos(config.coalesceUs())));
+    }
     this.handshake = handshake;
     this.processInfo = processInfo;
     this.registry = processInfo.clients();
@@ -98,6 +105,10 @@ final class ProxyLoop implements ProxyCore.Shell {
   private static FailoverBufferLimit bufferLimit(ProxyConfig config) {
     return new FailoverBufferLimit(
         config.parkMaxBytes() / config.eventLoops(), config.parkTimeoutMs());
+  }
+
+  RequestCoalescing coalescing() {
+    return coalescing;
   }
 
   ProxyCore core() {

@@ -54,8 +54,8 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     private final LoopTimer timer = new LoopTimer(this);
     private final RequestCoalescing coalescing = new RequestCoalescing();
 
-    /** Whether the sockets are only looked at, and not waited for. */
-    private boolean isLooking;
+    /** Whether the loop polls its sockets without blocking. */
+    private boolean isPolling;
 
     private boolean hasLastTurn;
 
@@ -86,18 +86,22 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     }
 
     private int gatherInput() {
-      long pauseNs = coalescing.pauseNs(System.nanoTime());
-      if (pauseNs > 0 && !hasTasks()) {
-        // With io_uring replies leave only now.
-        isLooking = true;
-        int done = super.runIo();
-        isLooking = false;
-        if (hasTasks() || hasScheduledTasks()) {
-          return done;
-        }
-        LockSupport.parkNanos(Math.max(1, pauseNs - RequestCoalescing.SHORTEST_NS));
+      long pauseNs = coalescing.endTurn();
+      int done = pauseNs > 0 && !hasTasks() ? readAfterPause(pauseNs) : super.runIo();
+      coalescing.startTurn(System.nanoTime());
+      return done;
+    }
+
+    private int readAfterPause(long pauseNs) {
+      // With io_uring, the replies are sent only now.
+      isPolling = true;
+      int done = super.runIo();
+      isPolling = false;
+      if (hasTasks() || hasScheduledTasks()) {
+        return done;
       }
-      return super.runIo();
+      LockSupport.parkNanos(Math.max(1, pauseNs - RequestCoalescing.TIMER_SLACK_NS));
+      return done + super.runIo();
     }
 
     private void runTasks() {
@@ -106,7 +110,7 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
 
     @Override
     protected boolean hasTasks() {
-      return isLooking || super.hasTasks();
+      return isPolling || super.hasTasks();
     }
 
     @Override

@@ -4,89 +4,138 @@ import java.util.Arrays;
 import java.util.concurrent.Executor;
 
 /**
- * Decides how long an idle event loop pauses to let requests accumulate, like interrupt coalescing
- * in a network card. Waking up for a request costs about as much as serving it.
+ * Decides how long an idle event loop pauses to let input accumulate, like interrupt coalescing in
+ * a network card. Waking up for a request costs about as much as serving it.
  *
  * <p>The loop pauses only if several requests are expected during the pause, and if the pause is
  * short compared with the interval between two requests on one connection. A few clients that send
- * requests back to back are therefore never delayed. Does no I/O; confined to the loop's thread.
+ * requests back to back are therefore never delayed.
+ *
+ * <p>A loop that only applies replication streams pauses for longer, unless it has recently seen a
+ * request or been asked for an acknowledgment. The unread stream is already in this host's socket
+ * buffers, so a failure of the master does not lose it. Does no I/O; confined to the loop's thread.
  */
 public final class RequestCoalescing {
-  /** So many requests are judged together. */
+  /** The number of reads, or of replicated commands, that are evaluated together. */
   static final int WINDOW = 256;
 
-  /** The kernel lets a sleep last so much longer than it was asked to: there is no shorter one. */
-  static final long SHORTEST_NS = 50_000;
+  /** The kernel's default timer slack, which makes every sleep this much longer than requested. */
+  static final long TIMER_SLACK_NS = 50_000;
 
-  /** A pause is at most this part of the time between two requests of a connection. */
-  private static final int PART_OF_INTERVAL = 4;
+  /** The pause of a loop whose only input is replication streams. */
+  static final long STREAM_PAUSE_NS = 1_000_000;
 
-  /** That need not hold for so many of a window: some follow each other closely by chance. */
-  private static final int MAX_HASTY = WINDOW / 16;
+  /** How long after a client's request the loop does not pause for streams. */
+  static final long CLIENTS_ACTIVE_NS = 250_000_000;
 
-  /** A pause must be expected to gather so many. */
-  private static final int MIN_GATHERED = 4;
+  /** A pause is at most this fraction of the interval between a connection's requests. */
+  private static final int INTERVAL_DIVISOR = 4;
 
-  /** Pauses are multiples of the shortest, up to this one. */
+  /** The reads of a window that may have a shorter interval, because intervals vary by chance. */
+  private static final int MAX_OUTLIERS = WINDOW / 16;
+
+  /** A pause must be expected to collect this many reads or replicated commands. */
+  private static final int MIN_BATCH = 4;
+
+  /** Pauses are multiples of the timer slack, up to this factor. */
   private static final int MAX_STEPS = 20;
 
-  /** Requests of this window, by how many steps of a pause their connections can afford. */
-  private final int[] affording = new int[MAX_STEPS + 1];
+  /** The reads of this window, indexed by the steps of a pause that their connections tolerate. */
+  private final int[] readsBySteps = new int[MAX_STEPS + 1];
 
   private int allowedSteps;
-  private int requests;
-  private long windowSinceNs;
-  private long nowNs;
-  private long pauseNs;
-  private boolean hasHeard;
+  private long turnStartNs;
 
-  /** That of an event loop, which all of its ports share. */
+  private int reads;
+  private long windowStartNs;
+  private long requestPauseNs;
+  private boolean hasRequests;
+  private long streamsMayPauseAtNs = Long.MIN_VALUE;
+
+  private int streamCommands;
+  private long streamWindowStartNs;
+  private boolean isStreamBusy;
+  private boolean hasStream;
+
+  /** Returns the instance of an event loop, which all of its connections share. */
   public static RequestCoalescing of(Executor loop) {
     return EventLoopThreads.coalescing(loop);
   }
 
-  /** Sets the longest pause; 0: there are none. */
-  public void setMaxPause(long longestNs) {
-    allowedSteps = (int) Math.min(MAX_STEPS, longestNs / SHORTEST_NS);
-    pauseNs = 0;
+  /** Sets the longest pause for requests; 0 also turns off the pause for streams. */
+  public void setMaxPause(long maxNs) {
+    allowedSteps = (int) Math.min(MAX_STEPS, maxNs / TIMER_SLACK_NS);
+    requestPauseNs = 0;
   }
 
   /**
-   * A connection has brought requests.
+   * Records a read of requests from a connection.
    *
-   * @param formerNs what this answered when it did so the last time
+   * @param previousNs the result of this method for the connection's previous read
    */
-  public long onRequests(long formerNs) {
-    hasHeard = true;
-    affording[Math.clamp((nowNs - formerNs) / (PART_OF_INTERVAL * SHORTEST_NS), 0, MAX_STEPS)]++;
-    if (++requests == WINDOW) {
-      judge();
+  public long onRequests(long previousNs) {
+    hasRequests = true;
+    onAwaitedInput();
+    long steps = (turnStartNs - previousNs) / (INTERVAL_DIVISOR * TIMER_SLACK_NS);
+    readsBySteps[Math.clamp(steps, 0, MAX_STEPS)]++;
+    if (++reads == WINDOW) {
+      endWindow();
     }
-    return nowNs;
+    return turnStartNs;
   }
 
-  private void judge() {
+  /** Records input that a client waits for, such as a master's request for an acknowledgment. */
+  public void onAwaitedInput() {
+    streamsMayPauseAtNs = turnStartNs + CLIENTS_ACTIVE_NS;
+  }
+
+  /** Records commands of a replication stream. */
+  public void onStream(int commands) {
+    hasStream = true;
+    streamCommands += commands;
+    if (streamCommands >= WINDOW) {
+      isStreamBusy = isWorthwhile(STREAM_PAUSE_NS, streamWindowStartNs);
+      streamWindowStartNs = turnStartNs;
+      streamCommands = 0;
+    }
+  }
+
+  private void endWindow() {
     int steps = 0;
-    for (int hasty = affording[0]; hasty <= MAX_HASTY && steps < allowedSteps; ) {
-      hasty += affording[++steps];
+    for (int outliers = readsBySteps[0]; outliers <= MAX_OUTLIERS && steps < allowedSteps; ) {
+      outliers += readsBySteps[++steps];
     }
-    pauseNs = isWorthwhile(steps * SHORTEST_NS) ? steps * SHORTEST_NS : 0;
-    windowSinceNs = nowNs;
-    requests = 0;
-    Arrays.fill(affording, 0);
+    long pauseNs = steps * TIMER_SLACK_NS;
+    requestPauseNs = isWorthwhile(pauseNs, windowStartNs) ? pauseNs : 0;
+    windowStartNs = turnStartNs;
+    reads = 0;
+    Arrays.fill(readsBySteps, 0);
   }
 
-  /** Whether this window may still turn out to be so crowded that such a pause gathers enough. */
-  private boolean isWorthwhile(long ns) {
-    return ns * WINDOW >= MIN_GATHERED * (nowNs - windowSinceNs);
+  /** Whether a window that ended now would have a rate at which the pause collects enough. */
+  private boolean isWorthwhile(long pauseNs, long startNs) {
+    return pauseNs * WINDOW >= MIN_BATCH * (turnStartNs - startNs);
   }
 
-  /** The loop has done a turn; answers for how long to pause before the next, or 0. */
-  long pauseNs(long atNs) {
-    nowNs = atNs;
-    // Where nothing came the crowd may be gone, and the loop sleeps until it is woken.
-    boolean pauses = hasHeard && isWorthwhile(pauseNs);
-    hasHeard = false;
-    return pauses ? pauseNs : 0;
+  /** Records that the loop starts to handle input. */
+  void startTurn(long nowNs) {
+    turnStartNs = nowNs;
+  }
+
+  /**
+   * Ends a turn. After a turn without input there is no pause, so an idle loop stays asleep.
+   *
+   * @return how long to pause if the loop has no work; 0 for no pause
+   */
+  long endTurn() {
+    long pauseNs = 0;
+    if (hasRequests) {
+      pauseNs = isWorthwhile(requestPauseNs, windowStartNs) ? requestPauseNs : 0;
+    } else if (hasStream && isStreamBusy && allowedSteps > 0 && turnStartNs > streamsMayPauseAtNs) {
+      pauseNs = isWorthwhile(STREAM_PAUSE_NS, streamWindowStartNs) ? STREAM_PAUSE_NS : 0;
+    }
+    hasRequests = false;
+    hasStream = false;
+    return pauseNs;
   }
 }

@@ -42,14 +42,60 @@ class RequestCoalescingTest {
   @Test
   void aLoopSleepsWhenTheCrowdIsGone() {
     assertThat(pauseUs(10, request -> request % 1000)).isPositive();
-    assertThat(coalescing.pauseNs(nowNs)).isZero();
+    assertThat(coalescing.endTurn()).isZero();
   }
 
   @Test
   void whoComesLongAfterACrowdDoesNotWait() {
     assertThat(pauseUs(10, request -> request % 1000)).isPositive();
+    coalescing.startTurn(nowNs + 1_000_000_000);
     coalescing.onRequests(heardNs[0]);
-    assertThat(coalescing.pauseNs(nowNs + 1_000_000_000)).isZero();
+    assertThat(coalescing.endTurn()).isZero();
+  }
+
+  @Test
+  void pausesForABusyStream() {
+    assertThat(streamPauseNs(100, () -> {})).isEqualTo(RequestCoalescing.STREAM_PAUSE_NS);
+    assertThat(coalescing.endTurn()).as("after a turn without input").isZero();
+  }
+
+  @Test
+  void doesNotPauseForASlowStream() {
+    assertThat(streamPauseNs(1000, () -> {})).isZero();
+  }
+
+  @Test
+  void doesNotPauseForAStreamWhenCoalescingIsOff() {
+    coalescing.setMaxPause(0);
+    assertThat(streamPauseNs(100, () -> {})).isZero();
+  }
+
+  @Test
+  void doesNotPauseForAStreamThatAClientWaitsFor() {
+    assertThat(streamPauseNs(100, coalescing::onAwaitedInput)).isZero();
+    nowNs += RequestCoalescing.CLIENTS_ACTIVE_NS;
+    assertThat(streamPauseNs(100, () -> {})).isPositive();
+  }
+
+  @Test
+  void doesNotPauseForAStreamSoonAfterARequest() {
+    assertThat(streamPauseNs(100, () -> {})).isPositive();
+    coalescing.onRequests(heardNs[0]);
+    assertThat(coalescing.endTurn()).isZero();
+    assertThat(streamPauseNs(10, () -> {})).isZero();
+  }
+
+  /** Returns the pause after many replicated commands that arrive at this interval. */
+  private long streamPauseNs(int everyUs, Runnable inEachTurn) {
+    long pauseNs = 0;
+    for (int command = 0; command < 4 * RequestCoalescing.WINDOW; command++) {
+      nowNs += everyUs * 1000L;
+      coalescing.startTurn(nowNs);
+      coalescing.onStream(1);
+      inEachTurn.run();
+      pauseNs = coalescing.endTurn();
+    }
+    return pauseNs;
   }
 
   /** The pause behind many requests, which come so often, each from one of the connections. */
@@ -59,7 +105,8 @@ class RequestCoalescingTest {
       int from = connection.applyAsInt(request);
       heardNs[from] = coalescing.onRequests(heardNs[from]);
       nowNs += everyUs * 1000L;
-      pauseNs = coalescing.pauseNs(nowNs);
+      pauseNs = coalescing.endTurn();
+      coalescing.startTurn(nowNs);
     }
     return pauseNs / 1000;
   }

@@ -56,7 +56,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   private final OutputBackpressure.Share untaken = OutputBackpressure.ofProcess().share();
   private Channel channel;
   private RequestCoalescing coalescing;
-  private long heardNs;
+  private long lastReadNs;
   private ClientInputQueue client;
   private ShardMessage.Input input;
   private CommandBatch receiving;
@@ -132,7 +132,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   }
 
   private void forward(byte[] bytes) {
-    heardNs = coalescing.onRequests(heardNs);
+    lastReadNs = coalescing.onRequests(lastReadNs);
     forwardedBytes += bytes.length;
     if (forwardedBytes > MAX_PENDING_BYTES) {
       channel.config().setAutoRead(false);
@@ -218,7 +218,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
       receiving = port.batches().take();
       batch.movePartialTo(receiving);
     }
-    heardNs = coalescing.onRequests(heardNs);
+    lastReadNs = coalescing.onRequests(lastReadNs);
     client.offer(batch);
     shard.tell(input);
     if (client.pendingBytes() > MAX_PENDING_BYTES) {

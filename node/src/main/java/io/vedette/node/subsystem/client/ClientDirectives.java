@@ -36,7 +36,7 @@ public final class ClientDirectives {
           RespLimits.AUTHENTICATED.maxBulkBytes());
 
   public static final Directive<Integer> COALESCE_REQUESTS_US =
-      Directive.integer("coalesce-requests-us", 100, 0, 1000);
+      Directive.integer("coalesce-requests-us", 200, 0, 1000);
 
   private ClientDirectives() {}
 

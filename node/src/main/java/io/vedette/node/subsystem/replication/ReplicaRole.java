@@ -301,6 +301,7 @@ final class ReplicaRole {
   private void applyStream(LinkEvent.Stream stream, long nowMs) {
     master.received(nowMs);
     long reachedBefore = log.offset();
+    int commands = stream.batch().size();
     ExpiryPolicy before = keyspace.expiryPolicy(ExpiryPolicy.KEEP);
     String unsupported;
     try {
@@ -315,12 +316,15 @@ final class ReplicaRole {
     if (applier.takeAckEachRequested()) {
       eachUntilMs = nowMs + EACH_MS;
     }
-    if (applier.takeAcknowledgementWanted() || nowMs < eachUntilMs) {
+    boolean wantsAck = applier.takeAcknowledgementWanted() || nowMs < eachUntilMs;
+    if (wantsAck) {
       acknowledge(nowMs);
     }
-    if (applier.takeFsyncWanted()) {
+    boolean wantsFsync = applier.takeFsyncWanted();
+    if (wantsFsync) {
       fsyncAndAcknowledge(nowMs);
     }
+    replication.port().onStreamApplied(commands, wantsAck || wantsFsync);
     long saveOffset = applier.takeSaveWantedOffset();
     if (saveOffset != StreamApplier.NO_SAVE) {
       replication.persistence().saveUpTo(saveOffset);

@@ -46,6 +46,13 @@ public interface ReplicationPort {
   /** Everything is here that the master had when the link to it was made. */
   void synced();
 
+  /**
+   * Reports that a batch of the stream was applied.
+   *
+   * @param isAwaited whether the master waits for its acknowledgment
+   */
+  default void onStreamApplied(int commands, boolean isAwaited) {}
+
   /** Returns an applied batch to the link to the master, if there is one. */
   void recycle(CommandBatch batch);
 

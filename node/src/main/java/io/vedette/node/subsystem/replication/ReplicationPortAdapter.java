@@ -14,6 +14,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotLoader;
+import io.vedette.transport.RequestCoalescing;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -26,6 +27,7 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   private final ShardRuntime ports;
   private final MasterLink.Environment links;
   private final Runnable synced;
+  private final RequestCoalescing coalescing;
   private ChildActorsAdapter.Child<MasterLink.Message> masterLink;
 
   /**
@@ -35,6 +37,7 @@ public final class ReplicationPortAdapter implements ReplicationPort {
     this.ports = copy.ports();
     this.links = links(copy, sockets, ReplicationMessage.FromMaster::new);
     this.synced = synced;
+    this.coalescing = RequestCoalescing.of(ports.loop());
   }
 
   /**
@@ -103,6 +106,14 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   @Override
   public void synced() {
     synced.run();
+  }
+
+  @Override
+  public void onStreamApplied(int commands, boolean isAwaited) {
+    coalescing.onStream(commands);
+    if (isAwaited) {
+      coalescing.onAwaitedInput();
+    }
   }
 
   @Override

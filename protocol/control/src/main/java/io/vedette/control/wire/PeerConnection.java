@@ -1,10 +1,10 @@
 package io.vedette.control.wire;
 
-import io.netty.channel.WriteBufferWaterMark;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.EventLoop;
+import io.netty.channel.WriteBufferWaterMark;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Published;

@@ -3,15 +3,6 @@ package io.vedette.control.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.attribute.PosixFilePermission;
-import java.util.Set;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.stream.IntStream;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
-import java.util.ArrayList;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.DownVote;
 import io.vedette.control.message.HealthCheck;
@@ -21,9 +12,18 @@ import io.vedette.protocol.topology.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the replication of users between transports, over loopback connections. */
 class ControlTransportTest {
@@ -79,7 +79,8 @@ class ControlTransportTest {
   }
 
   @Test
-  void deliversEveryHealthCheckOfARoundWhileManyCopiesAreDown(@TempDir Path directory) throws Exception {
+  void deliversEveryHealthCheckOfARoundWhileManyCopiesAreDown(@TempDir Path directory)
+      throws Exception {
     List<HealthCheck> round = new ArrayList<>();
     for (int downCopies : new int[] {200, 100, 0, 100}) {
       List<DownVote> down =
