@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.RecvByteBufAllocator;
-import io.netty.channel.uring.IoUringSocketChannel;
 import io.netty.util.UncheckedBooleanSupplier;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
@@ -22,6 +21,8 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
    */
   private static final int HEAD_BYTES = 4 * 1024;
 
+  private static final String IO_URING_SOCKET = "io.netty.channel.uring.IoUringSocketChannel";
+
   private final RecvByteBufAllocator usual;
   private final Supplier<PagedBytes> incomplete;
 
@@ -38,8 +39,9 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
   /** Asks from now on for the value of which more bytes are to come, or null. */
   public static void install(Channel channel, Supplier<PagedBytes> incomplete) {
     RecvByteBufAllocator usual = channel.config().getRecvByteBufAllocator();
-    RingBypass bypass =
-        channel instanceof IoUringSocketChannel socket ? RingBypass.of(socket) : null;
+    // Compares the name, because an embedded server may lack the classes of io_uring.
+    boolean isIoUring = channel.getClass().getName().equals(IO_URING_SOCKET);
+    RingBypass bypass = isIoUring ? RingBypass.of(channel) : null;
     channel.config().setRecvByteBufAllocator(new ReceiveBuffers(usual, incomplete, bypass));
   }
 

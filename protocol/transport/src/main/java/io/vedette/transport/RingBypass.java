@@ -36,8 +36,10 @@ final class RingBypass {
     this.channel = channel;
   }
 
-  /** Returns the bypass for a channel, or null if it cannot leave the ring or is not on it. */
-  static RingBypass of(IoUringSocketChannel channel) {
+  /**
+   * Returns the bypass for an io_uring socket, or null if it cannot leave the ring or is not on it.
+   */
+  static RingBypass of(Channel channel) {
     // A multishot poll would not report input that arrived before the switch.
     boolean isSupported =
         RING != null && ReceiveRing.isAvailable() && !IoUring.isPollAddMultishotEnabled();
