@@ -169,7 +169,10 @@ public final class RecoveryCatalog {
         && (last.timeMs == cut.timeMs()
             || last.timeMs == cut.previousMs() && !last.shards.contains(flush.shard()))) {
       List<String> shards =
-          Stream.concat(last.shards.stream(), Stream.of(flush.shard())).distinct().toList();
+          Stream.concat(last.shards.stream(), Stream.of(flush.shard()))
+              .distinct()
+              .sorted()
+              .toList();
       flushes.set(
           flushes.size() - 1, new Flush(last.command, last.timeMs, shards, last.lastBeforeMs));
     } else {

@@ -71,8 +71,8 @@ class RecoveryCatalogTest {
   @Test
   void aFlushOnBothSidesOfACutIsListedOnceWithATimeBeforeAllOfIt() {
     cut(1_000, 5_000, 10);
-    cut(5_500, 5_500, 20, flush(0, 15));
-    cut(6_000, 6_000, 30, flush(1, 25));
+    cut(5_500, 5_500, 20, flush(1, 15));
+    cut(6_000, 6_000, 30, flush(0, 25));
     cut(6_500, 6_500, 40, flush(0, 35));
     assertThat(catalog().flushes())
         .containsExactly(
