@@ -1,12 +1,7 @@
 package io.vedette.protocol.resp;
 
-import java.util.stream.LongStream;
-
 /** Whole numbers in decimal ASCII, without allocation. */
 public final class Decimal {
-  private static final long[] POWERS_OF_TEN =
-      LongStream.iterate(1, power -> 10 * power).limit(19).toArray();
-
   private Decimal() {}
 
   /** Number of characters of {@code n}, its sign included. */
@@ -14,30 +9,22 @@ public final class Decimal {
     if (n == Long.MIN_VALUE) {
       return 20;
     }
-    long magnitude = Math.abs(n) | 1;
-    // 1233 / 4096 approximates log10(2), so this is the number of digits or one less.
-    int digits = (Long.SIZE - Long.numberOfLeadingZeros(magnitude)) * 1233 >>> 12;
-    return digits + (magnitude >= POWERS_OF_TEN[digits] ? 1 : 0) + (n < 0 ? 1 : 0);
+    int length = n < 0 ? 2 : 1;
+    for (long rest = Math.abs(n); rest >= 10; rest /= 10) {
+      length++;
+    }
+    return length;
   }
 
   /** Writes {@code n} at {@code at} and answers the index after it. */
   public static int write(long n, byte[] target, int at) {
     int end = at + length(n);
     int i = end;
-    // Negative, because Long.MIN_VALUE has no positive counterpart.
-    long rest = n < 0 ? n : -n;
-    while (rest <= -100) {
-      long quotient = rest / 100;
-      int pair = (int) (quotient * 100 - rest);
-      target[--i] = (byte) ('0' + pair % 10);
-      target[--i] = (byte) ('0' + pair / 10);
-      rest = quotient;
-    }
-    int last = (int) -rest;
-    target[--i] = (byte) ('0' + last % 10);
-    if (last >= 10) {
-      target[--i] = (byte) ('0' + last / 10);
-    }
+    long rest = n;
+    do {
+      target[--i] = (byte) ('0' + Math.abs(rest % 10));
+      rest /= 10;
+    } while (rest != 0);
     if (n < 0) {
       target[--i] = '-';
     }
