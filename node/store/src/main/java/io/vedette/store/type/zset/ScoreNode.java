@@ -130,7 +130,7 @@ final class ScoreNode {
 
   /** Index of the first slot that is not less than this score and member; the end if all are. */
   int firstNotBelow(double score, byte[] member, int offset, int length) {
-    // Unlike a binary search, a scan has no unpredictable branches and no dependent cache misses.
+    // Unlike in a binary search, the cache misses of a scan overlap.
     int low = firstBound();
     int high = slots;
     while (low < high && scores[low] < score) {
