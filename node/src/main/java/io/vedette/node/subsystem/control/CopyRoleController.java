@@ -334,7 +334,7 @@ public final class CopyRoleController {
     if (firstLeaseDueMs == NEVER) {
       return false;
     }
-    if (role != CopyRole.MASTER || nowMs >= firstLeaseDueMs || lease.isHeld(nowMs)) {
+    if (role != CopyRole.MASTER || nowMs >= firstLeaseDueMs || lease.admitsWrites(nowMs)) {
       firstLeaseDueMs = NEVER;
     }
     return firstLeaseDueMs != NEVER;
@@ -350,15 +350,15 @@ public final class CopyRoleController {
 
   /** Whether this copy is a master with a valid lease, so that it may acknowledge writes. */
   public boolean mayAcknowledge(long nowMs) {
-    return role == CopyRole.MASTER && !retired && isLeased(nowMs);
+    return role == CopyRole.MASTER && !retired && renewedLease(nowMs).isHeld(nowMs);
   }
 
   /** Collects the grants from heartbeats only when they are needed, which keeps this cheap. */
-  private boolean isLeased(long nowMs) {
-    if (!lease.isHeld(nowMs)) {
+  private Lease renewedLease(long nowMs) {
+    if (!lease.admitsWrites(nowMs)) {
       responder.renew(lease, nowMs);
     }
-    return lease.isHeld(nowMs);
+    return lease;
   }
 
   /** Whether this is a fenced master. Either another copy or this one will be appointed next. */
@@ -392,8 +392,12 @@ public final class CopyRoleController {
         if (isHandingOver()) {
           yield "READONLY This master is handing over to another copy of " + shardName + ".";
         }
-        if (isLeased(nowMs)) {
+        if (renewedLease(nowMs).admitsWrites(nowMs)) {
           yield null;
+        }
+        if (lease.isHeld(nowMs)) {
+          yield "READONLY The lease of this master is about to expire: no majority of sentinels has"
+              + " renewed it.";
         }
         yield "READONLY The lease of this master has expired: no majority of sentinels confirmed it"
             + " for "

@@ -79,6 +79,20 @@ class CopyRoleControllerTest {
     assertThat(copy.refusal(LEASE_MS + 50)).contains("for 100 ms");
   }
 
+  /** A write that is executed as the lease expires would end with an unknown outcome. */
+  @Test
+  void aMasterRefusesNewWritesShortlyBeforeItsLeaseExpires() {
+    copy.onTopology(appointing("node-1", 5), 0);
+    check(1, 5, 0, 10);
+    check(2, 5, 0, 10);
+    assertThat(copy.refusal(849)).isNull();
+    assertThat(copy.refusal(850)).startsWith("READONLY The lease");
+    assertThat(copy.mayAcknowledge(949)).isTrue();
+    check(1, 5, 800, 900);
+    check(2, 5, 800, 900);
+    assertThat(copy.refusal(900)).isNull();
+  }
+
   @Test
   void whomItIsToFollowCanBeToldBeforeItDoes() {
     assertThat(copy.masterIn(appointing("node-2", 5))).contains(copy(2).endpoint());

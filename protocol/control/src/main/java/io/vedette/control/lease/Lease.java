@@ -25,6 +25,12 @@ public final class Lease {
   /** The percentage by which the copy shortens every grant, to allow for clock drift. */
   public static final int DRIFT_PERCENT = 5;
 
+  /**
+   * New writes are refused during this last part of a lease. The writes that were admitted before
+   * then have time to be acknowledged, and a refused write is safe to retry.
+   */
+  private static final int ADMISSION_MARGIN_PERCENT = 10;
+
   private record Grant(long epoch, long untilMs) {}
 
   private static final long NEVER = Long.MIN_VALUE;
@@ -33,6 +39,7 @@ public final class Lease {
   private final Map<Endpoint, Grant> grants = new HashMap<>();
   private long epoch = -1;
   private long untilMs = NEVER;
+  private long admissionMarginMs;
 
   /**
    * @param sentinels the total number of sentinels, reachable or not; at least 1
@@ -77,6 +84,7 @@ public final class Lease {
       return;
     }
     grants.put(sentinel, new Grant(grantEpoch, until));
+    admissionMarginMs = (long) leaseMs * ADMISSION_MARGIN_PERCENT / 100;
     if (grantEpoch == epoch) {
       untilMs = majorityUntilMs();
     }
@@ -85,6 +93,11 @@ public final class Lease {
   /** Returns whether the copy may acknowledge writes. */
   public boolean isHeld(long nowMs) {
     return nowMs < untilMs;
+  }
+
+  /** Returns whether enough of the lease is left to start a write. */
+  public boolean admitsWrites(long nowMs) {
+    return nowMs + admissionMarginMs < untilMs;
   }
 
   /** Returns the milliseconds since the lease expired; 0 if it is held or was never acquired. */
