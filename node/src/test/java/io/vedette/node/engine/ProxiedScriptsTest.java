@@ -40,6 +40,31 @@ class ProxiedScriptsTest {
     assertThat(direct.send("GET a")).isEqualTo("$1 1");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "READONLY x",
+        "LOADING x",
+        "MASTERDOWN x",
+        "EXECABORT Transaction discarded because of: READONLY x"
+      })
+  void aScriptsOwnErrorNeverLooksLikeARefusal(String error) {
+    String script = "EVAL \"return redis.error_reply('" + error + "')\" 0";
+
+    assertThat(proxy.send(script + "\r\nPING")).isEqualTo("-ERR " + error + " +PONG");
+    assertThat(direct.send(script)).isEqualTo("-" + error);
+  }
+
+  /** The proxy resends the script, so the commands behind it must not run first. */
+  @Test
+  void aRefusalInsideAScriptAlsoRefusesTheCommandsBehindIt() {
+    rig.state.publishRefusal = "READONLY No lease.";
+
+    assertThat(proxy.send("EVAL \"return redis.call('publish', 'c', 'm')\" 0\r\nINCR a"))
+        .startsWith("-READONLY No lease.")
+        .endsWith("-STALEPROXY An earlier command of this connection was refused.");
+  }
+
   @Test
   void aProxyChangesItsDatabaseAndSubscriptionsDuringAScript() {
     ShardRig.Connection scripting = rig.connect();

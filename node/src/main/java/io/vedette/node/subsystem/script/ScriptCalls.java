@@ -196,7 +196,8 @@ final class ScriptCalls {
     if (run.hasWritten || run.caller().session().kind() == ClientKind.MASTER) {
       return null;
     }
-    return refusalByCopy(spec);
+    run.refusal = refusalByCopy(spec);
+    return run.refusal;
   }
 
   private String refusalByCopy(CommandSpec spec) {

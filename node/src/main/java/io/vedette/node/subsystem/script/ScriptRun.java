@@ -29,6 +29,9 @@ final class ScriptRun {
   /** Whether it has written, so that nothing may stop it any more. */
   boolean hasWritten;
 
+  /** The last error with which the shard copy refused a command of the script, or null. */
+  String refusal;
+
   /** Whether the clock is to be read again for the next TIME. */
   boolean timeMoved;
 
@@ -45,6 +48,7 @@ final class ScriptRun {
     protocol = 2;
     replicationFlags = REPL_ALL;
     hasWritten = false;
+    refusal = null;
     timeMoved = false;
     killed = false;
   }

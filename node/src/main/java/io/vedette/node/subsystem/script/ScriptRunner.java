@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.script;
 
+import io.vedette.store.command.ProxySocket;
 import io.vedette.lua.LuaEnvironment;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
@@ -16,19 +17,11 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.script.ScriptFlag;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Set;
 
 /** Runs a script or function for a client and writes the reply. Confined to the shard's thread. */
 final class ScriptRunner {
   private static final int FIRST_KEY = 3;
-
-  /** A proxy takes these errors for a shard's refusal and sends the command again. */
-  private static final List<String> PROXY_ERRORS =
-      List.of(ProxyCommands.LOCKED, ProxyCommands.ELSEWHERE, ProxyCommands.STALE_PROXY);
-
-  /** So it does with these, which a script gets from its first write if the master steps down. */
-  private static final List<String> ROLE_ERRORS = List.of("READONLY", "LOADING", "MASTERDOWN");
 
   private final CopyState copy;
   private final ScriptPort port;
@@ -157,7 +150,7 @@ final class ScriptRunner {
       fail(x, e.error());
     } finally {
       if (x.mayBlock() && x.session().proxy() != null) {
-        maskRefusal(x.reply(), before);
+        maskRefusal(x.session().proxy(), x.reply(), before);
       }
       failedAttempts = port.end(x);
       run.end();
@@ -167,14 +160,20 @@ final class ScriptRunner {
     }
   }
 
-  /** Keeps an error that the script made up from getting the script executed twice. */
-  private void maskRefusal(ReplyBuffer out, int start) {
+  /**
+   * A proxy resends a command whose error is a refusal. This prefixes such an error with {@code
+   * ERR}, unless the shard copy has refused the script before it wrote.
+   */
+  private void maskRefusal(ProxySocket proxy, ReplyBuffer out, int start) {
     if (out.size() <= start || out.bytes()[start] != '-') {
       return;
     }
     String error = RespArrayBuilder.text(out.bytes(), start + 1, out.size() - start - 3);
-    if (PROXY_ERRORS.stream().anyMatch(error::startsWith)
-        || run.hasWritten && ROLE_ERRORS.stream().anyMatch(error::startsWith)) {
+    if (run.refusal != null && !run.hasWritten && error.startsWith(run.refusal)) {
+      proxy.onRefused(error);
+    } else if (ProxySocket.isRetried(error)
+        || error.startsWith(ProxyCommands.STALE_PROXY)
+        || error.startsWith("EXECABORT")) {
       out.truncate(start);
       out.line('-', RespArrayBuilder.bytes("ERR " + error));
     }
