@@ -147,7 +147,11 @@ public final class SentinelSettings {
   /** Who else may take part in the control plane. */
   PeerAuthentication peerAuthentication() throws ConfigException {
     return PeerAuthentication.of(
-        get(ControlDirectives.SECRET_FILE), get(ControlDirectives.OPEN), get(DATABASE), get(BIND));
+            get(ControlDirectives.SECRET_FILE),
+            get(ControlDirectives.OPEN),
+            get(DATABASE),
+            get(BIND))
+        .prepareTls();
   }
 
   Path dir() {

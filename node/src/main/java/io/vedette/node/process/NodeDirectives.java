@@ -67,10 +67,11 @@ public final class NodeDirectives {
   /** Returns the rules for authenticating control plane peers. */
   static PeerAuthentication peerAuthentication(ConfigSet config) throws ConfigException {
     return PeerAuthentication.of(
-        config.get(ControlDirectives.SECRET_FILE),
-        config.get(ControlDirectives.OPEN),
-        config.get(DATABASE),
-        config.get(BIND));
+            config.get(ControlDirectives.SECRET_FILE),
+            config.get(ControlDirectives.OPEN),
+            config.get(DATABASE),
+            config.get(BIND))
+        .prepareTls();
   }
 
   /** A directive that has no default. */

@@ -175,10 +175,11 @@ public final class ProxyDirectives {
   /** Returns the rules for authenticating control plane peers. */
   static PeerAuthentication peerAuthentication(ConfigSet values) throws ConfigException {
     return PeerAuthentication.of(
-        values.get(ControlDirectives.SECRET_FILE),
-        values.get(ControlDirectives.OPEN),
-        values.get(DATABASE),
-        values.get(BIND));
+            values.get(ControlDirectives.SECRET_FILE),
+            values.get(ControlDirectives.OPEN),
+            values.get(DATABASE),
+            values.get(BIND))
+        .prepareTls();
   }
 
   private static String host(ConfigSet values) throws ConfigException {

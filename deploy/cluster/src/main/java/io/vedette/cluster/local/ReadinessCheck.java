@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * Waits until a cluster is ready, and reports what is still missing. Blocking and not thread-safe.
  */
 final class ReadinessCheck {
-  private static final int POLL_MS = 100;
+  private static final int POLL_MS = 200;
   private static final int OBSERVE_EVERY_MS = 1_000;
   private static final int REPORT_EVERY_MS = 2_000;
 

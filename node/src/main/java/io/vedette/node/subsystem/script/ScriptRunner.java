@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.script;
 
-import io.vedette.store.command.ProxySocket;
 import io.vedette.lua.LuaEnvironment;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
@@ -14,6 +13,7 @@ import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.Session;
 import io.vedette.store.script.ScriptFlag;
 import java.nio.charset.StandardCharsets;

@@ -42,7 +42,7 @@ public final class PeerAuthentication {
   }
 
   /**
-   * Applies the directives. With a secret, it also starts to prepare TLS in the background.
+   * Applies the directives.
    *
    * @param secretFile value of {@link ControlDirectives#SECRET_FILE}
    * @param openness value of {@link ControlDirectives#OPEN}
@@ -55,9 +55,7 @@ public final class PeerAuthentication {
     if (!secretFile.isEmpty()) {
       try {
         SecretFile file = new SecretFile(Path.of(secretFile), database);
-        var peerAuth = new PeerAuthentication(Optional.of(file), openness == Openness.YES);
-        Thread.ofPlatform().name("control-tls").daemon().start(peerAuth.tls.get()::prepare);
-        return peerAuth;
+        return new PeerAuthentication(Optional.of(file), openness == Openness.YES);
       } catch (IOException e) {
         throw new ConfigException(
             "cannot use control-secret-file " + secretFile + ": " + e.getMessage());
@@ -76,6 +74,12 @@ public final class PeerAuthentication {
           HOW_TO_CLOSE);
     }
     return ALL;
+  }
+
+  /** Creates the TLS certificate in the background, so that it overlaps with the startup. */
+  public PeerAuthentication prepareTls() {
+    tls.ifPresent(each -> Thread.ofPlatform().name("control-tls").daemon().start(each::prepare));
+    return this;
   }
 
   private static boolean isLoopback(List<String> bind) {
