@@ -77,6 +77,8 @@
           <groups>${it.groups}</groups>
           <!-- System tests spend much of their time waiting, so two classes run at a time. -->
           <forkCount>2</forkCount>
+          <!-- Starts the longest class, ApplicationsIT, first, so that both forks finish together. -->
+          <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <!-- Some tests match operating system messages, which depend on the locale. -->

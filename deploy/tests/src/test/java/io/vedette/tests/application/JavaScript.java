@@ -43,7 +43,8 @@ final class JavaScript {
   private static Path install() {
     RealTools.require("node", "nodejs");
     RealTools.require("npm", "npm");
-    Path directory = TestDirectory.of("applications-javascript");
+    // Test JVMs run in parallel, and each one empties its directory first.
+    Path directory = TestDirectory.of("applications-javascript-" + ProcessHandle.current().pid());
     try {
       Files.createDirectories(directory.resolve("scripted"));
       for (String file : FILES) {

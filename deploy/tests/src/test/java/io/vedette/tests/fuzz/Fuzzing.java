@@ -58,7 +58,7 @@ final class Fuzzing {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     // Attaches to itself, and has native code; a payload that fills the heap is a finding.
     command.addAll(List.of("-XX:+EnableDynamicAgentLoading", "--enable-native-access=ALL-UNNAMED"));
-    command.addAll(List.of("-XX:+UseSerialGC", "-Xmx512m", "-cp"));
+    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx512m", "-cp"));
     command.addAll(List.of(System.getProperty("java.class.path"), JAZZER));
     command.add("--target_class=" + target.getName());
     command.add(

@@ -37,8 +37,7 @@ class ConfirmedWritesIT {
 
   @Test
   void aRealRedisHasWhatItsMasterAcknowledges() throws IOException {
-    try (RealRedis replica =
-        RealRedis.start("confirmed-redis", "--repl-diskless-sync-delay", "0")) {
+    try (RealRedis replica = RealRedis.start("confirmed-redis")) {
       follow(replica.address(), master.address());
       set("confirm-writes", "replica");
       for (int i = 0; i < WRITES; i++) {

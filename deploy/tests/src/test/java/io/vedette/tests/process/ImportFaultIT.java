@@ -46,7 +46,7 @@ class ImportFaultIT {
   }
 
   private static RealRedis startSource(String name) {
-    return RealRedis.start(name, "--repl-diskless-sync-delay", "0", "--repl-backlog-size", "64mb");
+    return RealRedis.start(name, "--repl-backlog-size", "64mb");
   }
 
   private static ExternalProgram.Output runImport(Address from, Address to, String... options) {

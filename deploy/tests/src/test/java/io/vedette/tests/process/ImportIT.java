@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Test;
 /** The data of a real Redis come here while it is used, and its writers change over. */
 class ImportIT {
   /** A master that has no second replica to wait for. */
-  private static final String[] AT_ONCE = {"--repl-diskless-sync-delay", "0"};
-
   private static String importFrom(String url, Address to, String... options) {
     List<String> words = new ArrayList<>(List.of("import", "--from", url, "--to", to.toString()));
     words.addAll(List.of(options));
@@ -45,7 +43,7 @@ class ImportIT {
 
   @Test
   void writersChangeOverAndTheOldServerFollows() throws Exception {
-    try (RealRedis redis = RealRedis.start("import-source", AT_ONCE);
+    try (RealRedis redis = RealRedis.start("import-source");
         TestServer server = TestServer.start("import-target");
         RespClient there = redis.connect();
         RespClient here = server.connect()) {
@@ -126,7 +124,7 @@ class ImportIT {
 
   @Test
   void allMastersOfARedisClusterAreCopied() throws Exception {
-    String[] clustered = {"--cluster-enabled", "yes", "--repl-diskless-sync-delay", "0"};
+    String[] clustered = {"--cluster-enabled", "yes"};
     try (RealRedis one = RealRedis.start("import-cluster-1", clustered);
         RealRedis other = RealRedis.start("import-cluster-2", clustered);
         TestServer server = TestServer.start("import-cluster-target");

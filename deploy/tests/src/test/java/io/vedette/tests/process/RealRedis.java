@@ -38,6 +38,8 @@ public final class RealRedis implements AutoCloseable {
     List<String> arguments = new ArrayList<>();
     arguments.addAll(List.of("--port", Integer.toString(address.port())));
     arguments.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--dir", directory.toString()));
+    // By default, Redis waits five seconds before each full resync.
+    arguments.addAll(List.of("--repl-diskless-sync-delay", "0"));
     arguments.addAll(List.of(directives));
     return start(directory, address, arguments);
   }

@@ -50,8 +50,7 @@ class ReplicationIT {
   }
 
   private static RealRedis realRedis(String name) {
-    return RealRedis.start(
-        name, "--enable-debug-command", "yes", "--repl-diskless-sync-delay", "0");
+    return RealRedis.start(name, "--enable-debug-command", "yes");
   }
 
   @AfterAll

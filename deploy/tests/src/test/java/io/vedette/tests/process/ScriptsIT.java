@@ -37,9 +37,7 @@ class ScriptsIT {
 
   @BeforeAll
   static void start() {
-    redis =
-        RealRedis.start(
-            "scripts-redis", "--enable-debug-command", "yes", "--repl-diskless-sync-delay", "0");
+    redis = RealRedis.start("scripts-redis", "--enable-debug-command", "yes");
     vedette = TestServer.start("scripts-vedette", DEBUG);
   }
 

@@ -5,6 +5,7 @@ import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.vedette.client.Await;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ProcessRole;
@@ -92,8 +93,14 @@ class TransfersIT {
         }
       } catch (IOException e) {
         // A new connection shows whether anything was lost.
+        awaitProxy();
       }
     }
+  }
+
+  /** Reconnecting in a tight loop would take the CPU from the proxy that is restarting. */
+  private void awaitProxy() {
+    Await.until(WAIT_TIMEOUT, () -> isOver || Await.answersPing(cluster.proxy()));
   }
 
   private void transfer(RespClient client, Random random) throws IOException {
@@ -144,6 +151,7 @@ class TransfersIT {
         }
       } catch (IOException e) {
         // What was lost stands in the history.
+        awaitProxy();
       }
     }
   }
