@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** The data of a real Redis come here while it is used, and its writers change over. */
 class ImportIT {
-  /** A master that has no second replica to wait for. */
   private static String importFrom(String url, Address to, String... options) {
     List<String> words = new ArrayList<>(List.of("import", "--from", url, "--to", to.toString()));
     words.addAll(List.of(options));
