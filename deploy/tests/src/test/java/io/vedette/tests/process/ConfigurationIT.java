@@ -92,7 +92,7 @@ class ConfigurationIT {
       assertThat(client.call("CONFIG", "SET", "port", port, "bind", "127.0.0.1 -::1").text())
           .isEqualTo("OK");
       assertThat(Servers.call(Address.local(next), "PING")).isEqualTo(new Reply.Text("PONG"));
-      try (RealRedis redis = RealRedis.start("configuration-defaults");
+      try (RealRedis redis = RealRedis.startWithDefaults("configuration-defaults");
           RespClient other = redis.connect()) {
         String taken = Integer.toString(redis.address().port());
         assertThat(client.call("CONFIG", "SET", "maxclients", "9", "port", taken).text())

@@ -30,17 +30,24 @@ public final class RealRedis implements AutoCloseable {
 
   /** The same in a folder that may hold data already. */
   static RealRedis startIn(Path directory, String... directives) {
-    return Servers.onFreePort(port -> startOn(port, directory, directives));
+    // By default, Redis waits five seconds before each full resync.
+    List<String> all = new ArrayList<>(List.of("--repl-diskless-sync-delay", "0"));
+    all.addAll(List.of(directives));
+    return Servers.onFreePort(port -> startOn(port, directory, all));
   }
 
-  private static RealRedis startOn(int port, Path directory, String... directives) {
+  /** Starts it without the settings that make tests faster. */
+  static RealRedis startWithDefaults(String name) {
+    Path directory = TestDirectory.of(name);
+    return Servers.onFreePort(port -> startOn(port, directory, List.of()));
+  }
+
+  private static RealRedis startOn(int port, Path directory, List<String> directives) {
     Address address = Address.local(port);
     List<String> arguments = new ArrayList<>();
     arguments.addAll(List.of("--port", Integer.toString(address.port())));
     arguments.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--dir", directory.toString()));
-    // By default, Redis waits five seconds before each full resync.
-    arguments.addAll(List.of("--repl-diskless-sync-delay", "0"));
-    arguments.addAll(List.of(directives));
+    arguments.addAll(directives);
     return start(directory, address, arguments);
   }
 
