@@ -164,9 +164,18 @@ public final class ServingState implements CopyState, Subsystem {
 
   @Override
   public String writeRefusal(Session client) {
+    return writeRefusal(client, false);
+  }
+
+  @Override
+  public String admittedWriteRefusal(Session client) {
+    return writeRefusal(client, true);
+  }
+
+  private String writeRefusal(Session client, boolean isAdmitted) {
     if (client != null && client.proxy() != null && control.role() == CopyRole.MASTER) {
       // A master that is cut off lacks replicas too, but a proxy should wait for its successor.
-      String deposed = control.refusal(clock.lastLeaseMs());
+      String deposed = roleRefusal(isAdmitted);
       if (deposed != null) {
         return deposed;
       }
@@ -186,7 +195,12 @@ public final class ServingState implements CopyState, Subsystem {
       // Roles are assigned after loading, so the write is refused with LOADING instead.
       return null;
     }
-    return control == null ? null : control.refusal(clock.lastLeaseMs());
+    return control == null ? null : roleRefusal(isAdmitted);
+  }
+
+  private String roleRefusal(boolean isAdmitted) {
+    long nowMs = clock.lastLeaseMs();
+    return isAdmitted ? control.refusal(nowMs) : control.admissionRefusal(nowMs);
   }
 
   @Override

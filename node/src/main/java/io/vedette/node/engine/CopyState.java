@@ -38,6 +38,14 @@ public interface CopyState {
   String writeRefusal(Session client);
 
   /**
+   * Like {@link #writeRefusal}, for a request that is already running. It may use the last part of
+   * the lease, because refusing it there would leave a transaction partly executed.
+   */
+  default String admittedWriteRefusal(Session client) {
+    return writeRefusal(client);
+  }
+
+  /**
    * Returns the error with which publishing is refused, or null if it is allowed. Messages enter
    * the replication log, so a master that must not write must not publish either.
    */

@@ -66,6 +66,47 @@ class ProxiedScriptsTest {
   }
 
   @Test
+  void aRefusalBecauseOfAScriptsFlagsAlsoRefusesTheCommandsBehindIt() {
+    rig.state.admittedWriteRefusal = "READONLY No lease.";
+
+    assertThat(proxy.send("EVAL \"#!lua\\nreturn 1\" 0\r\nGET a"))
+        .startsWith("-READONLY No lease.")
+        .endsWith("-STALEPROXY An earlier command of this connection was refused.");
+  }
+
+  @Test
+  void aScriptThatHasPublishedIsNotResent() {
+    rig.state.admittedWriteRefusal = "READONLY No lease.";
+
+    assertThat(proxy.send("EVAL \"redis.call('publish', 'c', 'm') redis.call('incr', 'k')\" 0"))
+        .startsWith("-ERR READONLY No lease.");
+  }
+
+  @Test
+  void aRefusalIsRecognizedAfterTheScriptHasReadMore() {
+    rig.state.admittedWriteRefusal = "READONLY No lease.";
+
+    assertThat(
+            proxy.send(
+                "EVAL \"local r = redis.pcall('incr', 'k') redis.call('get', 'k') return r\" 0"))
+        .startsWith("-READONLY No lease.");
+  }
+
+  @Test
+  void aTransactionIsNotCutShortWhenTheLeaseIsAboutToExpire() {
+    rig.state.admittedWrites = 3;
+
+    assertThat(proxy.send(String.join("\r\n", "MULTI", WRITE, WRITE, "EXEC"))).endsWith("*2 :1 :2");
+  }
+
+  @Test
+  void aDirectClientsScriptIsRefusedWhenTheLeaseIsAboutToExpire() {
+    rig.state.admittedWrites = 0;
+
+    assertThat(direct.send(WRITE)).startsWith("-READONLY The lease is about to expire.");
+  }
+
+  @Test
   void aProxyChangesItsDatabaseAndSubscriptionsDuringAScript() {
     ShardRig.Connection scripting = rig.connect();
     scripting.send(ENDLESS);

@@ -19,6 +19,12 @@ public final class SetCopyState implements CopyState {
   public String writeRefusal;
   public String publishRefusal;
 
+  /** The refusal of scripts that have already been admitted, instead of {@link #writeRefusal}. */
+  public String admittedWriteRefusal;
+
+  /** The number of further admission checks that succeed before the lease is about to expire. */
+  public long admittedWrites = Long.MAX_VALUE;
+
   /** A slot of another shard's; -1: this shard has all. */
   public int foreignSlot = -1;
 
@@ -87,7 +93,12 @@ public final class SetCopyState implements CopyState {
 
   @Override
   public String writeRefusal(Session client) {
-    return writeRefusal;
+    return admittedWrites-- > 0 ? writeRefusal : "READONLY The lease is about to expire.";
+  }
+
+  @Override
+  public String admittedWriteRefusal(Session client) {
+    return admittedWriteRefusal == null ? writeRefusal : admittedWriteRefusal;
   }
 
   @Override

@@ -375,6 +375,15 @@ public final class CopyRoleController {
         intact);
   }
 
+  /** Like {@link #refusal}, but also refuses a new write while the lease is about to expire. */
+  public String admissionRefusal(long nowMs) {
+    String refusal = refusal(nowMs);
+    return refusal != null || lease.admitsWrites(nowMs)
+        ? refusal
+        : "READONLY The lease of this master is about to expire: no majority of sentinels has"
+            + " renewed it.";
+  }
+
   /**
    * Returns the error, including its prefix, with which a write must be refused now; null if the
    * write may be acknowledged.
@@ -392,12 +401,8 @@ public final class CopyRoleController {
         if (isHandingOver()) {
           yield "READONLY This master is handing over to another copy of " + shardName + ".";
         }
-        if (renewedLease(nowMs).admitsWrites(nowMs)) {
+        if (renewedLease(nowMs).isHeld(nowMs)) {
           yield null;
-        }
-        if (lease.isHeld(nowMs)) {
-          yield "READONLY The lease of this master is about to expire: no majority of sentinels has"
-              + " renewed it.";
         }
         yield "READONLY The lease of this master has expired: no majority of sentinels confirmed it"
             + " for "

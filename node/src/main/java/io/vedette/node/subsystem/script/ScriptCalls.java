@@ -102,6 +102,7 @@ final class ScriptCalls {
     if (spec.isWrite()) {
       run.hasWritten = true;
     }
+    run.hasPublished |= spec.has(CommandFlag.PUBLISHES);
     if (run.timeMoved) {
       run.timeMoved = false;
       execution.advanceTime();
@@ -196,8 +197,11 @@ final class ScriptCalls {
     if (run.hasWritten || run.caller().session().kind() == ClientKind.MASTER) {
       return null;
     }
-    run.refusal = refusalByCopy(spec);
-    return run.refusal;
+    String refusal = refusalByCopy(spec);
+    if (refusal != null) {
+      run.refusal = refusal;
+    }
+    return refusal;
   }
 
   private String refusalByCopy(CommandSpec spec) {
@@ -205,7 +209,7 @@ final class ScriptCalls {
       return CommandPreconditions.OOM;
     }
     if (spec.isWrite()) {
-      String refusal = copy.writeRefusal(session.client());
+      String refusal = ScriptRun.writeRefusal(copy, run.caller());
       return refusal == null ? copy.diskRefusal() : refusal;
     }
     return spec.has(CommandFlag.PUBLISHES) ? copy.publishRefusal() : null;

@@ -1,6 +1,8 @@
 package io.vedette.node.subsystem.script;
 
+import io.vedette.node.engine.CopyState;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.Session;
 import io.vedette.store.script.ScriptFlag;
 import java.util.Set;
 
@@ -29,6 +31,9 @@ final class ScriptRun {
   /** Whether it has written, so that nothing may stop it any more. */
   boolean hasWritten;
 
+  /** Whether it has published a message, which a second run would publish again. */
+  boolean hasPublished;
+
   /** The last error with which the shard copy refused a command of the script, or null. */
   String refusal;
 
@@ -48,6 +53,7 @@ final class ScriptRun {
     protocol = 2;
     replicationFlags = REPL_ALL;
     hasWritten = false;
+    hasPublished = false;
     refusal = null;
     timeMoved = false;
     killed = false;
@@ -73,6 +79,17 @@ final class ScriptRun {
 
   boolean isEval() {
     return callee.isEval();
+  }
+
+  /**
+   * Returns the error with which the copy refuses a write of this caller's script, or null. A
+   * proxy's script and a transaction have already been admitted as a whole.
+   */
+  static String writeRefusal(CopyState copy, Execution caller) {
+    Session client = caller.session();
+    return caller.mayBlock() && client.proxy() == null
+        ? copy.writeRefusal(client)
+        : copy.admittedWriteRefusal(client);
   }
 
   boolean isReadOnly() {

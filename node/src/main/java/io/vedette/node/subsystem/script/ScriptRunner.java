@@ -95,12 +95,13 @@ final class ScriptRunner {
   }
 
   /** Why a script or function may not run now; null if it may. */
-  private String refusal(Session client, Callee callee, boolean readOnly) {
+  private String refusal(Execution x, Callee callee, boolean readOnly) {
+    Session client = x.session();
     Set<ScriptFlag> flags = callee.flags();
     boolean writes = flags != null && !flags.contains(ScriptFlag.NO_WRITES);
     if (writes) {
       String refusal = copy.diskRefusal();
-      refusal = refusal == null ? copy.writeRefusal(client) : refusal;
+      refusal = refusal == null ? ScriptRun.writeRefusal(copy, x) : refusal;
       if (copy.lacksMemory() && !flags.contains(ScriptFlag.ALLOW_OOM)) {
         refusal = CommandPreconditions.OOM;
       }
@@ -126,9 +127,12 @@ final class ScriptRunner {
    */
   void call(
       Execution x, Callee callee, boolean readOnly, LuaEnvironment world, Object[] arguments) {
-    String refusal =
-        x.session().kind() == ClientKind.MASTER ? null : refusal(x.session(), callee, readOnly);
+    String refusal = x.session().kind() == ClientKind.MASTER ? null : refusal(x, callee, readOnly);
+    ProxySocket proxy = x.mayBlock() ? x.session().proxy() : null;
     if (refusal != null) {
+      if (proxy != null) {
+        proxy.onRefused(refusal);
+      }
       throw new CommandError(refusal);
     }
     run.begin(x, callee, readOnly);
@@ -149,8 +153,8 @@ final class ScriptRunner {
       x.reply().truncate(before);
       fail(x, e.error());
     } finally {
-      if (x.mayBlock() && x.session().proxy() != null) {
-        maskRefusal(x.session().proxy(), x.reply(), before);
+      if (proxy != null) {
+        maskRefusal(proxy, x.reply(), before);
       }
       failedAttempts = port.end(x);
       run.end();
@@ -162,14 +166,17 @@ final class ScriptRunner {
 
   /**
    * A proxy resends a command whose error is a refusal. This prefixes such an error with {@code
-   * ERR}, unless the shard copy has refused the script before it wrote.
+   * ERR}, unless the shard copy has refused the script before it wrote or published.
    */
   private void maskRefusal(ProxySocket proxy, ReplyBuffer out, int start) {
     if (out.size() <= start || out.bytes()[start] != '-') {
       return;
     }
     String error = RespArrayBuilder.text(out.bytes(), start + 1, out.size() - start - 3);
-    if (run.refusal != null && !run.hasWritten && error.startsWith(run.refusal)) {
+    if (run.refusal != null
+        && !run.hasWritten
+        && !run.hasPublished
+        && error.startsWith(run.refusal)) {
       proxy.onRefused(error);
     } else if (ProxySocket.isRetried(error)
         || error.startsWith(ProxyCommands.STALE_PROXY)

@@ -85,12 +85,13 @@ class CopyRoleControllerTest {
     copy.onTopology(appointing("node-1", 5), 0);
     check(1, 5, 0, 10);
     check(2, 5, 0, 10);
-    assertThat(copy.refusal(849)).isNull();
-    assertThat(copy.refusal(850)).startsWith("READONLY The lease");
+    assertThat(copy.admissionRefusal(849)).isNull();
+    assertThat(copy.admissionRefusal(850)).startsWith("READONLY The lease");
+    assertThat(copy.refusal(949)).isNull();
     assertThat(copy.mayAcknowledge(949)).isTrue();
     check(1, 5, 800, 900);
     check(2, 5, 800, 900);
-    assertThat(copy.refusal(900)).isNull();
+    assertThat(copy.admissionRefusal(900)).isNull();
   }
 
   @Test
