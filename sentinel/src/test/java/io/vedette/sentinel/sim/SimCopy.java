@@ -16,10 +16,12 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A model copy: its data is the list of the numbers written, its offset the length. Replicas pull;
@@ -61,6 +63,9 @@ final class SimCopy {
 
   /** At a master: how long the log was when its epoch began. */
   private int since;
+
+  /** At a master: the data that it had when its epoch began. */
+  private Set<Long> inherited = Set.of();
 
   /** At a replica: how long the master's log was when the link came up. */
   private int reached;
@@ -149,6 +154,7 @@ final class SimCopy {
       role = CopyRole.MASTER;
       dataEpoch = news.epoch();
       since = log.size();
+      inherited = new HashSet<>(SimSlots.data(node.cluster, log));
       intact = true;
       linkUp = true;
       acked.clear();
@@ -366,7 +372,9 @@ final class SimCopy {
         return;
       }
       long entry = log.get(confirmed);
-      if (entry >= 0 && owns(SimSlots.slotOf(entry))) {
+      // An abandoned slot import leaves deleted entries, which the source may never have confirmed.
+      boolean exists = next > since || inherited.contains(entry);
+      if (entry >= 0 && exists && owns(SimSlots.slotOf(entry))) {
         node.cluster.invariants.onAcknowledged(shardName, entry);
       }
       confirmed = next;
