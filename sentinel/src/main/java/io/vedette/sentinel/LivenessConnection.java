@@ -36,7 +36,8 @@ final class LivenessConnection {
 
   /** Connects, and stays connected until {@link #disconnect}. */
   void connect() {
-    connection.open();
+    // Retries need not be frequent: the sentinel reconnects when the copy answers a health check.
+    connection.openWithBackoff();
   }
 
   /** Closes the connection; the listener hears no more. */

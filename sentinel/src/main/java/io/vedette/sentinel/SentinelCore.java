@@ -126,12 +126,22 @@ public final class SentinelCore {
       }
       case TopologyUpdate m -> learn(m.topology(), Optional.of(m.from()), nowMs);
     }
-    // With many shards, thousands of these arrive per second. The next tick acts on them soon.
     return switch (message) {
+      // With many shards, thousands of these arrive per second. The next tick acts on them soon.
       case HeartbeatReply _, HealthReport _, Announce _ -> effects(nowMs);
       case DownVotes m when tickScheduler.isIdle(nowMs) && m.down().isEmpty() -> effects(nowMs);
+      case DownVotes _, FenceAck _, CaughtUp _ -> actOnNextTick(nowMs);
       default -> act(nowMs);
     };
+  }
+
+  /**
+   * Makes a tick due now, behind the inputs that are already queued. A failed node causes inputs
+   * for each of its copies, and scanning all shards after each of them would take quadratic time.
+   */
+  private List<Effect> actOnNextTick(long nowMs) {
+    tickScheduler.requestReview(nowMs);
+    return effects(nowMs);
   }
 
   private void onAnnounce(Announce heartbeat, long nowMs) {
@@ -160,21 +170,20 @@ public final class SentinelCore {
   public List<Effect> onLivenessConnectionOpened(Endpoint endpoint, long nowMs) {
     passTime(nowMs);
     monitor.onLivenessConnectionOpened(endpoint);
-    return act(nowMs);
+    return actOnNextTick(nowMs);
   }
 
   /** Handles the loss of a liveness connection. The actor is already reconnecting. */
   public List<Effect> onLivenessConnectionClosed(Endpoint endpoint, long nowMs) {
     passTime(nowMs);
     monitor.onLivenessConnectionClosed(endpoint, nowMs, out);
-    return act(nowMs);
+    return actOnNextTick(nowMs);
   }
 
   /** Handles a refused connection: nothing listens on the port, so the process is dead. */
   public List<Effect> onLivenessConnectionRefused(Endpoint endpoint, long nowMs) {
     passTime(nowMs);
-    // Each copy of a dead node refuses ten connections per second, and act() scans all shards.
-    return monitor.onLivenessConnectionRefused(endpoint) ? act(nowMs) : effects(nowMs);
+    return monitor.onLivenessConnectionRefused(endpoint) ? actOnNextTick(nowMs) : effects(nowMs);
   }
 
   /** Runs periodic work such as health checks. The first call sends the first messages. */

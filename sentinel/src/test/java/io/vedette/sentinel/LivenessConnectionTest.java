@@ -88,7 +88,8 @@ class LivenessConnectionTest {
   }
 
   @Test
-  void aDeadProcessIsNoticedAsClosedAndThenRefused() throws Exception {
+  void aDeadProcessIsNoticedAsClosedAndThenRefusedLessAndLessOften() throws Exception {
+    long startNs = System.nanoTime();
     livenessConnection.connect();
     try (Socket peer = server.accept()) {
       assertThat(next()).isEqualTo("opened");
@@ -96,8 +97,10 @@ class LivenessConnectionTest {
       peer.setSoLinger(true, 0);
     }
     assertThat(next()).isEqualTo("closed");
-    assertThat(next()).isEqualTo("refused");
-    assertThat(next()).isEqualTo("refused");
+    for (int i = 0; i < 4; i++) {
+      assertThat(next()).isEqualTo("refused");
+    }
+    assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs)).isGreaterThan(800);
   }
 
   @Test

@@ -5,6 +5,8 @@ import io.vedette.transport.BindAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.List;
+import java.util.concurrent.Future;
 
 /** The client port of a shard copy in a cluster. It is closed while the shard does not exist. */
 final class CopyPort implements HostedCopy.Port {
@@ -12,6 +14,7 @@ final class CopyPort implements HostedCopy.Port {
   private final String shard;
   private final int number;
   private ShardPort port;
+  private Future<Void> firstBinding;
 
   CopyPort(ShardCopyLauncher.Host host, String shard, int number) {
     this.host = host;
@@ -21,7 +24,7 @@ final class CopyPort implements HostedCopy.Port {
 
   /** Fails if another process listens on the port, before anything has to be undone. */
   void check() throws IOException {
-    BindAddress.openAll(BindAddress.parse(host.config().get(NodeDirectives.BIND)), this::probe);
+    BindAddress.openAll(addresses(), this::probe);
   }
 
   private void probe(String address) throws IOException {
@@ -31,19 +34,24 @@ final class CopyPort implements HostedCopy.Port {
     }
   }
 
-  /** Listens for the first time. */
-  void begin(ShardPort listener) throws IOException {
+  /** Starts to listen for the first time; {@link #awaitOpen} has the result. */
+  void begin(ShardPort listener) {
     port = listener;
-    listen();
+    firstBinding = port.startListening(addresses(), number);
   }
 
-  private void listen() throws IOException {
-    port.listen(BindAddress.parse(host.config().get(NodeDirectives.BIND)), number);
+  private List<BindAddress> addresses() {
+    return BindAddress.parse(host.config().get(NodeDirectives.BIND));
+  }
+
+  @Override
+  public void awaitOpen() throws IOException {
+    ShardPort.await(firstBinding);
   }
 
   @Override
   public void open() throws IOException {
-    listen();
+    port.listen(addresses(), number);
     host.memory().joined();
     host.web().onShardRestored(shard);
   }

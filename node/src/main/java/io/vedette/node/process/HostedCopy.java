@@ -10,8 +10,11 @@ import java.io.IOException;
  * @param inbox sends messages to the copy
  */
 record HostedCopy(ShardInbox inbox, Port port) {
-  /** Its port, and whatever else tells that it is there. */
+  /** The copy's client port, together with its entries in the metrics and the memory budget. */
   interface Port {
+    /** Waits until the port of a copy that has just been started listens. */
+    void awaitOpen() throws IOException;
+
     /** Listens again. */
     void open() throws IOException;
 

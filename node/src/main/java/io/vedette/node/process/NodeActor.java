@@ -31,6 +31,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.process.Watchdog;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -95,10 +96,10 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
     /**
      * @param index which shard of the topology it is, from 0
      * @param role what the copy is to know before its port listens
-     * @throws Exception if its port cannot be bound
+     * @throws IOException if its port is in use, or its files cannot be used
      */
     HostedCopy start(ActorContext<Command> context, Shard shard, int index, TopologyUpdate role)
-        throws Exception;
+        throws IOException;
   }
 
   private final NodeIdentity identity;
@@ -203,13 +204,17 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   }
 
   /**
-   * Returns the receiver of the node's control messages. It answers heartbeats on the calling
-   * thread, which saves the wake-up of a dispatcher, and passes all other messages to the actor.
+   * Returns the receiver of the node's control messages. It answers heartbeats, and the checks of
+   * busy copies, on the calling thread. All other messages go to the actor.
    */
   static Consumer<ControlMessage> receiver(ActorRef<Command> node, HeartbeatResponders responders) {
     return message -> {
       if (message instanceof Heartbeat heartbeat) {
         responders.onHeartbeat(heartbeat, ShardClock.SYSTEM.leaseMs());
+      } else if (message instanceof HealthCheck check) {
+        if (!responders.tryAnswer(check, ShardClock.SYSTEM.leaseMs())) {
+          node.tell(new Received(check));
+        }
       } else if (message instanceof ToMember forActor) {
         node.tell(new Received(forActor));
       }
@@ -229,10 +234,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   private void onReceived(ToMember message) throws Exception {
     switch (message) {
       case Heartbeat _ -> throw new IllegalArgumentException("the receiver answers heartbeats");
-      case HealthCheck check -> {
-        outbox.onCheck(check, ShardClock.SYSTEM.leaseMs());
-        tell(check.shard(), check);
-      }
+      case HealthCheck check -> tell(check.shard(), check);
       case Fence fence -> tell(fence.shard(), fence);
       case CatchUp asked -> tell(asked.shard(), asked);
       case Published published ->
@@ -281,19 +283,33 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   }
 
   /**
-   * @param mustStart whether this process is of no use where it cannot listen; who serves others
-   *     already tells of that and tries again
+   * Starts the copies that are new in the topology, and sends the topology to the others.
+   *
+   * @param mustStart whether a copy that cannot start stops the node. Otherwise the node reports
+   *     the error and retries
    */
   private void startOrTell(TopologyUpdate update, boolean mustStart) throws IOException {
     trouble = "";
+    List<Integer> started = new ArrayList<>();
     for (int i = 0; i < topology.shards().size(); i++) {
       Shard shard = topology.shards().get(i);
-      if (shard.copy(identity.name()).isPresent()) {
-        if (!copies.containsKey(shard.name()) || resting.contains(shard.name())) {
-          startLater(shard, i, update, mustStart);
-        } else {
-          tell(shard.name(), update);
+      try {
+        if (shard.copy(identity.name()).isPresent() && startOrTell(shard, i, update)) {
+          started.add(i);
         }
+      } catch (IOException | RuntimeException e) {
+        onStartFailed(i, e, mustStart);
+      }
+    }
+    // Waiting for each port in turn would take one iteration of a busy event loop per copy.
+    for (int i : started) {
+      String shard = topology.shards().get(i).name();
+      try {
+        copies.get(shard).port().awaitOpen();
+      } catch (IOException e) {
+        resting.add(shard);
+        copies.get(shard).port().close();
+        onStartFailed(i, e, mustStart);
       }
     }
     for (Map.Entry<String, HostedCopy> copy : copies.entrySet()) {
@@ -306,38 +322,32 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
     }
   }
 
-  private void startLater(Shard shard, int index, TopologyUpdate role, boolean mustStart)
-      throws IOException {
-    try {
-      if (resting.contains(shard.name())) {
-        copies.get(shard.name()).port().open();
-        resting.remove(shard.name());
-        tell(shard.name(), role);
-      } else {
-        copies.put(shard.name(), start(shard, index, role));
-      }
-    } catch (IOException e) {
-      if (mustStart) {
-        throw e;
-      }
-      trouble = e.getMessage();
-      getContext().getLog().error("{}", trouble);
+  /** Returns whether it has started a new copy, whose port may not be open yet. */
+  private boolean startOrTell(Shard shard, int index, TopologyUpdate update) throws IOException {
+    if (!copies.containsKey(shard.name())) {
+      copies.put(shard.name(), starter.start(getContext(), shard, index, update));
+      return true;
     }
+    if (resting.contains(shard.name())) {
+      copies.get(shard.name()).port().open();
+      resting.remove(shard.name());
+    }
+    tell(shard.name(), update);
+    return false;
   }
 
-  private HostedCopy start(Shard shard, int index, TopologyUpdate role) throws IOException {
-    try {
-      return starter.start(getContext(), shard, index, role);
-    } catch (Exception e) {
-      throw new IOException(
-          "cannot start the copy of "
-              + shard.name()
-              + " on "
-              + identity.copy(index)
-              + ": "
-              + e.getMessage(),
-          e);
+  private void onStartFailed(int index, Exception cause, boolean isFatal) throws IOException {
+    trouble =
+        "cannot start the copy of "
+            + topology.shards().get(index).name()
+            + " on "
+            + identity.copy(index)
+            + ": "
+            + cause.getMessage();
+    if (isFatal) {
+      throw new IOException(trouble, cause);
     }
+    getContext().getLog().error("{}", trouble);
   }
 
   private void askToLeave() {

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,9 @@ class NodeActorTest {
   private final ActorTestKit kit = ActorTestKit.create("node");
   private final TestProbe<String> happened = kit.createTestProbe(String.class);
   private final TestProbe<ToSentinel> sent = kit.createTestProbe(ToSentinel.class);
+  private final TestProbe<String> awaited = kit.createTestProbe(String.class);
+  private final AtomicInteger startedCopies = new AtomicInteger();
+  private volatile boolean losesNewPorts;
   private volatile boolean isTaken;
   private volatile boolean isLeaving;
 
@@ -51,6 +55,14 @@ class NodeActorTest {
     return new HostedCopy(
         message -> happened.getRef().tell(shard + " told"),
         new HostedCopy.Port() {
+          @Override
+          public void awaitOpen() throws IOException {
+            awaited.getRef().tell(shard + " after " + startedCopies + " starts");
+            if (losesNewPorts) {
+              throw new IOException("the port is taken");
+            }
+          }
+
           @Override
           public void open() throws IOException {
             if (isTaken) {
@@ -92,6 +104,7 @@ class NodeActorTest {
             new HeartbeatResponders((_, message) -> sent.getRef().tell(message)),
             (context, shard, index, role) -> {
               happened.getRef().tell(shard.name() + " started");
+              startedCopies.incrementAndGet();
               return copy(shard.name());
             },
             new NodeActor.Stay() {
@@ -127,6 +140,27 @@ class NodeActorTest {
 
     node.tell(new NodeActor.Received(new TopologyUpdate(SENTINEL, withoutThisNode(2))));
     assertThat(handedOver).succeedsWithin(Duration.ofSeconds(30));
+  }
+
+  @Test
+  void aNodeStartsAllCopiesBeforeItWaitsForTheirPorts() {
+    spawn().tell(new NodeActor.Received(shards(3, 1)));
+
+    assertThat(awaited.receiveMessage()).isEqualTo("shard-0 after 3 starts");
+  }
+
+  @Test
+  void aServingNodeRetriesThePortOfANewCopy() {
+    ActorRef<NodeActor.Command> node = spawn();
+    node.tell(new NodeActor.Received(shards(1, 1)));
+    expect("shard-0 started");
+    node.tell(new NodeActor.Received(shards(1, 2)));
+    expect("shard-0 told");
+
+    losesNewPorts = true;
+    node.tell(new NodeActor.Received(shards(2, 3)));
+    expect("shard-0 told", "shard-1 started", "shard-1 closed");
+    expect("shard-0 told", "shard-1 opened", "shard-1 told");
   }
 
   @Test

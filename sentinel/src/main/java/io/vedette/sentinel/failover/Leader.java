@@ -235,26 +235,28 @@ public final class Leader {
     if (isCollectingFailovers(nowMs)) {
       return Optional.empty();
     }
-    Topology next = base;
+    List<Shard> appointed = new ArrayList<>();
     List<String> released = new ArrayList<>();
     for (FailoverStateMachine machine : machines.values()) {
       if (machine.state() instanceof Selected(var node, var incarnation, boolean isReleased)) {
         String name = machine.shard().name();
         Shard changed = base.shard(name).orElseThrow().withMaster(node, incarnation, epoch);
-        List<String> release = isReleased ? List.of(name) : List.of();
-        if (acceptor.isBlocked(base.with(changed), release, nowMs)) {
+        if (isReleased) {
+          released.add(name);
+        }
+        if (!isReleased && acceptor.isBlocked(changed, nowMs)) {
           machine.onBlocked(out);
         } else {
-          next = next.with(changed);
-          released.addAll(release);
+          appointed.add(changed);
         }
       }
     }
     for (Shard shard : plan.reappointments()) {
       if (isStartable(shard)) {
-        next = next.with(shard.withMaster(shard.master(), shard.masterIncarnation(), epoch));
+        appointed.add(shard.withMaster(shard.master(), shard.masterIncarnation(), epoch));
       }
     }
+    Topology next = appointed.isEmpty() ? base : base.with(appointed.toArray(Shard[]::new));
     next = place(next, plan);
     for (SlotHandover handover : slotHandovers) {
       if (handover.isDecided()) {

@@ -14,6 +14,7 @@ import io.vedette.sentinel.monitor.LeaseGrants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides whether this sentinel accepts a proposed topology, and thereby enforces master leases.
@@ -49,20 +50,31 @@ public final class TopologyAcceptor {
     return !blocked(proposal, released, nowMs).isEmpty();
   }
 
+  /** Returns whether an unexpired lease grant blocks this change of one shard. */
+  boolean isBlocked(Shard changed, long nowMs) {
+    return Stream.of(ledger.accepted(), ledger.committed())
+        .flatMap(known -> known.shard(changed.name()).stream())
+        .anyMatch(present -> blocks(present, Optional.of(changed), nowMs));
+  }
+
   /** Returns the known shards whose master the proposal would replace despite a lease grant. */
   private List<Shard> blocked(Topology proposal, List<String> released, long nowMs) {
     List<Shard> blocked = new ArrayList<>();
     for (Topology known : List.of(ledger.accepted(), ledger.committed())) {
       for (Shard present : known.shards()) {
-        Optional<Shard> next = proposal.shard(present.name());
-        boolean stays =
-            next.isPresent() && next.get().isMaster(present.master(), present.masterIncarnation());
-        if (!stays && !released.contains(present.name()) && monitor.isPromised(present, nowMs)) {
+        if (blocks(present, proposal.shard(present.name()), nowMs)
+            && !released.contains(present.name())) {
           blocked.add(present);
         }
       }
     }
     return blocked;
+  }
+
+  private boolean blocks(Shard present, Optional<Shard> next, long nowMs) {
+    boolean stays =
+        next.isPresent() && next.get().isMaster(present.master(), present.masterIncarnation());
+    return !stays && monitor.isPromised(present, nowMs);
   }
 
   /**

@@ -105,6 +105,11 @@ public final class CopyFailureDetector {
             : report.get().linkUp());
   }
 
+  /** Returns the sequence number of the last check. */
+  long seq() {
+    return seq;
+  }
+
   long nextSeq(long nowMs) {
     lastCheckMs = nowMs;
     return ++seq;
@@ -151,7 +156,14 @@ public final class CopyFailureDetector {
    * one, or was sent by a process that has died since.
    */
   boolean onReport(HealthReport news, long awakeMs, long nowMs) {
-    if (news.seq() > seq || (report.isPresent() && news.seq() < report.get().seq())) {
+    if (news.seq() > seq) {
+      return false;
+    }
+    if (report.isPresent() && news.seq() < report.get().seq()) {
+      // The weight from a busy copy arrives after its node's replies to later checks.
+      if (news.incarnation() == report.get().incarnation()) {
+        recordWeight(news);
+      }
       return false;
     }
     if (refused) {
@@ -170,12 +182,16 @@ public final class CopyFailureDetector {
     seenAlive = true;
     keptFiles |= news.progress().fsyncedOffset() > 0;
     report = Optional.of(news);
-    if (news.weight().isPresent() && !weighedSince.isNewerThan(news.known())) {
-      weight = news.weight();
-    }
+    recordWeight(news);
     reportedMs = nowMs;
     lastSeenAwakeMs = awakeMs;
     return true;
+  }
+
+  private void recordWeight(HealthReport news) {
+    if (news.weight().isPresent() && !weighedSince.isNewerThan(news.known())) {
+      weight = news.weight();
+    }
   }
 
   /** Whether this is the first time that an old master is told of this topology. */

@@ -32,7 +32,7 @@ public final class DownQuorum {
 
   void assess(
       Shard shard, boolean ownVote, Collection<PeerObservation> peers, long nowMs, Outbox out) {
-    int agreeing = agreeing(shard, ownVote, peers, nowMs);
+    int agreeing = ownVote ? agreeing(shard, true, peers, nowMs) : 0;
     boolean down = ownVote && agreeing >= quorum;
     boolean was = isDown(shard);
     if (down && !was) {

@@ -23,11 +23,18 @@ import java.util.Set;
  * <p>While the sentinel is idle, each node gets one {@link Heartbeat} for all its copies, and a
  * node without masters or writes gets one only in every second round. Otherwise each copy gets its
  * own check and answers it on its own thread, so that failover and placement work with current
- * reports.
+ * reports. In a large cluster, the shards take turns at this, and the others get heartbeats. Single
+ * checks for all copies would overload the sentinel and the nodes during a failure.
  */
 final class HealthCheckSender {
   /** Limits the size of a reply in which every report has changed. */
   private static final int MAX_HEARTBEAT_ENTRIES = 128;
+
+  /** The number of shards up to which all copies get single checks in every round. */
+  private static final int MAX_SHARDS_PER_TURN = 12;
+
+  /** Keeps the down votes that single checks carry from expiring at the copies. */
+  private static final int MAX_TURNS = 8;
 
   private final SentinelConfig config;
   private final VoteLedger ledger;
@@ -63,14 +70,23 @@ final class HealthCheckSender {
     boolean includesAllNodes = pairOfRounds != lastPairOfRounds;
     lastPairOfRounds = pairOfRounds;
     Map<Endpoint, List<Heartbeat.Entry>> byNode = new LinkedHashMap<>();
-    for (Shard shard : ledger.committed().shards()) {
+    List<Shard> shards = ledger.committed().shards();
+    int turns = Math.clamp(Math.ceilDiv(shards.size(), MAX_SHARDS_PER_TURN), 1, MAX_TURNS);
+    for (int i = 0; i < shards.size(); i++) {
+      Shard shard = shards.get(i);
       for (CopyFailureDetector copy : copies.getOrDefault(shard.name(), Map.of()).values()) {
         if (!copy.isCheckDue(config.checkIntervalMs(), nowMs)) {
           continue;
         }
-        if (!isIdle || copy.revision() == HealthReport.NO_REVISION || copy.isWeightDue()) {
+        boolean isItsTurn = !isIdle && (copy.seq() + i) % turns == 0;
+        boolean isMaster = copy.copy().node().equals(shard.master());
+        if (!isIdle && !isItsTurn && !isMaster && copy.report().isEmpty()) {
+          // A copy gets no heartbeats before its first report, and only a master needs a lease.
+          copy.skipCheck(nowMs);
+        } else if (isItsTurn || copy.revision() == HealthReport.NO_REVISION || copy.isWeightDue()) {
           send(shard, copy, nowMs, out);
-        } else if (includesAllNodes
+        } else if (!isIdle
+            || includesAllNodes
             || nodesWithMasters.contains(copy.copy().node())
             || copy.isReplicating()) {
           byNode

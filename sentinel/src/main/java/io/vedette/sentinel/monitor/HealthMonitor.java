@@ -18,7 +18,6 @@ import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.monitor.Members.Member;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Monitors the cluster: sends health checks (heartbeats) to every shard copy in the committed
@@ -54,6 +54,7 @@ public final class HealthMonitor {
   private final AdvertisedProxy advertisedProxy;
   private final Set<Endpoint> downedMembers = new HashSet<>();
   private final DesiredState desiredState;
+  private Map<Endpoint, List<CopyFailureDetector>> copiesByEndpoint = Map.of();
 
   public HealthMonitor(
       SentinelConfig config, VoteLedger ledger, LeaseGrants leaseGrants, long nowMs) {
@@ -239,15 +240,7 @@ public final class HealthMonitor {
   }
 
   private List<CopyFailureDetector> at(Endpoint endpoint) {
-    List<CopyFailureDetector> found = new ArrayList<>(1);
-    for (Map<String, CopyFailureDetector> byNode : copies.values()) {
-      for (CopyFailureDetector copy : byNode.values()) {
-        if (copy.copy().endpoint().equals(endpoint)) {
-          found.add(copy);
-        }
-      }
-    }
-    return found;
+    return copiesByEndpoint.getOrDefault(endpoint, List.of());
   }
 
   /** Starts and stops monitoring so that exactly the copies in this topology are monitored. */
@@ -267,6 +260,10 @@ public final class HealthMonitor {
       }
     }
     copies.keySet().retainAll(names);
+    copiesByEndpoint =
+        copies.values().stream()
+            .flatMap(byNode -> byNode.values().stream())
+            .collect(Collectors.groupingBy(copy -> copy.copy().endpoint()));
     checks.follow(topology);
   }
 

@@ -4,7 +4,10 @@ import io.vedette.control.message.DownVote;
 import io.vedette.control.message.DownVotes;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** This sentinel's view of another sentinel. */
 public final class PeerObservation {
@@ -13,6 +16,7 @@ public final class PeerObservation {
 
   private final Endpoint control;
   private Optional<DownVotes> last = Optional.empty();
+  private Map<String, List<DownVote>> votesByShard = Map.of();
   private long lastSeenMs = Long.MIN_VALUE / 2;
   private long lastSeenAwakeMs;
   private boolean areVotesStale;
@@ -36,6 +40,7 @@ public final class PeerObservation {
 
   void onDownVotes(DownVotes downVotes, long awakeMs, long nowMs) {
     last = Optional.of(downVotes);
+    votesByShard = downVotes.down().stream().collect(Collectors.groupingBy(DownVote::shard));
     areVotesStale = false;
     lastSeenMs = nowMs;
     lastSeenAwakeMs = awakeMs;
@@ -58,10 +63,8 @@ public final class PeerObservation {
     if (last.isEmpty() || areVotesStale || !isFresh(nowMs)) {
       return false;
     }
-    for (DownVote opinion : last.get().down()) {
-      if (opinion.shard().equals(shard.name())
-          && opinion.node().equals(shard.master())
-          && opinion.epoch() == shard.epoch()) {
+    for (DownVote vote : votesByShard.getOrDefault(shard.name(), List.of())) {
+      if (vote.node().equals(shard.master()) && vote.epoch() == shard.epoch()) {
         return true;
       }
     }

@@ -53,6 +53,12 @@ public final class TickScheduler {
     dueMs = Math.min(dueMs, nowMs + BUSY_MS);
   }
 
+  /** Makes a tick due now, and has it evaluate failures and look for work. */
+  public void requestReview(long nowMs) {
+    dueMs = Math.min(dueMs, nowMs);
+    reviewDueMs = Math.min(reviewDueMs, nowMs);
+  }
+
   public boolean isIdle(long nowMs) {
     return nowMs >= alertUntilMs;
   }

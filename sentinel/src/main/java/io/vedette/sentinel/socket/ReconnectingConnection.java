@@ -48,6 +48,8 @@ public final class ReconnectingConnection {
   private static final int RETRY_MS = 100;
   private static final int MIN_RETRY_MS = 5;
 
+  private static final int MAX_RETRY_MS = 1_000;
+
   /** An eager retry waits for this fraction of the time since the connection was lost. */
   private static final int EAGER_RETRY_DIVISOR = 16;
 
@@ -62,6 +64,7 @@ public final class ReconnectingConnection {
   private long closedNanos;
   private int openings;
   private boolean isEager;
+  private boolean backsOff;
   private boolean wasBrief;
   private boolean isEnded;
 
@@ -87,6 +90,12 @@ public final class ReconnectingConnection {
   /** Like {@link #open}, but retries faster after a lost connection, to see a restart early. */
   public void openEagerly() {
     isEager = true;
+    open();
+  }
+
+  /** Like {@link #open}, but retries less often the longer a lost connection stays down. */
+  public void openWithBackoff() {
+    backsOff = true;
     open();
   }
 
@@ -197,9 +206,11 @@ public final class ReconnectingConnection {
 
   private void retryLater() {
     long delayMs = RETRY_MS;
+    long lostMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - closedNanos);
     if (isEager && openings > 0) {
-      long lostMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - closedNanos);
       delayMs = Math.clamp(lostMs / EAGER_RETRY_DIVISOR, MIN_RETRY_MS, RETRY_MS);
+    } else if (backsOff && openings > 0) {
+      delayMs = Math.clamp(2 * lostMs, RETRY_MS, MAX_RETRY_MS);
     }
     loop.schedule(this::connect, delayMs, TimeUnit.MILLISECONDS);
   }

@@ -3,6 +3,7 @@ package io.vedette.sentinel.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.CopyLocation;
@@ -64,6 +65,17 @@ class CopyFailureDetectorTest {
     copy.onReport(answer(copy.nextSeq(20), 0), 20, 20);
     copy.onRefused();
     assertThat(copy.isPersistent()).isTrue();
+  }
+
+  @Test
+  void theWeightInALateReportCounts() {
+    long asksForWeight = copy.nextSeq(10);
+    report(20);
+    Optional<CopyWeight> weight = Optional.of(new CopyWeight(7, 0, List.of()));
+    HealthReport late = answer(asksForWeight).with(new HealthReport.More(true, List.of(), weight));
+
+    assertThat(copy.onReport(late, 30, 30)).isFalse();
+    assertThat(copy.weight()).isEqualTo(weight);
   }
 
   private boolean looksDown(long nowMs) {

@@ -1,5 +1,6 @@
 package io.vedette.sentinel.sim;
 
+import io.vedette.control.lease.HeartbeatResponder;
 import io.vedette.control.lease.Lease;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CatchUp;
@@ -7,6 +8,7 @@ import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
@@ -69,6 +71,9 @@ final class LargeCluster {
 
   /** Control messages that were sent, both ways. */
   long messages;
+
+  /** The messages with down votes. Each one lists all copies that are down. */
+  long downVoteMessages;
 
   LargeCluster(long seed, int nodeCount, int shards, int replicas) {
     world = new World(seed);
@@ -210,6 +215,7 @@ final class LargeCluster {
 
     private void send(Endpoint to, ControlMessage message) {
       messages++;
+      downVoteMessages += message instanceof DownVotes ? 1 : 0;
       if (message instanceof ToMember toMember && nodeOn.containsKey(to.host())) {
         world.after(1, () -> nodeOn.get(to.host()).receive(toMember));
       } else if (message instanceof ToSentinel toSentinel) {
@@ -295,7 +301,10 @@ final class LargeCluster {
             copy(check.shard()).ifPresent(copy -> send(check.from(), copy.onCheck(check)));
         case Fence fence ->
             copy(fence.shard()).ifPresent(copy -> send(fence.from(), copy.onFence(fence)));
-        case Heartbeat _ -> throw new AssertionError("these copies report no revision");
+        case Heartbeat heartbeat ->
+            heartbeat
+                .reply(check -> copy(check.shard()).map(copy -> copy.onCheck(check)))
+                .ifPresent(reply -> send(heartbeat.from(), reply));
         case Published _, ClusterStatus _ -> {
           // Nobody listens.
         }
@@ -331,6 +340,7 @@ final class LargeCluster {
   final class Copy {
     private final Node node;
     private final Lease lease = new Lease(SENTINELS);
+    private final HeartbeatResponder responder = new HeartbeatResponder();
     private Shard shard;
     private CopyRole role = CopyRole.NONE;
     private long promised;
@@ -372,6 +382,11 @@ final class LargeCluster {
     }
 
     HealthReport onCheck(HealthCheck check) {
+      HealthReport report = report(check);
+      return report.withRevision(responder.publish(report));
+    }
+
+    private HealthReport report(HealthCheck check) {
       lease.onGrant(
           check.from(), check.epoch(), check.leaseEchoMs(), check.leaseMs(), world.nowMs());
       return new HealthReport(

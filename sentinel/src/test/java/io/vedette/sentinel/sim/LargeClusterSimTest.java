@@ -16,7 +16,7 @@ class LargeClusterSimTest {
   private static final int SHARDS = Integer.getInteger("large.shards", 200);
   private static final int CALM_MS = 2_000;
 
-  private final LargeCluster cluster = new LargeCluster(1, NODES, SHARDS, 1);
+  private LargeCluster cluster;
 
   private static void print(String format, Object... stats) {
     System.out.printf(Locale.ROOT, format + "%n", stats);
@@ -50,8 +50,26 @@ class LargeClusterSimTest {
     assertThat(tookMs).as(after).isNotNegative();
   }
 
+  /** Sentinels that fall behind their messages miss the timeouts of their own elections. */
+  @Test
+  void theCrashOfANodeWithManyCopiesDoesNotFloodTheSentinels() {
+    cluster = new LargeCluster(1, 3, SHARDS, 2);
+    awaitMasters("first start", 10_000);
+    cluster.world.runFor(CALM_MS);
+
+    long downVoteMessages = cluster.downVoteMessages;
+    cluster.nodes.getFirst().end();
+    awaitMasters("a crash", 1_000);
+    assertThat(cluster.downVoteMessages - downVoteMessages).isLessThan(30);
+
+    long messages = cluster.messages;
+    cluster.world.runFor(1_000);
+    assertThat(cluster.messages - messages).isLessThan(50L * SHARDS);
+  }
+
   @Test
   void everyShardHasAMasterAgainWhateverIsLost() {
+    cluster = new LargeCluster(1, NODES, SHARDS, 1);
     print("%d nodes, %d shards with a replica each", NODES, SHARDS);
     awaitMasters("first start", 10_000);
     cluster.world.runFor(CALM_MS);

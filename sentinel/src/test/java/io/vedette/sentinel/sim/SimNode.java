@@ -187,11 +187,13 @@ final class SimNode extends Process {
         checks++;
         responder(check.shard())
             .onCheck(check, leaseMs())
-            .ifPresent(report -> toSentinel(check.from(), report));
-        whenFree(
-            () ->
-                Optional.ofNullable(copies.get(check.shard()))
-                    .ifPresent(copy -> copy.onCheck(check)));
+            .ifPresentOrElse(
+                report -> toSentinel(check.from(), report),
+                () ->
+                    whenFree(
+                        () ->
+                            Optional.ofNullable(copies.get(check.shard()))
+                                .ifPresent(copy -> copy.onCheck(check))));
       }
       case CatchUp asked ->
           whenFree(

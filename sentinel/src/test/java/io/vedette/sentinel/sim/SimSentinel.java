@@ -62,9 +62,7 @@ final class SimSentinel extends Process {
           livenessConnections.stream()
               .filter(endpoint -> !isReachable(endpoint))
               .forEach(deaf::add);
-          if (clockMs() >= core.tickDueMs()) {
-            perform(core.tick(clockMs()));
-          }
+          tickIfDue();
         });
     core.onSettings(cluster.settings);
     perform(core.tick(clockMs()));
@@ -122,6 +120,15 @@ final class SimSentinel extends Process {
 
   void perform(List<Effect> effects) {
     effects.forEach(this::perform);
+    if (clockMs() >= core.tickDueMs()) {
+      later(0, this::tickIfDue);
+    }
+  }
+
+  private void tickIfDue() {
+    if (clockMs() >= core.tickDueMs()) {
+      perform(core.tick(clockMs()));
+    }
   }
 
   private void perform(Effect effect) {

@@ -15,8 +15,9 @@ import io.vedette.transport.tls.Tls;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 
 /** The RESP port of one shard copy: accepts clients on the shard's own event loop. */
@@ -95,7 +96,12 @@ public final class ShardPort {
    *     message is for the operator, and nothing has changed
    */
   public void listen(List<BindAddress> addresses, int number) throws IOException {
-    onLoop(
+    await(startListening(addresses, number));
+  }
+
+  /** Like {@link #listen(List, int)}, but returns at once. Pass the result to {@link #await}. */
+  public Future<Void> startListening(List<BindAddress> addresses, int number) {
+    return onLoop(
         () -> {
           sockets.listen(addresses, number);
           commons.muxPorts().close(muxPort);
@@ -111,7 +117,7 @@ public final class ShardPort {
 
   /** The same for {@code tls-port}, beside the other. */
   public void listenForTls(List<BindAddress> addresses, int number) throws IOException {
-    onLoop(() -> tlsSockets.listen(addresses, number));
+    await(onLoop(() -> tlsSockets.listen(addresses, number)));
   }
 
   /**
@@ -120,34 +126,42 @@ public final class ShardPort {
    * @throws IOException if it cannot be made; the message is for the operator
    */
   public void listen(UnixSocket socket) throws IOException {
-    onLoop(
-        () -> {
-          socket.prepare();
-          unixSocket =
-              ListeningSockets.bind(
-                  accepting(transport.unixListener(loop), connection -> {}),
-                  transport.unixAddress(socket.path()),
-                  socket.path());
-          socket.protect();
-        });
+    await(
+        onLoop(
+            () -> {
+              socket.prepare();
+              unixSocket =
+                  ListeningSockets.bind(
+                      accepting(transport.unixListener(loop), connection -> {}),
+                      transport.unixAddress(socket.path()),
+                      socket.path());
+              socket.protect();
+            }));
   }
 
   private interface Task {
     void run() throws IOException;
   }
 
-  private void onLoop(Task task) throws IOException {
+  private Future<Void> onLoop(Task task) {
+    FutureTask<Void> result =
+        new FutureTask<>(
+            () -> {
+              task.run();
+              return null;
+            });
     if (loop.inEventLoop()) {
-      task.run();
-      return;
+      result.run();
+    } else {
+      loop.execute(result);
     }
-    Callable<Void> call =
-        () -> {
-          task.run();
-          return null;
-        };
+    return result;
+  }
+
+  /** Waits until the event loop has bound a port, and throws its error if it could not. */
+  public static void await(Future<Void> binding) throws IOException {
     try {
-      loop.submit(call).get();
+      binding.get();
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
     } catch (InterruptedException e) {

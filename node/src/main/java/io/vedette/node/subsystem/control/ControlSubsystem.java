@@ -40,7 +40,8 @@ import java.util.function.Supplier;
  * deferred until it can.
  */
 public final class ControlSubsystem implements Subsystem {
-  private static final int NEWS_MS = 1_000;
+  /** How long after a new epoch reports include the weight. Covers one single check at least. */
+  private static final int NEWS_MS = 2_000;
 
   private final ShardCopyContext copy;
   private final ReplicationSubsystem replicationSubsystem;

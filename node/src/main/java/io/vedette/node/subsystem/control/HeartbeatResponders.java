@@ -2,10 +2,12 @@ package io.vedette.node.subsystem.control;
 
 import io.vedette.control.lease.HeartbeatResponder;
 import io.vedette.control.message.HealthCheck;
+import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -36,8 +38,13 @@ public final class HeartbeatResponders implements ControlOutbox {
         .ifPresent(reply -> send(heartbeat.from(), reply));
   }
 
-  /** Answers if the copy is busy. The caller must still forward the check to the copy. */
-  public void onCheck(HealthCheck check, long nowMs) {
-    of(check.shard()).onCheck(check, nowMs).ifPresent(report -> send(check.from(), report));
+  /**
+   * Answers if the copy is busy, so that checks do not pile up on an overloaded event loop. Returns
+   * false if the caller must forward the check, because only the copy can answer it completely.
+   */
+  public boolean tryAnswer(HealthCheck check, long nowMs) {
+    Optional<HealthReport> answer = of(check.shard()).onCheck(check, nowMs);
+    answer.ifPresent(report -> send(check.from(), report));
+    return answer.isPresent() && !HealthCheck.asksForWeight(check.seq());
   }
 }

@@ -137,7 +137,8 @@ final class HiddenKeys {
       mayHaveStaleKeys = false;
     }
     // A migration needs the key space's only counter.
-    mayHaveMisplacedKeys &= moving.topology().moves().isEmpty() && !otherSlots().isEmpty();
+    mayHaveMisplacedKeys =
+        mayHaveMisplacedKeys && moving.topology().moves().isEmpty() && !otherSlots().isEmpty();
     hasLoggedStaleKeys &= mayHaveStaleKeys;
   }
 

@@ -5,7 +5,6 @@ import io.vedette.control.message.SlotBands;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.subsystem.diagnostics.CommandRecorder;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
-import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.SlotMemoryEstimator;
 
@@ -50,10 +49,7 @@ final class SlotWeightSampler {
    */
   CopyWeight weight(SlotSet slots) {
     // There may be keys of other slots, too, which arrive or have left.
-    double seen = 0;
-    for (int slot = 0; slot < SlotRange.SLOTS; slot++) {
-      seen += bytes.of(slot);
-    }
+    double seen = bytes.total();
     double each = seen == 0 ? 0 : copy.keyspace().memoryBytes() / seen;
     return new CopyWeight(
         memory.usedBytes(),

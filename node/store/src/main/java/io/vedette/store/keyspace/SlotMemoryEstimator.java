@@ -15,6 +15,7 @@ public final class SlotMemoryEstimator {
 
   private final Keyspace keyspace;
   private final long[] seen = new long[SlotRange.SLOTS];
+  private long total;
   private int database;
   private long prefix;
 
@@ -31,8 +32,10 @@ public final class SlotMemoryEstimator {
   public boolean run(LongSupplier nanoTime, long budgetNs) {
     long deadline = nanoTime.getAsLong() + budgetNs;
     if (database == 0 && prefix == 0) {
+      total = 0;
       for (int slot = 0; slot < seen.length; slot++) {
         seen[slot] >>= FADES_BITS;
+        total += seen[slot];
       }
     }
     do {
@@ -57,7 +60,9 @@ public final class SlotMemoryEstimator {
       if (entry != null) {
         int slot =
             Slots.slotOf(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
-        seen[slot] += EntryTable.accountedBytes(entry) + Segment.BYTES / Segment.SLOTS;
+        long bytes = EntryTable.accountedBytes(entry) + Segment.BYTES / Segment.SLOTS;
+        seen[slot] += bytes;
+        total += bytes;
       }
     }
   }
@@ -65,5 +70,10 @@ public final class SlotMemoryEstimator {
   /** How much was seen of a slot: it counts in proportion to that of others. */
   public long of(int slot) {
     return seen[slot];
+  }
+
+  /** Returns the sum of {@link #of} over all slots. */
+  public long total() {
+    return total;
   }
 }

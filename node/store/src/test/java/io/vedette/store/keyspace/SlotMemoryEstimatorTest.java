@@ -41,6 +41,7 @@ class SlotMemoryEstimatorTest {
     walk();
     walk();
     assertThat(bytes.of(Slots.slotOf(Keys.bytes("heavy")))).as("fades").isLessThan(300_000);
+    assertThat(bytes.total()).isEqualTo(sum());
   }
 
   @Test

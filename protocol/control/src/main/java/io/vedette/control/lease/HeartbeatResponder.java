@@ -66,7 +66,7 @@ public final class HeartbeatResponder {
         : Optional.of(published.at(check.seq(), nowMs));
   }
 
-  /** Handles a check that the copy also receives. Returns an answer only if the copy is busy. */
+  /** Handles a single check. Returns an answer only if the copy is too busy to give its own. */
   public synchronized Optional<HealthReport> onCheck(HealthCheck check, long nowMs) {
     Optional<HealthReport> answer = onHeartbeat(check, nowMs);
     return nowMs - publishedMs >= BUSY_MS ? answer : Optional.empty();

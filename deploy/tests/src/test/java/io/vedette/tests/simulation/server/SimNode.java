@@ -138,8 +138,9 @@ public final class SimNode extends SimProcess {
     switch (message) {
       case Heartbeat heartbeat -> outbox.onHeartbeat(heartbeat, monotonicMs());
       case HealthCheck check -> {
-        outbox.onCheck(check, monotonicMs());
-        forward(check.shard(), check);
+        if (!outbox.tryAnswer(check, monotonicMs())) {
+          forward(check.shard(), check);
+        }
       }
       case Fence fence -> forward(fence.shard(), fence);
       case CatchUp catchUp -> forward(catchUp.shard(), catchUp);
