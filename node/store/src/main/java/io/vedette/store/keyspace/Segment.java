@@ -5,8 +5,11 @@ package io.vedette.store.keyspace;
  * whose hashes share a prefix.
  *
  * <p>The low bits of an entry's hash select its home slot. Each slot has a tag that holds the home
- * slot and some more hash bits. Probing therefore reads an entry only when it is very likely the
+ * slot and six more hash bits. Probing therefore reads an entry only when it is very likely the
  * right one, and removal (by backward shifting) and scans read no entries at all.
+ *
+ * <p>The six bits include those that select the half in the next splits. Most splits therefore need
+ * not read and hash the keys, which would cost a cache miss for each entry.
  */
 final class Segment {
   static final int SLOTS = 512;
@@ -19,6 +22,12 @@ final class Segment {
   static final long BYTES = 64 + (12 + 2L * SLOTS + 4) + (16 + 8L * SLOTS);
 
   private static final int USED = 0x8000;
+  private static final int HOME_BITS = Integer.numberOfTrailingZeros(SLOTS);
+  private static final int PREFIX_BITS = 6;
+  private static final int PREFIX_MASK = (1 << PREFIX_BITS) - 1;
+
+  /** Each split uses up one of a tag's prefix bits, so they are renewed after this many. */
+  private static final int SPLITS_PER_REHASH = 4;
 
   final char[] tags = new char[SLOTS];
   final Object[] slots = new Object[SLOTS];
@@ -28,6 +37,9 @@ final class Segment {
 
   /** Those bits, left aligned. */
   final long prefix;
+
+  /** The position in a hash of the lowest prefix bit that the tags hold. */
+  private final int tagShift;
 
   int count;
 
@@ -58,11 +70,17 @@ final class Segment {
   Segment(int depth, long prefix, long snapshotSeen) {
     this.depth = depth;
     this.prefix = prefix;
+    this.tagShift = Long.SIZE - PREFIX_BITS - (depth - depth % SPLITS_PER_REHASH);
     this.snapshotSeen = snapshotSeen;
   }
 
-  private static char tag(long hash) {
-    return (char) (hash & 0x7fff | USED);
+  private char tag(long hash) {
+    return (char) (USED | (hash >>> tagShift & PREFIX_MASK) << HOME_BITS | hash & MASK);
+  }
+
+  /** Returns a hash with the bits that a tag holds, and zeros elsewhere. */
+  private long knownHashBits(char tag) {
+    return (long) (tag >>> HOME_BITS & PREFIX_MASK) << tagShift | home(tag);
   }
 
   static int home(char tag) {
@@ -156,13 +174,22 @@ final class Segment {
 
   /** Adds an entry whose key is not here; there must be room. Returns its slot. */
   int add(long hash, Object entry) {
-    int slot = (int) hash & MASK;
+    countExpiry(entry);
+    return insert(tag(hash), entry);
+  }
+
+  private int insert(char tag, Object entry) {
+    int slot = home(tag);
     while (tags[slot] != 0) {
       slot = slot + 1 & MASK;
     }
-    tags[slot] = tag(hash);
+    tags[slot] = tag;
     slots[slot] = entry;
     count++;
+    return slot;
+  }
+
+  private void countExpiry(Object entry) {
     long expiresAtMs = Entry.expiresAtMs(entry);
     if (expiresAtMs >= 0) {
       expiryAdded(expiresAtMs);
@@ -172,7 +199,6 @@ final class Segment {
       partlyExpiring++;
       noteExpiry(value.earliestExpiryMs());
     }
-    return slot;
   }
 
   /** Something expires here at this time. */
@@ -218,17 +244,22 @@ final class Segment {
     long next = Long.MIN_VALUE >>> depth;
     Segment low = new Segment(depth + 1, prefix, snapshotSeen);
     Segment high = new Segment(depth + 1, prefix | next, snapshotSeen);
-    // All hashes first: entries lie all over the heap, and so the waits for them overlap.
+    // A loop of its own lets the cache misses for the entries overlap.
     long[] hashes = new long[SLOTS];
+    boolean rehashes = low.tagShift != tagShift;
     for (int i = 0; i < SLOTS; i++) {
-      if (slots[i] != null) {
-        hashes[i] = Entry.hash(seed, slots[i]);
+      if (tags[i] != 0) {
+        hashes[i] = rehashes ? Entry.hash(seed, slots[i]) : knownHashBits(tags[i]);
       }
     }
+    boolean hasExpiries = expiring > 0 || partlyExpiring > 0;
     for (int i = 0; i < SLOTS; i++) {
-      if (slots[i] != null) {
+      if (tags[i] != 0) {
         Segment half = (hashes[i] & next) == 0 ? low : high;
-        int slot = half.add(hashes[i], slots[i]);
+        int slot = half.insert(half.tag(hashes[i]), slots[i]);
+        if (hasExpiries) {
+          half.countExpiry(slots[i]);
+        }
         if (isTaken(i, snapshot)) {
           half.taken(slot, snapshot);
         }
