@@ -6,7 +6,7 @@ import io.vedette.bench.result.ResultTable.Bound;
 import io.vedette.bench.result.ResultTable.Row;
 import io.vedette.bench.result.Round;
 import io.vedette.bench.server.BenchDirectory;
-import io.vedette.bench.server.BenchServer;
+import io.vedette.bench.server.BenchTarget;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Compares a single Vedette server with given Redis or Valkey programs. The servers take short
+ * Compares Vedette with given Redis or Valkey programs, as a server or a cluster. They take short
  * turns, so that drift in machine speed affects all of them equally. Blocking; stops the processes
  * that it starts.
  */
@@ -66,6 +66,16 @@ public final class PeerBench {
   private static final Load DURABLE =
       new Load("durable SET", 50, 1, 20_000, KEYS, "-d 32 -t set", Bound.ratioAtLeast(1.3));
 
+  private static final List<Load> CLUSTER_LOADS =
+      List.of(
+          Load.pipelined("SET", "-d 32 -t set", 0.4),
+          Load.pipelined("GET", "-t get", 0.4),
+          Load.single("SET", "-d 32 -t set"),
+          Load.single("GET", "-t get"));
+
+  /** The JIT compilers of four processes share the cores with the load, so they take longer. */
+  private static final int CLUSTER_WARM_UP_PASSES = 5;
+
   private final List<String> peers;
   private final int divisor;
   private final int rounds;
@@ -89,11 +99,23 @@ public final class PeerBench {
     this.peers.forEach(_ -> rowsByPeer.add(new ArrayList<>()));
   }
 
-  /** Returns one table for each peer, with the peer's program as its title. */
-  public List<ResultTable> run() {
+  /** Compares single servers. Returns one table for each peer, with its program as the title. */
+  public List<ResultTable> compareServers() {
+    return run(
+        scratch -> {
+          compareCpuTime(scratch);
+          compareDurableWrites(scratch);
+        });
+  }
+
+  /** Compares clusters with two replicas. Each peer is behind the given twemproxy program. */
+  public List<ResultTable> compareClusters(String twemproxy) {
+    return run(scratch -> compareClusters(scratch, twemproxy));
+  }
+
+  private List<ResultTable> run(Consumer<BenchDirectory> comparison) {
     try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress)) {
-      compareCpuTime(scratch);
-      compareDurableWrites(scratch);
+      comparison.accept(scratch);
     } catch (IOException e) {
       throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
     }
@@ -103,7 +125,7 @@ public final class PeerBench {
   }
 
   private void compareCpuTime(BenchDirectory scratch) {
-    List<BenchServer> servers = new ArrayList<>();
+    List<BenchTarget> servers = new ArrayList<>();
     try {
       servers.add(scratch.vedette("vedette"));
       peers.forEach(peer -> servers.add(scratch.peer(peer, "peer-" + servers.size())));
@@ -114,37 +136,61 @@ public final class PeerBench {
       warmUp(servers, NEW_KEYS);
       compare(servers, NEW_KEYS, "us/op", Round::cpuMicros);
     } finally {
-      servers.forEach(BenchServer::close);
+      servers.forEach(BenchTarget::close);
     }
   }
 
   private void compareDurableWrites(BenchDirectory scratch) {
     String[] always = {"--appendonly", "yes", "--appendfsync", "always"};
-    List<BenchServer> servers = new ArrayList<>();
+    List<BenchTarget> servers = new ArrayList<>();
     try {
       servers.add(scratch.vedette("durable", "--appendonly", "yes", "--confirm-writes", "disk"));
       peers.forEach(peer -> servers.add(scratch.peer(peer, "durable-" + servers.size(), always)));
       warmUp(servers, DURABLE);
       compare(servers, DURABLE, "requests/s", Round::requestsPerSecond);
     } finally {
-      servers.forEach(BenchServer::close);
+      servers.forEach(BenchTarget::close);
+    }
+  }
+
+  private void compareClusters(BenchDirectory scratch, String twemproxy) {
+    List<BenchTarget> clusters = new ArrayList<>();
+    try {
+      // The peers start first, so that a missing program is reported at once.
+      for (String peer : peers) {
+        clusters.add(scratch.peerCluster(peer, twemproxy, "peer-" + clusters.size()));
+      }
+      clusters.addFirst(scratch.vedetteCluster("vedette"));
+      for (int pass = 1; pass <= CLUSTER_WARM_UP_PASSES; pass++) {
+        progress.accept("warming up, pass " + pass + " of " + CLUSTER_WARM_UP_PASSES);
+        CLUSTER_LOADS.forEach(load -> repeat(clusters.getFirst(), load, WARM_UP_ROUNDS));
+      }
+      for (Load load : CLUSTER_LOADS) {
+        warmUp(clusters, load);
+        compare(clusters, load, "us/op", Round::cpuMicros);
+      }
+    } finally {
+      clusters.forEach(BenchTarget::close);
     }
   }
 
   /** Gives the JIT compiler time to compile the load. New keys go to all servers equally. */
-  private void warmUp(List<BenchServer> servers, Load load) {
+  private void warmUp(List<BenchTarget> servers, Load load) {
     progress.accept(load.name());
     boolean addsKeys = load.keys() > KEYS;
-    for (BenchServer server : servers) {
-      int warmUps = server == servers.getFirst() && !addsKeys ? WARM_UP_ROUNDS : 1;
-      for (int i = 0; i < warmUps; i++) {
-        measure(server, load);
-      }
+    for (BenchTarget server : servers) {
+      repeat(server, load, server == servers.getFirst() && !addsKeys ? WARM_UP_ROUNDS : 1);
+    }
+  }
+
+  private void repeat(BenchTarget server, Load load, int times) {
+    for (int i = 0; i < times; i++) {
+      measure(server, load);
     }
   }
 
   private void compare(
-      List<BenchServer> servers, Load load, String unit, ToDoubleFunction<Round> result) {
+      List<BenchTarget> servers, Load load, String unit, ToDoubleFunction<Round> result) {
     List<List<Double>> results = new ArrayList<>();
     servers.forEach(_ -> results.add(new ArrayList<>()));
     for (int round = 0; round < rounds; round++) {
@@ -161,10 +207,10 @@ public final class PeerBench {
     }
   }
 
-  private Round measure(BenchServer server, Load load) {
+  private Round measure(BenchTarget server, Load load) {
     return RedisBenchmark.run(
         server.at(),
-        server.process(),
+        server.processes(),
         load.clients(),
         load.pipeline(),
         load.requests() / divisor,

@@ -14,8 +14,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "compare",
     description =
-        "Compare a single server with Redis or Valkey servers: common commands, large values, new"
-            + " keys and durable writes.",
+        "Compare Vedette with Redis or Valkey servers: common commands, large values, new keys and"
+            + " durable writes.",
     mixinStandardHelpOptions = true)
 final class CompareBenchCommand implements Callable<Integer> {
   @Option(
@@ -25,6 +25,14 @@ final class CompareBenchCommand implements Callable<Integer> {
       description =
           "A redis-server or valkey-server program; may be repeated (default: redis-server).")
   private List<String> peers;
+
+  @Option(
+      names = "--twemproxy",
+      paramLabel = "PROGRAM",
+      description =
+          "Compare clusters instead: a proxy, a master and two replicas. PROGRAM is twemproxy's"
+              + " nutcracker, which runs in front of each peer.")
+  private String twemproxy;
 
   @Option(names = "--quick", description = "Quick run with a fifth of the commands.")
   private boolean quick;
@@ -37,8 +45,9 @@ final class CompareBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    PeerBench bench = new PeerBench(peers, quick, rounds, line -> System.err.println("  " + line));
     List<ResultTable> tables =
-        new PeerBench(peers, quick, rounds, line -> System.err.println("  " + line)).run();
+        twemproxy == null ? bench.compareServers() : bench.compareClusters(twemproxy);
     if (json) {
       Map<String, Object> byPeer = new LinkedHashMap<>();
       tables.forEach(table -> byPeer.put(table.title(), table.stats()));

@@ -47,10 +47,26 @@ public final class RedisBenchmark {
       int requests,
       int range,
       List<String> command) {
-    long before = server.cpuNanos();
+    return run(at, List.of(server), connections, pipeline, requests, range, command);
+  }
+
+  /** Runs one round of any command, and adds up the CPU time of several processes. */
+  public static Round run(
+      Address at,
+      List<ProcessId> servers,
+      int connections,
+      int pipeline,
+      int requests,
+      int range,
+      List<String> command) {
+    long before = cpuNanos(servers);
     String[] columns = columns(at, connections, pipeline, requests, range, command);
-    double cpuMicros = (server.cpuNanos() - before) / NANOS_PER_MICRO / requests;
+    double cpuMicros = (cpuNanos(servers) - before) / NANOS_PER_MICRO / requests;
     return new Round(cpuMicros, Double.parseDouble(columns[1]));
+  }
+
+  private static long cpuNanos(List<ProcessId> servers) {
+    return servers.stream().mapToLong(ProcessId::cpuNanos).sum();
   }
 
   /** How long one command of such a round waited at most, in milliseconds. */

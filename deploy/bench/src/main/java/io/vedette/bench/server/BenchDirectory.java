@@ -41,6 +41,16 @@ public final class BenchDirectory implements AutoCloseable {
     return BenchServer.redis(program, resolve(name), directives);
   }
 
+  /** Starts a Vedette cluster with one shard. */
+  public BenchTarget vedetteCluster(String name) {
+    return BenchCluster.vedette(launcher, resolve(name), progress);
+  }
+
+  /** Starts twemproxy in front of a master of the given program and its replicas. */
+  public BenchTarget peerCluster(String program, String twemproxy, String name) {
+    return BenchCluster.peer(program, twemproxy, resolve(name));
+  }
+
   @Override
   public void close() {
     try {

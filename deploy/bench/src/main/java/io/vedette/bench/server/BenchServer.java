@@ -16,10 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A server process under test, either Vedette or the installed {@code redis-server}. {@link #close}
- * stops it.
+ * A server process under test, such as Vedette or {@code redis-server}. {@link #close} stops it.
  */
-public final class BenchServer implements AutoCloseable {
+public final class BenchServer implements BenchTarget {
   private static final Duration START = Duration.ofMinutes(3);
   private static final Duration STOP = Duration.ofSeconds(20);
   private static final int TIMEOUT_MS = 120_000;
@@ -44,15 +43,37 @@ public final class BenchServer implements AutoCloseable {
 
   /** Starts a {@code redis-server} or {@code valkey-server} program and waits until it serves. */
   static BenchServer redis(String program, Path dir, String... directives) {
-    return start("redis", program, dir, directives, BenchServer::startRedis);
+    return start("redis", program, dir, directives, BenchServer::startProgram);
+  }
+
+  /** Starts twemproxy in front of one server and waits until it serves. */
+  static BenchServer twemproxy(String program, Path dir, Address server) {
+    int port = FreePorts.search().block(2);
+    Address at = Address.local(port);
+    Path config = dir.resolve("nutcracker.yml");
+    List<String> command =
+        List.of(program, "-c", config.toString(), "-a", at.host(), "-s", Integer.toString(port + 1));
+    return start(
+        program,
+        at,
+        dir,
+        log -> {
+          Files.writeString(
+              config, "bench:\n  listen: " + at + "\n  redis: true\n  servers:\n    - " + server + ":1\n");
+          return startProgram(command, log);
+        });
   }
 
   private interface Starter {
+    ProcessId start(Path log) throws IOException;
+  }
+
+  private interface ServerStarter {
     ProcessId start(List<String> command, Path log) throws IOException;
   }
 
   private static BenchServer start(
-      String name, String program, Path dir, String[] directives, Starter starter) {
+      String name, String program, Path dir, String[] directives, ServerStarter starter) {
     Address at = Address.local(FreePorts.search().block(1));
     List<String> command = new ArrayList<>();
     command.add(program);
@@ -60,11 +81,15 @@ public final class BenchServer implements AutoCloseable {
     command.addAll(List.of("--save", "", "--dir", dir.toString()));
     command.addAll(List.of("--enable-debug-command", "yes"));
     command.addAll(List.of(directives));
+    return start(name, at, dir, log -> starter.start(command, log));
+  }
+
+  private static BenchServer start(String name, Address at, Path dir, Starter starter) {
     Path log = dir.resolveSibling(dir.getFileName() + ".log");
     try {
       Files.createDirectories(dir);
       long before = System.nanoTime();
-      ProcessId process = starter.start(command, log);
+      ProcessId process = starter.start(log);
       boolean serves =
           Await.until(START, () -> Await.answersPing(at) || !process.isAlive())
               && process.isAlive();
@@ -77,14 +102,13 @@ public final class BenchServer implements AutoCloseable {
       throw new ClusterException(
           "cannot start "
               + name
-              + " (redis-server and redis-benchmark are in the packages"
-              + " redis-server and redis-tools): "
+              + " (Debian's packages are redis-server, redis-tools and nutcracker): "
               + e.getMessage(),
           e);
     }
   }
 
-  private static ProcessId startRedis(List<String> command, Path log) throws IOException {
+  private static ProcessId startProgram(List<String> command, Path log) throws IOException {
     return ProcessId.of(
         new ProcessBuilder(command)
             .redirectInput(new File("/dev/null"))
@@ -98,8 +122,14 @@ public final class BenchServer implements AutoCloseable {
     return name;
   }
 
+  @Override
   public Address at() {
     return at;
+  }
+
+  @Override
+  public List<ProcessId> processes() {
+    return List.of(process);
   }
 
   public ProcessId process() {
