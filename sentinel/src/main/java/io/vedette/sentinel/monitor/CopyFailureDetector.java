@@ -22,6 +22,9 @@ public final class CopyFailureDetector {
   /** Silence that a copy may keep before its first report: its process may just be starting. */
   static final int FIRST_REPORT_MS = 5_000;
 
+  /** The time that a node with a cold JVM on a busy machine needs to start one copy. */
+  private static final int COPY_START_MS = 200;
+
   private final String shard;
   private CopyLocation copy;
   private long seq;
@@ -263,8 +266,14 @@ public final class CopyFailureDetector {
         && report.get().incarnation() != appointed.masterIncarnation();
   }
 
-  boolean looksDown(Shard appointed, int downAfterMs, long awakeMs) {
-    int timeoutMs = report.isPresent() ? downAfterMs : Math.max(downAfterMs, FIRST_REPORT_MS);
+  /**
+   * Returns whether the copy has been silent for too long, or its process is dead.
+   *
+   * @param otherCopies how many other copies its node may have to start before this one reports
+   */
+  boolean looksDown(Shard appointed, int downAfterMs, int otherCopies, long awakeMs) {
+    int startMs = FIRST_REPORT_MS + otherCopies * COPY_START_MS;
+    int timeoutMs = report.isPresent() ? downAfterMs : Math.max(downAfterMs, startMs);
     return refused || awakeMs - lastSeenAwakeMs >= timeoutMs || isRestartedMaster(appointed);
   }
 

@@ -55,6 +55,7 @@ public final class HealthMonitor {
   private final Set<Endpoint> downedMembers = new HashSet<>();
   private final DesiredState desiredState;
   private Map<Endpoint, List<CopyFailureDetector>> copiesByEndpoint = Map.of();
+  private Map<String, Integer> copiesByNode = Map.of();
 
   public HealthMonitor(
       SentinelConfig config, VoteLedger ledger, LeaseGrants leaseGrants, long nowMs) {
@@ -264,6 +265,9 @@ public final class HealthMonitor {
         copies.values().stream()
             .flatMap(byNode -> byNode.values().stream())
             .collect(Collectors.groupingBy(copy -> copy.copy().endpoint()));
+    copiesByNode =
+        topology.copies().stream()
+            .collect(Collectors.toMap(CopyLocation::node, _ -> 1, Integer::sum));
     checks.follow(topology);
   }
 
@@ -322,7 +326,7 @@ public final class HealthMonitor {
     if (!tilted) {
       for (Shard shard : ledger.committed().shards()) {
         for (CopyFailureDetector copy : copies.getOrDefault(shard.name(), Map.of()).values()) {
-          if (copy.judge(copy.looksDown(shard, config.downAfterMs(), awake.ms()), nowMs)) {
+          if (copy.judge(looksDown(shard, copy), nowMs)) {
             out.emit(copy.isDown() ? "+sdown" : "-sdown", MemberNames.copy(shard, copy.copy()));
             if (!copy.isDown()) {
               renewLivenessConnection(copy.copy().endpoint(), out);
@@ -337,6 +341,14 @@ public final class HealthMonitor {
       downDeadMembers(out);
     }
     downVoteSender.send(copies.values(), peers.keySet(), nowMs, out);
+  }
+
+  private boolean looksDown(Shard shard, CopyFailureDetector copy) {
+    // A node that has not announced itself is not starting any copies.
+    String node = copy.copy().node();
+    boolean isStarting = copy.report().isEmpty() && members.node(node).isPresent();
+    int otherCopies = isStarting ? copiesByNode.get(node) - 1 : 0;
+    return copy.looksDown(shard, config.downAfterMs(), otherCopies, awake.ms());
   }
 
   /** Reconnects, because a partition can leave a half-open connection that would miss a crash. */

@@ -31,6 +31,14 @@ class CopyFailureDetectorTest {
   }
 
   @Test
+  void aNodeWithManyCopiesHasMoreTimeToStartThem() {
+    assertThat(copy.looksDown(SHARD, DOWN_AFTER_MS, 100, 24_999)).isFalse();
+    assertThat(copy.looksDown(SHARD, DOWN_AFTER_MS, 100, 25_000)).isTrue();
+    report(100);
+    assertThat(copy.looksDown(SHARD, DOWN_AFTER_MS, 100, 100 + DOWN_AFTER_MS)).isTrue();
+  }
+
+  @Test
   void aCopyThatHasReportedIsDownAfterTheConfiguredSilence() {
     report(100);
     assertThat(looksDown(100 + DOWN_AFTER_MS - 1)).isFalse();
@@ -79,7 +87,7 @@ class CopyFailureDetectorTest {
   }
 
   private boolean looksDown(long nowMs) {
-    return copy.looksDown(SHARD, DOWN_AFTER_MS, nowMs);
+    return copy.looksDown(SHARD, DOWN_AFTER_MS, 0, nowMs);
   }
 
   private void report(long nowMs) {
