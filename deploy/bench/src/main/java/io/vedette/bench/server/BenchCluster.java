@@ -1,8 +1,8 @@
 package io.vedette.bench.server;
 
 import io.vedette.client.Address;
-import io.vedette.client.RespClient;
 import io.vedette.client.Await;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterOptions;

@@ -52,14 +52,16 @@ public final class BenchServer implements BenchTarget {
     Address at = Address.local(port);
     Path config = dir.resolve("nutcracker.yml");
     List<String> command =
-        List.of(program, "-c", config.toString(), "-a", at.host(), "-s", Integer.toString(port + 1));
+        List.of(
+            program, "-c", config.toString(), "-a", at.host(), "-s", Integer.toString(port + 1));
     return start(
         program,
         at,
         dir,
         log -> {
           Files.writeString(
-              config, "bench:\n  listen: " + at + "\n  redis: true\n  servers:\n    - " + server + ":1\n");
+              config,
+              "bench:\n  listen: " + at + "\n  redis: true\n  servers:\n    - " + server + ":1\n");
           return startProgram(command, log);
         });
   }
