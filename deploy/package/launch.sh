@@ -127,6 +127,9 @@ use_cache() {
     # Two defaults slow the start: relocating the cache, and recompiling every method that the training run compiled.
     jvm+=("-XX:$use=$cache" -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-AOTReplayTraining
       "-Xlog:aot*=off" "-Xlog:cds*=off" "-Xlog:class+path*=off")
+    # The JVM crashes on a corrupt cache unless it verifies the checksums. It also runs the cache's machine code
+    # (adapters) without checking that this CPU has the instructions of the one that recorded it.
+    jvm+=(-XX:+VerifySharedSpaces -XX:-AOTAdapterCaching)
   fi
 }
 

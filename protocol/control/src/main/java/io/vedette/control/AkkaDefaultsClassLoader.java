@@ -8,11 +8,9 @@ import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
 import java.nio.charset.StandardCharsets;
-import java.security.CodeSource;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
-import java.util.Objects;
 import java.util.jar.JarFile;
 
 /**
@@ -27,20 +25,30 @@ final class AkkaDefaultsClassLoader extends ClassLoader {
   /** Nobody looks for actors by the receptionist, which in a cluster gossips all the time. */
   private static final String NO_RECEPTIONIST = "akka.actor.typed.library-extensions = []";
 
-  private final List<String> places;
+  /** The URL of each library's {@code reference.conf}. */
+  private final List<String> selectedFiles;
 
   /**
    * @param libraries a class of each
    */
   AkkaDefaultsClassLoader(List<Class<?>> libraries) {
     super(AkkaDefaultsClassLoader.class.getClassLoader());
-    this.places =
-        libraries.stream()
-            .map(type -> type.getProtectionDomain().getCodeSource())
-            .filter(Objects::nonNull)
-            .map(CodeSource::getLocation)
-            .map(URL::toString)
-            .toList();
+    this.selectedFiles = libraries.stream().map(type -> classPathRoot(type) + DEFAULTS).toList();
+  }
+
+  /**
+   * Returns the URL prefix of the resources in a class's jar. The class's code source is not
+   * reliable: for a class from a startup cache, it is the jar's path at the time of recording, or
+   * null if that path does not exist.
+   */
+  private static String classPathRoot(Class<?> type) {
+    String name = type.getName().replace('.', '/') + ".class";
+    URL classFile = type.getResource("/" + name);
+    if (classFile == null) {
+      throw new IllegalStateException("cannot find the jar that contains " + type.getName());
+    }
+    String url = classFile.toString();
+    return url.substring(0, url.length() - name.length());
   }
 
   @Override
@@ -55,7 +63,7 @@ final class AkkaDefaultsClassLoader extends ClassLoader {
     }
     StringBuilder text = new StringBuilder();
     for (URL file : Collections.list(all).reversed()) {
-      if (places.stream().anyMatch(file.toString()::contains)) {
+      if (selectedFiles.contains(file.toString())) {
         appendSettings(file, text);
       }
     }
