@@ -1,6 +1,6 @@
 package io.vedette.tests.process;
 
-import static io.vedette.tests.process.Servers.TIMEOUT_MS;
+import static io.vedette.tests.process.Installation.bash;
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -8,108 +8,170 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.vedette.client.Address;
 import io.vedette.client.Await;
 import io.vedette.client.RespClient;
-import io.vedette.cluster.process.FreePorts;
+import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What {@code vedette package} makes, unpacked where another user may only read, without a word of
- * the checkout, the JDK or Maven in the environment.
+ * Builds the packages as for a release, with their startup caches, and runs them from other
+ * directories as an unprivileged user.
  */
 class PackageIT {
+  private static final String CACHE_FILE = "/caches/\\w+\\.(jsa|aot)";
 
-  /** Not below the checkout, whose folders may be closed to others. */
-  private static Path folder;
+  /** The smallest cluster that can fail over. It starts in half the time of the default one. */
+  private static final String SMALL_CLUSTER = "--nodes 2 --replicas 1 --sentinels 1";
 
+  /** Outside the checkout, which other users may not be able to read. */
+  private static Path directory;
+
+  private static Path tarball;
   private static Path installed;
-  private static Path userHome;
+  private static Installation unpacked;
 
   @BeforeAll
-  static void install() throws IOException {
-    folder = Files.createTempDirectory("vedette-package");
-    Path made = folder.resolve("made");
+  static void buildAndUnpack() throws IOException {
+    directory = Files.createTempDirectory("vedette-package");
     bash(
-        "VEDETTE_BUILD=never VEDETTE_AOT=never '%s/deploy/vedette' package '%s'",
-        Launcher.checkout(), made);
+        "env -u VEDETTE_JVM_OPTS -u VEDETTE_AOT VEDETTE_BUILD=never '%s/deploy/vedette' package"
+            + " $(type -P dpkg-deb >/dev/null && echo --deb) '%s/built'",
+        Launcher.checkout(), directory);
+    tarball = Path.of(bash("echo '%s'/built/*.tar.gz", directory));
     bash(
-        "cd '%s' && chmod 755 . && mkdir 'of all' user && tar -xzf made/vedette-*.tar.gz -C 'of"
-            + " all' && chmod -R a-w 'of all' && if [ $(id -u) = 0 ]; then chown nobody user; fi",
-        folder);
-    try (var unpacked = Files.list(folder.resolve("of all"))) {
-      installed = unpacked.findFirst().orElseThrow();
-    }
-    userHome = folder.resolve("user");
+        "cd '%s' && chmod 755 . && mkdir 'read only' && tar -xzf '%s' -C 'read only'"
+            + " && chmod -R a-w 'read only'",
+        directory, tarball);
+    installed = Path.of(bash("echo '%s/read only'/*", directory));
+    unpacked = Installation.of(installed.resolve("bin/vedette"), directory.resolve("tarball"));
   }
 
   @AfterAll
   static void remove() {
-    bash("chmod -R u+w '%s' && rm -r '%s'", folder, folder);
+    bash("chmod -R u+w '%s' && rm -r '%s'", directory, directory);
   }
 
   @Test
-  void aServerStarts() throws Exception {
-    int port = FreePorts.search().block(1);
-    Process server =
-        new ProcessBuilder(asOther("server", "--port", Integer.toString(port)))
-            .directory(userHome.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(userHome.resolve("server.log").toFile())
-            .start();
+  void theTarballRunsAServerAndACluster() throws Exception {
+    assertThat(runServer(unpacked)).containsPattern(CACHE_FILE);
+    runCluster(unpacked, "");
+  }
+
+  @Test
+  void theDebianPackageRunsAServerAndACluster() throws Exception {
+    RealTools.require("dpkg-deb", "dpkg");
+    bash("cd '%s' && mkdir deb && dpkg-deb --extract built/*.deb deb/root", directory);
+    Installation deb =
+        Installation.of(directory.resolve("deb/root/usr/bin/vedette"), directory.resolve("deb"));
+    assertThat(runServer(deb)).containsPattern(CACHE_FILE);
+    runCluster(deb, SMALL_CLUSTER);
+  }
+
+  @Test
+  void theImageRunsAServerAndACluster() throws Exception {
+    Installation image = Installation.ofImage(tarball, directory.resolve("container"));
+    assertThat(runServer(image)).containsPattern(CACHE_FILE);
+    runCluster(image, SMALL_CLUSTER);
+  }
+
+  /** Each command writes the changed file {@code $2} from the original {@code $1}. */
+  @ParameterizedTest
+  @CsvSource({
+    "truncated, caches/*, head -c 5000000 \"$1\" >\"$2\"",
+    "corrupt, caches/*, cp \"$1\" \"$2\"; yes | head -c 8M | dd of=\"$2\" bs=1M seek=4 conv=notrunc",
+    "touched, lib/*.jar, cp \"$1\" \"$2\""
+  })
+  void aCacheThatDoesNotFitIsIgnored(String name, String files, String change) throws Exception {
+    Path copy = directory.resolve(name);
+    bash(
+        "change() { %s; }; cp -al '%s' '%s' && cd '%3$s' && chmod u+w . caches lib"
+            + " && for file in %s; do rm -f $file && change '%2$s'/$file $file || exit; done",
+        change, installed, copy, files);
+    Installation damaged = Installation.of(copy.resolve("bin/vedette"), copy.resolve("run"));
+    assertThat(runServer(damaged)).doesNotContainPattern(CACHE_FILE);
+    assertThat(damaged.run("status").text()).startsWith("vedette: no cluster is running");
+  }
+
+  /** The JVM would run that code even on a CPU that lacks the build machine's instructions. */
+  @Test
+  void machineCodeInACacheIsNotUsed() {
+    Installation logging = unpacked.withJvmOptions("-Xlog:aot+codecache+init");
+    assertThat(logging.run("sentinel", "--version").ofSuccess()).doesNotContain("AOT code entries");
+  }
+
+  /** Starts, uses and stops a server. Returns its memory map, which lists the cache in use. */
+  private static String runServer(Installation installation) throws Exception {
+    Address address = Address.local(Servers.ports(1));
+    String port = Integer.toString(address.port());
+    Path log = directory.resolve("server-" + port + ".log");
+    Process server = installation.start(log, "server", "--port", port, "--bind", address.host());
     try {
-      Address address = Address.local(port);
-      assertThat(Await.until(WAIT_TIMEOUT, () -> Await.answersPing(address) || !server.isAlive()))
-          .isTrue();
-      assertThat(run("ping", Integer.toString(port)).ofSuccess()).isEqualTo("PONG");
-      assertThat(server.isAlive()).as(Files.readString(userHome.resolve("server.log"))).isTrue();
-      try (RespClient client = RespClient.connect(address, TIMEOUT_MS)) {
-        assertThat(client.call("SET", "packed", "yes").is("OK")).isTrue();
+      Await.until(WAIT_TIMEOUT, () -> Await.answersPing(address) || !server.isAlive());
+      assertThat(installation.run("ping", port).text()).as(Launcher.tailOf(log)).isEqualTo("PONG");
+      try (RespClient client = Servers.connect(address)) {
+        client.require("SET", "packed", "yes");
         assertThat(client.call("EVAL", "return redis.call('GET', KEYS[1])", "1", "packed").text())
             .isEqualTo("yes");
         assertThat(client.call("INFO", "server").text())
-            .as("native code is there, and need not be unpacked")
+            .as("the native transport is available")
             .containsPattern("multiplexing_api:(io_uring|epoll)");
+        // The server accepts clients before its actor system has started. A save waits for that.
+        client.require("SAVE");
+      } catch (IOException e) {
+        throw new AssertionError(Launcher.tailOf(log), e);
       }
+      String memoryMap = memoryMap(server.pid());
       server.destroy();
-      assertThat(Await.until(WAIT_TIMEOUT, () -> !server.isAlive()))
-          .as("leaves on SIGTERM")
-          .isTrue();
+      assertThat(Await.until(WAIT_TIMEOUT, () -> !server.isAlive())).as("exits").isTrue();
+      assertThat(server.exitValue()).as(Launcher.tailOf(log)).isZero();
+      return memoryMap;
     } finally {
       server.destroyForcibly();
     }
   }
 
-  @Test
-  void aClusterStartsWithItsFilesInTheUsersFolder() throws IOException {
-    int port = FreePorts.search().block(1);
+  /** Runs the README's first commands. */
+  private static void runCluster(Installation installation, String size) throws IOException {
     try {
-      String up = "up --nodes 1 --shards 1 --replicas 0 --sentinels 1 --port " + port;
-      assertThat(run(up.split(" ")).ofSuccess()).contains("one shard with a master");
-      assertThat(userHome.resolve(".local/state/vedette/default/config")).isDirectory();
-      try (RespClient client = RespClient.connect(Address.local(port), TIMEOUT_MS)) {
-        assertThat(client.call("SET", "packed", "yes").is("OK")).isTrue();
+      String up = "up --port " + Servers.ports(1) + " " + size;
+      assertThat(installation.run(up.split(" ")).ofSuccess()).contains("one shard with a master");
+      ClusterStateFile cluster =
+          ClusterStateFile.load(installation.userHome().resolve(".local/state/vedette/default"))
+              .orElseThrow();
+      for (ClusterStateFile.Running process : cluster.processes()) {
+        assertThat(memoryMap(process.id().pid()))
+            .as(process.member().name())
+            .containsPattern(CACHE_FILE);
       }
-      assertThat(run("status").ofSuccess()).contains("ready");
+      assertThat(Servers.call(cluster.proxy(), "SET", "foo", "bar").is("OK")).isTrue();
+      installation.run("drill", "kill-master", "--seconds", "3").ofSuccess();
+      assertThat(installation.run("status", "--wait", "120").ofSuccess()).contains("ready");
+      assertThat(installation.run("down").ofSuccess())
+          .contains("stopped " + cluster.processes().size());
     } finally {
-      assertThat(run("down").ofSuccess()).contains("stopped 3");
+      installation.run("down", "--force");
     }
+  }
+
+  private static String memoryMap(long pid) throws IOException {
+    return Files.readString(Path.of("/proc", Long.toString(pid), "maps"));
   }
 
   @Test
   void whatNeedsTheSourcesSaysSo() {
     for (String command : List.of("test", "package")) {
-      RealTools.Output refused = run(command);
+      RealTools.Output refused = unpacked.run(command);
       assertThat(refused.status()).isEqualTo(1);
       assertThat(refused.text()).contains("needs a checkout");
     }
-    assertThat(run("record").text()).contains("needs write access");
+    assertThat(unpacked.run("record").text()).contains("needs write access");
   }
 
   /** Its runtime has no more modules than were asked for when it was made. */
@@ -135,7 +197,7 @@ class PackageIT {
             "cp -r '%s/share/systemd' '%s/units' && cd '%s/units' && chmod -R u+w ."
                 + " && sed -i 's#/usr/bin/vedette#\"%s/bin/vedette\"#' *.service"
                 + " && systemd-analyze verify --man=no ./*.service",
-            installed, folder, folder, installed);
+            installed, directory, directory, installed);
     assertThat(verdict).isEmpty();
   }
 
@@ -171,35 +233,12 @@ class PackageIT {
 
   /** The packaged launcher with another program in the place of the Java runtime. */
   private static String launcherWithJava(String name, String program) {
-    Path java = folder.resolve(name);
+    Path java = directory.resolve(name);
     bash(
         "mkdir -p '%s/bin' && cd '%s' && printf '%s' >bin/java && chmod +x bin/java"
             + " && sed -e 's#^java_home=.*#java_home=%s#' -e 's#^home=.*cd.*#home=\"%s\"#'"
             + " '%s/bin/vedette' >vedette",
         java, java, program, java, installed, installed);
     return java.resolve("vedette").toString();
-  }
-
-  private static RealTools.Output run(String... arguments) {
-    return RealTools.run(asOther(arguments));
-  }
-
-  /** The packaged launcher as nobody, where the tests may change users. */
-  private static List<String> asOther(String... arguments) {
-    List<String> command = new ArrayList<>();
-    if (System.getProperty("user.name").equals("root")) {
-      command.addAll(List.of("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups"));
-    }
-    command.addAll(List.of("env", "-i", "PATH=/usr/bin:/bin", "HOME=" + userHome));
-    // As in a container whose root is read-only.
-    command.add("VEDETTE_JVM_OPTS=-Djava.io.tmpdir=/proc");
-    command.add(installed.resolve("bin/vedette").toString());
-    command.addAll(List.of(arguments));
-    return command;
-  }
-
-  private static String bash(String command, Object... values) {
-    String filled = String.format(Locale.ROOT, command, values);
-    return RealTools.run(List.of("bash", "-c", filled)).ofSuccess();
   }
 }
