@@ -4,10 +4,12 @@ import io.vedette.node.machine.HeapSizer;
 import io.vedette.node.process.NodeProcess;
 import io.vedette.node.process.ServerProcess;
 import io.vedette.node.proxy.ProxyGuardian;
+import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.Usage;
 import io.vedette.runtime.process.NegativeDnsCache;
 import io.vedette.runtime.process.ParentProcess;
 import io.vedette.runtime.process.ProcessSignals;
+import io.vedette.runtime.process.StartupFailure;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -42,11 +44,10 @@ public final class NodeMain {
           ProxyGuardian.start(rest);
           HeapSizer.begin();
         }
-        default -> throw new IllegalArgumentException("usage: server|node|proxy ...");
+        default -> throw new ConfigException("usage: server|node|proxy ...");
       }
-    } catch (Exception e) {
-      System.err.println("vedette " + role + ": " + e.getMessage());
-      System.exit(1);
+    } catch (Exception | Error e) {
+      StartupFailure.exit(role, e);
     }
   }
 

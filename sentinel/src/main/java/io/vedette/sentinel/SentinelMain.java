@@ -22,6 +22,7 @@ import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.Usage;
 import io.vedette.runtime.process.NegativeDnsCache;
 import io.vedette.runtime.process.ProcessSignals;
+import io.vedette.runtime.process.StartupFailure;
 import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -71,8 +72,8 @@ public final class SentinelMain {
     ActorSystem<?> system = null;
     try {
       system = start(new ArrayList<>(Arrays.asList(args)));
-    } catch (ConfigException | IOException e) {
-      fail(e.getMessage());
+    } catch (Exception | Error e) {
+      StartupFailure.exit("sentinel", e);
     }
     system.getWhenTerminated().toCompletableFuture().join();
     // Also reached on the way out after SIGTERM, where the status is the signal's.
@@ -98,11 +99,6 @@ public final class SentinelMain {
         .getShutdownReason()
         .filter(reason -> reason == CoordinatedShutdown.jvmExitReason())
         .isPresent();
-  }
-
-  private static void fail(String reason) {
-    System.err.println("vedette sentinel: " + reason);
-    System.exit(1);
   }
 
   private static ActorSystem<?> start(List<String> arguments) throws ConfigException, IOException {
@@ -158,7 +154,7 @@ public final class SentinelMain {
               pid,
               millisSinceStart());
     } catch (CompletionException e) {
-      throw new IOException(reason(e), e);
+      throw ioCauseOf(e).orElseThrow(() -> e);
     }
     List<Executor> threads = List.of(api, system.executionContext(), wire.thread());
     Watchdog.ofProcess().watch(threads, settings.get(Watchdog.EXIT));
@@ -205,22 +201,14 @@ public final class SentinelMain {
     return id;
   }
 
-  /** What a person can act upon: the first failed access to a file or port, else the root. */
-  private static String reason(Throwable failure) {
+  /** Returns the failed access to a file or port that caused a failure, if there is one. */
+  private static Optional<IOException> ioCauseOf(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof IOException) {
-        return cause.getMessage();
+      if (cause instanceof IOException io) {
+        return Optional.of(io);
       }
     }
-    return rootMessage(failure);
-  }
-
-  private static String rootMessage(Throwable failure) {
-    Throwable cause = failure;
-    while (cause.getCause() != null && cause.getCause() != cause) {
-      cause = cause.getCause();
-    }
-    return cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    return Optional.empty();
   }
 
   private static long millisSinceStart() {

@@ -40,6 +40,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.CommandLine;
+import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigFile;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.process.Systemd;
@@ -217,9 +218,9 @@ public final class NodeProcess {
     }
   }
 
-  private static CommandLine commandLine(List<String> arguments) {
+  private static CommandLine commandLine(List<String> arguments) throws ConfigException {
     if (arguments.size() < 2 || !arguments.getFirst().equals("--config")) {
-      throw new IllegalArgumentException(
+      throw new ConfigException(
           "usage: vedette node --config FILE [--DIRECTIVE VALUE]...");
     }
     return CommandLine.parse(arguments.subList(1, arguments.size()));

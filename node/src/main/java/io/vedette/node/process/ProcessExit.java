@@ -39,7 +39,7 @@ final class ProcessExit implements GracefulShutdown.Exit {
   public void fail(Throwable cause) {
     try {
       STANDARD_ERROR.write(LAST_WORDS, 0, LAST_WORDS.length);
-      LOG.error("Exiting after a fatal error in a shard copy", cause);
+      LOG.error("Exiting after a fatal error", cause);
     } finally {
       Runtime.getRuntime().halt(1);
     }

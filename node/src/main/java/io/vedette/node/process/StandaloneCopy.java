@@ -102,8 +102,9 @@ public final class StandaloneCopy {
               ControlPlane.SYSTEM_NAME,
               BootstrapAdapter.setup(config).and(dispatchers)));
     } catch (RuntimeException | Error e) {
+      // Reported first, so that a thread that waits for the actors does not report it too.
+      host.gracefulShutdown().fail(new IllegalStateException("cannot start the actor system", e));
       actors.completeExceptionally(e);
-      host.gracefulShutdown().fail(e);
     }
   }
 

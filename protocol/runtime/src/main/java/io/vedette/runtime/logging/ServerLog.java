@@ -5,8 +5,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
@@ -139,6 +142,21 @@ public final class ServerLog implements SLF4JServiceProvider {
         text);
   }
 
+  /** Formats the frames of a failure and of its causes. Each line starts with a line break. */
+  private static String stackTrace(Throwable failure) {
+    StringBuilder text = new StringBuilder();
+    Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Throwable cause = failure; cause != null && seen.add(cause); cause = cause.getCause()) {
+      if (cause != failure) {
+        text.append("\nCaused by: ").append(cause);
+      }
+      for (StackTraceElement frame : cause.getStackTrace()) {
+        text.append("\n\tat ").append(frame);
+      }
+    }
+    return text.toString();
+  }
+
   /** Libraries are heard when they warn; with {@code loglevel debug} they may chat. */
   private static final class LineLogger extends LegacyAbstractLogger {
     private static final long serialVersionUID = 1L;
@@ -166,7 +184,8 @@ public final class ServerLog implements SLF4JServiceProvider {
       String text = MessageFormatter.basicArrayFormat(pattern, arguments);
       String told = cause == null ? text : text + ": " + cause;
       LocalDateTime now = LocalDateTime.now();
-      System.out.println(line(PID, now, at, told));
+      String trace = cause != null && at == Level.ERROR ? stackTrace(cause) : "";
+      System.out.println(line(PID, now, at, told) + trace);
       SystemLog copy = system;
       if (copy != null) {
         copy.log(now, sign(at), told);
