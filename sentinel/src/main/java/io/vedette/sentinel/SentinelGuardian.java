@@ -30,6 +30,7 @@ import io.vedette.sentinel.metrics.EventCount;
 import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -49,6 +50,7 @@ final class SentinelGuardian {
   private final CompletableFuture<LedgerState> ready;
   private final ControlTransport wire;
   private final WebRoutes routes;
+  private final Optional<DatabaseDefaultUser> defaultUser;
 
   private SentinelGuardian(
       SentinelSettings settings,
@@ -57,7 +59,8 @@ final class SentinelGuardian {
       Transport transport,
       CompletableFuture<LedgerState> ready,
       ControlTransport wire,
-      WebRoutes routes) {
+      WebRoutes routes,
+      Optional<DatabaseDefaultUser> defaultUser) {
     this.settings = settings;
     this.config = config;
     this.loop = loop;
@@ -65,6 +68,7 @@ final class SentinelGuardian {
     this.ready = ready;
     this.wire = wire;
     this.routes = routes;
+    this.defaultUser = defaultUser;
   }
 
   /**
@@ -73,6 +77,7 @@ final class SentinelGuardian {
    * @param ready completed when the process is serving, or with the reason why it cannot start
    * @param wire the transport to the other processes
    * @param routes the routes of the HTTP port
+   * @param defaultUser empty if the sentinel has a password of its own
    */
   static Behavior<Void> create(
       SentinelSettings settings,
@@ -81,9 +86,10 @@ final class SentinelGuardian {
       Transport transport,
       CompletableFuture<LedgerState> ready,
       ControlTransport wire,
-      WebRoutes routes) {
+      WebRoutes routes,
+      Optional<DatabaseDefaultUser> defaultUser) {
     SentinelGuardian guardian =
-        new SentinelGuardian(settings, config, loop, transport, ready, wire, routes);
+        new SentinelGuardian(settings, config, loop, transport, ready, wire, routes, defaultUser);
     return Behaviors.setup(
         context -> {
           ActorSystem<?> system = context.getSystem();
@@ -143,6 +149,7 @@ final class SentinelGuardian {
             SentinelGuardian::monotonicMs,
             System::currentTimeMillis);
     port.replicateUsers(wire.users());
+    defaultUser.ifPresent(user -> user.subscribe(port::setDatabaseDefaultUser));
     port.admitMembers(wire::isMember);
     EventCount events = new EventCount();
     FailoverHistory trail = new FailoverHistory(config.database());

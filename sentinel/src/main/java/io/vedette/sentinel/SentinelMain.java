@@ -121,9 +121,10 @@ public final class SentinelMain {
     Transport transport = Transport.NIO;
     EventLoopGroup loops = transport.newEventLoops(1, "api");
     CompletableFuture<LedgerState> ready = new CompletableFuture<>();
-    ControlTransport wire =
-        ControlTransport.open(
-            config.control(), settings.get(SentinelSettings.BIND), incarnation, peerAuth);
+    ControlTransport wire = ControlTransport.create(config.control(), incarnation, peerAuth);
+    Optional<DatabaseDefaultUser> defaultUser = databaseDefaultUser(settings, directory.path());
+    defaultUser.ifPresent(user -> user.follow(wire, config.peers()));
+    wire.listen(settings.get(SentinelSettings.BIND));
     wire.users().join(config.peers(), LwwStore.in(directory.path().resolve("users")));
     wire.settings().join(config.peers(), LwwStore.in(directory.path().resolve("settings")));
     WebUsers users = WebUsers.withPassword(settings.get(LoginDirectives.REQUIREPASS));
@@ -135,12 +136,16 @@ public final class SentinelMain {
               others.remove(User.DEFAULT);
               users.applyRemoteChanges(others);
             });
+    defaultUser.ifPresent(
+        source ->
+            source.subscribe(user -> users.applyRemoteChanges(Map.of(User.DEFAULT, user.rules()))));
     EventLoop api = loops.next();
     WebRoutes routes =
         new WebRoutes().get(WebHealth.PATH, WebRoutes.Audience.ALL, WebHealth.of(List.of(api)));
     settings.openHttpPort(users, routes);
     ActorSystem<Void> system =
-        createSystem(settings, config, ready, api, transport, directory.path(), wire, routes);
+        createSystem(
+            settings, config, ready, api, transport, directory.path(), wire, routes, defaultUser);
     try {
       LedgerState state = ready.join();
       LoggerFactory.getLogger("Sentinel")
@@ -162,6 +167,16 @@ public final class SentinelMain {
     return system;
   }
 
+  /** Returns empty if the sentinel has a password of its own. */
+  private static Optional<DatabaseDefaultUser> databaseDefaultUser(
+      SentinelSettings settings, Path dir) {
+    if (!settings.get(LoginDirectives.REQUIREPASS).isEmpty()) {
+      return Optional.empty();
+    }
+    LwwStore store = LwwStore.in(dir.resolve("default-user"));
+    return Optional.of(new DatabaseDefaultUser(settings.get(SentinelSettings.AUTH_PASS), store));
+  }
+
   private static ActorSystem<Void> createSystem(
       SentinelSettings settings,
       SentinelConfig config,
@@ -170,10 +185,12 @@ public final class SentinelMain {
       Transport transport,
       Path dir,
       ControlTransport wire,
-      WebRoutes routes) {
+      WebRoutes routes,
+      Optional<DatabaseDefaultUser> defaultUser) {
     LoopDispatchers dispatchers = new LoopDispatchers(List.of(wire.thread()));
     return ActorSystem.create(
-        SentinelGuardian.create(settings, config, loop, transport, ready, wire, routes),
+        SentinelGuardian.create(
+            settings, config, loop, transport, ready, wire, routes, defaultUser),
         ControlPlane.SYSTEM_NAME,
         BootstrapAdapter.setup(
                 ControlPlane.config(

@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.control.BootstrapAdapter;
+import io.vedette.control.ConfiguredDefaultUser;
 import io.vedette.control.ControlPlane;
 import io.vedette.control.DataDirectoryLock;
 import io.vedette.control.LoopDispatchers;
@@ -27,6 +28,7 @@ import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.engine.ShardActor;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.proxy.ProxyActor;
+import io.vedette.node.subsystem.acl.AccessDirectives;
 import io.vedette.node.subsystem.client.ClientDirectives;
 import io.vedette.node.subsystem.control.CopyControlMessage;
 import io.vedette.node.subsystem.control.CopyMembership;
@@ -107,11 +109,10 @@ public final class NodeProcess {
             .sentinels(config, NodeDirectives.SENTINELS);
     Optional<NodeProxy> proxy = NodeProxy.open(config, identity, sentinels, peerAuthentication);
     ControlTransport controlTransport =
-        ControlTransport.open(
-            identity.control(),
-            config.get(NodeDirectives.BIND),
-            identity.incarnation(),
-            peerAuthentication);
+        ControlTransport.create(identity.control(), identity.incarnation(), peerAuthentication);
+    new ConfiguredDefaultUser(false, AccessDirectives.users(config).defaultUser().user().rules())
+        .registerQuery(controlTransport.queries());
+    controlTransport.listen(config.get(NodeDirectives.BIND));
     SharedConfiguration.registerQuery(controlTransport.queries(), identity.host(), line.file());
     controlTransport.users().join(sentinels, LwwStore.in(directory.path().resolve("users")));
     followDatabase(
@@ -220,8 +221,7 @@ public final class NodeProcess {
 
   private static CommandLine commandLine(List<String> arguments) throws ConfigException {
     if (arguments.size() < 2 || !arguments.getFirst().equals("--config")) {
-      throw new ConfigException(
-          "usage: vedette node --config FILE [--DIRECTIVE VALUE]...");
+      throw new ConfigException("usage: vedette node --config FILE [--DIRECTIVE VALUE]...");
     }
     return CommandLine.parse(arguments.subList(1, arguments.size()));
   }

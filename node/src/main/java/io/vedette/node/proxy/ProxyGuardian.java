@@ -7,7 +7,9 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.vedette.auth.acl.Users;
 import io.vedette.control.BootstrapAdapter;
+import io.vedette.control.ConfiguredDefaultUser;
 import io.vedette.control.ControlPlane;
 import io.vedette.control.MembershipAdapter;
 import io.vedette.control.SharedConfiguration;
@@ -172,6 +174,8 @@ public final class ProxyGuardian {
     ControlTransport wire =
         ControlTransport.create(
             config.control(), new SecureRandom().nextLong(), peerAuthentication);
+    String rules = Users.withPassword(config.requirePass()).defaultUser().user().rules();
+    new ConfiguredDefaultUser(true, rules).registerQuery(wire.queries());
     wire.users().join(config.sentinels(), LwwStore.NONE);
     wire.settings().join(config.sentinels(), LwwStore.NONE);
     port.join(wire);

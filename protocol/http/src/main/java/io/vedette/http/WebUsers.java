@@ -1,12 +1,10 @@
 package io.vedette.http;
 
-import io.vedette.auth.acl.AccessRuleException;
 import io.vedette.auth.acl.Account;
 import io.vedette.auth.acl.PasswordHash;
 import io.vedette.auth.acl.User;
 import io.vedette.auth.acl.UserReplication;
 import io.vedette.auth.acl.Users;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,15 +25,7 @@ public final class WebUsers {
    * @param latin1 its password, one byte a char; empty if it needs none
    */
   public static WebUsers withPassword(String latin1) {
-    Users users = new Users();
-    if (!latin1.isEmpty()) {
-      try {
-        users.set(User.DEFAULT, List.of("resetpass", ">" + latin1));
-      } catch (AccessRuleException e) {
-        throw new IllegalStateException(e);
-      }
-    }
-    return new WebUsers(users);
+    return new WebUsers(Users.withPassword(latin1));
   }
 
   /** Takes over what was changed: the rules of users, or word that they are deleted. */

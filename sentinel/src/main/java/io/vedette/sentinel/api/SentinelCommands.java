@@ -131,6 +131,10 @@ final class SentinelCommands {
     if (session.mustLogIn() && !spec.has(CommandFlag.NO_AUTH)) {
       return "NOAUTH Authentication required.";
     }
+    String refusal = context.users().defaultUserGuard().refusal(session, spec, batch);
+    if (refusal != null) {
+      return refusal;
+    }
     AclDenial denial = context.users().access().checkAndLog(session, spec, batch, 0);
     if (denial != null) {
       return denial.toClient(session.account().user().name());

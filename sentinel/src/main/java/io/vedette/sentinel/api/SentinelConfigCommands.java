@@ -95,7 +95,7 @@ final class SentinelConfigCommands {
 
   private void setBackups(SentinelSession session, List<String> pairs, ReplyBuffer out) {
     String answer =
-        session.account().user().isUnlimited()
+        context.users().defaultUserGuard().effectiveUser(session).isUnlimited()
             ? context.control().backupConfig().set(pairs)
             : BackupQueries.NO_PERMISSION;
     if (answer.equals(BackupConfig.OK)) {

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
 import io.vedette.auth.acl.AccessRuleException;
+import io.vedette.auth.acl.User;
 import io.vedette.control.wire.SettingsReplication;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.Transport;
@@ -177,6 +178,14 @@ public final class SentinelPort implements AutoCloseable {
             context.closeForbidden();
           }
         });
+  }
+
+  /**
+   * Applies the password and permissions of the database's user {@code default} to all commands
+   * except discovery. Only for a sentinel without a password of its own.
+   */
+  public void setDatabaseDefaultUser(User user) {
+    loop.execute(() -> context.users().defaultUserGuard().setDatabaseUser(user));
   }
 
   /** Lets other processes of the cluster in, by passwords of their own. */

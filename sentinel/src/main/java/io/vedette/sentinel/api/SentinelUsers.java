@@ -14,7 +14,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The ACL users of the Sentinel API. They are the database's users, except for {@code default},
- * which is local to each sentinel and has the password from its configuration.
+ * which is local to each sentinel and has the password from its configuration. Without such a
+ * password, {@link DefaultUserGuard} restricts it.
  */
 final class SentinelUsers {
   /** Refusals that ACL LOG keeps. */
@@ -25,6 +26,7 @@ final class SentinelUsers {
   private final DenialLog denials = new DenialLog();
   private final UserReplication shared;
   private final AccessGuard access;
+  private final DefaultUserGuard defaultUserGuard;
   private BiConsumer<String, String> outlet = (name, rules) -> {};
 
   /**
@@ -36,6 +38,7 @@ final class SentinelUsers {
   SentinelUsers(String password, LongSupplier clockMs, LongSupplier unixClockMs) {
     denials.maxEntries(MAX_REFUSALS);
     access = new AccessGuard(denials, clockMs, unixClockMs);
+    defaultUserGuard = new DefaultUserGuard(authenticator, access);
     authenticator.password(password);
     // From now on, for the password is nobody else's business.
     shared = new UserReplication(users, (name, rules) -> outlet.accept(name, rules));
@@ -55,6 +58,10 @@ final class SentinelUsers {
 
   AccessGuard access() {
     return access;
+  }
+
+  DefaultUserGuard defaultUserGuard() {
+    return defaultUserGuard;
   }
 
   /** Tells of changes that are made here. */

@@ -173,11 +173,7 @@ class PortAccessIT {
     Map<String, String> found = new TreeMap<>();
     for (String name : names) {
       if (names.stream().noneMatch(other -> other.startsWith(name + "|"))) {
-        // The sentinel has no password: anybody may end it.
-        String unknown =
-            port.equals(cluster.sentinels().getFirst()) ? "NOAUTH" : refusal(port, name, "");
-        String guest = refusal(port, name, "guest");
-        found.put(name, who(unknown, guest));
+        found.put(name, who(refusal(port, name, ""), refusal(port, name, "guest")));
       }
     }
     assertThat(found).hasSizeGreaterThan(30);
@@ -187,6 +183,9 @@ class PortAccessIT {
   private static String who(String unknown, String guest) {
     if (unknown.equals("NOAUTH") && guest.equals("NOPERM")) {
       return "users with permission";
+    }
+    if (guest.equals("NOPERM")) {
+      return "no login needed";
     }
     boolean isAbsent = guest.equals("unknown");
     return isAbsent || guest.equals("DEBUG") ? "nobody" : "anybody";

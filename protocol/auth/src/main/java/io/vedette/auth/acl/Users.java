@@ -15,6 +15,30 @@ public final class Users {
     byName.put(User.DEFAULT, new Account(unlimited()));
   }
 
+  /**
+   * Creates users that consist of {@code default} with all permissions.
+   *
+   * @param latin1 its password, one char per byte; empty if it needs none
+   */
+  public static Users withPassword(String latin1) {
+    Users users = new Users();
+    users.setDefaultPassword(latin1);
+    return users;
+  }
+
+  /**
+   * Sets the password of the user {@code default}, as {@code requirepass} does.
+   *
+   * @param latin1 one char per byte; empty if the user needs no password
+   */
+  public void setDefaultPassword(String latin1) {
+    try {
+      set(User.DEFAULT, latin1.isEmpty() ? List.of("nopass") : List.of("resetpass", ">" + latin1));
+    } catch (AccessRuleException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   private static User unlimited() {
     try {
       return UserRules.apply(

@@ -1,11 +1,9 @@
 package io.vedette.auth.login;
 
-import io.vedette.auth.acl.AccessRuleException;
 import io.vedette.auth.acl.Account;
 import io.vedette.auth.acl.PasswordHash;
 import io.vedette.auth.acl.User;
 import io.vedette.auth.acl.Users;
-import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -17,6 +15,11 @@ public final class Authenticator {
   private final AuthRateLimiter rateLimiter;
   private Predicate<byte[]> members = password -> false;
 
+  /** The user whose passwords replace those of {@code default}, or null. */
+  private User delegate;
+
+  private Account delegateAccount;
+
   /** Knows these users, who may change at any time. */
   public Authenticator(Users users, AuthRateLimiter rateLimiter) {
     this.users = users;
@@ -26,6 +29,17 @@ public final class Authenticator {
   /** Lets other processes of the cluster in, whatever the users are, by passwords of their own. */
   public void admitMembers(Predicate<byte[]> passwords) {
     members = passwords;
+  }
+
+  /**
+   * Checks logins as {@code default} against another user's passwords, unless that user needs none.
+   * This does not force clients to log in.
+   *
+   * @param account the account that a client gets for a correct password
+   */
+  public void delegateDefaultPassword(User user, Account account) {
+    delegate = user.needsNoPassword() ? null : user;
+    delegateAccount = account;
   }
 
   /** Whom it knows. */
@@ -40,12 +54,7 @@ public final class Authenticator {
    * @param latin1 the password's bytes, one a char
    */
   public void password(String latin1) {
-    try {
-      users.set(
-          User.DEFAULT, latin1.isEmpty() ? List.of("nopass") : List.of("resetpass", ">" + latin1));
-    } catch (AccessRuleException e) {
-      throw new IllegalStateException(e);
-    }
+    users.setDefaultPassword(latin1);
   }
 
   /** Whether new clients must log in before they may do anything. */
@@ -56,7 +65,7 @@ public final class Authenticator {
 
   /** Whether the user {@code default} has a password, so that AUTH makes sense without a name. */
   boolean hasPassword() {
-    return !users.defaultUser().user().needsNoPassword();
+    return delegate != null || !users.defaultUser().user().needsNoPassword();
   }
 
   /**
@@ -79,6 +88,9 @@ public final class Authenticator {
     PasswordHash password = PasswordHash.of(given, 0, given.length);
     if (name.equals(User.DEFAULT) && members.test(given)) {
       return Users.member();
+    }
+    if (name.equals(User.DEFAULT) && delegate != null) {
+      return delegate.accepts(password) ? delegateAccount : null;
     }
     return account != null && account.user().accepts(password) ? account : null;
   }

@@ -56,6 +56,7 @@ public final class ControlTransport implements AutoCloseable {
   private long lastTickMs;
   private boolean isSettled;
   private volatile Optional<ReachabilityPoller> reachability = Optional.empty();
+  private volatile Consumer<Endpoint> connectionListener = _ -> {};
 
   private ControlTransport(ProcessIdentity self, PeerAuthentication peerAuth) {
     this.self = self;
@@ -304,6 +305,11 @@ public final class ControlTransport implements AutoCloseable {
     return peers.silent();
   }
 
+  /** Calls the listener on the transport's thread whenever a connection to a peer has opened. */
+  public void setConnectionListener(Consumer<Endpoint> listener) {
+    connectionListener = listener;
+  }
+
   /** Returns the peers to which a connection was open at the last tick. */
   public Set<Endpoint> openPeers() {
     return peers.open();
@@ -328,7 +334,10 @@ public final class ControlTransport implements AutoCloseable {
         peerAuth,
         loop,
         transport,
-        () -> onConnectionOpen(to),
+        () -> {
+          onConnectionOpen(to);
+          connectionListener.accept(to);
+        },
         // Frames from this address come from a predecessor, not from a peer to connect to.
         () -> to.equals(self.control()) ? PeerState.NEVER : port.lastReceivedMs(to));
   }

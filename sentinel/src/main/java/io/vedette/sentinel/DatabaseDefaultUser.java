@@ -1,0 +1,159 @@
+package io.vedette.sentinel;
+
+import io.vedette.auth.acl.User;
+import io.vedette.auth.acl.Users;
+import io.vedette.control.ConfiguredDefaultUser;
+import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.LwwStore;
+import io.vedette.protocol.topology.Endpoint;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/**
+ * Determines the database's user {@code default}, whose password and permissions protect a sentinel
+ * that has no password of its own. Thread-safe.
+ *
+ * <p>The first of these sources applies:
+ *
+ * <ol>
+ *   <li>a change at run time, which overrides the configuration in every process;
+ *   <li>a proxy, or else a node, whose configuration restricts the user;
+ *   <li>the sentinel's {@code auth-pass}, because earlier releases do not report the user.
+ * </ol>
+ *
+ * <p>Otherwise the database is open. A new sentinel cannot know that until it has reached a node or
+ * proxy, so it treats the user as disabled until then.
+ */
+final class DatabaseDefaultUser {
+  private static final User UNKNOWN = parse("off nopass");
+
+  private final User ofAuthPass;
+  private final LwwStore store;
+
+  /** The reports by control address, oldest first. */
+  private final SequencedMap<String, ConfiguredDefaultUser> reports = new LinkedHashMap<>();
+
+  private final List<Consumer<User>> listeners = new ArrayList<>();
+  private Optional<User> changed = Optional.empty();
+  private boolean hasPeerWithoutReport;
+
+  /**
+   * @param authPass one char per byte; empty if it is not set
+   * @param store keeps the reports, so that they apply after a restart while their senders are down
+   */
+  DatabaseDefaultUser(String authPass, LwwStore store) {
+    this.ofAuthPass = Users.withPassword(authPass).defaultUser().user();
+    this.store = store;
+    for (String line : store.load()) {
+      String[] fields = line.split(" ", 2);
+      if (fields.length == 2) {
+        reports.put(fields[0], ConfiguredDefaultUser.parse(fields[1]));
+      }
+    }
+  }
+
+  /**
+   * Follows changes of the user, and asks every node and proxy that connects. Call this before the
+   * control port opens.
+   */
+  void follow(ControlTransport control, List<Endpoint> otherSentinels) {
+    control.users().subscribe(this::onUsersChanged);
+    control.setConnectionListener(
+        peer -> {
+          if (!otherSentinels.contains(peer) && !peer.equals(control.control())) {
+            ask(control, peer, false);
+          }
+        });
+  }
+
+  private void ask(ControlTransport control, Endpoint peer, boolean isRetry) {
+    control
+        .queries()
+        .ask(peer, ConfiguredDefaultUser.SUBJECT, "")
+        .whenComplete(
+            (reply, failure) -> {
+              if (failure == null) {
+                onReport(peer, ConfiguredDefaultUser.parse(reply), control.openPeers());
+              } else if (!(failure instanceof TimeoutException)) {
+                onPeerWithoutReport();
+              } else if (control.openPeers().contains(peer)) {
+                // The first reply is lost if the peer has not connected to this process yet.
+                // Further timeouts suggest an early release, which ignores queries.
+                if (isRetry) {
+                  onPeerWithoutReport();
+                }
+                ask(control, peer, true);
+              }
+            });
+  }
+
+  /** Calls the listener with the user now and after each update. The listener must not block. */
+  synchronized void subscribe(Consumer<User> listener) {
+    listeners.add(listener);
+    listener.accept(current());
+  }
+
+  synchronized void onUsersChanged(Map<String, String> rules) {
+    changed = Optional.ofNullable(rules.get(User.DEFAULT)).map(DatabaseDefaultUser::parse);
+    notifyListeners();
+  }
+
+  /**
+   * Records a report. It replaces those of disconnected processes of the same role, so that a
+   * removed host does not keep an old password valid.
+   */
+  synchronized void onReport(Endpoint peer, ConfiguredDefaultUser report, Set<Endpoint> connected) {
+    List<String> addresses = connected.stream().map(Endpoint::toString).toList();
+    reports
+        .entrySet()
+        .removeIf(
+            old ->
+                old.getValue().isProxy() == report.isProxy() && !addresses.contains(old.getKey()));
+    reports.putLast(peer.toString(), report);
+    store.save(
+        reports.entrySet().stream()
+            .map(one -> one.getKey() + " " + one.getValue().encode())
+            .toList());
+    notifyListeners();
+  }
+
+  /** Records that a node or proxy runs a release that does not report the user. */
+  synchronized void onPeerWithoutReport() {
+    hasPeerWithoutReport = true;
+    notifyListeners();
+  }
+
+  private void notifyListeners() {
+    User user = current();
+    listeners.forEach(listener -> listener.accept(user));
+  }
+
+  private User current() {
+    boolean isKnown = !reports.isEmpty() || hasPeerWithoutReport || isRestricted(ofAuthPass);
+    return changed.or(this::newestRestrictedReport).orElse(isKnown ? ofAuthPass : UNKNOWN);
+  }
+
+  private Optional<User> newestRestrictedReport() {
+    return reports.sequencedValues().reversed().stream()
+        .sorted(Comparator.comparing(report -> !report.isProxy()))
+        .map(report -> parse(report.rules()))
+        .filter(DatabaseDefaultUser::isRestricted)
+        .findFirst();
+  }
+
+  private static boolean isRestricted(User user) {
+    return !user.enabled() || !user.needsNoPassword() || !user.isUnlimited();
+  }
+
+  private static User parse(String rules) {
+    return Users.with(User.DEFAULT, rules).user();
+  }
+}

@@ -1,0 +1,110 @@
+package io.vedette.sentinel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.auth.acl.User;
+import io.vedette.auth.acl.Users;
+import io.vedette.control.ConfiguredDefaultUser;
+import io.vedette.control.wire.LwwStore;
+import io.vedette.protocol.topology.Endpoint;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class DatabaseDefaultUserTest {
+  private static final Endpoint A = new Endpoint("a", 1);
+  private static final Endpoint B = new Endpoint("b", 1);
+  private static final Set<Endpoint> BOTH = Set.of(A, B);
+
+  private final LwwStore store =
+      new LwwStore() {
+        private List<String> saved = List.of();
+
+        @Override
+        public List<String> load() {
+          return saved;
+        }
+
+        @Override
+        public void save(List<String> lines) {
+          saved = lines;
+        }
+      };
+
+  private User current;
+
+  @Test
+  void theUserIsDisabledUntilAProcessHasReplied() {
+    DatabaseDefaultUser user = start("");
+    assertThat(current.enabled()).isFalse();
+    user.onPeerWithoutReport();
+    assertPassword("");
+  }
+
+  @Test
+  void authPassAppliesUnlessAProcessReportsAPassword() {
+    DatabaseDefaultUser user = start("old");
+    assertPassword("old");
+    user.onReport(A, node(""), BOTH);
+    assertPassword("old");
+    user.onReport(B, node("new"), BOTH);
+    assertPassword("new");
+  }
+
+  @Test
+  void oneProcessWithAPasswordIsEnoughAndSurvivesARestart() {
+    DatabaseDefaultUser user = start("");
+    user.onReport(A, proxy("secret"), BOTH);
+    user.onReport(B, proxy(""), BOTH);
+    assertPassword("secret");
+    start("").onReport(B, node(""), Set.of(B));
+    assertPassword("secret");
+  }
+
+  @Test
+  void aProxyTakesPrecedenceOverANode() {
+    DatabaseDefaultUser user = start("");
+    user.onReport(A, proxy("clients"), BOTH);
+    user.onReport(B, node("internal"), BOTH);
+    assertPassword("clients");
+  }
+
+  @Test
+  void thePasswordOfARemovedProcessIsForgotten() {
+    DatabaseDefaultUser user = start("");
+    user.onReport(A, node("old"), BOTH);
+    user.onReport(B, node(""), Set.of(B));
+    assertPassword("");
+  }
+
+  @Test
+  void aChangeAtRunTimeOverridesEveryConfiguration() {
+    DatabaseDefaultUser user = start("old");
+    user.onUsersChanged(Map.of(User.DEFAULT, rules("new")));
+    user.onReport(A, proxy("old"), BOTH);
+    assertPassword("new");
+  }
+
+  private DatabaseDefaultUser start(String authPass) {
+    DatabaseDefaultUser user = new DatabaseDefaultUser(authPass, store);
+    user.subscribe(now -> current = now);
+    return user;
+  }
+
+  private void assertPassword(String password) {
+    assertThat(current.rules()).isEqualTo(rules(password));
+  }
+
+  private static ConfiguredDefaultUser node(String password) {
+    return new ConfiguredDefaultUser(false, rules(password));
+  }
+
+  private static ConfiguredDefaultUser proxy(String password) {
+    return new ConfiguredDefaultUser(true, rules(password));
+  }
+
+  private static String rules(String password) {
+    return Users.withPassword(password).defaultUser().user().rules();
+  }
+}
