@@ -146,8 +146,8 @@ build_deb() {
   sed -e "s/@VERSION@/$version/" -e "s/@ARCHITECTURE@/$arch/" -e "s/@GLIBC@/${glibc#GLIBC_}/" \
     -e "s/@INSTALLED_KILOBYTES@/$(du -sk "$root/usr" | cut -f1)/" "$home/deploy/package/debian/control" >"$root/DEBIAN/control"
   set_times "$root"
-  # Most of it is as small as it gets within seconds; the strongest compression would take minutes.
-  dpkg-deb --root-owner-group -Zgzip --build "$root" "$file" >/dev/null || die "dpkg-deb failed"
+  # Level 9 takes six times as long on the startup caches, and saves only 4%.
+  dpkg-deb --root-owner-group -Zgzip -z6 --build "$root" "$file" >/dev/null || die "dpkg-deb failed"
   made "$file"
 }
 

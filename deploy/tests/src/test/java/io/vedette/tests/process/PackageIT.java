@@ -151,7 +151,7 @@ class PackageIT {
             .containsPattern(CACHE_FILE);
       }
       assertThat(Servers.call(cluster.proxy(), "SET", "foo", "bar").is("OK")).isTrue();
-      installation.run("drill", "kill-master", "--seconds", "3").ofSuccess();
+      installation.run("drill", "kill-master", "--seconds", "6").ofSuccess();
       assertThat(installation.run("status", "--wait", "120").ofSuccess()).contains("ready");
       assertThat(installation.run("down").ofSuccess())
           .contains("stopped " + cluster.processes().size());
