@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,6 +42,12 @@ class StartupFailureIT {
   @ValueSource(strings = {"server", "node", "proxy", "sentinel"})
   void anInvalidDirectiveIsReportedWithoutAStackTrace(String role) throws IOException {
     assertIsShort(role, start(role, Servers.ports(3), "", "--maxclients", "many"), "maxclients");
+  }
+
+  @Test
+  void aMissingFileIsReportedWithTheReason() throws IOException {
+    RealTools.Output output = start("server", Servers.ports(3), "", "--aclfile", "missing.acl");
+    assertIsShort("server", output, "missing.acl: no such file");
   }
 
   private static void assertIsShort(String role, RealTools.Output output, String reason) {

@@ -3,6 +3,8 @@ package io.vedette.runtime.process;
 import io.vedette.runtime.config.ConfigException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import org.slf4j.LoggerFactory;
 
 /** Reports why a process cannot start, and exits with status 1. */
@@ -20,7 +22,7 @@ public final class StartupFailure {
     if (failure instanceof ConfigException
         || failure instanceof IOException
         || failure instanceof UncheckedIOException) {
-      System.err.println(prefix + failure.getMessage());
+      System.err.println(prefix + describe(failure));
       System.exit(1);
     }
     try {
@@ -32,5 +34,14 @@ public final class StartupFailure {
       // A shutdown hook could wait for parts that have not started, or exit with status 0.
       Runtime.getRuntime().halt(1);
     }
+  }
+
+  /** Adds the reason to exceptions whose message is only a path. */
+  private static String describe(Throwable failure) {
+    return switch (failure) {
+      case NoSuchFileException e -> e.getMessage() + ": no such file or directory";
+      case AccessDeniedException e -> e.getMessage() + ": permission denied";
+      default -> failure.getMessage();
+    };
   }
 }
