@@ -6,13 +6,16 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.AccessMode;
 import java.nio.file.CopyOption;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
@@ -33,8 +36,9 @@ import java.util.random.RandomGenerator;
 public final class SimDisk extends FileSystemProvider {
   private final SimFileSystem fileSystem = new SimFileSystem(this);
   private final Map<Path, SimFile> files = new TreeMap<>();
+  private boolean isFull;
 
-  /** Returns a top-level directory, which is created if necessary. */
+  /** Returns a directory below the root, which is created if necessary. */
   public Path directory(String name) {
     Path path = fileSystem.getPath("/" + name);
     createDirectory(path);
@@ -43,6 +47,41 @@ public final class SimDisk extends FileSystemProvider {
 
   public void losePower(RandomGenerator random) {
     files.values().forEach(file -> file.losePower(random));
+  }
+
+  public boolean isFull() {
+    return isFull;
+  }
+
+  /** While the disk is full, a write that would extend a file fails. */
+  public void setFull(boolean isFull) {
+    this.isFull = isFull;
+  }
+
+  /** Returns an independent disk with the current files, like a snapshot of a virtual machine. */
+  public SimDisk copy() {
+    SimDisk copy = new SimDisk();
+    copy.restore(this);
+    return copy;
+  }
+
+  /** Replaces all files with those of another disk. */
+  public void restore(SimDisk backup) {
+    files.clear();
+    backup.files.forEach(
+        (path, file) -> files.put(fileSystem.getPath(path.toString()), file.copy()));
+  }
+
+  private void requireParent(Path path) throws NoSuchFileException {
+    if (path.getParent() != null) {
+      find(path.getParent());
+    }
+  }
+
+  private void requireNoEntries(Path path) throws DirectoryNotEmptyException {
+    if (files.keySet().stream().anyMatch(entry -> path.equals(entry.getParent()))) {
+      throw new DirectoryNotEmptyException(path.toString());
+    }
   }
 
   private SimFile find(Path path) throws NoSuchFileException {
@@ -58,13 +97,14 @@ public final class SimDisk extends FileSystemProvider {
       Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
       throws IOException {
     if (options.contains(StandardOpenOption.CREATE)) {
+      requireParent(path);
       files.putIfAbsent(path, new SimFile(false));
     }
     SimFile file = find(path);
     if (options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
       file.truncate(0);
     }
-    return new SimFileChannel(file);
+    return new SimFileChannel(this, file);
   }
 
   @Override
@@ -97,19 +137,34 @@ public final class SimDisk extends FileSystemProvider {
     };
   }
 
+  /**
+   * Also creates the parents, because {@link SimPath} lacks the methods that Files needs for it.
+   */
   @Override
   public void createDirectory(Path path, FileAttribute<?>... attributes) {
+    if (path.getParent() != null) {
+      createDirectory(path.getParent());
+    }
     files.putIfAbsent(path, new SimFile(true));
   }
 
   @Override
   public void delete(Path path) throws IOException {
     find(path);
+    requireNoEntries(path);
     files.remove(path);
   }
 
   @Override
   public void move(Path source, Path target, CopyOption... options) throws IOException {
+    requireNoEntries(source);
+    requireParent(target);
+    List<CopyOption> given = List.of(options);
+    if (files.containsKey(target)
+        && !given.contains(StandardCopyOption.REPLACE_EXISTING)
+        && !given.contains(StandardCopyOption.ATOMIC_MOVE)) {
+      throw new FileAlreadyExistsException(target.toString());
+    }
     files.put(target, find(source));
     files.remove(source);
   }

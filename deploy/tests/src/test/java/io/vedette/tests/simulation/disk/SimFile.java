@@ -17,6 +17,14 @@ final class SimFile implements BasicFileAttributes {
     this.isDirectory = isDirectory;
   }
 
+  SimFile copy() {
+    SimFile copy = new SimFile(isDirectory);
+    copy.bytes = Arrays.copyOf(bytes, size);
+    copy.size = size;
+    copy.syncedSize = syncedSize;
+    return copy;
+  }
+
   int read(ByteBuffer target, long position) {
     if (position >= size) {
       return -1;

@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation.disk;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
@@ -9,10 +10,12 @@ import java.nio.channels.WritableByteChannel;
 
 /** An open {@link SimFile}. Supports the operations that persistence and recovery use. */
 final class SimFileChannel extends FileChannel {
+  private final SimDisk disk;
   private final SimFile file;
   private long position;
 
-  SimFileChannel(SimFile file) {
+  SimFileChannel(SimDisk disk, SimFile file) {
+    this.disk = disk;
     this.file = file;
   }
 
@@ -29,14 +32,17 @@ final class SimFileChannel extends FileChannel {
   }
 
   @Override
-  public int write(ByteBuffer source) {
-    int length = file.write(source, position);
+  public int write(ByteBuffer source) throws IOException {
+    int length = write(source, position);
     position += length;
     return length;
   }
 
   @Override
-  public int write(ByteBuffer source, long at) {
+  public int write(ByteBuffer source, long at) throws IOException {
+    if (disk.isFull() && at + source.remaining() > file.size()) {
+      throw new IOException("No space left on device");
+    }
     return file.write(source, at);
   }
 

@@ -25,12 +25,18 @@ final class SimAofDisk implements AofDisk {
     long syncUs = isSynced ? copy.node().fsyncUs() : 0;
     long nowUs = copy.node().scheduler().nowUs();
     busyUntilUs = Math.max(busyUntilUs, nowUs) + WRITE_US + syncUs;
-    copy.after(busyUntilUs - nowUs, () -> complete(files.run(chain, task), syncUs));
+    long dueUs = busyUntilUs;
+    copy.afterDiskAccess(
+        dueUs - nowUs,
+        () -> {
+          long stalledUs = isSynced ? copy.node().scheduler().nowUs() - dueUs : 0;
+          complete(files.run(chain, task), syncUs + stalledUs);
+        });
   }
 
   /** Reports the result with the virtual duration of the fsync in place of the measured one. */
   private void complete(AofTaskResult done, long syncUs) {
-    if (done.failure() != null) {
+    if (done.failure() != null && !copy.node().disk().isFull()) {
       copy.fail("AOF task failed on a healthy disk: " + done.failure());
     }
     copy.parts()
@@ -39,8 +45,8 @@ final class SimAofDisk implements AofDisk {
             new AofTaskResult(
                 done.chain(),
                 done.task(),
-                null,
-                false,
+                done.failure(),
+                done.syncFailed(),
                 syncUs * 1000,
                 done.fileBytes(),
                 done.inForce()));

@@ -4,30 +4,37 @@ import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** All processes of one simulated database. */
 public final class SimCluster {
   private final SimNetwork network;
+  private final SimClusterLayout layout;
+  private final Map<String, SimNode> nodesByName = new HashMap<>();
   private final List<SimSentinel> sentinels = new ArrayList<>();
   private final List<SimNode> nodes = new ArrayList<>();
   private final List<SimProxy> proxies = new ArrayList<>();
 
   public SimCluster(SimNetwork network, SimClusterLayout layout) {
     this.network = network;
+    this.layout = layout;
     for (int i = 0; i < layout.sentinels().size(); i++) {
       sentinels.add(new SimSentinel(network, i, layout));
     }
     for (int i = 1; i <= layout.nodes(); i++) {
-      nodes.add(new SimNode(network, "node-" + i, layout));
+      addNode();
     }
     for (int i = 1; i <= SimClusterLayout.PROXIES; i++) {
       proxies.add(new SimProxy(network, "proxy-" + i, layout));
@@ -51,8 +58,33 @@ public final class SimCluster {
     return Stream.of(sentinels, nodes, proxies).<SimProcess>flatMap(List::stream).toList();
   }
 
+  /** Finds a node, even one that has been removed. */
   public SimNode node(String name) {
-    return nodes.stream().filter(node -> node.host().equals(name)).findFirst().orElseThrow();
+    return nodesByName.get(name);
+  }
+
+  /** Adds a node with an empty directory. The caller starts it. */
+  public SimNode addNode() {
+    SimNode node = new SimNode(network, "node-" + (nodesByName.size() + 1), layout);
+    nodesByName.put(node.host(), node);
+    nodes.add(node);
+    network.add(node);
+    return node;
+  }
+
+  /** Powers a node off for good. The topology may still list its copies. */
+  public void removeNode(SimNode node) {
+    node.powerOff();
+    nodes.remove(node);
+  }
+
+  /** Does what {@code SENTINEL LEAVE} does. Returns whether the sentinel accepted the request. */
+  public boolean requestLeave(SimSentinel sentinel, SimNode node) {
+    Optional<LeavingNodes> leaving = sentinel.planRemoval(node.host());
+    leaving
+        .map(all -> Map.of(LeavingNodes.SETTING, all.toString()))
+        .ifPresent(settings -> sentinels.forEach(each -> each.setSettings(settings)));
+    return leaving.isPresent();
   }
 
   /** Starts every process that is not running. */
@@ -62,10 +94,20 @@ public final class SimCluster {
 
   /** The newest committed topology. */
   public Topology topology() {
+    return newest(SimSentinel::topology);
+  }
+
+  /** The newest topology that was ever committed, even if all sentinels have lost it since. */
+  public Topology newestTopologyEver() {
+    return newest(SimSentinel::newestTopologyEver);
+  }
+
+  private Topology newest(Function<SimSentinel, Topology> topologyOf) {
     Topology newest = Topology.none();
     for (SimSentinel sentinel : sentinels) {
-      if (sentinel.topology().version().isNewerThan(newest.version())) {
-        newest = sentinel.topology();
+      Topology topology = topologyOf.apply(sentinel);
+      if (topology.version().isNewerThan(newest.version())) {
+        newest = topology;
       }
     }
     return newest;

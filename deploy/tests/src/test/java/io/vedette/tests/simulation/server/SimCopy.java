@@ -34,6 +34,8 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -57,14 +59,17 @@ final class SimCopy implements ShardClock, CopyHost {
   private record Step(Runnable action) implements SubsystemMessage {}
 
   private final SimNode node;
+  private final String shard;
   private final Endpoint port;
   private final Keyspace keyspace;
   private final CopyAssembly parts;
   private final ShardMessageHandler duties;
+  private final Deque<Runnable> diskTasks = new ArrayDeque<>();
   private boolean isPortOpen;
 
   SimCopy(SimNode node, Endpoint port, Path directory, CopyMembership membership) {
     this.node = node;
+    this.shard = membership.shard();
     this.port = port;
     this.keyspace = node.newKeyspace();
     Users users = new Users();
@@ -162,8 +167,16 @@ final class SimCopy implements ShardClock, CopyHost {
     return node;
   }
 
+  String shard() {
+    return shard;
+  }
+
   /** Reads a list from memory, ignoring locks and the copy's role. */
   List<String> list(String key) {
+    return list(keyspace, key);
+  }
+
+  static List<String> list(Keyspace keyspace, String key) {
     byte[] name = key.getBytes(StandardCharsets.US_ASCII);
     Object entry = keyspace.database(0).peek(name, 0, name.length);
     if (entry == null) {
@@ -196,6 +209,22 @@ final class SimCopy implements ShardClock, CopyHost {
 
   void after(long delayUs, Runnable task) {
     node.schedule(Math.max(MIN_TIMER_US, delayUs), () -> execute(task));
+  }
+
+  /** Like {@link #after}, but the task also waits while the disk hangs. Tasks keep their order. */
+  void afterDiskAccess(long delayUs, Runnable task) {
+    after(
+        delayUs,
+        () -> {
+          diskTasks.add(task);
+          runDiskTasks();
+        });
+  }
+
+  void runDiskTasks() {
+    while (!node.isDiskHung() && !diskTasks.isEmpty()) {
+      diskTasks.remove().run();
+    }
   }
 
   void onControlMessage(ToMember message) {

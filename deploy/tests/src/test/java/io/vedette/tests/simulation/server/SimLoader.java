@@ -21,13 +21,18 @@ final class SimLoader implements LoadingState.Port, LoadObserver {
     LoadRequest seeded =
         new LoadRequest(
             request.files(), node::newKeyspace, request.executors(), node::wallMs, () -> 0);
-    copy.after(
-        node.scheduler().random().nextInt(1_000, 100_000),
+    copy.afterDiskAccess(
+        node.loadUs(),
         () -> {
           try {
             report(new LoadEvent.Done(new DataLoader(seeded, this).load()));
           } catch (LoadException e) {
-            report(new LoadEvent.Failed(e.getMessage()));
+            if (node.disk().isFull()) {
+              // Repairing a torn AOF needs space. A real node exits, and is started again.
+              load(request);
+            } else {
+              report(new LoadEvent.Failed(e.getMessage()));
+            }
           }
         });
   }

@@ -24,6 +24,11 @@ import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.node.subsystem.keyspace.ValueDirectives;
 import io.vedette.node.subsystem.memory.MemoryShare;
 import io.vedette.node.subsystem.memory.MemoryShareAccess;
+import io.vedette.node.subsystem.recovery.CopyRecovery;
+import io.vedette.node.subsystem.recovery.DataLoader;
+import io.vedette.node.subsystem.recovery.LoadException;
+import io.vedette.node.subsystem.recovery.LoadObserver;
+import io.vedette.node.subsystem.recovery.LoadRequest;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -35,7 +40,7 @@ import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.tests.simulation.disk.SimDisk;
 import io.vedette.tests.simulation.world.SimNetwork;
-import io.vedette.tests.simulation.world.SimProcess;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,12 +48,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** A node process. Like {@code NodeActor}, it hosts the copies that the topology assigns to it. */
-public final class SimNode extends SimProcess {
+public final class SimNode extends SimStatefulProcess {
   private static final Directives DIRECTIVES = CopyDirectives.with(NodeDirectives.all());
   private static final int PORT_BASE = 7000;
   private static final int ANNOUNCE_MS = 200;
+  private static final String DIRECTORY = "node";
 
   /** A health report of a copy, and the virtual time at which it was sent. */
   record Report(HealthReport health, long atMs) {}
@@ -62,6 +69,9 @@ public final class SimNode extends SimProcess {
   private MemoryShare memory;
   private HeartbeatResponders outbox;
   private Topology topology;
+  private boolean isDiskHung;
+  private long loadDelayMs;
+  private Consumer<String> snapshotListener = _ -> {};
 
   SimNode(SimNetwork network, String name, SimClusterLayout layout) {
     super(network, name);
@@ -97,6 +107,78 @@ public final class SimNode extends SimProcess {
       keys.forEach(key -> lists.put(key, copies.get(shard).list(key)));
     }
     return lists;
+  }
+
+  /** Whether the node's copy of a shard has reported, after the given time, that it has a lease. */
+  public boolean holdsLease(String shard, long sinceMs) {
+    return report(shard).filter(it -> it.atMs() > sinceMs && it.health().leaseHeld()).isPresent();
+  }
+
+  /**
+   * Reads lists from data files with the real loader; none if the files cannot be loaded.
+   *
+   * @param directory relative to the node's directory, such as the name of a shard
+   */
+  public Map<String, List<String>> storedLists(String directory, List<String> keys) {
+    // The loader truncates a torn AOF, so it must not run on the node's own disk.
+    Path path = disk.copy().directory(DIRECTORY).resolve(directory);
+    Optional<LoadRequest> request = CopyRecovery.files(path, config, true);
+    Map<String, List<String>> lists = new HashMap<>();
+    try {
+      if (request.isPresent()) {
+        Keyspace stored = new DataLoader(request.get(), LoadObserver.NOBODY).load().keyspace();
+        keys.forEach(key -> lists.put(key, SimCopy.list(stored, key)));
+      }
+    } catch (LoadException e) {
+      scheduler.trace(() -> host() + " has files that cannot be loaded: " + e.getMessage());
+    }
+    return lists;
+  }
+
+  public SimDisk disk() {
+    return disk;
+  }
+
+  @Override
+  public void wipeDirectory() {
+    disk.restore(new SimDisk());
+  }
+
+  @Override
+  public Runnable backUpDirectory() {
+    SimDisk backup = disk.copy();
+    return () -> disk.restore(backup);
+  }
+
+  boolean isDiskHung() {
+    return isDiskHung;
+  }
+
+  /** While the disk hangs, no AOF task, snapshot or load completes. A restart does not end it. */
+  public void setDiskHung(boolean isHung) {
+    isDiskHung = isHung;
+    if (!isHung && isAlive()) {
+      copies.values().forEach(copy -> copy.execute(copy::runDiskTasks));
+    }
+  }
+
+  /** Adds a delay to every load that starts from now on. */
+  public void setLoadDelayMs(long delayMs) {
+    loadDelayMs = delayMs;
+  }
+
+  /** Sets the listener that gets the name of the shard whenever a copy has saved a snapshot. */
+  public void setSnapshotListener(Consumer<String> listener) {
+    snapshotListener = listener;
+  }
+
+  void onSnapshotSaved(String shard) {
+    snapshotListener.accept(shard);
+  }
+
+  /** Draws the duration of one load. */
+  long loadUs() {
+    return loadDelayMs * 1000 + scheduler.random().nextInt(1_000, 100_000);
   }
 
   /** Draws the duration of one fsync. */
@@ -197,7 +279,7 @@ public final class SimNode extends SimProcess {
             openAdmission(),
             new EndpointDirectory(host(), config));
     Endpoint port = shard.copy(host()).orElseThrow().endpoint();
-    return new SimCopy(this, port, disk.directory(shard.name()), membership);
+    return new SimCopy(this, port, disk.directory(DIRECTORY + "/" + shard.name()), membership);
   }
 
   private static PeerAuthentication openAdmission() {

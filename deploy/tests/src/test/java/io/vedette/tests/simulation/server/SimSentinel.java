@@ -3,6 +3,7 @@ package io.vedette.tests.simulation.server;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.SentinelCore;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -10,7 +11,6 @@ import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.tests.simulation.world.SimNetwork;
-import io.vedette.tests.simulation.world.SimProcess;
 import io.vedette.tests.simulation.world.SimSocket;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A sentinel process: the real {@link SentinelCore} with a ledger that survives restarts. */
-public final class SimSentinel extends SimProcess {
+public final class SimSentinel extends SimStatefulProcess {
   private static final int DOWN_AFTER_MS = 500;
   private static final int FAILOVER_TIMEOUT_MS = 2_000;
   private static final long FSYNC_US = 1_000;
@@ -28,22 +28,29 @@ public final class SimSentinel extends SimProcess {
   /** A refusal that took longer than this does not prove that the process is dead now. */
   private static final long MAX_REFUSAL_MS = 200;
 
-  private final int index;
   private final SimClusterLayout layout;
   private final Map<Endpoint, LivenessConnection> connections = new HashMap<>();
+  private String id;
   private LedgerState ledger = LedgerState.EMPTY;
+  private Map<String, String> settings = Map.of();
+  private Topology newestEver = Topology.none();
   private SentinelCore core;
   private long tickAtMs;
 
   SimSentinel(SimNetwork network, int index, SimClusterLayout layout) {
     super(network, layout.sentinels().get(index).host());
-    this.index = index;
+    this.id = formatId(index + 1);
     this.layout = layout;
   }
 
   /** The newest topology that this sentinel has stored as committed. */
   Topology topology() {
     return ledger.committed();
+  }
+
+  /** Like {@link #topology}, but a wipe or a rollback does not reset it. */
+  Topology newestTopologyEver() {
+    return newestEver;
   }
 
   /** Does what {@code SENTINEL FAILOVER} does. */
@@ -59,13 +66,54 @@ public final class SimSentinel extends SimProcess {
     return isAccepted;
   }
 
+  /** Does what {@code SENTINEL SPREAD} does. */
+  public void requestSpread() {
+    core.spreadCopies(monotonicMs());
+    tick();
+  }
+
+  /** Returns the leaving nodes with this one added; empty if the sentinel rejects the request. */
+  Optional<LeavingNodes> planRemoval(String node) {
+    try {
+      return Optional.of(core.views(monotonicMs()).leavingWith(node));
+    } catch (IllegalArgumentException e) {
+      scheduler.trace(() -> host() + " " + e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** Sets the database's settings. They survive a wipe, because every process has a replica. */
+  void setSettings(Map<String, String> newSettings) {
+    settings = newSettings;
+    if (isAlive()) {
+      execute(() -> core.onSettings(settings));
+    }
+  }
+
+  @Override
+  public void wipeDirectory() {
+    ledger = LedgerState.EMPTY;
+    // The ID is stored in the directory too.
+    id = formatId(scheduler.random().nextLong(Long.MAX_VALUE));
+  }
+
+  @Override
+  public Runnable backUpDirectory() {
+    LedgerState backup = ledger;
+    String formerId = id;
+    return () -> {
+      ledger = backup;
+      id = formerId;
+    };
+  }
+
   @Override
   protected void onStart() {
     SentinelConfig config =
         new SentinelConfig(
             host(),
             SimClusterLayout.DATABASE,
-            String.format(Locale.ROOT, "%040d", index + 1),
+            id,
             incarnation(),
             1,
             controlAddress(),
@@ -84,13 +132,17 @@ public final class SimSentinel extends SimProcess {
     connections.clear();
     tickAtMs = Long.MAX_VALUE;
     core = new SentinelCore(config, scheduler.random().split(), ledger, monotonicMs());
-    core.onSettings(Map.of());
+    core.onSettings(settings);
     tick();
   }
 
   @Override
   protected void onControlMessage(ControlMessage message) {
     perform(core.onMessage((ToSentinel) message, monotonicMs()));
+  }
+
+  private static String formatId(long number) {
+    return String.format(Locale.ROOT, "%040d", number);
   }
 
   private void tick() {
@@ -134,6 +186,9 @@ public final class SimSentinel extends SimProcess {
   private void store(List<LedgerEvent> events) {
     for (LedgerEvent event : events) {
       ledger = ledger.apply(event);
+    }
+    if (topology().version().isNewerThan(newestEver.version())) {
+      newestEver = topology();
     }
     perform(core.onPersisted(monotonicMs()));
   }

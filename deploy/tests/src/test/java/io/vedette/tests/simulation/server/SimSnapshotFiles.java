@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Writes the snapshots of a copy, such as the base of its append-only file, to the disk. */
@@ -29,7 +30,7 @@ final class SimSnapshotFiles implements SnapshotPorts {
 
   @Override
   public SnapshotFile open(SnapshotTarget target, long number, SnapshotSettings settings) {
-    return new Writer(target.path(), number, settings);
+    return new Writer(target, number, settings);
   }
 
   @Override
@@ -38,14 +39,14 @@ final class SimSnapshotFiles implements SnapshotPorts {
   }
 
   private final class Writer implements SnapshotFile {
-    private final Path path;
+    private final SnapshotTarget target;
     private final long number;
     private final ByteArrayOutputStream content = new ByteArrayOutputStream();
     private final RdbFinisher finisher;
     private boolean isAborted;
 
-    Writer(Path path, long number, SnapshotSettings settings) {
-      this.path = path;
+    Writer(SnapshotTarget target, long number, SnapshotSettings settings) {
+      this.target = target;
       this.number = number;
       this.finisher = new RdbFinisher(content::write, settings.checksum());
     }
@@ -61,7 +62,7 @@ final class SimSnapshotFiles implements SnapshotPorts {
 
     @Override
     public void end() {
-      copy.after(2 * copy.node().fsyncUs(), this::install);
+      copy.afterDiskAccess(2 * copy.node().fsyncUs(), this::install);
     }
 
     @Override
@@ -74,13 +75,29 @@ final class SimSnapshotFiles implements SnapshotPorts {
         return;
       }
       finisher.finish();
+      Path temporary = target.path().resolveSibling("temp.rdb");
       try {
-        DurableFile.replace(
-            path, path.resolveSibling("temp.rdb"), ByteBuffer.wrap(content.toByteArray()));
+        DurableFile.replace(target.path(), temporary, ByteBuffer.wrap(content.toByteArray()));
+      } catch (IOException e) {
+        fail(temporary, e);
+        return;
+      }
+      if (!target.aofBase()) {
+        copy.node().onSnapshotSaved(copy.shard());
+      }
+      snapshots().onEvent(new SnapshotFileEvent.Completed(number, content.size()));
+    }
+
+    private void fail(Path temporary, IOException cause) {
+      if (!copy.node().disk().isFull()) {
+        copy.fail(cause);
+      }
+      try {
+        Files.deleteIfExists(temporary);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-      snapshots().onEvent(new SnapshotFileEvent.Completed(number, content.size()));
+      snapshots().onEvent(new SnapshotFileEvent.Failed(number, cause.getMessage()));
     }
   }
 }

@@ -6,6 +6,8 @@ public record SimViolation(Kind kind, String detail) {
   public enum Kind {
     TORN_TRANSACTION,
     LOST_WRITE,
+    LOST_SAVED_WRITE,
+    DESTROYED_SNAPSHOT,
     REJECTED_WRITE_APPLIED,
     DUPLICATED_WRITE,
     LOST_JOB,

@@ -4,6 +4,7 @@ import io.vedette.control.message.ControlMessage;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * A single-threaded process on a machine of its own. It can be killed, frozen as by SIGSTOP, and
@@ -32,6 +33,10 @@ public class SimProcess {
     this.scheduler = network.scheduler();
     this.network = network;
     this.host = host;
+  }
+
+  public static List<String> hosts(List<? extends SimProcess> processes) {
+    return processes.stream().map(SimProcess::host).toList();
   }
 
   /** Called at every start. */
@@ -70,6 +75,10 @@ public class SimProcess {
 
   public final boolean isAlive() {
     return state == State.RUNNING || state == State.FROZEN;
+  }
+
+  public final boolean isFrozen() {
+    return state == State.FROZEN;
   }
 
   final boolean hasPower() {
