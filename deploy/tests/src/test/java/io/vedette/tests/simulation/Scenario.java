@@ -24,18 +24,22 @@ record Scenario(
     List<SimFault> faults) {
   private static final int FAULTS_PER_RUN = 4;
   private static final String OFF = "off";
+  private static final List<SimFault> DISK_FAULTS =
+      List.of(SimFault.POWER_LOSS, SimFault.HUNG_DISK);
 
   /** Draws a scenario. The properties {@code sim.faults} and {@code sim.policies} restrict it. */
   static Scenario draw(Scheduler scheduler) {
     List<SimFault> mix =
         new ArrayList<>(
-            choices("sim.faults", Stream.of(SimFault.values()).map(SimFault::name).toList())
+            SimSeeds.choices(
+                    "sim.faults", Stream.of(SimFault.values()).map(SimFault::name).toList())
                 .stream()
                 .map(SimFault::valueOf)
                 .toList());
     String policy =
-        scheduler.pick(choices("sim.policies", List.of("no", "majority", "majority-disk")));
-    boolean needsDisk = policy.equals("majority-disk") || mix.equals(List.of(SimFault.POWER_LOSS));
+        scheduler.pick(
+            SimSeeds.choices("sim.policies", List.of("no", "majority", "majority-disk")));
+    boolean needsDisk = policy.equals("majority-disk") || DISK_FAULTS.containsAll(mix);
     String appendFsync =
         needsDisk || scheduler.random().nextBoolean()
             ? scheduler.pick(List.of("no", "everysec", "always"))
@@ -45,7 +49,7 @@ record Scenario(
         .filter(List.copyOf(mix)::contains)
         .forEach(mix::add);
     if (appendFsync.equals(OFF)) {
-      mix.removeIf(fault -> fault == SimFault.POWER_LOSS);
+      mix.removeAll(DISK_FAULTS);
     }
     return new Scenario(
         policy,
@@ -56,11 +60,6 @@ record Scenario(
         scheduler.pick(List.of(200, 1_000, 4_000)),
         scheduler.pick(List.of(500, 3_000, 10_000)),
         Stream.generate(() -> scheduler.pick(mix)).limit(FAULTS_PER_RUN).toList());
-  }
-
-  private static List<String> choices(String property, List<String> all) {
-    String given = System.getProperty(property, "");
-    return given.isEmpty() ? all : List.of(given.split(","));
   }
 
   boolean isAppendOnly() {

@@ -26,6 +26,10 @@ enum SimFault {
   REFUSED_WRITES,
   /** {@code CLIENT PAUSE WRITE} at a master. */
   PAUSED_SHARD,
+  /** The disk of a master hangs for seconds. Requires {@code appendonly}. */
+  HUNG_DISK,
+  /** A new node joins, and another node of its zone leaves. */
+  REPLACED_NODE,
   FROZEN_NODE,
   FROZEN_PROXY,
   KILLED_PROXY,

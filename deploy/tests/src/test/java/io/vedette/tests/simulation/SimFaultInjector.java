@@ -1,5 +1,7 @@
 package io.vedette.tests.simulation;
 
+import static io.vedette.tests.simulation.world.SimProcess.hosts;
+
 import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -35,7 +37,7 @@ final class SimFaultInjector {
   private final AvailabilityProbe probe;
   private final Scheduler scheduler;
   private final SimNetwork network;
-  private final List<String> log = new ArrayList<>();
+  private final SimFaultLog log;
   private boolean isLossless = true;
   private boolean areClocksJumping;
 
@@ -47,6 +49,7 @@ final class SimFaultInjector {
     this.probe = probe;
     this.scheduler = operator.scheduler();
     this.network = operator.network();
+    this.log = new SimFaultLog(scheduler);
   }
 
   /** Whether the policy promises that the faults so far lose no acknowledged write. */
@@ -56,7 +59,7 @@ final class SimFaultInjector {
 
   /** The injected faults with their virtual times. */
   List<String> log() {
-    return log;
+    return log.lines();
   }
 
   void inject(SimFault fault) {
@@ -73,6 +76,8 @@ final class SimFaultInjector {
       case RESHARD -> reshard();
       case REFUSED_WRITES -> refuseWrites();
       case PAUSED_SHARD -> pauseShard();
+      case HUNG_DISK -> hangDisk();
+      case REPLACED_NODE -> replaceNode();
       case FROZEN_NODE -> freezeNode();
       case FROZEN_PROXY -> freezeProxy();
       case KILLED_PROXY -> killAndRestart(scheduler.pick(cluster.proxies()));
@@ -286,6 +291,42 @@ final class SimFaultInjector {
     administer(master, "CLIENT UNPAUSE");
   }
 
+  private void hangDisk() {
+    awaitHealthy();
+    isLossless &= scenario.confirmsWrites();
+    SimNode master = cluster.node(randomShard().master());
+    note("hang the disk of " + master.host());
+    master.setDiskHung(true);
+    runBetween(3_000, 5_000);
+    note("repair the disk of " + master.host());
+    master.setDiskHung(false);
+  }
+
+  /** Both nodes are in one zone, so that the cluster still survives the loss of a zone. */
+  private void replaceNode() {
+    awaitHealthy();
+    SimNode joining = cluster.addNode();
+    String zone = SimClusterLayout.zoneOf(joining.host());
+    SimNode leaving =
+        cluster.nodes().stream()
+            .filter(node -> SimClusterLayout.zoneOf(node.host()).equals(zone))
+            .findFirst()
+            .orElseThrow();
+    note("replace " + leaving.host() + " with " + joining.host());
+    joining.start();
+    SimSentinel sentinel = scheduler.pick(cluster.sentinels());
+    if (!scheduler.runUntil(() -> cluster.requestLeave(sentinel, leaving), RECOVERY_TIMEOUT_MS)
+        || !scheduler.runUntil(
+            () -> cluster.topology().shardsOn(leaving.host()).isEmpty(), RECOVERY_TIMEOUT_MS)) {
+      throw new SimulationAborted(SimViolation.Kind.NO_RECOVERY, leaving.host() + " cannot leave");
+    }
+    // A real node exits at its next announcement.
+    runBetween(10, 1_000);
+    note(leaving.host() + " has left");
+    leaving.kill();
+    cluster.removeNode(leaving);
+  }
+
   private void freezeNode() {
     isLossless &= scenario.confirmsWrites();
     SimNode node = scheduler.pick(cluster.nodes());
@@ -352,12 +393,7 @@ final class SimFaultInjector {
     scheduler.runFor(scheduler.random().nextInt(minMs, maxMs));
   }
 
-  private static List<String> hosts(List<? extends SimProcess> processes) {
-    return processes.stream().map(SimProcess::host).toList();
-  }
-
   private void note(String event) {
-    log.add(scheduler.nowMs() + " ms: " + event);
-    scheduler.trace(() -> "FAULT " + event);
+    log.add(event);
   }
 }

@@ -18,16 +18,12 @@ import io.vedette.tests.simulation.world.SimNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** One run: starts a cluster, injects faults under load, heals the cluster and checks it. */
 final class Simulation {
   private static final long TIMEOUT_MS = 30_000;
   private static final int MIN_CROSS_SHARD_COMMITS = 30;
-  private static final int MAX_STACK_FRAMES = 15;
 
   /** The shortest time limit of exactly-once writes: the default {@code confirm-timeout-ms}. */
   private static final long MIN_INDETERMINATE_MS = 1_000;
@@ -51,17 +47,7 @@ final class Simulation {
       long fingerprint) {
     /** Describes the run and how to replay it. */
     String report() {
-      StringBuilder text = new StringBuilder("Seed " + seed + ": " + scenario);
-      faults.forEach(fault -> text.append("\n  ").append(fault));
-      violations.forEach(violation -> text.append("\n  ").append(violation));
-      text.append("\n  Replay: mvn test -pl deploy/tests -am -Dtest=ClusterSimTest")
-          .append(" -Dsim.seeds=1 -Dvedette.seed=")
-          .append(seed);
-      for (String property : List.of("sim.faults", "sim.policies")) {
-        Optional.ofNullable(System.getProperty(property))
-            .ifPresent(value -> text.append(" -D" + property + "=" + value));
-      }
-      return text.append(" (-Dsim.trace=true prints all traffic)").toString();
+      return SimSeeds.report("ClusterSimTest", seed, scenario, faults, violations);
     }
   }
 
@@ -110,7 +96,8 @@ final class Simulation {
       history.report(e.kind(), e.getMessage());
     } catch (RuntimeException | AssertionError e) {
       history.report(
-          SimViolation.Kind.EXCEPTION, simulation.scheduler.nowMs() + " ms: " + describe(e));
+          SimViolation.Kind.EXCEPTION,
+          simulation.scheduler.nowMs() + " ms: " + SimSeeds.describe(e));
     }
     return new Result(
         seed,
@@ -121,15 +108,6 @@ final class Simulation {
         history.crossShardCommits(),
         simulation.scheduler.nowMs(),
         simulation.scheduler.fingerprint());
-  }
-
-  private static String describe(Throwable failure) {
-    return failure.getCause() != null
-        ? failure.getMessage() + "\n  caused by " + describe(failure.getCause())
-        : Stream.of(failure.getStackTrace())
-            .limit(MAX_STACK_FRAMES)
-            .map(frame -> "\n    at " + frame)
-            .collect(Collectors.joining("", failure.toString(), ""));
   }
 
   private SimRespConnection connectToAnyProxy() {

@@ -3,17 +3,17 @@ package io.vedette.tests.simulation;
 import io.vedette.tests.simulation.workload.SimViolation;
 
 /** Ends a run after a violation that makes the remaining checks impossible. */
-final class SimulationAborted extends RuntimeException {
+public final class SimulationAborted extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final SimViolation.Kind kind;
 
-  SimulationAborted(SimViolation.Kind kind, String detail) {
+  public SimulationAborted(SimViolation.Kind kind, String detail) {
     super(detail);
     this.kind = kind;
   }
 
-  SimViolation.Kind kind() {
+  public SimViolation.Kind kind() {
     return kind;
   }
 }

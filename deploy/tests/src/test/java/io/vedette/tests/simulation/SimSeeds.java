@@ -1,0 +1,57 @@
+package io.vedette.tests.simulation;
+
+import io.vedette.tests.simulation.workload.SimViolation;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Selects the seeds of a simulation from system properties, and describes a failed seed. */
+public final class SimSeeds {
+  public static final int MAX_REPORTED_FAILURES = 5;
+
+  private static final long FIRST_SEED = Long.getLong("vedette.seed", System.nanoTime());
+  private static final int SEEDS = Integer.getInteger("sim.seeds", 100);
+  private static final int MAX_STACK_FRAMES = 15;
+
+  private SimSeeds() {}
+
+  /** Returns {@code -Dsim.seeds=N} consecutive seeds, starting at {@code -Dvedette.seed=N}. */
+  public static LongStream all() {
+    return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
+  }
+
+  /** Returns the comma-separated values of a property, or all choices if it is not set. */
+  public static List<String> choices(String property, List<String> all) {
+    String given = System.getProperty(property, "");
+    return given.isEmpty() ? all : List.of(given.split(","));
+  }
+
+  /** Describes a run of a test and how to replay it. */
+  public static String report(
+      String test, long seed, Object scenario, List<String> faults, List<SimViolation> violations) {
+    StringBuilder text = new StringBuilder("Seed " + seed + ": " + scenario);
+    faults.forEach(fault -> text.append("\n  ").append(fault));
+    violations.forEach(violation -> text.append("\n  ").append(violation));
+    text.append("\n  Replay: mvn test -pl deploy/tests -am -Dtest=")
+        .append(test)
+        .append(" -Dsim.seeds=1 -Dvedette.seed=")
+        .append(seed);
+    for (String property : List.of("sim.faults", "sim.policies", "sim.persistence")) {
+      Optional.ofNullable(System.getProperty(property))
+          .ifPresent(value -> text.append(" -D" + property + "=" + value));
+    }
+    return text.append(" (-Dsim.trace=true prints all traffic)").toString();
+  }
+
+  /** Describes an exception with the top of its root cause's stack. */
+  public static String describe(Throwable failure) {
+    return failure.getCause() != null
+        ? failure.getMessage() + "\n  caused by " + describe(failure.getCause())
+        : Stream.of(failure.getStackTrace())
+            .limit(MAX_STACK_FRAMES)
+            .map(frame -> "\n    at " + frame)
+            .collect(Collectors.joining("", failure.toString(), ""));
+  }
+}
