@@ -1,0 +1,120 @@
+package io.vedette.tests.simulation.recovery;
+
+import io.vedette.client.Reply;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimProxy;
+import io.vedette.tests.simulation.workload.SimRespConnection;
+import io.vedette.tests.simulation.world.Scheduler;
+import io.vedette.tests.simulation.world.SimProcess;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
+/**
+ * A light workload that appends unique numbers to a few lists. Each pair of a proxy and a shard has
+ * its own client, so an unavailable shard does not stop the writes to another.
+ */
+final class NumberedWrites {
+  private static final int KEYS_PER_SHARD = 2;
+  private static final int MAX_PAUSE_US = 600_000;
+
+  private final SimCluster cluster;
+  private final SimProcess host;
+  private final Scheduler scheduler;
+  private final List<String> keys = new ArrayList<>();
+  private final List<Appender> appenders = new ArrayList<>();
+  private IntConsumer onAcknowledged;
+  private int nextNumber;
+  private boolean isStopped;
+
+  NumberedWrites(SimCluster cluster, SimProcess host) {
+    this.cluster = cluster;
+    this.host = host;
+    this.scheduler = host.scheduler();
+  }
+
+  List<String> keys() {
+    return keys;
+  }
+
+  /** Starts the clients. The listener gets the number of every acknowledged write. */
+  void start(IntConsumer listener) {
+    onAcknowledged = listener;
+    for (Shard shard : cluster.topology().shards()) {
+      List<String> own =
+          IntStream.iterate(0, i -> i + 1)
+              .mapToObj(i -> "list" + i)
+              .filter(key -> cluster.shardOf(key).name().equals(shard.name()))
+              .limit(KEYS_PER_SHARD)
+              .toList();
+      keys.addAll(own);
+      for (SimProxy proxy : cluster.proxies()) {
+        appenders.add(new Appender(proxy.address(), own));
+      }
+    }
+    appenders.forEach(Appender::loop);
+  }
+
+  void stop() {
+    isStopped = true;
+  }
+
+  /** Sends one more write from every client now, so that a fault meets writes in flight. */
+  void burst() {
+    appenders.forEach(appender -> appender.append(() -> {}));
+  }
+
+  /** Runs until every client has had a new write acknowledged. Returns false after the timeout. */
+  boolean awaitProgress(long timeoutMs) {
+    int first = nextNumber;
+    burst();
+    return scheduler.runUntil(
+        () -> appenders.stream().allMatch(appender -> appender.lastAcknowledged >= first),
+        timeoutMs);
+  }
+
+  /** The last error of each client. */
+  List<String> lastErrors() {
+    return appenders.stream().map(it -> it.proxy + " " + it.own + ": " + it.lastError).toList();
+  }
+
+  private final class Appender {
+    private final Endpoint proxy;
+    private final List<String> own;
+    private SimRespConnection connection;
+    private int lastAcknowledged = -1;
+    private String lastError = "none";
+
+    Appender(Endpoint proxy, List<String> own) {
+      this.proxy = proxy;
+      this.own = own;
+    }
+
+    void loop() {
+      if (!isStopped) {
+        append(() -> host.schedule(scheduler.random().nextInt(1, MAX_PAUSE_US), this::loop));
+      }
+    }
+
+    void append(Runnable then) {
+      if (connection == null || connection.isLost()) {
+        connection = new SimRespConnection(host, proxy);
+      }
+      int number = nextNumber++;
+      connection.send(
+          List.of(List.of("RPUSH", scheduler.pick(own), Integer.toString(number))),
+          replies -> {
+            if (replies.getFirst() instanceof Reply.Failure error) {
+              lastError = error.message();
+            } else {
+              lastAcknowledged = number;
+              onAcknowledged.accept(number);
+            }
+            then.run();
+          });
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package io.vedette.tests.simulation.recovery;
+
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.tests.simulation.SimFaultLog;
+import io.vedette.tests.simulation.recovery.RecoveryScenario.Persistence;
+import io.vedette.tests.simulation.recovery.WriteLocator.Holder;
+import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimNode;
+import io.vedette.tests.simulation.server.SimSentinel;
+import io.vedette.tests.simulation.workload.SimRespConnection;
+import io.vedette.tests.simulation.world.Scheduler;
+import io.vedette.tests.simulation.world.SimProcess;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Runs an operator's commands: saves, {@code join}, {@code leave} and {@code recover}. */
+final class SimOperator {
+  static final int COPIES = 3;
+  private static final long RETRY_MS = 300;
+  private static final int MAX_SAVE_PAUSE_US = 3_000_000;
+  private static final long NOT_ACCEPTED = -1;
+
+  private final SimCluster cluster;
+  private final SimProcess host;
+  private final Scheduler scheduler;
+  private final DurabilityChecker checker;
+  private final SimFaultLog log;
+
+  /** The nodes that must leave, each with the incarnation for which a sentinel has accepted it. */
+  private final Map<SimNode, Long> leaving = new LinkedHashMap<>();
+
+  private final List<SimNode> departed = new ArrayList<>();
+
+  SimOperator(SimCluster cluster, SimProcess host, DurabilityChecker checker, SimFaultLog log) {
+    this.cluster = cluster;
+    this.host = host;
+    this.scheduler = host.scheduler();
+    this.checker = checker;
+    this.log = log;
+  }
+
+  void start() {
+    cluster.nodes().forEach(this::watchSnapshots);
+    host.every(RETRY_MS, this::continueLeaves);
+  }
+
+  /**
+   * Does what {@code vedette recover} does for a shard that has no master or no majority because
+   * nodes are lost for good. Returns false if the command is not available, which ends the run.
+   */
+  boolean recover(Shard shard, List<String> lostNodes) {
+    log.add(shard.name() + " needs recover after the loss of " + lostNodes);
+    return false;
+  }
+
+  /** Saves a snapshot, or rewrites the AOF, on random copies at random times. */
+  void saveRepeatedly(Persistence persistence) {
+    if (persistence == Persistence.NONE) {
+      return;
+    }
+    List<String> commands =
+        persistence == Persistence.AOF ? List.of("BGREWRITEAOF") : List.of("SAVE", "BGSAVE");
+    // Rewrites are rarer, because they cost more and add no saved write.
+    int maxPauseUs = MAX_SAVE_PAUSE_US * (persistence == Persistence.AOF ? 4 : 1);
+    host.schedule(
+        scheduler.random().nextInt(maxPauseUs),
+        () -> {
+          send(scheduler.pick(cluster.newestTopologyEver().copies()), scheduler.pick(commands));
+          saveRepeatedly(persistence);
+        });
+  }
+
+  /** Sends a command to a copy. The reply does not matter, because the checker reads the files. */
+  void send(CopyLocation copy, String command) {
+    SimRespConnection connection = new SimRespConnection(host, copy.endpoint());
+    connection.send(List.of(List.of(command)), _ -> connection.close());
+  }
+
+  /** Starts a new node, and asks the sentinels to move copies to it. */
+  void join() {
+    startNewNode();
+    host.startTimer(RETRY_MS, () -> anySentinel().ifPresent(SimSentinel::requestSpread));
+  }
+
+  /** Removes a node, and adds another if too few would remain. Retries until the node is gone. */
+  void leave(SimNode node) {
+    leaving.put(node, NOT_ACCEPTED);
+    while (cluster.nodes().stream().filter(other -> !leaving.containsKey(other)).count() < COPIES) {
+      startNewNode();
+    }
+    continueLeave(node);
+  }
+
+  /** The names of the nodes that have not left yet. */
+  List<String> leavingNodes() {
+    return leaving.keySet().stream().map(SimNode::host).toList();
+  }
+
+  private void startNewNode() {
+    SimNode node = cluster.addNode();
+    log.add("join " + node.host());
+    watchSnapshots(node);
+    node.start();
+  }
+
+  private void watchSnapshots(SimNode node) {
+    node.setSnapshotListener(shard -> checker.onSnapshotSaved(new Holder(node, shard)));
+  }
+
+  private void continueLeaves() {
+    // The sentinels may have placed a copy on a node just before it stopped.
+    departed.stream().filter(this::hasCopies).forEach(it -> leaving.putIfAbsent(it, NOT_ACCEPTED));
+    List.copyOf(leaving.keySet()).forEach(this::continueLeave);
+  }
+
+  private boolean hasCopies(SimNode node) {
+    return !cluster.newestTopologyEver().shardsOn(node.host()).isEmpty();
+  }
+
+  private void continueLeave(SimNode node) {
+    long accepted = leaving.get(node);
+    if (!hasCopies(node)) {
+      log.add(node.host() + " has left");
+      leaving.remove(node);
+      departed.add(node);
+      cluster.removeNode(node);
+      return;
+    }
+    // A request applies to one incarnation, so a node that has restarted needs a new one.
+    boolean isDue = accepted == NOT_ACCEPTED || node.isAlive() && accepted != node.incarnation();
+    if (anySentinel().filter(_ -> isDue).filter(it -> cluster.requestLeave(it, node)).isPresent()) {
+      log.add("leave " + node.host());
+      leaving.put(node, node.incarnation());
+      if (!node.isAlive()) {
+        checker.abandon(node);
+      }
+    }
+  }
+
+  private Optional<SimSentinel> anySentinel() {
+    return Optional.of(scheduler.pick(cluster.sentinels())).filter(SimSentinel::isAlive);
+  }
+}
