@@ -123,7 +123,9 @@ final class SimOperator {
 
   private void continueLeave(SimNode node) {
     long accepted = leaving.get(node);
-    if (!hasCopies(node)) {
+    // A node does not exit before the sentinels know, or they could still place copies on it.
+    boolean canExit = accepted != NOT_ACCEPTED || !cluster.nodes().contains(node);
+    if (canExit && !hasCopies(node)) {
       log.add(node.host() + " has left");
       leaving.remove(node);
       departed.add(node);
