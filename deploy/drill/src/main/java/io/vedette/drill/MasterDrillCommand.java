@@ -41,6 +41,7 @@ import picocli.CommandLine.Spec;
       "  freeze-master     Simulate a frozen virtual machine: all clocks stop. [2]",
       "  cut-master        Cut the master off from the network. [2]",
       "  lose-zone         Stop the master's whole zone; needs 'up --zones'.",
+      "  lose-disk         Restart the master's node empty; needs a cluster from 'up'.",
       "  slow-disk         Delay the master's disk; no failover is expected. [2]",
       "  power-loss        Cut the power to the master's host. [3]",
       "  total-power-loss  Cut the power to all hosts at once. [3]",

@@ -1,7 +1,7 @@
 package io.vedette.drill.fault;
 
+import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.view.ClusterInventory;
@@ -78,17 +78,21 @@ public interface FaultInjector {
     if (fault == MasterFault.RESHARD) {
       return new ReshardFault(new ReshardClient(roster, line -> {}), roster);
     }
+    if (fault == MasterFault.LOSE_DISK) {
+      LocalCluster cluster = requireLocal(fault, local);
+      return new LostDiskFault(cluster, nodeOfMaster(cluster, target));
+    }
     if (local.isEmpty() || !isSignal) {
       return new FaultRequest(fault, target.master().address(), roster.access(), lengthMs);
     }
-    ClusterStateFile state = local.get().require();
-    Running victim =
-        state
-            .nodeAt(target.master().address())
-            .orElseThrow(
-                () ->
-                    new ClusterException(
-                        "no node of this cluster hosts " + target.master().address()));
-    return new SignalFault(fault, local.get(), victim);
+    return new SignalFault(fault, local.get(), nodeOfMaster(local.get(), target));
+  }
+
+  private static Running nodeOfMaster(LocalCluster cluster, ShardView shard) {
+    Address master = shard.master().address();
+    return cluster
+        .require()
+        .nodeAt(master)
+        .orElseThrow(() -> new ClusterException("no node of this cluster hosts " + master));
   }
 }

@@ -35,7 +35,7 @@ record FaultRequest(MasterFault fault, Address master, ClientAccess access, long
       case FREEZE_MASTER -> new String[] {"VEDETTE", "DRILL", "FREEZE", length};
       case CUT_MASTER -> new String[] {"VEDETTE", "DRILL", "CUT", length};
       case SLOW_DISK -> new String[] {"VEDETTE", "DRILL", "SLOW-DISK", length, DISK_DELAY_MS};
-      case HANDOVER, LEAVE, JOIN, RESHARD, LOSE_ZONE, POWER_LOSS, TOTAL_POWER_LOSS ->
+      case HANDOVER, LEAVE, JOIN, RESHARD, LOSE_ZONE, LOSE_DISK, POWER_LOSS, TOTAL_POWER_LOSS ->
           throw new IllegalStateException("this fault cannot be injected with VEDETTE DRILL");
     };
   }

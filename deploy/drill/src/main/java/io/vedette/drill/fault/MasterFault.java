@@ -14,6 +14,8 @@ public enum MasterFault {
   CUT_MASTER("cut-master", 1500),
   /** All nodes and sentinels of its availability zone go silent, and restart later. */
   LOSE_ZONE("lose-zone", 1500),
+  /** The master's node is killed, and restarts with an empty directory. */
+  LOSE_DISK("lose-disk", 500),
   /** Its host has no power for a while, and what was not synced is gone from the disk. */
   POWER_LOSS("power-loss", 1500),
   /** So it is with every host of the cluster, at one instant; any copy may be the master then. */
