@@ -71,11 +71,11 @@ groups:
           summary: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of maxmemory'
           description: 'At the limit, keys are evicted or writes are rejected, depending on maxmemory-policy. This is normal for a cache.'
       - alert: VedetteDiskFails
-        expr: redis_aof_last_write_status == 0 or redis_rdb_last_bgsave_status == 0
+        expr: vedette_disk_failed == 1 or redis_aof_last_write_status == 0 or redis_rdb_last_bgsave_status == 0
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.instance }} cannot write to its disk'
-          description: 'Writes are rejected until the disk is writable again. The log contains the operating system error.'
+          description: 'The disk hangs, is full or fails. A master hands over if a replica has a working disk, and otherwise rejects writes. See the log.'
       - alert: VedetteDiskSlow
         expr: increase(redis_aof_delayed_fsync[5m]) > 0
         labels: {severity: warning}

@@ -18,6 +18,7 @@ import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
+import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.journal.JournalDiskEvent;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.sentinel.view.ViewSnapshot;
@@ -74,6 +75,9 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
 
   /** Requests resharding. The reply is the reason for a rejection; empty if accepted. */
   record Reshard(int shards, ActorRef<Optional<String>> replyTo) implements Input {}
+
+  /** Requests a step of recovery. The reply is the reason for a rejection; empty if accepted. */
+  record Recover(RecoveryRequest request, ActorRef<Optional<String>> replyTo) implements Input {}
 
   enum CancelReshard implements Input {
     INSTANCE
@@ -225,6 +229,10 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
       }
       case Reshard(int shards, ActorRef<Optional<String>> replyTo) -> {
         replyTo.tell(core.requestReshard(shards, nowMs));
+        perform(core.tick(nowMs));
+      }
+      case Recover(RecoveryRequest request, ActorRef<Optional<String>> replyTo) -> {
+        replyTo.tell(core.requestRecovery(request, nowMs));
         perform(core.tick(nowMs));
       }
       case CancelReshard _ -> {

@@ -18,6 +18,7 @@ import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.sentinel.backup.BackupSupervisor;
+import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.transport.Transport;
 import java.io.ByteArrayOutputStream;
@@ -128,6 +129,11 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   @Override
   public void reshard(int shards, Consumer<Optional<String>> answer) {
     ask(replyTo -> new SentinelActor.Reshard(shards, replyTo), answer);
+  }
+
+  @Override
+  public void recover(RecoveryRequest request, Consumer<Optional<String>> answer) {
+    ask(replyTo -> new SentinelActor.Recover(request, replyTo), answer);
   }
 
   private <T> void ask(Function<ActorRef<T>, SentinelActor.Command> request, Consumer<T> answer) {

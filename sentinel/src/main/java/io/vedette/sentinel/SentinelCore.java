@@ -31,6 +31,7 @@ import io.vedette.sentinel.election.ElectionState;
 import io.vedette.sentinel.failover.Leader;
 import io.vedette.sentinel.failover.LeaderPlan;
 import io.vedette.sentinel.failover.Reconciler;
+import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.failover.ReplicaResyncTracker;
 import io.vedette.sentinel.failover.TopologyAcceptor;
 import io.vedette.sentinel.failover.TopologyPublisher;
@@ -95,7 +96,7 @@ public final class SentinelCore {
     monitor = new HealthMonitor(config, ledger, promises, nowMs);
     election = new Election(config, ledger, monitor, promises, random);
     acceptor = new TopologyAcceptor(config, ledger, monitor, promises);
-    reconciler = new Reconciler(config, ledger, monitor);
+    reconciler = new Reconciler(config, ledger, monitor, nowMs);
     masterRebalancer = new MasterRebalancer(config, ledger, monitor, nowMs);
     slotRebalancer = new SlotRebalancer(config, ledger, monitor, nowMs);
     resyncTracker = new ReplicaResyncTracker(config.failoverTimeoutMs());
@@ -124,7 +125,7 @@ public final class SentinelCore {
         ledger.observe(m.epoch());
         leader.ifPresent(l -> l.onAccepted(m));
       }
-      case TopologyUpdate m -> learn(m.topology(), Optional.of(m.from()), nowMs);
+      case TopologyUpdate m -> onTopologyUpdate(m, nowMs);
     }
     return switch (message) {
       // With many shards, thousands of these arrive per second. The next tick acts on them soon.
@@ -144,11 +145,19 @@ public final class SentinelCore {
     return effects(nowMs);
   }
 
+  private void onTopologyUpdate(TopologyUpdate update, long nowMs) {
+    if (config.sentinels().contains(update.from())
+        || reconciler.topologyRecovery().onOffered(update.topology())) {
+      learn(update.topology(), Optional.of(update.from()), nowMs);
+    }
+  }
+
   private void onAnnounce(Announce heartbeat, long nowMs) {
     if (!heartbeat.database().equals(config.database())) {
       return;
     }
     monitor.onAnnounce(heartbeat, nowMs, out);
+    reconciler.topologyRecovery().onAnnounce(heartbeat, nowMs, out);
     if (heartbeat.leaving()) {
       relieve(heartbeat.name(), nowMs);
     } else if (heartbeat.role() == Role.NODE
@@ -243,9 +252,8 @@ public final class SentinelCore {
     }
     boolean good =
         shard.get().replicas().stream()
-            .flatMap(copy -> monitor.copy(shardName, copy.node()).stream())
-            .filter(copy -> !copy.isDown())
-            .flatMap(copy -> copy.report().stream())
+            .filter(copy -> shard.get().voters().isStaying(copy.node()))
+            .flatMap(copy -> monitor.liveReport(shard.get(), copy.node()).stream())
             .anyMatch(r -> r.linkUp() && r.progress().intact() && r.priority() != 0);
     if (!good) {
       return FailoverResult.NO_GOOD_REPLICA;
@@ -268,6 +276,16 @@ public final class SentinelCore {
       reconciler.reshardRequests().request(shards, nowMs);
     }
     return refusal;
+  }
+
+  /**
+   * Requests a step of recovery. The effects are returned by the next {@link #tick}.
+   *
+   * @return the reason for a rejection, starting with an error prefix; empty if accepted
+   */
+  public Optional<String> requestRecovery(RecoveryRequest request, long nowMs) {
+    tickScheduler.alert(nowMs);
+    return reconciler.recoveryRequests().request(request, nowMs);
   }
 
   /** Rebalances shard copies onto new nodes without waiting for a period of stability. */

@@ -52,6 +52,8 @@ public final class SentinelSettings {
       Directive.integer("replace-after-milliseconds", 600_000, 0, Integer.MAX_VALUE);
   static final Directive<Integer> BALANCE_AFTER =
       Directive.integer("balance-after-milliseconds", 600_000, 0, Integer.MAX_VALUE);
+  static final Directive<Integer> UNCLEAN_ELECTION_AFTER =
+      Directive.integer("unclean-election-after-milliseconds", 0, 0, Integer.MAX_VALUE);
   static final Directive<String> DIR = Directive.text("dir", "");
   static final Directive<String> AUTH_PASS = Directive.password("auth-pass");
 
@@ -76,6 +78,7 @@ public final class SentinelSettings {
           SPREAD_AFTER,
           REPLACE_AFTER,
           BALANCE_AFTER,
+          UNCLEAN_ELECTION_AFTER,
           BackupSettings.DESTINATION,
           BackupSettings.INTERVAL,
           BackupSettings.RETENTION,
@@ -201,6 +204,7 @@ public final class SentinelSettings {
           get(SPREAD_AFTER),
           get(REPLACE_AFTER),
           get(BALANCE_AFTER),
+          get(UNCLEAN_ELECTION_AFTER),
           get(ControlDirectives.ZONE));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(e.getMessage());

@@ -57,6 +57,7 @@ class SentinelActorTest {
         0,
         0,
         0,
+        0,
         "");
   }
 

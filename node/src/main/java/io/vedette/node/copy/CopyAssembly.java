@@ -20,6 +20,7 @@ import io.vedette.node.subsystem.aof.AppendOnlyFile;
 import io.vedette.node.subsystem.client.ClientSubsystem;
 import io.vedette.node.subsystem.cluster.ClusterSubsystem;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
+import io.vedette.node.subsystem.control.ConditionReporter;
 import io.vedette.node.subsystem.control.ControlSubsystem;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.cut.CutHolds;
@@ -30,6 +31,7 @@ import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
 import io.vedette.node.subsystem.drill.DrillSubsystem;
 import io.vedette.node.subsystem.keyspace.KeyspaceSubsystem;
 import io.vedette.node.subsystem.lostwrites.LostWritesSubsystem;
+import io.vedette.node.subsystem.lostwrites.ReplacedFilesSubsystem;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.memory.MemoryShare;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
@@ -128,6 +130,7 @@ public final class CopyAssembly {
         add(new AofSubsystem(copy, descriptor, replication, snapshots, adapters.aofFiles()));
     appendOnly = aof.appendOnly();
     add(new LostWritesSubsystem(copy, descriptor, replication, aof));
+    add(new ReplacedFilesSubsystem(copy, descriptor, replication, saves, aof));
     recovery = add(new RecoverySubsystem(copy, descriptor, environment.host(), adapters.loader()));
     LoadingState loading = recovery.loading();
 
@@ -151,6 +154,10 @@ public final class CopyAssembly {
       add(new StandaloneSubsystem(copy, replication, saves));
       slotGuard = SlotGuard.NONE;
     } else {
+      ConditionReporter conditions =
+          add(
+              new ConditionReporter(
+                  copy, replication, confirm, appendOnly, saves, shutdown::savesOnSignal));
       control =
           add(
               new ControlSubsystem(
@@ -158,6 +165,7 @@ public final class CopyAssembly {
                   membership,
                   replicationSubsystem,
                   confirm,
+                  conditions,
                   access,
                   environment.userReplication(),
                   scriptPaused,

@@ -6,9 +6,11 @@ import io.vedette.node.subsystem.acl.AccessSubsystem;
 import io.vedette.node.subsystem.aof.AofSubsystem;
 import io.vedette.node.subsystem.client.ClientSubsystem;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
+import io.vedette.node.subsystem.control.ConditionReporter;
 import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
 import io.vedette.node.subsystem.keyspace.KeyspaceSubsystem;
 import io.vedette.node.subsystem.lostwrites.LostWritesSubsystem;
+import io.vedette.node.subsystem.lostwrites.ReplacedFilesSubsystem;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.once.ExactlyOnceSubsystem;
 import io.vedette.node.subsystem.pubsub.PubSubSubsystem;
@@ -43,6 +45,7 @@ public final class CopySubsystems {
           SnapshotSubsystem.DESCRIPTOR,
           AofSubsystem.DESCRIPTOR,
           LostWritesSubsystem.DESCRIPTOR,
+          ReplacedFilesSubsystem.DESCRIPTOR,
           RecoverySubsystem.DESCRIPTOR,
           MemorySubsystem.DESCRIPTOR,
           PubSubSubsystem.DESCRIPTOR,
@@ -54,6 +57,7 @@ public final class CopySubsystems {
 
   private static final List<SubsystemDescriptor> CLUSTER =
       List.of(
+          ConditionReporter.DESCRIPTOR,
           SlotsSubsystem.DESCRIPTOR,
           TransactionSubsystem.DESCRIPTOR,
           ExactlyOnceSubsystem.DESCRIPTOR);

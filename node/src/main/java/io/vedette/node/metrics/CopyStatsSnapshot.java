@@ -138,6 +138,9 @@ public final class CopyStatsSnapshot implements StatsSink {
     if (number("loading") != 0) {
       return "is loading its data";
     }
+    if (number("disk_failed") != 0) {
+      return "has a disk that hangs or fails";
+    }
     if (isMaster()) {
       return number("has_lease") == 0 ? "is a master without a lease" : "";
     }

@@ -25,6 +25,7 @@ import io.vedette.node.subsystem.control.CopyControlMessage;
 import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
+import io.vedette.node.subsystem.control.StoredTopology;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -58,6 +59,10 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
 
   /** Half a tick of the scheduler, which rounds a timer up to its next tick. */
   private static final int TIMER_ROUNDING_MS = 25;
+
+  private static final String FOREIGN_DIRECTORY =
+      "its data directory belongs to another database of the same name: restore that database's"
+          + " sentinels, or move the directory away to join this one";
 
   private static final Duration ASK_TO_LEAVE_EVERY = Duration.ofMillis(100);
   private static final Duration LEAVE_REPLY_MARGIN = Duration.ofSeconds(5);
@@ -108,6 +113,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   private final HeartbeatResponders outbox;
   private final CopyStarter starter;
   private final Stay stay;
+  private final StoredTopology stored;
   private final EndpointDirectory directory;
   private final Consumer<Topology> topologyListener;
   private final TimerScheduler<Command> timers;
@@ -124,6 +130,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   private String trouble = "";
 
   private String loggedAddressWarning = "";
+  private boolean isForeign;
 
   /** Null unless the node is about to stop, like {@link #handOver}. */
   private Leave leave;
@@ -139,10 +146,12 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       HeartbeatResponders outbox,
       CopyStarter starter,
       Stay stay,
+      StoredTopology stored,
       EndpointDirectory directory,
       Consumer<Topology> topologyListener) {
     super(context);
     this.stay = stay;
+    this.stored = stored;
     this.directory = directory;
     this.topologyListener = topologyListener;
     this.timers = timers;
@@ -163,6 +172,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       HeartbeatResponders outbox,
       CopyStarter starter,
       Stay stay,
+      StoredTopology stored,
       EndpointDirectory directory,
       Consumer<Topology> topologyListener) {
     return Behaviors.setup(
@@ -178,6 +188,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
                         outbox,
                         starter,
                         stay,
+                        stored,
                         directory,
                         topologyListener)));
   }
@@ -242,7 +253,23 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
               .filter(shard -> !published.isKnownTo(shard, identity.name()))
               .forEach(shard -> tell(shard, published));
       case ClusterStatus status -> directory.onStatus(status);
-      case TopologyUpdate update -> onTopology(update);
+      case TopologyUpdate update -> onOffered(update);
+    }
+  }
+
+  private void onOffered(TopologyUpdate update) throws Exception {
+    switch (stored.offer(update.topology())) {
+      case APPLY -> {
+        isForeign = false;
+        onTopology(update);
+      }
+      case OUTDATED -> outbox.send(update.from(), stored.newest());
+      case FOREIGN -> {
+        if (!isForeign) {
+          getContext().getLog().error("{} cannot join: {}", identity.name(), FOREIGN_DIRECTORY);
+        }
+        isForeign = true;
+      }
     }
   }
 
@@ -382,9 +409,17 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
             identity.portBase(),
             ProcessHandle.current().pid(),
             topology.version())
-        .withTrouble(trouble.isEmpty() ? Watchdog.ofProcess().trouble() : trouble)
+        .withTrouble(announcedTrouble())
         .withCapacity(capacity.bytes(ShardClock.SYSTEM.monotonicMs()))
         .withClientAddress(directory.ownAddress())
-        .withZone(identity.zone());
+        .withZone(identity.zone())
+        .withStored(stored.stamp());
+  }
+
+  private String announcedTrouble() {
+    if (isForeign) {
+      return FOREIGN_DIRECTORY;
+    }
+    return trouble.isEmpty() ? Watchdog.ofProcess().trouble() : trouble;
   }
 }

@@ -35,6 +35,7 @@ import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
+import io.vedette.node.subsystem.control.StoredTopology;
 import io.vedette.node.subsystem.drill.DrillSubsystem;
 import io.vedette.node.subsystem.shutdown.ShutdownDirectives;
 import io.vedette.node.subsystem.shutdown.ShutdownRequest;
@@ -140,9 +141,12 @@ public final class NodeProcess {
     web.join(identity, sentinels, controlTransport, proxy.map(NodeProxy::port));
     ShardCopyLauncher.Host host =
         new ShardCopyLauncher.Host(loops, config, line.file().map(ConfigFile::new), end, web);
+    StoredTopology stored =
+        new StoredTopology(identity, LwwStore.in(directory.path().resolve("topology")));
     ActorSystem<Void> system =
         ActorSystem.create(
-            guardian(identity, sentinels, host, proxy, controlTransport, peerAuthentication),
+            guardian(
+                identity, sentinels, stored, host, proxy, controlTransport, peerAuthentication),
             ControlPlane.SYSTEM_NAME,
             BootstrapAdapter.setup(
                     ControlPlane.config(
@@ -277,6 +281,7 @@ public final class NodeProcess {
   private static Behavior<Void> guardian(
       NodeIdentity identity,
       List<Endpoint> sentinels,
+      StoredTopology stored,
       ShardCopyLauncher.Host host,
       Optional<NodeProxy> proxy,
       ControlTransport controlTransport,
@@ -331,6 +336,7 @@ public final class NodeProcess {
                       outbox,
                       starter,
                       stay(identity, host.gracefulShutdown(), controlTransport),
+                      stored,
                       directory,
                       host.web()::onTopology),
                   Role.NODE.actorName());

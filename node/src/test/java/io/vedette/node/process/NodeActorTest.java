@@ -9,9 +9,11 @@ import akka.actor.typed.ActorRef;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.wire.LwwStore;
 import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
+import io.vedette.node.subsystem.control.StoredTopology;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -96,9 +98,10 @@ class NodeActorTest {
   }
 
   private ActorRef<NodeActor.Command> spawn() {
+    NodeIdentity identity = new NodeIdentity(CONTROL, "db", "node-0", 1, "127.0.0.1", 7000, "");
     return kit.spawn(
         NodeActor.create(
-            new NodeIdentity(CONTROL, "db", "node-0", 1, "127.0.0.1", 7000, ""),
+            identity,
             List.of(SENTINEL),
             () -> Set.of(SENTINEL),
             new HeartbeatResponders((_, message) -> sent.getRef().tell(message)),
@@ -118,6 +121,7 @@ class NodeActorTest {
                 happened.getRef().tell("end");
               }
             },
+            new StoredTopology(identity, LwwStore.NONE),
             new EndpointDirectory("node-0", new ConfigSet(Directives.of())),
             _ -> {}));
   }

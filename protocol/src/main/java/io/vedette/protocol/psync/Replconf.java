@@ -2,7 +2,9 @@ package io.vedette.protocol.psync;
 
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.SlotSet;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 
@@ -40,6 +42,9 @@ public sealed interface Replconf {
   /** {@code vedette-copy}: the run id of the replica, so that a loop is noticed. */
   record CopyId(String runId) implements Replconf {}
 
+  /** {@code capa vedette-node:NAME}: the node that hosts the replica. */
+  record NodeName(String node) implements Replconf {}
+
   /** {@code vedette-slots}: the peer wants keys of these slots only, and is no replica. */
   record Slots(SlotSet slots) implements Replconf {}
 
@@ -66,6 +71,9 @@ public sealed interface Replconf {
 
   /** The capability by which an archiver declares that it is not a replica. */
   String ARCHIVER = "vedette-archiver";
+
+  /** Precedes the node's name in a capability, which earlier releases ignore. */
+  String NODE_PREFIX = "vedette-node:";
 
   /** Name of the option by which Vedette copies tell who they are. */
   String COPY_OPTION = "vedette-copy";
@@ -136,7 +144,7 @@ public sealed interface Replconf {
         case "listening-port" -> new ListeningPort(Integer.parseInt(value));
         case "ip-address" -> address(value);
         case "version" -> new ValkeyVersion(Integer.parseInt(value.split("\\.", 2)[0]));
-        case "capa" -> new Capability(value.toLowerCase(Locale.ROOT));
+        case "capa" -> capability(value);
         case "ack" -> new Acknowledge(Long.parseLong(value), -1);
         case "fack" -> new Acknowledge(-1, Long.parseLong(value));
         case "getack" -> new GetAck();
@@ -152,6 +160,20 @@ public sealed interface Replconf {
     } catch (NumberFormatException _) {
       return new Refused("ERR value is not an integer or out of range");
     }
+  }
+
+  /** Returns the capability by which a replica names its node. */
+  static String nodeCapability(String node) {
+    return NODE_PREFIX + HexFormat.of().formatHex(node.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static Replconf capability(String value) {
+    return value.matches(NODE_PREFIX + "(\\p{XDigit}{2})++")
+        ? new NodeName(
+            new String(
+                HexFormat.of().parseHex(value, NODE_PREFIX.length(), value.length()),
+                StandardCharsets.UTF_8))
+        : new Capability(value.toLowerCase(Locale.ROOT));
   }
 
   private static Replconf slots(String value) {

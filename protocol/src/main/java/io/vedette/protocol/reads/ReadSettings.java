@@ -2,6 +2,7 @@ package io.vedette.protocol.reads;
 
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.confirm.UserPoliciesType;
+import io.vedette.protocol.topology.Shard;
 import io.vedette.runtime.config.InvalidValueException;
 import java.util.List;
 import java.util.Map;
@@ -70,15 +71,15 @@ public record ReadSettings(
    * may only if a write is confirmed once the master and one replica have it in memory.
    *
    * @param clientPolicy the policy of the connection or its user; null for none
-   * @param copies the number of the shard's copies
    */
-  public boolean allowsReplicas(ConfirmPolicy clientPolicy, int copies) {
+  public boolean allowsReplicas(ConfirmPolicy clientPolicy, Shard shard) {
     return !confirmsReads
-        || isMetByOneReplica(confirmPolicy, copies)
-            && (clientPolicy == null || isMetByOneReplica(clientPolicy, copies));
+        || isMetByAnyReplica(confirmPolicy, shard)
+            && (clientPolicy == null || isMetByAnyReplica(clientPolicy, shard));
   }
 
-  private static boolean isMetByOneReplica(ConfirmPolicy policy, int copies) {
-    return !policy.wantsDisk() && policy.replicas(copies) <= 1;
+  private static boolean isMetByAnyReplica(ConfirmPolicy policy, Shard shard) {
+    return policy == ConfirmPolicy.NO
+        || !policy.wantsDisk() && shard.isSettled() && policy.replicas(shard.copies().size()) <= 1;
   }
 }

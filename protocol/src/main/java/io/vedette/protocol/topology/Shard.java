@@ -1,9 +1,11 @@
 package io.vedette.protocol.topology;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Describes one shard: its slots, its copies, and which copy is the master.
@@ -18,6 +20,9 @@ import java.util.Optional;
  * @param master the name of the node that hosts the master
  * @param masterIncarnation the incarnation of that node's process at the time of the appointment
  * @param copies all copies, including the master
+ * @param voters the copies that quorums count; the master is always one of them
+ * @param dataLoss describes an election that may have lost confirmed or saved writes; empty if
+ *     there was none, or an operator has acknowledged it
  */
 public record Shard(
     String name,
@@ -25,20 +30,47 @@ public record Shard(
     long epoch,
     String master,
     long masterIncarnation,
-    List<CopyLocation> copies) {
+    List<CopyLocation> copies,
+    Voters voters,
+    Retention retention,
+    String dataLoss) {
   public Shard {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(slots, "slots");
     Objects.requireNonNull(master, "master");
     copies = List.copyOf(copies);
-    boolean found = false;
-    for (CopyLocation copy : copies) {
-      found |= copy.node().equals(master);
-    }
-    if (!found) {
+    Set<String> nodes = new HashSet<>();
+    copies.forEach(copy -> nodes.add(copy.node()));
+    if (!nodes.contains(master)) {
       throw new IllegalArgumentException(
           name + ": the master " + master + " is not one of the shard's copies");
     }
+    if (!voters.isStaying(master)
+        || !nodes.containsAll(voters.nodes())
+        || !nodes.containsAll(voters.next())) {
+      throw new IllegalArgumentException(
+          name + ": " + voters + " must include the master, and only copies of the shard");
+    }
+  }
+
+  /** Creates a shard in which every copy votes and may have files. */
+  public Shard(
+      String name,
+      SlotSet slots,
+      long epoch,
+      String master,
+      long masterIncarnation,
+      List<CopyLocation> copies) {
+    this(
+        name,
+        slots,
+        epoch,
+        master,
+        masterIncarnation,
+        copies,
+        Voters.of(copies),
+        Retention.DISK,
+        "");
   }
 
   public CopyLocation masterCopy() {
@@ -70,29 +102,66 @@ public record Shard(
     return master.equals(node) && masterIncarnation == incarnation;
   }
 
-  /** Returns this shard with a master appointed in {@code newEpoch}. */
+  /** Returns whether every copy votes, and no change of the voters is in progress. */
+  public boolean isSettled() {
+    return !voters.isChanging() && voters.current().size() == copies.size();
+  }
+
+  /** Returns this shard with a master appointed in {@code newEpoch}. The master becomes a voter. */
   public Shard withMaster(String newMaster, long incarnation, long newEpoch) {
-    return new Shard(name, slots, newEpoch, newMaster, incarnation, copies);
+    Voters now =
+        voters.isStaying(newMaster)
+            ? voters
+            : voters.changingTo(Set.of()).with(newMaster, incarnation);
+    return new Shard(
+        name, slots, newEpoch, newMaster, incarnation, copies, now, retention, dataLoss);
   }
 
   /** Returns this shard with a different set of slots. */
   public Shard withSlots(SlotSet now) {
-    return new Shard(name, now, epoch, master, masterIncarnation, copies);
+    return new Shard(
+        name, now, epoch, master, masterIncarnation, copies, voters, retention, dataLoss);
   }
 
-  /** Returns this shard with {@code changed} added, replacing any copy on the same node. */
+  public Shard withVoters(Voters now) {
+    return with(copies, now);
+  }
+
+  /** Ends the change of the voters. The copies that no longer vote are removed. */
+  public Shard withVotersChanged() {
+    List<CopyLocation> now =
+        copies.stream()
+            .filter(copy -> !voters.contains(copy.node()) || voters.isStaying(copy.node()))
+            .toList();
+    return with(now, voters.changed());
+  }
+
+  public Shard withRetention(Retention now) {
+    return new Shard(name, slots, epoch, master, masterIncarnation, copies, voters, now, dataLoss);
+  }
+
+  public Shard withDataLoss(String now) {
+    return new Shard(name, slots, epoch, master, masterIncarnation, copies, voters, retention, now);
+  }
+
+  /** Returns this shard with {@code changed} in place of its node's copy, or as a new learner. */
   public Shard withCopy(CopyLocation changed) {
     List<CopyLocation> now = new ArrayList<>(copies);
     now.replaceAll(copy -> copy.node().equals(changed.node()) ? changed : copy);
     if (copy(changed.node()).isEmpty()) {
       now.add(changed);
     }
-    return new Shard(name, slots, epoch, master, masterIncarnation, now);
+    return with(now, voters);
   }
 
   /** Returns this shard without the replica on {@code node}. */
   public Shard withoutCopy(String node) {
     List<CopyLocation> now = copies.stream().filter(copy -> !copy.node().equals(node)).toList();
-    return new Shard(name, slots, epoch, master, masterIncarnation, now);
+    return with(now, voters.without(node));
+  }
+
+  private Shard with(List<CopyLocation> newCopies, Voters newVoters) {
+    return new Shard(
+        name, slots, epoch, master, masterIncarnation, newCopies, newVoters, retention, dataLoss);
   }
 }

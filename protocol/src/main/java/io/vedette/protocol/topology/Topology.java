@@ -17,9 +17,17 @@ import java.util.Set;
  * @param moves the slot migrations, in the order in which they are to run
  * @param handovers how often slots have changed owner. After the first change, a copy rejects keys
  *     that it does not own, whichever client sends them
+ * @param databaseId tells this database from others of the same name; or {@link #NO_ID}
  */
 public record Topology(
-    TopologyVersion version, List<Shard> shards, List<SlotMove> moves, int handovers) {
+    TopologyVersion version,
+    List<Shard> shards,
+    List<SlotMove> moves,
+    int handovers,
+    long databaseId) {
+  /** The database ID in a topology of an earlier release. */
+  public static final long NO_ID = 0;
+
   private static final Topology NONE = new Topology(TopologyVersion.NONE, List.of());
 
   public Topology {
@@ -51,6 +59,12 @@ public record Topology(
         throw new IllegalArgumentException(move + " refers to an unknown shard");
       }
     }
+  }
+
+  /** Creates a topology without a database ID. */
+  public Topology(
+      TopologyVersion version, List<Shard> shards, List<SlotMove> moves, int handovers) {
+    this(version, shards, moves, handovers, NO_ID);
   }
 
   /** Creates a topology in which no slot is migrating or has ever changed owner. */
@@ -147,15 +161,28 @@ public record Topology(
     for (Shard one : changed) {
       now.replaceAll(shard -> shard.name().equals(one.name()) ? one : shard);
     }
-    return new Topology(version, now, moves, handovers);
+    return withShards(now);
+  }
+
+  /** Returns this topology with a different list of shards. */
+  public Topology withShards(List<Shard> now) {
+    return new Topology(version, now, moves, handovers, databaseId);
+  }
+
+  public Topology withDatabaseId(long id) {
+    return new Topology(version, shards, moves, handovers, id);
+  }
+
+  public TopologyStamp stamp() {
+    return new TopologyStamp(databaseId, version);
   }
 
   /** Returns this topology with a different list of slot migrations. */
   public Topology with(List<SlotMove> otherMoves) {
-    return new Topology(version, shards, otherMoves, handovers);
+    return new Topology(version, shards, otherMoves, handovers, databaseId);
   }
 
   public Topology at(TopologyVersion newVersion) {
-    return new Topology(newVersion, shards, moves, handovers);
+    return new Topology(newVersion, shards, moves, handovers, databaseId);
   }
 }

@@ -4,6 +4,7 @@ import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.sentinel.backup.BackupConfig;
+import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,13 @@ public interface SentinelControl {
    * @param answer gets why it can't, code word first; empty if it begins
    */
   void reshard(int shards, Consumer<Optional<String>> answer);
+
+  /**
+   * Requests a step of recovery.
+   *
+   * @param answer receives the error reply; empty if the request is accepted
+   */
+  void recover(RecoveryRequest request, Consumer<Optional<String>> answer);
 
   /** Has copies spread over nodes that have joined, at once. */
   void spreadCopies();

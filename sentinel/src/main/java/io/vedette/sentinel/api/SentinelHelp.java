@@ -35,6 +35,9 @@ final class SentinelHelp {
         "    Return the ID of the sentinel.",
         "PENDING-SCRIPTS",
         "    Accepted for compatibility. Always returns an empty list.",
+        "RECOVER PROMOTE <shard> <node> [<lost-node> ...] | FORGET <node> [<node> ...]"
+            + " | TOPOLOGY | ACKNOWLEDGE",
+        "    Take a step that can lose data. Use 'vedette recover', which shows the choices.",
         "REPLICAS <master-name>",
         "    Show a list of replicas for this master and their state. Given the database"
             + " name, show the other proxies.",

@@ -4,6 +4,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.ArrayList;
@@ -11,7 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** SENTINEL and its subcommands. */
 final class SentinelSubcommands {
@@ -39,6 +42,7 @@ final class SentinelSubcommands {
                 sub("ckquorum", this::checkQuorum),
                 sub("failover", this::failover),
                 sub("reshard", this::reshard),
+                sub("recover", this::recover),
                 sub("leave", this::leave),
                 sub("stay", this::stay),
                 sub("spread", this::spread),
@@ -182,13 +186,36 @@ final class SentinelSubcommands {
       out.error("ERR SENTINEL RESHARD argument must be a number of shards, BALANCE or CANCEL");
       return;
     }
+    context.control().reshard((int) shards, deferReply(session));
+  }
+
+  private void recover(SentinelSession session, String[] args, ReplyBuffer out) {
+    List<String> names = List.of(args).subList(3, args.length);
+    RecoveryRequest request =
+        switch (args[2].toLowerCase(Locale.ROOT)) {
+          case "promote" ->
+              names.size() < 2
+                  ? null
+                  : new RecoveryRequest.Promote(
+                      names.get(0), names.get(1), Set.copyOf(names.subList(2, names.size())));
+          case "forget" -> names.isEmpty() ? null : new RecoveryRequest.Forget(Set.copyOf(names));
+          case "topology" -> names.isEmpty() ? new RecoveryRequest.AdoptTopology() : null;
+          case "acknowledge" -> names.isEmpty() ? new RecoveryRequest.Acknowledge() : null;
+          default -> null;
+        };
+    if (request == null) {
+      out.error(
+          "ERR SENTINEL RECOVER takes PROMOTE <shard> <node> [<lost-node> ...],"
+              + " FORGET <node> [<node> ...], TOPOLOGY or ACKNOWLEDGE");
+      return;
+    }
+    context.control().recover(request, deferReply(session));
+  }
+
+  /** Returns the callback that replies with an error, or with OK if there is none. */
+  private static Consumer<Optional<String>> deferReply(SentinelSession session) {
     session.defer();
-    context
-        .control()
-        .reshard(
-            (int) shards,
-            refusal ->
-                session.wire.answer(reply(refusal.map(reason -> "-" + reason).orElse("+OK"))));
+    return refusal -> session.wire.answer(reply(refusal.map(reason -> "-" + reason).orElse("+OK")));
   }
 
   /** The node's copies go to others; then its process ends. */

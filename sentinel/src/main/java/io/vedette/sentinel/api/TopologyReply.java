@@ -1,6 +1,7 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -9,6 +10,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
+import io.vedette.sentinel.view.RecoveryReport;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.sentinel.view.ZoneReport;
 import java.util.List;
@@ -21,13 +23,14 @@ import java.util.Optional;
  * and the known processes.
  *
  * <p>The reply is a map of {@code epoch}, {@code revision}, {@code shards}, {@code processes},
- * {@code moves}, {@code disk}, {@code members}, {@code zones} and {@code zone-warnings}. {@code
- * disk} is {@code ok} or the reason why this sentinel cannot vote. Maps are flat arrays in RESP2.
+ * {@code moves}, {@code disk}, {@code members}, {@code zones}, {@code zone-warnings} and {@code
+ * recovery}. {@code disk} is {@code ok} or the reason why this sentinel cannot vote. Maps are flat
+ * arrays in RESP2.
  *
  * <ul>
  *   <li>A shard has {@code name slots epoch master replicas bytes commands-per-second}. The last
- *       two are -1 until the master reports them. Each copy is a map of {@code node ip port
- *       control}.
+ *       two are -1 until the master reports them. Each copy is a map of {@code node ip port control
+ *       voter}.
  *   <li>A process has {@code role name pid ip port control alive silent-ms release membership
  *       membership-ms zone}. {@code alive} means that this sentinel receives its messages, and
  *       {@code silent-ms} is how long it has not answered this sentinel. {@code membership} is its
@@ -37,6 +40,9 @@ import java.util.Optional;
  *       zone}.
  *   <li>A slot migration has {@code slots from to phase keys expected-keys trouble}.
  *   <li>A zone has {@code name processes shards-at-risk quorum-at-risk}; see {@link ZoneReport}.
+ *   <li>{@code recovery} has {@code problems data-losses blocked offered-topology silent-nodes};
+ *       see {@link RecoveryReport}. A blocked shard has {@code name has-master copies}, and each of
+ *       its copies {@code node state voter data-epoch offset}. The last two are -1 if unknown.
  * </ul>
  */
 final class TopologyReply {
@@ -56,11 +62,9 @@ final class TopologyReply {
 
   void write(SentinelViews views) {
     Topology topology = views.topology();
-    out.map(9);
-    out.bulk("epoch");
-    out.integer(topology.version().epoch());
-    out.bulk("revision");
-    out.integer(topology.version().revision());
+    out.map(10);
+    field("epoch", topology.version().epoch());
+    field("revision", topology.version().revision());
     out.bulk("shards");
     out.array(topology.shards().size());
     topology.shards().forEach(shard -> shard(shard, views.weight(shard.name())));
@@ -79,6 +83,35 @@ final class TopologyReply {
     out.array(zones.zones().size());
     zones.zones().forEach(zone -> zone(zone));
     list("zone-warnings", zones.warnings());
+    out.bulk("recovery");
+    recovery(views.recovery());
+  }
+
+  private void recovery(RecoveryReport report) {
+    out.map(5);
+    list("problems", report.problems());
+    list("data-losses", report.dataLosses());
+    out.bulk("blocked");
+    out.array(report.blocked().size());
+    for (RecoveryReport.BlockedShard shard : report.blocked()) {
+      out.map(3);
+      field("name", shard.name());
+      field("has-master", shard.hasMaster() ? 1 : 0);
+      out.bulk("copies");
+      out.array(shard.copies().size());
+      shard.copies().forEach(this::holding);
+    }
+    field("offered-topology", report.offeredTopology());
+    list("silent-nodes", report.silentNodes());
+  }
+
+  private void holding(RecoveryReport.CopyHolding copy) {
+    out.map(5);
+    field("node", copy.node());
+    field("state", copy.state());
+    field("voter", copy.isVoter() ? 1 : 0);
+    field("data-epoch", copy.progress().map(ReplicationProgress::dataEpoch).orElse(-1L));
+    field("offset", copy.progress().map(ReplicationProgress::appliedOffset).orElse(-1L));
   }
 
   private void zone(ZoneReport.Zone zone) {
@@ -86,25 +119,21 @@ final class TopologyReply {
     field("name", zone.name());
     list("processes", zone.processes());
     list("shards-at-risk", zone.shardsAtRisk());
-    out.bulk("quorum-at-risk");
-    out.integer(zone.isQuorumAtRisk() ? 1 : 0);
+    field("quorum-at-risk", zone.isQuorumAtRisk() ? 1 : 0);
   }
 
   private void shard(Shard shard, Optional<CopyWeight> weight) {
     out.map(7);
     field("name", shard.name());
     field("slots", shard.slots().toString());
-    out.bulk("epoch");
-    out.integer(shard.epoch());
+    field("epoch", shard.epoch());
     out.bulk("master");
-    copy(shard.masterCopy());
+    copy(shard, shard.masterCopy());
     out.bulk("replicas");
     out.array(shard.replicas().size());
-    shard.replicas().forEach(replica -> copy(replica));
-    out.bulk("bytes");
-    out.integer(weight.map(CopyWeight::dataBytes).orElse(-1L));
-    out.bulk("commands-per-second");
-    out.integer(weight.map(CopyWeight::commandsPerSecond).orElse(-1L));
+    shard.replicas().forEach(replica -> copy(shard, replica));
+    field("bytes", weight.map(CopyWeight::dataBytes).orElse(-1L));
+    field("commands-per-second", weight.map(CopyWeight::commandsPerSecond).orElse(-1L));
   }
 
   private void move(MoveView view) {
@@ -113,36 +142,30 @@ final class TopologyReply {
     field("from", view.move().from());
     field("to", view.move().to());
     field("phase", view.move().phase().name().toLowerCase(Locale.ROOT));
-    out.bulk("keys");
-    out.integer(view.keys());
-    out.bulk("expected-keys");
-    out.integer(view.expectedKeys());
+    field("keys", view.keys());
+    field("expected-keys", view.expectedKeys());
     field("trouble", view.trouble());
   }
 
-  private void copy(CopyLocation copy) {
-    out.map(4);
+  private void copy(Shard shard, CopyLocation copy) {
+    out.map(5);
     field("node", copy.node());
     field("ip", copy.endpoint().host());
-    out.bulk("port");
-    out.integer(copy.endpoint().port());
+    field("port", copy.endpoint().port());
     field("control", copy.control().toString());
+    field("voter", shard.voters().contains(copy.node()) ? 1 : 0);
   }
 
   private void process(ProcessView process) {
     out.map(12);
     field("role", process.role().name().toLowerCase(Locale.ROOT));
     field("name", process.name());
-    out.bulk("pid");
-    out.integer(process.pid());
+    field("pid", process.pid());
     field("ip", process.endpoint().host());
-    out.bulk("port");
-    out.integer(process.endpoint().port());
+    field("port", process.endpoint().port());
     field("control", process.control().toString());
-    out.bulk("alive");
-    out.integer(process.alive() ? 1 : 0);
-    out.bulk("silent-ms");
-    out.integer(silentPeers.getOrDefault(process.control(), 0L));
+    field("alive", process.alive() ? 1 : 0);
+    field("silent-ms", silentPeers.getOrDefault(process.control(), 0L));
     membership(process.member());
     field("zone", process.zone());
   }
@@ -161,8 +184,7 @@ final class TopologyReply {
   private void membership(Optional<KnownMember> member) {
     field("release", member.map(KnownMember::release).orElse(""));
     field("membership", member.map(known -> known.state().text()).orElse("none"));
-    out.bulk("membership-ms");
-    out.integer(member.map(known -> Math.max(0, nowMs - known.sinceMs())).orElse(0L));
+    field("membership-ms", member.map(known -> Math.max(0, nowMs - known.sinceMs())).orElse(0L));
   }
 
   private void list(String name, List<String> values) {
@@ -174,5 +196,10 @@ final class TopologyReply {
   private void field(String name, String value) {
     out.bulk(name);
     out.bulk(value);
+  }
+
+  private void field(String name, long value) {
+    out.bulk(name);
+    out.integer(value);
   }
 }

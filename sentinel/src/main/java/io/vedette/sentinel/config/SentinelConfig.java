@@ -28,6 +28,8 @@ import java.util.Objects;
  *     never
  * @param balanceAfterMs how long shards must be unbalanced before slots move automatically; 0:
  *     never
+ * @param uncleanElectionAfterMs how long a shard waits for copies that may hold newer data; 0: for
+ *     ever
  * @param zone this sentinel's {@code availability-zone}; empty if not set
  */
 public record SentinelConfig(
@@ -48,6 +50,7 @@ public record SentinelConfig(
     int spreadAfterMs,
     int replaceAfterMs,
     int balanceAfterMs,
+    int uncleanElectionAfterMs,
     String zone) {
   public SentinelConfig {
     Objects.requireNonNull(name, "name");

@@ -36,13 +36,13 @@ public final class LedgerCodec {
       case TopologyAccepted(var topology) -> {
         WireWriter out = start(TOPOLOGY_ACCEPTED);
         TopologyCodec.write(out, topology);
-        writeZones(out, topology);
+        writeAdditions(out, topology);
         yield out.toByteArray();
       }
       case TopologyCommitted(var topology) -> {
         WireWriter out = start(TOPOLOGY_COMMITTED);
         TopologyCodec.write(out, topology);
-        writeZones(out, topology);
+        writeAdditions(out, topology);
         yield out.toByteArray();
       }
     };
@@ -55,7 +55,7 @@ public final class LedgerCodec {
     state.votedFor().ifPresent(candidate -> TopologyCodec.write(out, candidate));
     TopologyCodec.write(out, state.accepted());
     TopologyCodec.write(out, state.committed());
-    writeZones(out, state.accepted(), state.committed());
+    writeAdditions(out, state.accepted(), state.committed());
     return out.toByteArray();
   }
 
@@ -97,12 +97,14 @@ public final class LedgerCodec {
           in.readBoolean() ? Optional.of(TopologyCodec.readEndpoint(in)) : Optional.empty();
       Topology accepted = TopologyCodec.readTopology(in);
       Topology committed = TopologyCodec.readTopology(in);
+      accepted = TopologyCodec.readZones(in, accepted);
+      committed = TopologyCodec.readZones(in, committed);
       LedgerState state =
           new LedgerState(
               votedEpoch,
               votedFor,
-              TopologyCodec.readZones(in, accepted),
-              TopologyCodec.readZones(in, committed));
+              TopologyCodec.readVoters(in, accepted),
+              TopologyCodec.readVoters(in, committed));
       in.expectEnd();
       return state;
     } catch (IllegalArgumentException e) {
@@ -110,17 +112,19 @@ public final class LedgerCodec {
     }
   }
 
-  /** Writes nothing without zones, because earlier releases reject a record with extra bytes. */
-  private static void writeZones(WireWriter out, Topology... topologies) {
-    if (Arrays.stream(topologies).anyMatch(Topology::hasZones)) {
-      for (Topology topology : topologies) {
-        TopologyCodec.writeZones(out, topology);
-      }
+  /** Omits trailing defaults, because earlier releases reject a record with extra bytes. */
+  private static void writeAdditions(WireWriter out, Topology... topologies) {
+    boolean hasVoters = Arrays.stream(topologies).anyMatch(TopologyCodec::hasVoters);
+    if (hasVoters || Arrays.stream(topologies).anyMatch(Topology::hasZones)) {
+      Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeZones(out, topology));
+    }
+    if (hasVoters) {
+      Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeVoters(out, topology));
     }
   }
 
   private static Topology readTopology(WireReader in) {
-    return TopologyCodec.readZones(in, TopologyCodec.readTopology(in));
+    return TopologyCodec.readAdditions(in, TopologyCodec.readTopology(in));
   }
 
   private static WireWriter start(int type) {

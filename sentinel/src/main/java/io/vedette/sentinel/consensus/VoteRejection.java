@@ -7,6 +7,7 @@ public enum VoteRejection {
   OLD_EPOCH("this sentinel has already taken part in a later epoch"),
   VOTED("this sentinel has already voted for another candidate in this epoch"),
   OLD_TOPOLOGY("this sentinel has already accepted a newer topology"),
+  NODE_HAS_NEWER_TOPOLOGY("a node has a newer topology, or that of another database"),
   LEASE_PROMISED("the master to be replaced still holds a lease from this sentinel"),
   STRANGER("the sender is not listed in 'sentinels'");
 

@@ -5,6 +5,7 @@ import io.vedette.control.message.RequestVote;
 import io.vedette.control.message.Vote;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.TopologyStamp;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.protocol.topology.Zones;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -340,6 +341,11 @@ public final class Election {
   private Optional<VoteRejection> rejection(RequestVote request, long nowMs) {
     if (!config.sentinels().contains(request.from())) {
       return Optional.of(VoteRejection.STRANGER);
+    }
+    // A candidate without a topology is checked when it proposes the one that it has recovered.
+    TopologyStamp candidate = new TopologyStamp(ledger.accepted().databaseId(), request.accepted());
+    if (request.accepted().epoch() > 0 && monitor.members().hasNewerTopologyThan(candidate)) {
+      return Optional.of(VoteRejection.NODE_HAS_NEWER_TOPOLOGY);
     }
     return ledger
         .rejection(request.epoch(), request.from(), request.accepted())

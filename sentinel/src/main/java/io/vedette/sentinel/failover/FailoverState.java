@@ -1,7 +1,11 @@
 package io.vedette.sentinel.failover;
 
 import io.vedette.control.message.FenceAck;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Voters;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** The state of one shard's failover or handover; see {@link FailoverStateMachine}. */
 public sealed interface FailoverState {
@@ -25,8 +29,38 @@ public sealed interface FailoverState {
    *
    * @param released whether the old master has fenced itself, so its lease does not block the
    *     change
+   * @param recovery present if too few trusted voters have answered
    */
-  record Selected(String node, long incarnation, boolean released) implements FailoverState {}
+  record Selected(String node, long incarnation, boolean released, Optional<Recovery> recovery)
+      implements FailoverState {
+    /** Returns the shard with this master. */
+    Shard appoint(Shard shard, long epoch) {
+      Shard next = shard.withMaster(node, incarnation, epoch);
+      return recovery.map(it -> it.applyTo(next)).orElse(next);
+    }
+  }
+
+  /**
+   * The consequences of an election that did not have half of the trusted voters.
+   *
+   * @param forgotten the nodes whose copies an operator has given up
+   * @param dataLoss see {@link Shard#dataLoss}
+   */
+  record Recovery(Set<String> forgotten, String dataLoss) {
+    /** The new master may be the only holder of a write, so no other copy stays trusted. */
+    Shard applyTo(Shard shard) {
+      Shard next = dataLoss.isEmpty() ? shard : shard.withDataLoss(dataLoss);
+      for (String node : forgotten) {
+        next = next.withoutCopy(node);
+      }
+      Voters voters = next.voters();
+      for (String node : next.voters().nodes()) {
+        boolean isMaster = node.equals(shard.master());
+        voters = voters.with(node, isMaster ? shard.masterIncarnation() : Voters.NO_PROCESS);
+      }
+      return next.withVoters(voters);
+    }
+  }
 
   /** The new topology is committed. */
   record Promoted() implements FailoverState {}

@@ -33,6 +33,10 @@ import java.util.Optional;
  *   <tr><th>From</th><th>Event</th><th>To</th></tr>
  *   <tr><td>Fencing</td><td>enough replies (see {@link FenceQuorum})</td><td>Selected: the copy
  *     with the most data</td></tr>
+ *   <tr><td>Fencing</td><td>the copy that an operator has named replies</td><td>Selected: that
+ *     copy</td></tr>
+ *   <tr><td>Fencing (isolated master)</td><td>master fenced, enough trusted replicas
+ *     reply</td><td>Selected: the replica with the most data, lease released</td></tr>
  *   <tr><td>Fencing (handover)</td><td>master fenced, a replica has caught up</td><td>Selected:
  *     that replica, lease released</td></tr>
  *   <tr><td>Fencing</td><td>timeout, master alive</td><td>Selected: the same master, which lifts
@@ -45,6 +49,16 @@ import java.util.Optional;
  * </table>
  */
 public final class FailoverStateMachine {
+  /** Why the master is replaced. */
+  public enum Reason {
+    /** The master is objectively down. */
+    FAILOVER,
+    /** The master serves, and its successor can catch up with it. */
+    HANDOVER,
+    /** The master answers the sentinels, but its replicas cannot catch up with it. */
+    ISOLATION
+  }
+
   /** How long after the first reply to keep waiting for more copies, if enough have replied. */
   static final int LATECOMERS_MS = 300;
 
@@ -55,13 +69,13 @@ public final class FailoverStateMachine {
   private final HealthMonitor monitor;
   private final Shard shard;
   private final long epoch;
-  private final boolean planned;
+  private final Reason reason;
   private final Optional<String> successor;
+  private Optional<RecoveryRequest.Promote> promotion = Optional.empty();
   private FailoverState state;
 
   /**
    * @param shard the shard as committed before the change
-   * @param planned true for a handover from a live master
    * @param successor the node that is to take over in a handover; empty for any
    */
   public FailoverStateMachine(
@@ -69,7 +83,7 @@ public final class FailoverStateMachine {
       HealthMonitor monitor,
       Shard shard,
       long epoch,
-      boolean planned,
+      Reason reason,
       Optional<String> successor,
       long nowMs,
       Outbox out) {
@@ -77,7 +91,7 @@ public final class FailoverStateMachine {
     this.monitor = monitor;
     this.shard = shard;
     this.epoch = epoch;
-    this.planned = planned;
+    this.reason = reason;
     this.successor = successor;
     this.state = new Fencing(nowMs, nowMs, -1, Map.of());
     out.emit("+failover-state-select-slave", MemberNames.master(shard));
@@ -93,7 +107,7 @@ public final class FailoverStateMachine {
   }
 
   public boolean isPlanned() {
-    return planned;
+    return reason == Reason.HANDOVER;
   }
 
   /** Returns whether the change is still in progress: neither committed nor aborted. */
@@ -101,17 +115,22 @@ public final class FailoverStateMachine {
     return state instanceof Fencing || state instanceof Selected;
   }
 
+  /** Sets the operator's choice, which applies only if no copy can be elected safely. */
+  void setPromotion(Optional<RecoveryRequest.Promote> request) {
+    promotion = request;
+  }
+
   private void sendFences(Outbox out) {
     for (CopyLocation copy : shard.copies()) {
       if (isAsked(copy)) {
-        out.toNode(copy.control(), new Fence(config.control(), shard.name(), epoch, planned));
+        out.toNode(copy.control(), new Fence(config.control(), shard.name(), epoch, isPlanned()));
       }
     }
   }
 
   /** Returns whether to fence this copy. Only the failed master process is left out. */
   private boolean isAsked(CopyLocation copy) {
-    if (planned || !copy.node().equals(shard.master())) {
+    if (reason != Reason.FAILOVER || !copy.node().equals(shard.master())) {
       return true;
     }
     return monitor
@@ -139,7 +158,7 @@ public final class FailoverStateMachine {
   }
 
   private boolean isReplacedProcess(FenceAck ack) {
-    return !planned && shard.isMaster(ack.node(), ack.incarnation());
+    return reason == Reason.FAILOVER && shard.isMaster(ack.node(), ack.incarnation());
   }
 
   public void tick(long nowMs, Outbox out) {
@@ -157,60 +176,74 @@ public final class FailoverStateMachine {
 
   private void decide(long nowMs, Outbox out) {
     if (state instanceof Fencing fencing) {
-      if (planned) {
-        decideHandover(fencing, out);
-      } else {
-        decideFailover(fencing, nowMs, out);
+      switch (reason) {
+        case FAILOVER -> decideFailover(fencing, nowMs, out);
+        case HANDOVER -> fencedMaster(fencing).ifPresent(ack -> decideHandover(fencing, ack, out));
+        case ISOLATION ->
+            fencedMaster(fencing).ifPresent(_ -> decideIsolation(fencing, nowMs, out));
       }
     }
   }
 
   private void decideFailover(Fencing fencing, long nowMs, Outbox out) {
-    Collection<FenceAck> answers = fencing.answers().values();
-    int expected = 0;
-    int dead = 0;
-    int asleep = 0;
-    for (CopyLocation copy : shard.copies()) {
-      Optional<CopyFailureDetector> seen = monitor.copy(shard.name(), copy.node());
-      boolean refused = seen.map(CopyFailureDetector::isRefused).orElse(false);
-      boolean down = seen.map(CopyFailureDetector::isDown).orElse(false);
-      boolean answered = fencing.answers().containsKey(copy.node());
-      boolean gone = refused && !answered;
-      boolean leftFiles = gone && seen.get().isPersistent();
-      dead += gone && !leftFiles ? 1 : 0;
-      asleep += leftFiles ? 1 : 0;
-      expected += answered || (isAsked(copy) && !down) ? 1 : 0;
+    MasterSelection selection = selection(fencing.answers().values(), nowMs);
+    FenceQuorum.Verdict verdict = selection.verdict();
+    if (verdict != FenceQuorum.Verdict.ALL_COPIES && awaitsLatecomers(fencing, nowMs)) {
+      return;
     }
-    long downSince = monitor.downQuorum().sinceMs(shard);
-    boolean patient = downSince >= 0 && nowMs - downSince >= config.failoverTimeoutMs();
-    boolean late = fencing.firstAnswerMs() >= 0 && nowMs - fencing.firstAnswerMs() >= LATECOMERS_MS;
-    boolean ready =
-        switch (FenceQuorum.judge(
-            answers, shard.copies().size(), expected, dead, asleep, patient)) {
-          case READY -> true;
-          case ENOUGH -> late;
-          case TOO_FEW -> false;
-        };
-    if (ready) {
-      ReplicaSelector.select(answers)
-          .ifPresentOrElse(
-              best -> select(best, false, out),
-              () -> transitionTo(new Aborted("no good replica"), out));
+    Optional<Selected> next =
+        selection.select(verdict, false).or(() -> promotion.flatMap(selection::force));
+    if (next.isPresent()) {
+      select(next.get(), out);
+    } else if (verdict != FenceQuorum.Verdict.WAIT) {
+      transitionTo(new Aborted("no good replica"), out);
     }
   }
 
-  private void decideHandover(Fencing fencing, Outbox out) {
-    FenceAck master = fencing.answers().get(shard.master());
-    if (master == null || master.incarnation() != shard.masterIncarnation()) {
-      return;
+  /** The master's answer does not count, because its replicas cannot get what only it has. */
+  private void decideIsolation(Fencing fencing, long nowMs, Outbox out) {
+    MasterSelection selection = selection(replicaAnswers(fencing), nowMs);
+    FenceQuorum.Verdict verdict = selection.verdict();
+    if (verdict == FenceQuorum.Verdict.TRUSTED_HALF && !awaitsLatecomers(fencing, nowMs)) {
+      selection.select(verdict, true).ifPresent(next -> select(next, out));
     }
+  }
+
+  private MasterSelection selection(Collection<FenceAck> answers, long nowMs) {
+    return new MasterSelection(new FenceQuorum(config, monitor, shard), answers, epoch, nowMs);
+  }
+
+  /** Returns whether a running voter, which may have more unconfirmed writes, is about to reply. */
+  private boolean awaitsLatecomers(Fencing fencing, long nowMs) {
+    return nowMs - fencing.firstAnswerMs() < LATECOMERS_MS
+        && shard.copies().stream()
+            .filter(copy -> isAsked(copy) && shard.voters().contains(copy.node()))
+            .filter(copy -> !fencing.answers().containsKey(copy.node()))
+            .flatMap(copy -> monitor.copy(shard.name(), copy.node()).stream())
+            .anyMatch(copy -> !copy.isDown());
+  }
+
+  private Optional<FenceAck> fencedMaster(Fencing fencing) {
+    return Optional.ofNullable(fencing.answers().get(shard.master()))
+        .filter(ack -> ack.incarnation() == shard.masterIncarnation());
+  }
+
+  private List<FenceAck> replicaAnswers(Fencing fencing) {
+    return fencing.answers().values().stream()
+        .filter(answer -> !answer.node().equals(shard.master()))
+        .toList();
+  }
+
+  private void decideHandover(Fencing fencing, FenceAck master, Outbox out) {
     List<FenceAck> caughtUp =
-        fencing.answers().values().stream()
-            .filter(answer -> !answer.node().equals(shard.master()))
+        replicaAnswers(fencing).stream()
+            .filter(answer -> shard.voters().isStaying(answer.node()))
             .filter(answer -> successor.isEmpty() || successor.get().equals(answer.node()))
             .filter(answer -> hasAllOf(master.progress(), answer.progress()))
             .toList();
-    ReplicaSelector.select(caughtUp).ifPresent(best -> select(best, true, out));
+    ReplicaSelector.select(caughtUp)
+        .map(best -> new Selected(best.node(), best.incarnation(), true, Optional.empty()))
+        .ifPresent(next -> select(next, out));
   }
 
   private static boolean hasAllOf(ReplicationProgress master, ReplicationProgress replica) {
@@ -219,11 +252,11 @@ public final class FailoverStateMachine {
         && replica.appliedOffset() >= master.appliedOffset();
   }
 
-  private void select(FenceAck best, boolean released, Outbox out) {
-    CopyLocation copy = shard.copy(best.node()).orElseThrow();
+  private void select(Selected next, Outbox out) {
+    CopyLocation copy = shard.copy(next.node()).orElseThrow();
     out.emit("+selected-slave", MemberNames.replica(shard, copy));
     out.emit("+failover-state-send-slaveof-noone", MemberNames.replica(shard, copy));
-    transitionTo(new Selected(best.node(), best.incarnation(), released), out);
+    transitionTo(next, out);
   }
 
   private void giveUp(Outbox out) {
@@ -255,7 +288,8 @@ public final class FailoverStateMachine {
   /** Reappoints the live master, which lifts the fences that are no longer needed. */
   private void keepMaster(Outbox out) {
     out.emit("-failover-abort-slave-timeout", MemberNames.master(shard));
-    transitionTo(new Selected(shard.master(), shard.masterIncarnation(), false), out);
+    transitionTo(
+        new Selected(shard.master(), shard.masterIncarnation(), false, Optional.empty()), out);
   }
 
   /** Completes the failover after the new topology has been committed. */
@@ -265,9 +299,9 @@ public final class FailoverStateMachine {
     }
   }
 
-  public void abort(String reason, Outbox out) {
+  public void abort(String why, Outbox out) {
     if (isActive()) {
-      transitionTo(new Aborted(reason), out);
+      transitionTo(new Aborted(why), out);
     }
   }
 

@@ -1,76 +1,114 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.ReplicationProgress;
-import java.util.Collection;
+import io.vedette.protocol.topology.Retention;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Decides whether enough shard copies are fenced to select a new master safely.
+ * Decides whether enough copies of a shard have answered a fence to elect a master.
  *
- * <p>A copy is intact if it has not lost its in-memory data. Half of the copies, rounded up,
- * overlap with every majority. If that many fenced copies are intact, they hold every write that a
- * majority acknowledged.
- *
- * <p>A restarted copy that loaded its files still holds everything that it reported as fsynced. If
- * half of the copies are intact or reloaded, they hold every write that a majority fsynced. This
- * guarantee is weaker, so it suffices only once half of the copies are known to have lost their
- * memory. Until then the leader waits, because an unreachable intact copy may be the last holder of
- * an acknowledged write. If no copy is intact, the leader also waits for the remaining copies,
- * because one of them may hold more than it fsynced. A restarted copy without files holds nothing.
+ * <p>A confirmed write is on a majority of the voters. If half of the voters are {@linkplain
+ * ReplicationProgress#isTrusted trusted}, one of them has it. Otherwise any copy may be its last
+ * holder, so the election waits for every copy that may hold data.
  */
-final class FenceQuorum {
-  enum Answer {
-    /** The new master can be selected now. */
-    READY,
-    /** Selection is safe, but a copy with more data may still reply soon. */
-    ENOUGH,
-    /** Selection is not safe yet. */
-    TOO_FEW
+public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard shard) {
+  public enum Verdict {
+    /** The voters that answered hold every confirmed write. */
+    TRUSTED_HALF,
+    /** The copies that answered hold everything that still exists. */
+    ALL_COPIES,
+    /** An absent copy may hold more, but the shard is not to wait any longer. */
+    TIMED_OUT,
+    WAIT
   }
 
-  private FenceQuorum() {}
+  /** What a copy has answered, or would answer according to its last report. */
+  public record Answer(String node, long incarnation, ReplicationProgress progress) {}
+
+  public Verdict judge(List<Answer> answers, long nowMs) {
+    if (trusted(answers) >= shard.voters().half() && !lacksSoloWrites(answers)) {
+      return Verdict.TRUSTED_HALF;
+    }
+    if (answers.isEmpty()) {
+      return Verdict.WAIT;
+    }
+    List<CopyFailureDetector> absent = absent(answers, nowMs);
+    if (absent.isEmpty()) {
+      return Verdict.ALL_COPIES;
+    }
+    // A copy that is loading or busy will answer.
+    boolean areAllDown = absent.stream().allMatch(CopyFailureDetector::isAbsent);
+    boolean mayGiveUp =
+        isUncleanElectionDue(nowMs)
+            || retention() == Retention.CACHE
+                && isOverdue(nowMs)
+                && answers.size() >= shard.voters().half();
+    return areAllDown && mayGiveUp ? Verdict.TIMED_OUT : Verdict.WAIT;
+  }
+
+  private long trusted(List<Answer> answers) {
+    return answers.stream()
+        .filter(it -> it.progress.isTrusted(shard, it.node, it.incarnation))
+        .count();
+  }
+
+  /** A master that served without its replicas has more on its disk than a failover may lose. */
+  private boolean lacksSoloWrites(List<Answer> answers) {
+    long soloOffset = lastMasterCondition().map(CopyCondition::soloOffset).orElse(0L);
+    return soloOffset > 0
+        && retention() == Retention.DISK
+        && answers.stream().allMatch(answer -> answer.progress.appliedOffset() < soloOffset);
+  }
+
+  Optional<CopyCondition> lastMasterCondition() {
+    return monitor
+        .copy(shard.name(), shard.master())
+        .flatMap(CopyFailureDetector::conditionAsMaster);
+  }
 
   /**
-   * @param copies the total number of copies of the shard
-   * @param expected the number of copies that have replied, or were asked and are not known to be
-   *     down
-   * @param dead the number of copies whose process is known to be dead and whose data is lost
-   * @param asleep the number of copies whose process is known to be dead but that have data on disk
-   * @param patient whether the remaining copies have been missing so long that they may be lost
-   *     permanently
+   * Returns the copies that have not answered and may hold data. A stopped copy without files holds
+   * none, but it may have saved its first snapshot after its last report. It therefore gets time to
+   * restart if the alternative is an empty master.
    */
-  static Answer judge(
-      Collection<FenceAck> answers,
-      int copies,
-      int expected,
-      int dead,
-      int asleep,
-      boolean patient) {
-    int half = (copies + 1) / 2;
-    int intact = (int) answers.stream().filter(s -> s.progress().intact()).count();
-    int remembering = (int) answers.stream().filter(s -> remembers(s.progress())).count();
-    int forgetful = answers.size() - remembering + dead;
-    int restarted = answers.size() - intact + dead + asleep;
-    if (answers.size() < half) {
-      return Answer.TOO_FEW;
-    }
-    if (remembering + forgetful >= copies) {
-      return Answer.READY;
-    }
-    if (intact >= half) {
-      return answers.size() >= expected ? Answer.READY : Answer.ENOUGH;
-    }
-    if (remembering >= half && restarted >= half) {
-      if (intact > 0) {
-        return Answer.ENOUGH;
-      }
-      return patient ? Answer.READY : Answer.TOO_FEW;
-    }
-    return patient && forgetful >= half && asleep == 0 ? Answer.READY : Answer.TOO_FEW;
+  public List<CopyFailureDetector> absent(List<Answer> answers, long nowMs) {
+    boolean mayHaveFiles =
+        retention() == Retention.DISK || trusted(answers) == 0 && !isOverdue(nowMs);
+    return copies()
+        .filter(copy -> answers.stream().noneMatch(it -> it.node.equals(copy.copy().node())))
+        .filter(copy -> mayHaveFiles || !copy.isRefused())
+        .toList();
   }
 
-  /** Returns whether the copy holds data from a master, kept in memory or loaded from files. */
-  private static boolean remembers(ReplicationProgress progress) {
-    return progress.intact() || progress.dataEpoch() > 0;
+  /** Returns the recorded retention, or a higher one that a copy has reported since. */
+  Retention retention() {
+    return copies()
+        .flatMap(copy -> copy.reportedCondition().stream())
+        .map(CopyCondition::retention)
+        .reduce(shard.retention(), Retention::max);
+  }
+
+  boolean isUncleanElectionDue(long nowMs) {
+    return config.uncleanElectionAfterMs() > 0 && isDownFor(config.uncleanElectionAfterMs(), nowMs);
+  }
+
+  boolean isOverdue(long nowMs) {
+    return isDownFor(config.failoverTimeoutMs(), nowMs);
+  }
+
+  private boolean isDownFor(long durationMs, long nowMs) {
+    long sinceMs = monitor.downQuorum().sinceMs(shard);
+    return sinceMs >= 0 && nowMs - sinceMs >= durationMs;
+  }
+
+  Stream<CopyFailureDetector> copies() {
+    return shard.copies().stream().flatMap(it -> monitor.copy(shard.name(), it.node()).stream());
   }
 }

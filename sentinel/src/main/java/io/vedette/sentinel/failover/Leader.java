@@ -4,18 +4,20 @@ import io.vedette.control.message.Accepted;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.FenceAck;
-import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.control.message.HealthReport;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.protocol.topology.Voters;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.failover.FailoverState.Selected;
+import io.vedette.sentinel.failover.FailoverStateMachine.Reason;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
-import io.vedette.sentinel.monitor.Members.Member;
-import io.vedette.sentinel.placement.CopyPlacement;
 import io.vedette.sentinel.placement.InitialPlacement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,7 +45,7 @@ public final class Leader {
   private final long epoch;
   private final Map<String, FailoverStateMachine> machines = new LinkedHashMap<>();
   private final List<SlotHandover> slotHandovers = new ArrayList<>();
-  private final List<CopyRemoval> removals = new ArrayList<>();
+
   private long revision;
   private Optional<TopologyProposal> proposal = Optional.empty();
   private boolean failed;
@@ -93,8 +95,8 @@ public final class Leader {
     boolean machinesRest =
         machines.values().stream().noneMatch(each -> each.state() instanceof FailoverState.Fencing);
     boolean slotsRest = slotHandovers.stream().noneMatch(SlotHandover::isActive);
-    boolean copiesRest = removals.stream().noneMatch(CopyRemoval::isActive);
-    return proposal.isEmpty() && machinesRest && slotsRest && copiesRest;
+
+    return proposal.isEmpty() && machinesRest && slotsRest;
   }
 
   private boolean hasStartable(LeaderPlan plan) {
@@ -102,15 +104,11 @@ public final class Leader {
         || isUncommitted()
         || plan.failovers().stream().anyMatch(this::isStartable)
         || plan.handovers().stream().anyMatch(this::isStartable)
+        || plan.isolated().stream().anyMatch(this::isStartable)
         || plan.reappointments().stream().anyMatch(this::isStartable)
         || plan.reshaping()
         || plan.ready().stream().anyMatch(move -> isStartable(move, ledger.committed()))
-        || !plan.placed().isEmpty()
-        || plan.dropped().filter(this::isStartable).isPresent();
-  }
-
-  private boolean isStartable(CopyPlacement.Drop drop) {
-    return removals.stream().noneMatch(removal -> removal.concerns(drop));
+        || !plan.updates().isEmpty();
   }
 
   private boolean isStartable(Shard shard) {
@@ -130,7 +128,6 @@ public final class Leader {
   public void onFenceAck(FenceAck ack, long nowMs, Outbox out) {
     machine(ack.shard()).ifPresent(machine -> machine.onFenceAck(ack, nowMs, out));
     slotHandovers.forEach(handover -> handover.onFenceAck(ack, nowMs, out));
-    removals.forEach(removal -> removal.onFenceAck(ack));
   }
 
   public void onCaughtUp(CaughtUp caughtUp) {
@@ -148,24 +145,31 @@ public final class Leader {
     if (proposal.isPresent()) {
       return awaitAcceptance(proposal.get(), nowMs, out);
     }
+    if (reconciler.topologyRecovery().isBehind() && !ledger.accepted().isNone()) {
+      failed = true;
+      return Optional.empty();
+    }
     if (!adopted && isUncommitted()) {
       return propose(ledger.accepted(), List.of(), nowMs, out);
     }
     adopted = true;
     for (Shard shard : plan.failovers()) {
-      start(shard, false, nowMs, out);
+      start(shard, Reason.FAILOVER, Optional.empty(), nowMs, out);
     }
     for (Shard shard : plan.handovers()) {
-      start(shard, true, nowMs, out);
+      start(shard, Reason.HANDOVER, reconciler.successor(shard), nowMs, out);
+    }
+    for (Shard shard : plan.isolated()) {
+      start(shard, Reason.ISOLATION, Optional.empty(), nowMs, out);
     }
     for (FailoverStateMachine machine : machines.values()) {
       if (machine.isActive()) {
+        machine.setPromotion(reconciler.recoveryRequests().promotion(machine.shard().name()));
         machine.tick(nowMs, out);
         forgetFailedHandover(machine);
       }
     }
     handOverSlots(plan, nowMs, out);
-    removeCopies(plan, nowMs, out);
     return proposeWhatIsReady(plan, nowMs, out);
   }
 
@@ -187,37 +191,12 @@ public final class Leader {
     }
   }
 
-  private void removeCopies(LeaderPlan plan, long nowMs, Outbox out) {
-    plan.dropped()
-        .filter(this::isStartable)
-        .ifPresent(
-            drop -> {
-              Shard shard = ledger.committed().shard(drop.shard()).orElseThrow();
-              removals.add(new CopyRemoval(config, monitor, shard, drop, epoch, nowMs, out));
-            });
-    for (CopyRemoval removal : removals) {
-      if (removal.isActive()) {
-        removal.tick(nowMs, out);
-        if (removal.hasFailed()) {
-          reconciler.copyPlacement().onRemovalFailed(nowMs);
-        }
-      }
-    }
-  }
-
-  private void start(Shard shard, boolean planned, long nowMs, Outbox out) {
+  private void start(
+      Shard shard, Reason reason, Optional<String> successor, long nowMs, Outbox out) {
     if (isStartable(shard)) {
       machines.put(
           shard.name(),
-          new FailoverStateMachine(
-              config,
-              monitor,
-              shard,
-              epoch,
-              planned,
-              planned ? reconciler.successor(shard.name()) : Optional.empty(),
-              nowMs,
-              out));
+          new FailoverStateMachine(config, monitor, shard, epoch, reason, successor, nowMs, out));
     }
   }
 
@@ -238,13 +217,13 @@ public final class Leader {
     List<Shard> appointed = new ArrayList<>();
     List<String> released = new ArrayList<>();
     for (FailoverStateMachine machine : machines.values()) {
-      if (machine.state() instanceof Selected(var node, var incarnation, boolean isReleased)) {
+      if (machine.state() instanceof Selected selected) {
         String name = machine.shard().name();
-        Shard changed = base.shard(name).orElseThrow().withMaster(node, incarnation, epoch);
-        if (isReleased) {
+        Shard changed = selected.appoint(base.shard(name).orElseThrow(), epoch);
+        if (selected.released()) {
           released.add(name);
         }
-        if (!isReleased && acceptor.isBlocked(changed, nowMs)) {
+        if (!selected.released() && acceptor.isBlocked(changed, nowMs)) {
           machine.onBlocked(out);
         } else {
           appointed.add(changed);
@@ -257,18 +236,60 @@ public final class Leader {
       }
     }
     Topology next = appointed.isEmpty() ? base : base.with(appointed.toArray(Shard[]::new));
-    next = place(next, plan);
+    next = relocateUnusedShards(update(next, plan), plan, nowMs);
     for (SlotHandover handover : slotHandovers) {
       if (handover.isDecided()) {
         next = handover.decide(next);
       }
     }
-    for (CopyRemoval removal : removals) {
-      next = removal.decide(next);
-    }
+
     next = reconciler.reshardRequests().next(next, epoch, nowMs);
     released.addAll(ReshardRequests.gone(base, next));
-    return next.equals(base) ? Optional.empty() : propose(next, released, nowMs, out);
+    return next.equals(base)
+        ? Optional.empty()
+        : propose(identify(next, nowMs), released, nowMs, out);
+  }
+
+  /**
+   * Records the identity of the database, and of the processes that hold the data of each shard
+   * with a new epoch. Sentinels of an earlier release could not read a journal with these fields.
+   */
+  private Topology identify(Topology next, long nowMs) {
+    if (monitor.isUpgradeInProgress(nowMs)) {
+      return next;
+    }
+    List<Shard> shards = next.shards().stream().map(this::recordProcesses).toList();
+    // This ID does not depend on the leader, because an earlier release may drop it again.
+    long id = config.sentinels().stream().map(Endpoint::toString).sorted().toList().hashCode();
+    return next.withShards(shards)
+        .withDatabaseId(next.databaseId() == Topology.NO_ID ? id | 1 : next.databaseId());
+  }
+
+  /** Keeps the voters trusted until they have caught up with the master of the new epoch. */
+  private Shard recordProcesses(Shard shard) {
+    Shard before = ledger.committed().shard(shard.name()).orElse(shard);
+    boolean isRecovery =
+        machine(shard.name())
+            .filter(
+                it -> it.state() instanceof Selected selected && selected.recovery().isPresent())
+            .isPresent();
+    if (before.epoch() == shard.epoch() || isRecovery) {
+      return shard;
+    }
+    Voters voters = shard.voters();
+    for (String node : shard.voters().nodes()) {
+      Optional<HealthReport> trusted =
+          monitor
+              .copy(shard.name(), node)
+              .flatMap(CopyFailureDetector::report)
+              .filter(report -> report.progress().isTrusted(before, node, report.incarnation()));
+      if (trusted.isPresent()) {
+        voters = voters.with(node, trusted.get().incarnation());
+      } else if (voters.current().get(node) == Voters.ANY_PROCESS) {
+        voters = voters.with(node, Voters.NO_PROCESS);
+      }
+    }
+    return shard.withVoters(voters);
   }
 
   /**
@@ -284,27 +305,36 @@ public final class Leader {
                     && nowMs - fencing.sinceMs() < MAX_BATCH_WAIT_MS);
   }
 
-  private static Topology place(Topology topology, LeaderPlan plan) {
-    Topology next = topology;
-    for (Map.Entry<String, List<CopyLocation>> placed : plan.placed().entrySet()) {
-      Shard shard = next.shard(placed.getKey()).orElseThrow();
-      for (CopyLocation copy : placed.getValue()) {
-        shard = shard.withCopy(copy);
+  /** An election counts the voters that it started with, so they must not change meanwhile. */
+  private Topology update(Topology topology, LeaderPlan plan) {
+    List<Shard> changed = new ArrayList<>();
+    for (LeaderPlan.Update update : plan.updates()) {
+      String name = update.before().name();
+      boolean isElecting = machine(name).filter(FailoverStateMachine::isActive).isPresent();
+      boolean keepsVoters =
+          update.after().voters().equals(update.before().voters())
+              && update.after().copies().size() == update.before().copies().size();
+      if ((!isElecting || keepsVoters)
+          && topology.shard(name).equals(Optional.of(update.before()))) {
+        changed.add(update.after());
       }
-      next = next.with(shard);
     }
-    return next;
+    return changed.isEmpty() ? topology : topology.with(changed.toArray(Shard[]::new));
   }
 
   private Topology place(long nowMs) {
-    List<Announce> nodes =
-        monitor.members().nodes().stream()
-            .filter(node -> node.isFresh(nowMs))
-            .map(Member::announce)
-            .limit(config.nodes())
-            .toList();
-    return InitialPlacement.place(
-        new TopologyVersion(epoch, 0), nodes, config.shards(), config.replicas());
+    return reconciler.topologyRecovery().recovered(nowMs).orElseGet(() -> create(nowMs));
+  }
+
+  private Topology create(long nowMs) {
+    List<Announce> nodes = monitor.members().availableNodes(nowMs).subList(0, config.nodes());
+    Topology created =
+        InitialPlacement.place(
+            new TopologyVersion(epoch, 0), nodes, config.shards(), config.replicas());
+    // The incarnation is a random number.
+    return monitor.isUpgradeInProgress(nowMs)
+        ? created
+        : created.withDatabaseId(config.incarnation() | 1);
   }
 
   private Optional<Topology> propose(
@@ -342,11 +372,12 @@ public final class Leader {
         Optional<Shard> shard = committed.shard(machine.shard().name());
         if (shard.isEmpty() || shard.get().epoch() == epoch) {
           machine.onCommitted(out);
+          machine.abort("the shard was removed or placed on another node", out);
           reconciler.clearHandoverRequest(machine.shard().name());
         }
       }
       slotHandovers.forEach(handover -> handover.onCommitted(committed));
-      removals.forEach(removal -> removal.onCommitted(committed, out));
+
       reconciler.reshardRequests().committed(committed);
       return Optional.of(committed);
     }
@@ -363,5 +394,19 @@ public final class Leader {
     for (FailoverStateMachine machine : machines.values()) {
       machine.abort("leadership ended", out);
     }
+  }
+
+  /** A shard that owns no slots yet has no data to wait for. */
+  private Topology relocateUnusedShards(Topology topology, LeaderPlan plan, long nowMs) {
+    Topology next = topology;
+    for (Shard shard : plan.failovers()) {
+      if (shard.epoch() < epoch
+          && topology.shard(shard.name()).equals(Optional.of(shard))
+          && slotHandovers.stream().noneMatch(it -> it.move().concerns(shard.name()))) {
+        Optional<Shard> moved = reconciler.resharding().relocate(next, shard, epoch, nowMs);
+        next = moved.filter(it -> !acceptor.isBlocked(it, nowMs)).map(next::with).orElse(next);
+      }
+    }
+    return next;
   }
 }

@@ -1,49 +1,44 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
-import io.vedette.sentinel.placement.CopyPlacement;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * The work that currently needs a leader.
  *
  * @param failovers shards whose master is objectively down
- * @param handovers shards for which a handover is requested on this sentinel
+ * @param handovers shards whose running master is to hand over
+ * @param isolated shards whose master runs, but is cut off from its replicas
  * @param reappointments shards whose copies are fenced although their master is alive, because a
  *     leader failed midway
- * @param placement whether there is no topology yet and there are enough nodes to create one
+ * @param placement whether there is no topology yet, and one can be created or recovered
  * @param adoption whether a topology was accepted here but is not known to be committed
  * @param reshaping whether shards or slot migrations must be added or removed; see {@link
  *     io.vedette.sentinel.placement.Resharding}
  * @param ready slot migrations that are ready for the ownership transfer
- * @param placed copies to add or whose address has changed, by shard
- * @param dropped a copy to remove from its shard
+ * @param updates changes of shards that keep their masters
  */
 public record LeaderPlan(
     List<Shard> failovers,
     List<Shard> handovers,
+    List<Shard> isolated,
     List<Shard> reappointments,
     boolean placement,
     boolean adoption,
     boolean reshaping,
     List<SlotMove> ready,
-    Map<String, List<CopyLocation>> placed,
-    Optional<CopyPlacement.Drop> dropped) {
-  public static final LeaderPlan EMPTY =
-      new LeaderPlan(
-          List.of(),
-          List.of(),
-          List.of(),
-          false,
-          false,
-          false,
-          List.of(),
-          Map.of(),
-          Optional.empty());
+    List<Update> updates) {
+  /** A change that is valid only while the shard is as it was when the change was planned. */
+  public record Update(Shard before, Shard after) {}
+
+  public static final LeaderPlan EMPTY = withoutShards(false, false);
+
+  static LeaderPlan withoutShards(boolean placement, boolean adoption) {
+    return new LeaderPlan(
+        List.of(), List.of(), List.of(), List.of(), placement, adoption, false, List.of(),
+        List.of());
+  }
 
   public boolean isEmpty() {
     return equals(EMPTY);

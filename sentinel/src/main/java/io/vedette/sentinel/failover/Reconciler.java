@@ -1,13 +1,15 @@
 package io.vedette.sentinel.failover;
 
+import io.vedette.control.message.CopyCondition;
 import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
+import io.vedette.sentinel.failover.FailoverStateMachine.Reason;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
-import io.vedette.sentinel.monitor.Members;
 import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.placement.CopyPlacement;
 import io.vedette.sentinel.placement.InitialPlacement;
@@ -26,7 +28,7 @@ public final class Reconciler {
   /** How long an unfinished change is left to the leader that began it. */
   private static final int UNFINISHED_MS = 1_000;
 
-  /** How often to look for copies that shards lack, or that have moved. */
+  /** How often to look for changes of copies and voters. */
   private static final int PLACE_MS = 200;
 
   /**
@@ -45,21 +47,35 @@ public final class Reconciler {
   private final ReshardRequests reshardRequests;
   private final CopyPlacement copyPlacement;
 
-  /** What is to be done next about where copies are. */
-  private Optional<CopyPlacement.Step> step = Optional.empty();
+  private final GrayFailures grayFailures;
+  private final TopologyRecovery topologyRecovery;
+  private final RecoveryRequests recoveryRequests;
+
+  private Optional<CopyPlacement.HandOver> placementHandover = Optional.empty();
 
   private long uncommittedSinceMs = -1;
-  private Map<String, List<CopyLocation>> placed = Map.of();
+  private List<LeaderPlan.Update> updates = List.of();
   private Topology placedIn;
   private long placedAtMs;
 
-  public Reconciler(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor) {
+  public Reconciler(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
     this.config = config;
     this.ledger = ledger;
     this.monitor = monitor;
     this.resharding = new Resharding(monitor);
     this.reshardRequests = new ReshardRequests(resharding);
     this.copyPlacement = new CopyPlacement(config, monitor);
+    this.grayFailures = new GrayFailures(monitor);
+    this.topologyRecovery = new TopologyRecovery(config, ledger, monitor.members(), nowMs);
+    this.recoveryRequests = new RecoveryRequests(ledger, monitor, topologyRecovery);
+  }
+
+  public TopologyRecovery topologyRecovery() {
+    return topologyRecovery;
+  }
+
+  public RecoveryRequests recoveryRequests() {
+    return recoveryRequests;
   }
 
   /** Other numbers of shards. */
@@ -72,9 +88,11 @@ public final class Reconciler {
     return copyPlacement;
   }
 
-  /** Returns whether a handover or resharding has been requested from this sentinel. */
+  /** Returns whether a handover, promotion or resharding has been requested from this sentinel. */
   public boolean isAsked() {
-    return !handovers.isEmpty() || reshardRequests.isRequested();
+    return !handovers.isEmpty()
+        || reshardRequests.isRequested()
+        || recoveryRequests.hasPromotions();
   }
 
   /** What is asked for, and can be done, about shards and their slots. */
@@ -91,14 +109,18 @@ public final class Reconciler {
     handovers.put(shard, new Request(nowMs + config.failoverTimeoutMs(), successor));
   }
 
-  /** Returns the node that is to take over, if the request or the placement step names one. */
-  Optional<String> successor(String shard) {
-    if (handovers.containsKey(shard)) {
-      return handovers.get(shard).successor();
+  /** Returns the node that is to take over in a handover; empty if any may. */
+  Optional<String> successor(Shard shard) {
+    if (handovers.containsKey(shard.name())) {
+      return handovers.get(shard.name()).successor();
     }
-    return step.filter(next -> next.shard().equals(shard))
-        .filter(CopyPlacement.HandOver.class::isInstance)
-        .map(next -> ((CopyPlacement.HandOver) next).successor());
+    return grayFailures.successor(shard).or(() -> placementSuccessor(shard));
+  }
+
+  private Optional<String> placementSuccessor(Shard shard) {
+    return placementHandover
+        .filter(handover -> handover.shard().equals(shard.name()))
+        .map(CopyPlacement.HandOver::successor);
   }
 
   public boolean isHandoverRequested(String shard) {
@@ -113,28 +135,33 @@ public final class Reconciler {
   public LeaderPlan assess(long nowMs) {
     Topology committed = ledger.committed();
     boolean adoption = isUnfinished(nowMs);
+    handovers.values().removeIf(request -> nowMs >= request.untilMs());
+    recoveryRequests.expire(committed, nowMs);
+    if (topologyRecovery.isBehind()) {
+      boolean isRecovered = topologyRecovery.recovered(nowMs).isPresent();
+      if (isRecovered) {
+        ledger.observe(topologyRecovery.lastSkippedEpoch());
+      }
+      return LeaderPlan.withoutShards(isRecovered, false);
+    }
     if (committed.isNone()) {
-      return new LeaderPlan(
-          List.of(),
-          List.of(),
-          List.of(),
-          !adoption && canPlace(nowMs),
-          adoption,
-          false,
-          List.of(),
-          Map.of(),
-          Optional.empty());
+      return LeaderPlan.withoutShards(canPlace(nowMs), adoption);
     }
     lookAtCopies(committed, nowMs);
-    handovers.values().removeIf(request -> nowMs >= request.untilMs());
     List<Shard> failovers = new ArrayList<>();
     List<Shard> planned = new ArrayList<>();
+    List<Shard> isolated = new ArrayList<>();
     List<Shard> reappointments = new ArrayList<>();
     for (Shard shard : committed.shards()) {
+      Reason gray = grayFailures.assess(shard, nowMs).orElse(null);
       if (monitor.downQuorum().isDown(shard)) {
         failovers.add(shard);
         fencedSinceMs.remove(shard.name());
-      } else if (isToHandOver(shard)) {
+      } else if (gray == Reason.ISOLATION) {
+        isolated.add(shard);
+      } else if (gray == Reason.HANDOVER
+          || handovers.containsKey(shard.name())
+          || placementSuccessor(shard).isPresent()) {
         planned.add(shard);
       } else if (isLeftFenced(shard, nowMs)) {
         reappointments.add(shard);
@@ -143,30 +170,51 @@ public final class Reconciler {
     return new LeaderPlan(
         failovers,
         planned,
+        isolated,
         reappointments,
         false,
         adoption,
         reshardRequests.isDue(committed, nowMs),
         reshardRequests.ready(committed, nowMs),
-        placed,
-        step.filter(CopyPlacement.Drop.class::isInstance).map(CopyPlacement.Drop.class::cast));
+        updates);
   }
 
-  private boolean isToHandOver(Shard shard) {
-    return handovers.containsKey(shard.name())
-        || step.filter(next -> next instanceof CopyPlacement.HandOver)
-            .filter(next -> next.shard().equals(shard.name()))
-            .isPresent();
-  }
-
-  /** Asked at each tick, and nobody waits for it. */
+  /** No client waits for these changes, so they are not planned at every tick. */
   private void lookAtCopies(Topology committed, long nowMs) {
-    if (committed != placedIn || nowMs - placedAtMs >= PLACE_MS) {
-      step = copyPlacement.next(committed, nowMs);
-      placed = placed(committed, nowMs);
-      placedIn = committed;
-      placedAtMs = nowMs;
+    if (committed == placedIn && nowMs - placedAtMs < PLACE_MS) {
+      return;
     }
+    CopyPlacement.Plan plan =
+        copyPlacement.next(committed, recoveryRequests.forgottenNodes(), nowMs);
+    placementHandover = plan.handover();
+    updates = new ArrayList<>();
+    for (int k = 0; k < committed.shards().size(); k++) {
+      Shard before = committed.shards().get(k);
+      Shard after = readdress(plan.shards().getOrDefault(before.name(), before), k, nowMs);
+      after = recordRetention(after, nowMs);
+      after = recoveryRequests.isAcknowledged(before) ? after.withDataLoss("") : after;
+      if (after != before) {
+        updates.add(new LeaderPlan.Update(before, after));
+      }
+    }
+    placedIn = committed;
+    placedAtMs = nowMs;
+  }
+
+  /** Any copy can raise the retention, but lowering it takes all of them. */
+  private Shard recordRetention(Shard shard, long nowMs) {
+    Retention retention = Retention.CACHE;
+    for (CopyLocation copy : shard.copies()) {
+      Optional<CopyFailureDetector> seen = monitor.copy(shard.name(), copy.node());
+      Optional<CopyCondition> condition = seen.flatMap(CopyFailureDetector::reportedCondition);
+      retention = retention.max(condition.map(CopyCondition::retention).orElse(shard.retention()));
+      if (seen.isEmpty() || seen.get().isDown()) {
+        retention = retention.max(shard.retention());
+      }
+    }
+    return retention == shard.retention() || monitor.isUpgradeInProgress(nowMs)
+        ? shard
+        : shard.withRetention(retention);
   }
 
   /**
@@ -180,9 +228,11 @@ public final class Reconciler {
     List<Object> seen = new ArrayList<>();
     seen.add(plan);
     for (Shard shard : plan.failovers()) {
-      seen.add(nowMs - monitor.downQuorum().sinceMs(shard) >= config.failoverTimeoutMs());
+      FenceQuorum quorum = new FenceQuorum(config, monitor, shard);
+      seen.add(quorum.isOverdue(nowMs));
+      seen.add(quorum.isUncleanElectionDue(nowMs));
       for (CopyLocation copy : shard.copies()) {
-        monitor.copy(shard.name(), copy.node()).ifPresent(c -> seen.add(c.condition()));
+        monitor.copy(shard.name(), copy.node()).ifPresent(c -> seen.add(c.presence()));
       }
     }
     monitor.peers().forEach(peer -> seen.add(peer.isFresh(nowMs)));
@@ -201,11 +251,8 @@ public final class Reconciler {
   }
 
   private boolean canPlace(long nowMs) {
-    return ledger.accepted().isNone() && freshNodes(monitor.members(), nowMs) >= config.nodes();
-  }
-
-  private static long freshNodes(Members members, long nowMs) {
-    return members.nodes().stream().filter(node -> node.isFresh(nowMs)).count();
+    return ledger.accepted().isNone()
+        && monitor.members().availableNodes(nowMs).size() >= config.nodes();
   }
 
   private boolean isLeftFenced(Shard shard, long nowMs) {
@@ -225,24 +272,18 @@ public final class Reconciler {
     return nowMs - fencedSinceMs.computeIfAbsent(shard.name(), name -> nowMs) >= UNFINISHED_MS;
   }
 
-  private Map<String, List<CopyLocation>> placed(Topology committed, long nowMs) {
-    Map<String, List<CopyLocation>> placed = new HashMap<>();
-    if (step.isPresent()
-        && step.get() instanceof CopyPlacement.Add(String shard, CopyLocation copy)) {
-      placed.put(shard, new ArrayList<>(List.of(copy)));
-    }
-    for (int k = 0; k < committed.shards().size(); k++) {
-      Shard shard = committed.shards().get(k);
-      for (CopyLocation copy : shard.copies()) {
-        Optional<Member> member = monitor.members().node(copy.node());
-        if (member.isPresent() && member.get().isFresh(nowMs)) {
-          CopyLocation now = InitialPlacement.copyOn(member.get().announce(), k);
-          if (!now.equals(copy)) {
-            placed.computeIfAbsent(shard.name(), name -> new ArrayList<>()).add(now);
-          }
-        }
+  /** Returns the k-th shard with the addresses and zones that its nodes announce. */
+  private Shard readdress(Shard shard, int k, long nowMs) {
+    Shard next = shard;
+    for (CopyLocation copy : shard.copies()) {
+      Member member = monitor.members().node(copy.node()).orElse(null);
+      if (member != null
+          && member.isFresh(nowMs)
+          && !monitor.members().isForeign(member.announce())) {
+        CopyLocation now = InitialPlacement.copyOn(member.announce(), k);
+        next = now.equals(copy) ? next : next.withCopy(now);
       }
     }
-    return placed;
+    return next;
   }
 }

@@ -31,14 +31,6 @@ public final class ReplicaSelector {
   public static Optional<FenceAck> select(Collection<FenceAck> acks) {
     Optional<FenceAck> best = acks.stream().filter(s -> s.priority() != 0).max(BEST);
     Optional<ReplicationProgress> maximum = acks.stream().map(FenceAck::progress).max(MAX_DATA);
-    return best.filter(s -> isAtLeastAsUpToDate(s.progress(), maximum.orElseThrow()));
-  }
-
-  /** Returns whether {@code one} has a later data epoch, or the same one and no lower offset. */
-  static boolean isAtLeastAsUpToDate(ReplicationProgress one, ReplicationProgress other) {
-    if (one.dataEpoch() != other.dataEpoch()) {
-      return one.dataEpoch() > other.dataEpoch();
-    }
-    return one.appliedOffset() >= other.appliedOffset();
+    return best.filter(s -> !maximum.orElseThrow().isAheadOf(s.progress()));
   }
 }

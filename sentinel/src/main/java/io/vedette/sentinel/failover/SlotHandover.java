@@ -170,7 +170,8 @@ final class SlotHandover {
         next.moves().stream()
             .map(m -> m.since().equals(move.since()) ? m.in(SlotMove.Phase.CLEANING) : m)
             .toList(),
-        next.handovers() + 1);
+        next.handovers() + 1,
+        next.databaseId());
   }
 
   private boolean isUnchanged(Topology base) {

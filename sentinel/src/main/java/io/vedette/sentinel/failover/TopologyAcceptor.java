@@ -4,6 +4,7 @@ import io.vedette.control.message.Accepted;
 import io.vedette.control.message.Propose;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyStamp;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.consensus.VoteRejection;
@@ -106,8 +107,13 @@ public final class TopologyAcceptor {
   }
 
   private Optional<VoteRejection> rejection(Propose proposal) {
-    return config.sentinels().contains(proposal.from())
-        ? ledger.rejection(proposal.topology().version())
-        : Optional.of(VoteRejection.STRANGER);
+    if (!config.sentinels().contains(proposal.from())) {
+      return Optional.of(VoteRejection.STRANGER);
+    }
+    TopologyStamp stamp = proposal.topology().stamp();
+    if (ledger.accepted().isNone() && monitor.members().hasTopologyForeignTo(stamp)) {
+      return Optional.of(VoteRejection.NODE_HAS_NEWER_TOPOLOGY);
+    }
+    return ledger.rejection(stamp.version());
   }
 }

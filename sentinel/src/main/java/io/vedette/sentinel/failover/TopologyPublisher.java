@@ -61,6 +61,7 @@ public final class TopologyPublisher {
       } else if (!former.get().masterCopy().hasSameAddress(shard.masterCopy())) {
         emitSwitch(former.get(), shard, leader, out);
       }
+      former.ifPresent(it -> emitChanges(it, shard, out));
     }
     for (Shard shard : before.shards()) {
       if (after.shard(shard.name()).isEmpty()) {
@@ -68,6 +69,19 @@ public final class TopologyPublisher {
       }
     }
     emitMoves(before, after, out);
+  }
+
+  private static void emitChanges(Shard former, Shard shard, Outbox out) {
+    for (CopyLocation copy : former.copies()) {
+      if (shard.copy(copy.node()).isEmpty()) {
+        out.emit("-slave", MemberNames.replica(shard, copy));
+      } else if (shard.voters().contains(copy.node()) && !former.voters().contains(copy.node())) {
+        out.emit("+voter", MemberNames.copy(shard, copy));
+      }
+    }
+    if (!shard.dataLoss().isEmpty() && !shard.dataLoss().equals(former.dataLoss())) {
+      out.emit("+data-loss", MemberNames.master(shard) + " #" + shard.dataLoss());
+    }
   }
 
   private static void emitMoves(Topology before, Topology after, Outbox out) {

@@ -1,5 +1,6 @@
 package io.vedette.sentinel.monitor;
 
+import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.HealthCheck;
@@ -38,8 +39,9 @@ public final class CopyFailureDetector {
   private long reportedMs = -1;
   private long roleSinceMs;
   private boolean seenAlive;
+  private boolean isSilent;
   private boolean isReplicating;
-  private boolean keptFiles;
+  private Optional<CopyCondition> conditionAsMaster = Optional.empty();
   private boolean refused;
   private long refusedAtSeq;
   private long downSinceMs = -1;
@@ -183,7 +185,9 @@ public final class CopyFailureDetector {
         report.isPresent()
             && report.get().progress().appliedOffset() != news.progress().appliedOffset();
     seenAlive = true;
-    keptFiles |= news.progress().fsyncedOffset() > 0;
+    if (news.role() == CopyRole.MASTER) {
+      conditionAsMaster = news.condition();
+    }
     report = Optional.of(news);
     recordWeight(news);
     reportedMs = nowMs;
@@ -246,12 +250,23 @@ public final class CopyFailureDetector {
     return refused;
   }
 
-  /**
-   * The copy has had an append-only file, so that its data survive its process. The last report
-   * alone would not tell: a process that is still reading its files has fsynced nothing.
-   */
-  public boolean isPersistent() {
-    return keptFiles;
+  /** Returns the condition in the last report, even if the copy has stopped since. */
+  public Optional<CopyCondition> reportedCondition() {
+    return report.flatMap(HealthReport::condition);
+  }
+
+  /** Returns the last report, unless the copy is down. */
+  public Optional<HealthReport> liveReport() {
+    return isDown() ? Optional.empty() : report;
+  }
+
+  public boolean isLoading() {
+    return reportedCondition().filter(CopyCondition::loading).isPresent();
+  }
+
+  /** Returns the last condition that the copy reported as a master, before any restart. */
+  public Optional<CopyCondition> conditionAsMaster() {
+    return conditionAsMaster;
   }
 
   /** As the master of this shard: the appointed process is gone for certain. */
@@ -271,17 +286,32 @@ public final class CopyFailureDetector {
    *
    * @param otherCopies how many other copies its node may have to start before this one reports
    */
-  boolean looksDown(Shard appointed, int downAfterMs, int otherCopies, long awakeMs) {
+  boolean checkDown(Shard appointed, int downAfterMs, int otherCopies, long awakeMs) {
     int startMs = FIRST_REPORT_MS + otherCopies * COPY_START_MS;
     int timeoutMs = report.isPresent() ? downAfterMs : Math.max(downAfterMs, startMs);
-    return refused || awakeMs - lastSeenAwakeMs >= timeoutMs || isRestartedMaster(appointed);
+    isSilent = awakeMs - lastSeenAwakeMs >= timeoutMs;
+    return refused || isSilent || isRestartedMaster(appointed);
   }
 
-  /** Whether it is down or its port refuses, and which process was last heard of. */
-  public record Condition(boolean down, boolean refused, long incarnation) {}
+  /**
+   * Returns whether a process answers for the copy. A restarted master does, although it is down as
+   * the appointed process.
+   */
+  public boolean isRunning() {
+    return report.isPresent() && !refused && !isSilent;
+  }
 
-  public Condition condition() {
-    return new Condition(isDown(), refused, report.map(HealthReport::incarnation).orElse(0L));
+  /** Returns whether the copy is down, and no other process of its node answers in its place. */
+  public boolean isAbsent() {
+    return isDown() && !isRunning();
+  }
+
+  /** The facts about a copy that decide whether an election can succeed. */
+  public record Presence(boolean absent, boolean refused, boolean loading, long incarnation) {}
+
+  public Presence presence() {
+    return new Presence(
+        isAbsent(), refused, isLoading(), report.map(HealthReport::incarnation).orElse(0L));
   }
 
   /** Returns true when the verdict changed. */

@@ -67,7 +67,8 @@ final class DownVoteSender {
             ledger.state().votedFor(),
             ledger.state().votedEpoch(),
             down,
-            Optional.of(config.zone()));
+            Optional.of(config.zone()),
+            true);
     peers.forEach(peer -> out.toSentinel(peer, votes));
   }
 

@@ -107,6 +107,31 @@ public final class HealthMonitor {
     return Optional.ofNullable(copies.getOrDefault(shard, Map.of()).get(node));
   }
 
+  /** Returns the last report of a copy that is not down. */
+  public Optional<HealthReport> liveReport(Shard shard, String node) {
+    return copy(shard.name(), node).flatMap(CopyFailureDetector::liveReport);
+  }
+
+  /**
+   * Returns the last report of the appointed master, if it holds its lease in the shard's epoch.
+   */
+  public Optional<HealthReport> servingMaster(Shard shard) {
+    return liveReport(shard, shard.master())
+        .filter(report -> shard.isMaster(report.node(), report.incarnation()))
+        .filter(report -> report.epoch() == shard.epoch() && report.leaseHeld());
+  }
+
+  /**
+   * Returns whether a sentinel or a running node has a release that does not know voters. A silent
+   * sentinel counts, because it may return and lead an election.
+   */
+  public boolean isUpgradeInProgress(long nowMs) {
+    return peers.values().stream()
+            .anyMatch(peer -> peer.last().filter(last -> !last.knowsVoters()).isPresent())
+        || members.nodes().stream()
+            .anyMatch(node -> node.isFresh(nowMs) && node.announce().stored().isEmpty());
+  }
+
   /** Returns whether this sentinel has verified that the appointed master process is dead. */
   public boolean isMasterDead(Shard shard) {
     return copy(shard.name(), shard.master()).map(c -> c.isDeadMaster(shard)).orElse(false);
@@ -125,7 +150,7 @@ public final class HealthMonitor {
       statusSender.onAnnounce(announce, nowMs, out);
     }
     members.onAnnounce(announce, nowMs);
-    if (isOutdated(announce.known())) {
+    if (isOutdated(announce.known()) || members.isForeign(announce)) {
       TopologyUpdate update = new TopologyUpdate(config.control(), ledger.committed());
       if (announce.role() == Role.PROXY) {
         out.toProxy(announce.from(), update);
@@ -348,7 +373,7 @@ public final class HealthMonitor {
     String node = copy.copy().node();
     boolean isStarting = copy.report().isEmpty() && members.node(node).isPresent();
     int otherCopies = isStarting ? copiesByNode.get(node) - 1 : 0;
-    return copy.looksDown(shard, config.downAfterMs(), otherCopies, awake.ms());
+    return copy.checkDown(shard, config.downAfterMs(), otherCopies, awake.ms());
   }
 
   /** Reconnects, because a partition can leave a half-open connection that would miss a crash. */

@@ -6,6 +6,7 @@ import io.vedette.control.message.Announce;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyStamp;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The inventory of processes. Member events decide which nodes are admitted for placement and which
@@ -142,6 +144,33 @@ public final class Members {
   /** Forgets the silent nodes that the operator has removed from the database. */
   void forgetNodes(Predicate<String> isDone, long nowMs) {
     nodes.values().removeIf(node -> !node.isFresh(nowMs) && isDone.test(node.announce().name()));
+  }
+
+  /** Returns whether a node has a later topology of the same database. */
+  public boolean hasNewerTopologyThan(TopologyStamp stamp) {
+    return storedTopologies().anyMatch(stored -> stored.supersedes(stamp));
+  }
+
+  /** Returns whether a node has the topology of a database other than this one. */
+  public boolean hasTopologyForeignTo(TopologyStamp stamp) {
+    return storedTopologies().anyMatch(stamp::isForeignTo);
+  }
+
+  private Stream<TopologyStamp> storedTopologies() {
+    return nodes.values().stream().flatMap(node -> node.announce().stored().stream());
+  }
+
+  /** Returns whether the node's directory belongs to another database, so that it cannot serve. */
+  public boolean isForeign(Announce node) {
+    return node.stored().filter(topology.stamp()::isForeignTo).isPresent();
+  }
+
+  /** Returns the running nodes that can host copies, ordered by name. */
+  public List<Announce> availableNodes(long nowMs) {
+    return nodes.values().stream()
+        .filter(node -> node.isFresh(nowMs) && !isForeign(node.announce()))
+        .map(Member::announce)
+        .toList();
   }
 
   /** Returns whether the node may receive copies: it is a member, or is treated as one. */

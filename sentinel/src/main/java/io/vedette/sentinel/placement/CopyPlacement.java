@@ -5,58 +5,53 @@ import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.Voters;
 import io.vedette.sentinel.config.SentinelConfig;
-import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
-import io.vedette.sentinel.monitor.Members.Member;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
- * Computes the next step toward the desired placement of shard copies. It adds missing copies,
+ * Computes the next steps toward the desired placement of shard copies. It adds missing copies,
  * moves copies off leaving or lost nodes, and rebalances copies over zones and nodes. {@link
  * CopySpread} chooses the nodes.
  *
- * <p>Copies move one at a time, and each step waits until all other copies have their data. A shard
- * gains the new copy before it loses the old one, so it never has too few. A copy without data does
- * not count in a failover, so adding it cannot cause lost writes.
+ * <p>A new copy starts as a learner, and only one at a time receives its data. When it has caught
+ * up, {@link VoterChanges} makes it a voter in place of the old copy.
  */
 public final class CopyPlacement {
-  /** What is to be done next. */
-  public sealed interface Step {
-    /** Of the shard that it concerns. */
-    String shard();
-  }
+  /** The error reply to a request that needs copies to be added or removed. */
+  public static final String UPGRADE_IN_PROGRESS =
+      "ERR shard copies cannot be added or removed while a node or sentinel runs an earlier"
+          + " release: finish the upgrade first";
 
-  /** The shard gets one more copy. */
-  public record Add(String shard, CopyLocation copy) implements Step {}
+  /**
+   * @param shards the shards that change, by name
+   */
+  public record Plan(Map<String, Shard> shards, Optional<HandOver> handover) {}
 
-  /** The shard's master is to go to another node first. */
-  public record HandOver(String shard, String successor) implements Step {}
-
-  /** The shard is to lose this replica. */
-  public record Drop(String shard, CopyLocation copy) implements Step {}
-
-  /** After a copy could not be dropped. */
-  private static final int PAUSE_MS = 5_000;
-
-  private final SentinelConfig config;
-  private final HealthMonitor monitor;
+  /** A master that must move before its copy can be removed. */
+  public record HandOver(String shard, String successor) {}
 
   /** How long after a rebalance request new nodes may receive copies without the usual delay. */
   private static final int ASKED_MS = 60_000;
 
-  private long pausedUntilMs = Long.MIN_VALUE;
+  private final SentinelConfig config;
+  private final HealthMonitor monitor;
 
-  /** Which nodes there were at the last look, and since when they and all copies have been well. */
+  /** The nodes at the last evaluation, and since when they and all copies have been healthy. */
   private List<String> known = List.of();
 
   private long stableSinceMs = Long.MIN_VALUE;
 
-  /** Copies go on to spread once they have begun. */
+  /** Rebalancing continues without a further delay once it has begun. */
   private boolean isSpreading;
 
   private long askedUntilMs = Long.MIN_VALUE;
@@ -66,35 +61,31 @@ public final class CopyPlacement {
     this.monitor = monitor;
   }
 
-  /** A copy could not be dropped: others are not ready for it, and need some time. */
-  public void onRemovalFailed(long nowMs) {
-    pausedUntilMs = nowMs + PAUSE_MS;
-  }
-
-  /** Copies are to spread over nodes that have joined, without a wait. */
+  /** Rebalances copies onto the nodes that have joined, without a delay. */
   public void spread(long nowMs) {
     askedUntilMs = nowMs + ASKED_MS;
   }
 
-  /** The next step; empty if copies are where they should be, or some have not all data yet. */
-  public Optional<Step> next(Topology topology, long nowMs) {
-    return new Look(topology, nowMs).next();
+  /**
+   * @param forgotten nodes whose copies are to go even if nothing replaces them
+   */
+  public Plan next(Topology topology, Set<String> forgotten, long nowMs) {
+    return monitor.isUpgradeInProgress(nowMs)
+        ? new Plan(Map.of(), Optional.empty())
+        : new Evaluation(topology, nowMs).next(forgotten);
   }
 
-  /**
-   * Why a node can't be rid of its copies; empty if it can.
-   *
-   * @param name of the node
-   */
+  /** Returns why a node's copies cannot be moved away; empty if they can. */
   public Optional<String> rejectionReason(Topology topology, String name, long nowMs) {
-    Look look = new Look(topology, nowMs);
+    if (monitor.isUpgradeInProgress(nowMs)) {
+      return Optional.of(UPGRADE_IN_PROGRESS);
+    }
+    Evaluation now = new Evaluation(topology, nowMs);
     for (Shard shard : topology.shardsOn(name)) {
       long others =
-          shard.copies().stream()
-              .filter(copy -> !copy.node().equals(name) && look.stays(copy, shard))
-              .count();
-      Predicate<Announce> isAnother = node -> !node.name().equals(name);
-      if (others < look.wanted && look.home(shard, isAnother).isEmpty()) {
+          now.copies.staying(shard).stream().filter(it -> !it.node().equals(name)).count();
+      if (others < now.copies.wanted()
+          && now.home(shard, node -> !node.name().equals(name)).isEmpty()) {
         return Optional.of(
             "ERR removing "
                 + name
@@ -107,32 +98,69 @@ public final class CopyPlacement {
     return Optional.empty();
   }
 
-  /** Things as they are at one moment. */
-  private final class Look {
+  /** The placement as of one moment. */
+  private final class Evaluation {
     private final Topology topology;
     private final long nowMs;
-    private final int wanted = monitor.desiredState().replicas() + 1;
+    private final CopyStates copies;
     private final List<Announce> nodes;
     private final CopySpread spread;
 
-    Look(Topology topology, long nowMs) {
+    Evaluation(Topology topology, long nowMs) {
       this.topology = topology;
       this.nowMs = nowMs;
+      this.copies = new CopyStates(config, monitor, nowMs);
       this.nodes =
-          monitor.members().nodes().stream()
-              .filter(node -> node.isFresh(nowMs))
-              .map(Member::announce)
+          monitor.members().availableNodes(nowMs).stream()
               .filter(node -> !monitor.isLeaving(node.name()))
               .toList();
-      this.spread = new CopySpread(topology, doAllSentinelsKnowZones());
+      this.spread = new CopySpread(topology);
     }
 
-    /** A sentinel of an earlier release would undo the moves that spread copies over zones. */
-    private boolean doAllSentinelsKnowZones() {
-      return monitor.peers().stream()
-          .filter(peer -> peer.isFresh(nowMs))
-          .flatMap(peer -> peer.last().stream())
-          .allMatch(heartbeat -> heartbeat.zone().isPresent());
+    Plan next(Set<String> forgotten) {
+      Map<String, Shard> changed = changeVoters(forgotten);
+      List<String> names = nodes.stream().map(Announce::name).toList();
+      boolean isSettled = changed.isEmpty() && isSettled();
+      if (!isSettled || !names.equals(known)) {
+        known = names;
+        stableSinceMs = nowMs;
+      }
+      if (topology.shards().stream().noneMatch(copies::hasSyncingCopy) && !isZoneChangePending()) {
+        lacking(changed.keySet())
+            .or(() -> isSettled ? spreading() : Optional.empty())
+            .ifPresent(shard -> changed.put(shard.name(), shard));
+      }
+      topology.shards().stream()
+          .filter(shard -> copies.isDown(shard, shard.master()))
+          .flatMap(shard -> withReturningCopy(shard).stream())
+          .forEach(shard -> changed.putIfAbsent(shard.name(), shard));
+      return new Plan(changed, handover(changed.keySet()));
+    }
+
+    /** Each removal changes the copy counts that the next one depends on, so one starts at most. */
+    private Map<String, Shard> changeVoters(Set<String> forgotten) {
+      VoterChanges changes = new VoterChanges(copies, spread, forgotten);
+      Map<String, Shard> changed = new HashMap<>();
+      boolean hasRemoval = false;
+      for (Shard shard : topology.shards()) {
+        Shard next = changes.next(shard, topology.version());
+        Voters voters = next.voters();
+        boolean isRemoval = voters.isChanging() && !voters.next().containsAll(voters.nodes());
+        if (next != shard && !(isRemoval && hasRemoval)) {
+          changed.put(shard.name(), next);
+          hasRemoval |= isRemoval;
+        }
+      }
+      return changed;
+    }
+
+    private boolean isSettled() {
+      return topology.shards().stream()
+          .allMatch(
+              shard ->
+                  shard.isSettled()
+                      && copies.staying(shard).stream()
+                          .allMatch(it -> copies.hasData(shard, it.node())));
     }
 
     /** Returns whether a node reports a zone that the leader has yet to record in the topology. */
@@ -145,182 +173,76 @@ public final class CopyPlacement {
                       .node(copy.node())
                       .filter(
                           node ->
-                              node.isFresh(nowMs) && !node.announce().zone().equals(copy.zone()))
+                              node.isFresh(nowMs) && !monitor.members().isForeign(node.announce()))
+                      .filter(node -> !node.announce().zone().equals(copy.zone()))
                       .isPresent());
     }
 
-    Optional<Step> next() {
-      List<String> names = nodes.stream().map(Announce::name).toList();
-      boolean isSettled = isSettled();
-      if (!isSettled || !names.equals(known)) {
-        known = names;
-        stableSinceMs = nowMs;
-      }
-      if (!isSettled) {
-        return useless();
-      }
-      if (isZoneChangePending()) {
-        return Optional.empty();
-      }
-      return lacking().or(this::leaving).or(this::surplus).or(this::spreading);
+    /** Returns the shards that have a master and no change of their voters. */
+    private Stream<Shard> steadyShards(Set<String> changing) {
+      return topology.shards().stream()
+          .filter(shard -> !changing.contains(shard.name()) && !shard.voters().isChanging())
+          .filter(shard -> copies.hasData(shard, shard.master()));
+    }
+
+    private Optional<Shard> lacking(Set<String> changing) {
+      return steadyShards(changing)
+          .filter(shard -> copies.staying(shard).size() < copies.wanted())
+          .flatMap(shard -> home(shard, _ -> true).map(shard::withCopy).stream())
+          .findFirst();
     }
 
     /**
-     * One copy too many, which does not come to have data: its node has gone, or no port for it.
+     * Adds a learner to a shard that has forgotten copies and has lost its master. The node may
+     * still have the files of a forgotten copy, which only a copy can offer to an election.
      */
-    private Optional<Step> useless() {
-      for (Shard shard : topology.shards()) {
-        if (staying(shard) > wanted) {
-          Optional<CopyLocation> copy =
-              shard.replicas().stream()
-                  .filter(
-                      replica ->
-                          monitor
-                              .copy(shard.name(), replica.node())
-                              .filter(CopyFailureDetector::isDown)
-                              .isPresent())
-                  .findFirst();
-          if (copy.isPresent()) {
-            return drop(shard, copy.get());
-          }
-        }
-      }
-      return Optional.empty();
-    }
-
-    /** Waits for a period of stability, so that a short-lived node receives no copies. */
-    private Optional<Step> spreading() {
-      boolean isDue = nowMs - stableSinceMs >= config.spreadAfterMs();
-      Optional<Step> step =
-          isDue || isSpreading || nowMs < askedUntilMs ? uneven() : Optional.empty();
-      isSpreading = step.isPresent();
-      return step;
-    }
-
-    /** A copy of a node that does not leave, and is not lost. */
-    private boolean stays(CopyLocation copy, Shard shard) {
-      return !isAskedToLeave(copy.node()) && !isLost(copy, shard);
-    }
-
-    /** Who only ends for a moment keeps its copies. */
-    private boolean isAskedToLeave(String node) {
-      return monitor.desiredState().leaving().incarnations().containsKey(node)
-          && monitor.isLeaving(node);
-    }
-
-    private boolean isLost(CopyLocation copy, Shard shard) {
-      return config.replaceAfterMs() > 0
-          && monitor
-              .copy(shard.name(), copy.node())
-              .filter(
-                  seen -> seen.isDown() && nowMs - seen.downSinceMs() >= config.replaceAfterMs())
-              .isPresent();
-    }
-
-    private long staying(Shard shard) {
-      return shard.copies().stream().filter(copy -> stays(copy, shard)).count();
-    }
-
-    private boolean isSettled() {
-      return topology.shards().stream()
-          .allMatch(
-              shard ->
-                  shard.copies().stream()
-                      .allMatch(copy -> !stays(copy, shard) || hasData(copy, shard)));
-    }
-
-    private boolean hasData(CopyLocation copy, Shard shard) {
-      return monitor
-          .copy(shard.name(), copy.node())
-          .filter(seen -> !seen.isDown())
-          .flatMap(CopyFailureDetector::report)
-          .filter(told -> hasData(told, shard))
-          .isPresent();
-    }
-
-    private static boolean hasData(HealthReport told, Shard shard) {
-      return told.progress().intact() && told.progress().dataEpoch() == shard.epoch();
-    }
-
-    private Optional<Step> lacking() {
-      for (Shard shard : topology.shards()) {
-        if (staying(shard) < wanted) {
-          Optional<CopyLocation> home = home(shard, _ -> true);
-          if (home.isPresent()) {
-            return Optional.of(new Add(shard.name(), home.get()));
-          }
-        }
-      }
-      return Optional.empty();
+    private Optional<Shard> withReturningCopy(Shard shard) {
+      return shard.copies().size() < copies.wanted() && !shard.slots().isEmpty()
+          ? home(shard, _ -> true).map(shard::withCopy)
+          : Optional.empty();
     }
 
     /** Prefers members, but redundancy does not wait for a node to become a member. */
     private Optional<CopyLocation> home(Shard shard, Predicate<Announce> isAllowed) {
       return spread.missing(
           shard,
-          shard.copies().stream().filter(copy -> stays(copy, shard)).toList(),
+          copies.staying(shard),
           nodes.stream().filter(isAllowed).toList(),
           node -> monitor.members().isAdmitted(node, nowMs));
     }
 
-    /** Copies go only from shards that have enough others. */
-    private Optional<Step> leaving() {
-      for (Shard shard : topology.shards()) {
-        if (staying(shard) < wanted) {
-          continue;
-        }
-        if (!stays(shard.masterCopy(), shard)) {
-          if (hasData(shard.masterCopy(), shard)) {
-            return successor(shard).map(node -> new HandOver(shard.name(), node));
-          }
-          continue;
-        }
-        Optional<CopyLocation> gone =
-            shard.replicas().stream().filter(copy -> !stays(copy, shard)).findFirst();
-        if (gone.isPresent()) {
-          return drop(shard, gone.get());
-        }
-      }
-      return Optional.empty();
+    /** A leaving master hands over once its shard has enough other voters. */
+    private Optional<HandOver> handover(Set<String> changing) {
+      return steadyShards(changing)
+          .filter(shard -> !copies.isStaying(shard, shard.master()) && shard.isSettled())
+          .filter(shard -> copies.staying(shard).size() >= copies.wanted())
+          .flatMap(shard -> successor(shard).map(node -> new HandOver(shard.name(), node)).stream())
+          .findFirst();
     }
 
-    /** Where the fewest masters are. */
+    /** Chooses the eligible node with the fewest masters. */
     private Optional<String> successor(Shard shard) {
       ToLongFunction<String> masters =
           node -> topology.shards().stream().filter(s -> s.master().equals(node)).count();
-      return shard.replicas().stream()
-          .filter(copy -> stays(copy, shard) && mayBeMaster(copy, shard))
-          .map(CopyLocation::node)
+      return copies.staying(shard).stream()
+          .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream())
+          .filter(it -> it.linkUp() && it.priority() != 0 && it.progress().isSyncedWith(shard))
+          .map(HealthReport::node)
           .min(Comparator.comparingLong(masters).thenComparing(Comparator.naturalOrder()));
     }
 
-    private boolean mayBeMaster(CopyLocation copy, Shard shard) {
-      return monitor
-          .copy(shard.name(), copy.node())
-          .flatMap(CopyFailureDetector::report)
-          .filter(told -> told.linkUp() && told.priority() != 0)
-          .isPresent();
+    /** Waits for a period of stability, so that a short-lived node receives no copies. */
+    private Optional<Shard> spreading() {
+      boolean isDue = nowMs - stableSinceMs >= config.spreadAfterMs();
+      Optional<Shard> step =
+          isDue || isSpreading || nowMs < askedUntilMs ? uneven() : Optional.empty();
+      isSpreading = step.isPresent();
+      return step;
     }
 
-    private Optional<Step> drop(Shard shard, CopyLocation copy) {
-      return nowMs >= pausedUntilMs ? Optional.of(new Drop(shard.name(), copy)) : Optional.empty();
-    }
-
-    private Optional<Step> surplus() {
-      for (Shard shard : topology.shards()) {
-        if (staying(shard) > wanted) {
-          return spread.surplus(shard).flatMap(copy -> drop(shard, copy));
-        }
-      }
-      return Optional.empty();
-    }
-
-    /**
-     * Adds a copy in a better place; {@link #surplus} then drops the old copy. Does nothing while
-     * slots migrate or rebalancing is off.
-     */
-    private Optional<Step> uneven() {
-      if (config.spreadAfterMs() == 0 || !topology.moves().isEmpty() || nowMs < pausedUntilMs) {
+    /** Adds a copy in a better place. Does nothing while slots migrate or rebalancing is off. */
+    private Optional<Shard> uneven() {
+      if (config.spreadAfterMs() == 0 || !topology.moves().isEmpty()) {
         return Optional.empty();
       }
       List<Announce> targets =
@@ -328,7 +250,7 @@ public final class CopyPlacement {
               .filter(node -> node.trouble().isEmpty())
               .filter(node -> monitor.members().isAdmitted(node.name(), nowMs))
               .toList();
-      return spread.nextMove(targets).map(move -> new Add(move.shard().name(), move.to()));
+      return spread.nextMove(targets).map(move -> move.shard().withCopy(move.to()));
     }
   }
 }

@@ -4,6 +4,7 @@ import io.vedette.control.message.Announce;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.Voters;
 import io.vedette.protocol.topology.Zones;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -51,13 +52,17 @@ final class CopySpread {
           .thenComparing(candidate -> candidate.move.shard.name());
 
   private final Topology topology;
-  private final boolean usesZones;
   private final Map<String, Integer> copiesByNode = new HashMap<>();
 
-  CopySpread(Topology topology, boolean usesZones) {
+  CopySpread(Topology topology) {
     this.topology = topology;
-    this.usesZones = usesZones;
-    topology.copies().forEach(copy -> copiesByNode.merge(copy.node(), 1, Integer::sum));
+    for (Shard shard : topology.shards()) {
+      Voters voters = shard.voters();
+      shard.copies().stream()
+          .map(CopyLocation::node)
+          .filter(node -> !voters.contains(node) || voters.isStaying(node))
+          .forEach(node -> copiesByNode.merge(node, 1, Integer::sum));
+    }
   }
 
   /**
@@ -76,7 +81,7 @@ final class CopySpread {
         .filter(node -> shard.copy(node.name()).isEmpty())
         .map(node -> InitialPlacement.copyOn(node, k))
         .min(
-            Comparator.comparing((CopyLocation copy) -> crowding(copy, staying))
+            Comparator.comparing((CopyLocation copy) -> Crowding.of(copy, staying))
                 .thenComparing(copy -> !isPreferred.test(copy.node()))
                 .thenComparing(copy -> copiesOn(copy.node()))
                 .thenComparing(CopyLocation::node));
@@ -86,7 +91,7 @@ final class CopySpread {
   Optional<CopyLocation> surplus(Shard shard) {
     return shard.replicas().stream()
         .max(
-            Comparator.comparing((CopyLocation copy) -> crowding(copy, shard.copies()))
+            Comparator.comparing((CopyLocation copy) -> Crowding.of(copy, shard.copies()))
                 .thenComparing(copy -> copiesOn(copy.node()))
                 .thenComparing(CopyLocation::node));
   }
@@ -101,7 +106,7 @@ final class CopySpread {
     for (int k = 0; k < topology.shards().size(); k++) {
       Shard shard = topology.shards().get(k);
       for (CopyLocation from : shard.replicas()) {
-        Crowding before = crowding(from, shard.copies());
+        Crowding before = Crowding.of(from, shard.copies());
         int fromCopies = copiesOn(from.node());
         if (before.inZone == 0 && fromCopies < minCopies + 2) {
           continue;
@@ -109,11 +114,11 @@ final class CopySpread {
         List<CopyLocation> others = shard.withoutCopy(from.node()).copies();
         for (Announce node : nodes) {
           CopyLocation to = InitialPlacement.copyOn(node, k);
-          Crowding after = crowding(to, others);
+          Crowding after = Crowding.of(to, others);
           int zoneGain = before.inZone - after.inZone;
           int toCopies = copiesOn(to.node());
           // A node without a label may really be in the zone of another copy.
-          boolean losesLabel = usesZones && !from.zone().isEmpty() && to.zone().isEmpty();
+          boolean losesLabel = !from.zone().isEmpty() && to.zone().isEmpty();
           boolean evensNodes =
               !losesLabel && after.compareTo(before) <= 0 && fromCopies >= toCopies + 2;
           if ((zoneGain > 0 || evensNodes) && shard.copy(to.node()).isEmpty()) {
@@ -124,10 +129,6 @@ final class CopySpread {
       }
     }
     return Optional.ofNullable(best).map(Candidate::move);
-  }
-
-  private Crowding crowding(CopyLocation copy, List<CopyLocation> others) {
-    return Crowding.of(usesZones ? copy : copy.withZone(""), others);
   }
 
   private int copiesOn(String node) {

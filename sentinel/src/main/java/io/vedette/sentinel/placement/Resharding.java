@@ -11,7 +11,6 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
-import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.monitor.PeerObservation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -59,6 +58,9 @@ public final class Resharding {
           "INPROG slot migration is already in progress: wait for it to finish, or run"
               + " SENTINEL RESHARD CANCEL");
     }
+    if (monitor.isUpgradeInProgress(nowMs)) {
+      return Optional.of(CopyPlacement.UPGRADE_IN_PROGRESS);
+    }
     List<String> silent = new ArrayList<>();
     for (PeerObservation peer : monitor.peers()) {
       if (peer.last().isEmpty()) {
@@ -100,21 +102,38 @@ public final class Resharding {
    * @param epoch of the leader that proposes it
    */
   public Topology begin(Topology topology, int shards, long epoch, long nowMs) {
-    List<Announce> nodes =
-        monitor.members().nodes().stream()
-            .filter(node -> node.isFresh(nowMs))
-            .map(Member::announce)
-            .toList();
+    List<Announce> nodes = stayingNodes(nowMs);
     Topology next = topology;
     for (int k = topology.shards().size(); k < shards && !nodes.isEmpty(); k++) {
       List<Shard> all = new ArrayList<>(next.shards());
       all.add(shard(next, nodes, k, epoch));
-      next = new Topology(next.version(), all, next.moves(), next.handovers());
+      next = next.withShards(all);
     }
     int there = next.shards().size();
     SlotWeights weights = weights(next).orElse(SlotWeights.EQUAL);
     SlotPlan plan = new SlotPlan(next, weights, shards == SAME ? there : Math.min(shards, there));
     return shards == SAME && !plan.isWorthIt() ? topology : next.with(plan.moves(epoch));
+  }
+
+  /** Returns a shard without slots on another node, if none of its voters is running. */
+  public Optional<Shard> relocate(Topology topology, Shard shard, long epoch, long nowMs) {
+    boolean isUnused =
+        shard.slots().isEmpty()
+            && topology.moves().stream().noneMatch(move -> move.from().equals(shard.name()))
+            && shard.voters().nodes().stream()
+                .flatMap(node -> monitor.copy(shard.name(), node).stream())
+                .allMatch(CopyFailureDetector::isAbsent);
+    List<Announce> nodes =
+        stayingNodes(nowMs).stream().filter(node -> !shard.voters().contains(node.name())).toList();
+    return isUnused && !nodes.isEmpty()
+        ? Optional.of(shard(topology, nodes, topology.shards().indexOf(shard), epoch))
+        : Optional.empty();
+  }
+
+  private List<Announce> stayingNodes(long nowMs) {
+    return monitor.members().availableNodes(nowMs).stream()
+        .filter(node -> !monitor.isLeaving(node.name()))
+        .toList();
   }
 
   /** A shard begins with its master; {@link CopyPlacement} gives it replicas. */
@@ -205,12 +224,12 @@ public final class Resharding {
         && !is(topology, move, move.to(), SlotMoveProgress.Stage.FOLLOWING);
   }
 
-  /** What moves to a shard shall have as many copies there as it had. */
+  /** Slots move only to a shard that has as many voters as their current one. */
   private boolean hasItsCopies(Topology topology, SlotMove move) {
     Shard from = topology.shard(move.from()).orElseThrow();
     Shard to = topology.shard(move.to()).orElseThrow();
-    return to.copies().size()
-        >= Math.min(from.copies().size(), monitor.desiredState().replicas() + 1);
+    int wanted = Math.min(from.voters().nodes().size(), monitor.desiredState().replicas() + 1);
+    return to.voters().nodes().size() >= wanted;
   }
 
   /** The last ones, as those after them would otherwise listen on other ports. */
@@ -224,9 +243,7 @@ public final class Resharding {
         && topology.moves().stream().noneMatch(m -> m.concerns(shards.getLast().name()))) {
       shards.removeLast();
     }
-    return shards.size() == topology.shards().size()
-        ? topology
-        : new Topology(topology.version(), shards, topology.moves(), topology.handovers());
+    return shards.size() == topology.shards().size() ? topology : topology.withShards(shards);
   }
 
   /** Moves whose slots may change hands: the new owner has all but what is on its way. */

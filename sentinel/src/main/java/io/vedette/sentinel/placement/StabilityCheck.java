@@ -1,6 +1,7 @@
 package io.vedette.sentinel.placement;
 
 import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -60,6 +61,7 @@ final class StabilityCheck {
       master.ifPresent(told -> offsets.put(shard.name(), told.progress().appliedOffset()));
       inSync &=
           master.filter(HealthReport::leaseHeld).isPresent()
+              && shard.isSettled()
               && before.containsKey(shard.name())
               && shard.replicas().stream()
                   .allMatch(copy -> follows(shard, copy, before.get(shard.name())));
@@ -78,8 +80,9 @@ final class StabilityCheck {
   Optional<HealthReport> report(Shard shard, CopyLocation copy) {
     return monitor
         .copy(shard.name(), copy.node())
-        .filter(seen -> !seen.isDown())
-        .flatMap(CopyFailureDetector::report)
-        .filter(told -> told.epoch() == shard.epoch());
+        .flatMap(CopyFailureDetector::liveReport)
+        .filter(told -> told.epoch() == shard.epoch())
+        // Rebalancing must not move a master back to the disk that it has just left.
+        .filter(told -> told.condition().filter(it -> it.disk() != DiskHealth.OK).isEmpty());
   }
 }

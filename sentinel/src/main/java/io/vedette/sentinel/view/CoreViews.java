@@ -389,6 +389,12 @@ public final class CoreViews implements SentinelViews {
         Math.max(config.quorum(), config.majority()));
   }
 
+  @Override
+  public RecoveryReport recovery() {
+    return new RecoveryDiagnosis(config, monitor, nowMs)
+        .report(topology(), reconciler.topologyRecovery());
+  }
+
   private static boolean hasData(CopyView copy) {
     return !copy.down() && copy.report().filter(it -> it.progress().intact()).isPresent();
   }

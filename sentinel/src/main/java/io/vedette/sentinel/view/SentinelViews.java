@@ -70,6 +70,9 @@ public interface SentinelViews {
   /** The availability zones, and what the loss of each would cost. */
   ZoneReport zones();
 
+  /** What keeps the cluster from healing itself, and the data that it has lost. */
+  RecoveryReport recovery();
+
   /** The current and former members, including those that send this sentinel no heartbeats. */
   List<KnownMember> members();
 }

@@ -23,6 +23,7 @@ public record ViewSnapshot(
     List<MoveView> moves,
     List<ProcessView> processes,
     ZoneReport zones,
+    RecoveryReport recovery,
     List<KnownMember> members)
     implements SentinelViews {
 
@@ -60,6 +61,7 @@ public record ViewSnapshot(
         live.moves(),
         live.processes(),
         live.zones(),
+        live.recovery(),
         live.members());
   }
 

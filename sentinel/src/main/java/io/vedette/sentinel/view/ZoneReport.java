@@ -27,7 +27,7 @@ public record ZoneReport(List<Zone> zones, List<String> unlabeled) {
   /**
    * One zone.
    *
-   * @param shardsAtRisk shards that would keep fewer than half of their copies. They could not fail
+   * @param shardsAtRisk shards that would keep fewer than half of their voters. They could not fail
    *     over, and could lose writes that a majority confirmed
    * @param isQuorumAtRisk whether too few sentinels would remain for leases and failovers
    */
@@ -71,9 +71,12 @@ public record ZoneReport(List<Zone> zones, List<String> unlabeled) {
 
   private static boolean isAtRisk(
       Shard shard, String zone, BiPredicate<Shard, CopyLocation> isDown) {
-    List<CopyLocation> up = shard.copies().stream().filter(it -> !isDown.test(shard, it)).toList();
+    List<CopyLocation> up =
+        shard.copies().stream()
+            .filter(it -> shard.voters().contains(it.node()) && !isDown.test(shard, it))
+            .toList();
     long remaining = up.stream().filter(copy -> !copy.zone().equals(zone)).count();
-    return remaining < up.size() && 2 * remaining < shard.copies().size();
+    return remaining < up.size() && remaining < shard.voters().half();
   }
 
   private static boolean isQuorumAtRisk(List<ProcessView> processes, String zone, int needed) {

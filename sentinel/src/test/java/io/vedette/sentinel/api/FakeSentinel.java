@@ -12,10 +12,12 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.backup.BackupConfig;
+import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.view.CopyView;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
+import io.vedette.sentinel.view.RecoveryReport;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.sentinel.view.ViewSnapshot;
 import io.vedette.sentinel.view.ZoneReport;
@@ -60,6 +62,16 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   @Override
   public void reshard(int shards, Consumer<Optional<String>> answer) {
     thread.execute(() -> answer.accept(Optional.of("ERR no " + shards + " shards here")));
+  }
+
+  @Override
+  public void recover(RecoveryRequest request, Consumer<Optional<String>> answer) {
+    answer.accept(Optional.of("ERR refused " + request));
+  }
+
+  @Override
+  public RecoveryReport recovery() {
+    return RecoveryReport.NONE;
   }
 
   @Override

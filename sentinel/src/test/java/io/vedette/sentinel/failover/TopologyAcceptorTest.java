@@ -46,6 +46,7 @@ class TopologyAcceptorTest {
           0,
           0,
           0,
+          0,
           "");
 
   /** As committed, in epoch 6. */

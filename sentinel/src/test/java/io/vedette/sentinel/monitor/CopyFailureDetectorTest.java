@@ -32,10 +32,10 @@ class CopyFailureDetectorTest {
 
   @Test
   void aNodeWithManyCopiesHasMoreTimeToStartThem() {
-    assertThat(copy.looksDown(SHARD, DOWN_AFTER_MS, 100, 24_999)).isFalse();
-    assertThat(copy.looksDown(SHARD, DOWN_AFTER_MS, 100, 25_000)).isTrue();
+    assertThat(copy.checkDown(SHARD, DOWN_AFTER_MS, 100, 24_999)).isFalse();
+    assertThat(copy.checkDown(SHARD, DOWN_AFTER_MS, 100, 25_000)).isTrue();
     report(100);
-    assertThat(copy.looksDown(SHARD, DOWN_AFTER_MS, 100, 100 + DOWN_AFTER_MS)).isTrue();
+    assertThat(copy.checkDown(SHARD, DOWN_AFTER_MS, 100, 100 + DOWN_AFTER_MS)).isTrue();
   }
 
   @Test
@@ -66,16 +66,6 @@ class CopyFailureDetectorTest {
   }
 
   @Test
-  void filesAreNotForgottenByAProcessThatIsStillReadingThem() {
-    assertThat(copy.isPersistent()).isFalse();
-    copy.onReport(answer(copy.nextSeq(10), 500), 10, 10);
-    assertThat(copy.isPersistent()).isTrue();
-    copy.onReport(answer(copy.nextSeq(20), 0), 20, 20);
-    copy.onRefused();
-    assertThat(copy.isPersistent()).isTrue();
-  }
-
-  @Test
   void theWeightInALateReportCounts() {
     long asksForWeight = copy.nextSeq(10);
     report(20);
@@ -87,7 +77,7 @@ class CopyFailureDetectorTest {
   }
 
   private boolean looksDown(long nowMs) {
-    return copy.looksDown(SHARD, DOWN_AFTER_MS, 0, nowMs);
+    return copy.checkDown(SHARD, DOWN_AFTER_MS, 0, nowMs);
   }
 
   private void report(long nowMs) {

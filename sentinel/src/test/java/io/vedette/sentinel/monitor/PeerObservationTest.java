@@ -32,7 +32,8 @@ class PeerObservationTest {
           Optional.empty(),
           0,
           List.of(new DownVote("shard-0", "node-1", 1, false)),
-          Optional.of(""));
+          Optional.of(""),
+          true);
 
   private final PeerObservation peer = new PeerObservation(ANY);
 

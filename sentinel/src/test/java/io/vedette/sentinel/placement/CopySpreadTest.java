@@ -112,19 +112,18 @@ class CopySpreadTest {
     List<Announce> nodes = new ArrayList<>(equalZones(1));
     Topology topology = InitialPlacement.place(VERSION, nodes, 6, 2);
     nodes.add(node(4, "h4", ""));
-    assertThat(new CopySpread(topology, true).nextMove(nodes)).isEmpty();
+    assertThat(new CopySpread(topology).nextMove(nodes)).isEmpty();
   }
 
   private static Topology rebalance(Topology start, List<Announce> nodes, String seed) {
     Topology topology = start;
     for (int moves = 0; moves < MAX_MOVES; moves++) {
-      Optional<CopySpread.Move> move = new CopySpread(topology, true).nextMove(nodes);
+      Optional<CopySpread.Move> move = new CopySpread(topology).nextMove(nodes);
       if (move.isEmpty()) {
         return topology;
       }
       Shard grown = move.get().shard().withCopy(move.get().to());
-      CopyLocation dropped =
-          new CopySpread(topology.with(grown), true).surplus(grown).orElseThrow();
+      CopyLocation dropped = new CopySpread(topology.with(grown)).surplus(grown).orElseThrow();
       topology = topology.with(grown.withoutCopy(dropped.node()));
     }
     throw new AssertionError(seed + ": copies keep moving");
@@ -187,9 +186,7 @@ class CopySpreadTest {
             List<CopyLocation> staying =
                 shard.copies().stream().filter(copy -> !copy.node().equals(lost)).toList();
             CopyLocation added =
-                new CopySpread(topology, true)
-                    .missing(shard, staying, nodes, _ -> true)
-                    .orElseThrow();
+                new CopySpread(topology).missing(shard, staying, nodes, _ -> true).orElseThrow();
             topology =
                 topology.with(
                     shard.withCopy(added).withMaster(added.node(), 1, 1).withoutCopy(lost));
@@ -203,15 +200,15 @@ class CopySpreadTest {
     List<Announce> nodes = new ArrayList<>(withoutZones(equalZones(2)));
     Topology topology = InitialPlacement.place(VERSION, nodes, 12, 2);
     nodes.set(0, nodes.getFirst().withZone("z0"));
-    assertThat(new CopySpread(label(topology, nodes), true).nextMove(nodes)).isEmpty();
+    assertThat(new CopySpread(label(topology, nodes)).nextMove(nodes)).isEmpty();
   }
 
   @Test
-  void zonesAreIgnoredWhileASentinelDoesNotKnowThem() {
+  void copiesMoveWhenTheirNodesGetZones() {
     List<Announce> nodes = equalZones(2);
     Topology topology = label(InitialPlacement.place(VERSION, withoutZones(nodes), 12, 2), nodes);
-    assertThat(new CopySpread(topology, false).nextMove(nodes)).isEmpty();
-    assertThat(new CopySpread(topology, true).nextMove(nodes)).isPresent();
+
+    assertThat(new CopySpread(topology).nextMove(nodes)).isPresent();
   }
 
   @Test

@@ -23,6 +23,9 @@ final class Cluster {
 
   boolean isWriting = true;
 
+  /** Whether copies without disks report that no client waits for confirmation. */
+  boolean isCache;
+
   /** Longer than nodes are away in most schedules. */
   static final int REPLACE_AFTER_MS = 20_000;
 
@@ -83,6 +86,28 @@ final class Cluster {
       boolean hasDisks,
       int spreadAfterMs,
       int balanceAfterMs) {
+    this(
+        seed,
+        sentinelCount,
+        nodeCount,
+        shards,
+        replicas,
+        hasDisks,
+        spreadAfterMs,
+        balanceAfterMs,
+        0);
+  }
+
+  Cluster(
+      long seed,
+      int sentinelCount,
+      int nodeCount,
+      int shards,
+      int replicas,
+      boolean hasDisks,
+      int spreadAfterMs,
+      int balanceAfterMs,
+      int uncleanElectionAfterMs) {
     this.hasDisks = hasDisks;
     this.world = new World(seed);
     this.membership = new SimMembership(this, seed);
@@ -111,6 +136,7 @@ final class Cluster {
               spreadAfterMs,
               REPLACE_AFTER_MS,
               balanceAfterMs,
+              uncleanElectionAfterMs,
               String.valueOf((char) ('a' + i % 3)));
       sentinels.put(controls.get(i), new SimSentinel(this, config));
     }
@@ -206,6 +232,9 @@ final class Cluster {
       }
     }
     for (Shard shard : topology.shards()) {
+      if (!shard.isSettled()) {
+        return false;
+      }
       for (SimNode node : nodes.values()) {
         if (shard.copy(node.name).isPresent() && !isHealthy(shard, node)) {
           return false;

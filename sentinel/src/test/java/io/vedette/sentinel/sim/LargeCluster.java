@@ -7,7 +7,9 @@ import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
@@ -21,7 +23,9 @@ import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
+import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
@@ -96,6 +100,7 @@ final class LargeCluster {
               replicas,
               DOWN_AFTER_MS,
               10_000,
+              0,
               0,
               0,
               0,
@@ -273,15 +278,16 @@ final class LargeCluster {
       if (isUp) {
         Announce announce =
             new Announce(
-                control,
-                "large",
-                Role.NODE,
-                name,
-                incarnation,
-                control.host(),
-                10_000,
-                1,
-                known.version());
+                    control,
+                    "large",
+                    Role.NODE,
+                    name,
+                    incarnation,
+                    control.host(),
+                    10_000,
+                    1,
+                    known.version())
+                .withStored(known.stamp());
         sentinels.forEach(sentinel -> send(sentinel.config.control(), announce));
       }
     }
@@ -407,7 +413,17 @@ final class LargeCluster {
           100,
           mayWrite(),
           List.of(),
-          new HealthReport.More(true, moves(), Optional.empty()));
+          new HealthReport.More(true, moves(), Optional.empty())
+              .with(
+                  new CopyCondition(
+                      Retention.DISK,
+                      DiskHealth.OK,
+                      false,
+                      false,
+                      shard.voters().isChanging(),
+                      shard.replicas().stream().map(CopyLocation::node).toList(),
+                      0,
+                      1)));
     }
 
     private List<SlotMoveProgress> moves() {

@@ -109,6 +109,12 @@ final class SafetyInvariants {
         .isIn(null, candidate);
   }
 
+  /** Forgets what a sentinel has promised, because its directory was replaced. */
+  void onLedgerLost(SimSentinel sentinel) {
+    epochs.remove(sentinel.control);
+    votes.keySet().removeIf(ballot -> ballot.voter.equals(sentinel.control));
+  }
+
   void onExecuted(String shard, long number) {
     executed.merge(shard, number, Math::max);
   }

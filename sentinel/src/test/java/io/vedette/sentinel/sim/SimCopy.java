@@ -1,6 +1,7 @@
 package io.vedette.sentinel.sim;
 
 import io.vedette.control.lease.Lease;
+import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.Fence;
@@ -12,8 +13,10 @@ import io.vedette.control.message.ReplicationProgress;
 import io.vedette.control.message.SlotBand;
 import io.vedette.control.message.SlotBands;
 import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.Voters;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,6 +57,14 @@ final class SimCopy {
   private long streamFloor;
   private long dataEpoch;
   boolean intact;
+  private long syncedEpoch;
+
+  /** What the copy reports as {@link CopyCondition#soloOffset}. */
+  long soloOffset;
+
+  /** At a master: how long the log was when the current change of the voters began. */
+  private int changeBegan;
+
   private boolean linkUp;
 
   /** At a replica: its connection to the master; what was sent on another is not heard. */
@@ -140,6 +151,9 @@ final class SimCopy {
   }
 
   private void obey(Shard news) {
+    if (shard == null || !shard.voters().equals(news.voters()) || shard.epoch() != news.epoch()) {
+      changeBegan = log.size();
+    }
     shard = news;
     acked.keySet().removeIf(replica -> news.copy(replica).isEmpty());
     if (news.epoch() < promised) {
@@ -156,6 +170,7 @@ final class SimCopy {
       since = log.size();
       inherited = new HashSet<>(SimSlots.data(node.cluster, log));
       intact = true;
+      syncedEpoch = news.epoch();
       linkUp = true;
       acked.clear();
       confirmed = 0;
@@ -210,10 +225,34 @@ final class SimCopy {
             mayWrite(),
             replicas(),
             new HealthReport.More(
-                node.announced,
-                role == CopyRole.MASTER ? slots.progress() : List.of(),
-                weight(seq)));
+                    node.announced,
+                    role == CopyRole.MASTER ? slots.progress() : List.of(),
+                    weight(seq))
+                .with(condition()));
     return report.withRevision(node.responder(shardName).publish(report));
+  }
+
+  private CopyCondition condition() {
+    Retention inMemory = node.cluster.isCache ? Retention.CACHE : Retention.MEMORY;
+    Voters voters = shard.voters();
+    return new CopyCondition(
+        node.cluster.hasDisks ? Retention.DISK : inMemory,
+        node.diskHealth,
+        false,
+        false,
+        role == CopyRole.MASTER && voters.isChanging() && isOnMajority(voters.next(), changeBegan),
+        followers(),
+        soloOffset,
+        log.size());
+  }
+
+  private boolean isOnMajority(Set<String> voters, int length) {
+    return voters.stream()
+            .filter(
+                voter ->
+                    (voter.equals(node.name) ? held() : acked.getOrDefault(voter, -1)) >= length)
+            .count()
+        > voters.size() / 2;
   }
 
   /** Told now and then, and at once after a change. */
@@ -228,15 +267,26 @@ final class SimCopy {
   }
 
   private List<ReplicaReport> replicas() {
+    return followers().stream()
+        .map(name -> new ReplicaReport(shard.copy(name).orElseThrow().endpoint(), 0, true))
+        .toList();
+  }
+
+  private List<String> followers() {
     return shard.replicas().stream()
-        .filter(copy -> node.world.nowMs() - heardMs.getOrDefault(copy.node(), GONE) < LINK_MS)
-        .map(copy -> new ReplicaReport(copy.endpoint(), 0, true))
+        .map(CopyLocation::node)
+        .filter(name -> node.world.nowMs() - heardMs.getOrDefault(name, GONE) < LINK_MS)
         .toList();
   }
 
   private ReplicationProgress progress() {
     return new ReplicationProgress(
-        historyId(dataEpoch), dataEpoch, log.size(), node.cluster.hasDisks ? held() : 0, intact);
+        historyId(dataEpoch),
+        dataEpoch,
+        log.size(),
+        node.cluster.hasDisks ? held() : 0,
+        intact,
+        syncedEpoch);
   }
 
   void onFence(Fence fence) {
@@ -351,7 +401,10 @@ final class SimCopy {
     if (log.size() >= feed.since) {
       dataEpoch = feed.epoch;
     }
-    intact |= log.size() >= reached;
+    if (log.size() >= reached) {
+      intact = true;
+      syncedEpoch = dataEpoch;
+    }
     if (log.size() != before) {
       pull();
     }
@@ -362,13 +415,12 @@ final class SimCopy {
   }
 
   void confirm() {
-    int copies = shard.copies().size();
+    Voters voters = shard.voters();
     while (confirmed < log.size()) {
       int next = confirmed + 1;
-      long holders =
-          (held() >= next ? 1 : 0)
-              + acked.values().stream().filter(offset -> offset >= next).count();
-      if (holders < copies / 2 + 1 || !mayWrite()) {
+      if (!isOnMajority(voters.nodes(), next)
+          || voters.isChanging() && !isOnMajority(voters.next(), next)
+          || !mayWrite()) {
         return;
       }
       long entry = log.get(confirmed);

@@ -5,6 +5,7 @@ import io.vedette.control.lease.SuspendAwareClock;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.ClusterStatus;
+import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
@@ -39,6 +40,11 @@ final class SimNode extends Process {
   final Map<String, SimCopy.Files> disk = new HashMap<>();
   Topology known = Topology.none();
   long incarnation;
+  DiskHealth diskHealth = DiskHealth.OK;
+
+  /** The newest topology received, which survives a crash. */
+  Topology stored = Topology.none();
+
   String zone = "";
 
   /** Whether about half of its processes do not understand heartbeats. */
@@ -144,7 +150,8 @@ final class SimNode extends Process {
                 1,
                 known.version())
             .withCapacity(cluster.roomBytes)
-            .withZone(zone);
+            .withZone(zone)
+            .withStored(stored.stamp());
     return announce;
   }
 
@@ -174,7 +181,13 @@ final class SimNode extends Process {
   void receive(ToMember message) {
     world.note(message);
     switch (message) {
-      case TopologyUpdate(var _, Topology topology) -> obey(topology);
+      case TopologyUpdate(Endpoint from, Topology topology) -> {
+        if (topology.isNone() || stored.stamp().supersedes(topology.stamp())) {
+          send(from, new TopologyUpdate(control, stored));
+        } else {
+          obey(topology);
+        }
+      }
       case Heartbeat heartbeat -> {
         heartbeats++;
         if (!isPreviousRelease()) {
@@ -224,6 +237,7 @@ final class SimNode extends Process {
       return;
     }
     known = topology;
+    stored = topology;
     copies.keySet().removeIf(shard -> isGone(shard, topology));
     disk.keySet().removeIf(shard -> isGone(shard, topology));
     for (Shard shard : topology.shardsOn(name)) {

@@ -79,6 +79,11 @@ final class SimSentinel extends Process {
     deaf.clear();
   }
 
+  /** Replaces the directory of this sentinel, which is stopped. */
+  void replaceLedger(LedgerState state) {
+    disk = state;
+  }
+
   void receive(ToSentinel message) {
     world.note(message);
     perform(core.onMessage(message, clockMs()));

@@ -76,7 +76,7 @@ public final class LocalClusterCommands {
         paramLabel = "DIRECTIVE=VALUE",
         description =
             "Set a configuration directive on the nodes. proxy-* directives apply to the"
-                + " proxy, backup-*, down-after-milliseconds and failover-timeout to the sentinels, and"
+                + " proxy, backup-*, *-after-milliseconds and failover-timeout to the sentinels, and"
                 + " requirepass to all processes. Repeatable.")
     private List<String> settings = new ArrayList<>();
 

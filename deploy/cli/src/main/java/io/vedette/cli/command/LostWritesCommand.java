@@ -247,6 +247,14 @@ final class LostWritesCommand implements Callable<Integer> {
       } else {
         System.out.println(sum(counts));
       }
+      long missingBytes = choice.files().stream().mapToLong(it -> it.head().missingBytes()).sum();
+      if (missingBytes > 0) {
+        System.err.println(
+            "warning: another "
+                + missingBytes
+                + " bytes of the replication stream were lost and are not in these files; look for"
+                + " a directory 'replaced' beside 'lost-writes'");
+      }
       return 0;
     }
 

@@ -39,6 +39,7 @@ final class StatusReport {
         view.inventory().processes().stream().map(one -> processJson(one, view)).toList());
     root.put("zones", view.zones().stream().map(StatusReport::zoneJson).toList());
     root.put("zoneWarnings", view.zoneWarnings());
+    root.put("dataLosses", view.recovery().dataLosses());
     root.put("backups", backups(view).json());
     root.put("ready", view.missing().isEmpty());
     root.put("missing", view.missing());
@@ -143,6 +144,9 @@ final class StatusReport {
       out.append('\n').append(zones(view));
     }
     view.zoneWarnings().forEach(line -> out.append("warning: ").append(line).append('\n'));
+    List<String> losses = view.recovery().dataLosses();
+    losses.forEach(line -> out.append("data loss: ").append(line).append('\n'));
+    out.append(losses.isEmpty() ? "" : "To clear this, run 'vedette recover --acknowledge'.\n");
     List<String> missing = view.missing();
     out.append('\n').append(missing.isEmpty() ? "ready" : "not ready:").append('\n');
     missing.forEach(line -> out.append("  ").append(line).append('\n'));

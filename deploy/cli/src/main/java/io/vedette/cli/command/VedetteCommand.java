@@ -21,6 +21,7 @@ import picocli.CommandLine.ParameterException;
       RestartCommand.class,
       HandoverCommand.class,
       LeaveCommand.class,
+      RecoverCommand.class,
       ReshardCommand.class,
       MasterDrillCommand.class,
       BenchCommand.class,

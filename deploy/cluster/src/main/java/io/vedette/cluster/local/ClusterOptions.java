@@ -62,6 +62,8 @@ public record ClusterOptions(
       Set.of(
           "down-after-milliseconds",
           "failover-timeout",
+          "unclean-election-after-milliseconds",
+          "replace-after-milliseconds",
           "backup-destination",
           "backup-interval",
           "backup-retention",

@@ -13,7 +13,6 @@ import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +30,7 @@ import java.util.stream.Stream;
  * @param proxies one entry per proxy
  * @param members membership state, by role and name
  * @param zoneWarnings what the loss of a zone would cost; these do not affect readiness
+ * @param recovery what keeps the cluster from healing itself; a data loss does not affect readiness
  */
 public record ClusterView(
     ClusterInventory inventory,
@@ -42,7 +42,8 @@ public record ClusterView(
     List<ProxyView> proxies,
     Map<String, MemberView> members,
     List<ZoneView> zones,
-    List<String> zoneWarnings) {
+    List<String> zoneWarnings,
+    RecoveryView recovery) {
   private static final int TIMEOUT_MS = 2000;
 
   /**
@@ -84,10 +85,8 @@ public record ClusterView(
     List<Entry> sentinels = inventory.members(ProcessRole.SENTINEL);
     List<SentinelReport> words =
         Parallel.each(sentinels, one -> SentinelReport.ask(one.address(), inventory.access()));
-    Optional<SentinelReport> latest =
-        words.stream()
-            .filter(one -> !one.shards().isEmpty())
-            .max(Comparator.comparingLong(SentinelReport::epoch));
+    Optional<SentinelReport> any = SentinelReport.newest(words);
+    Optional<SentinelReport> latest = any.filter(one -> !one.shards().isEmpty());
     List<Reply> newest = latest.map(SentinelReport::shards).orElse(List.of());
     List<ShardView> shards =
         Parallel.each(newest, shard -> ask(shard.fields(), inventory.access()));
@@ -113,7 +112,8 @@ public record ClusterView(
                     one.condition() == Condition.SILENT)),
         MemberView.latest(words),
         latest.map(SentinelReport::zones).orElse(List.of()),
-        latest.map(SentinelReport::zoneWarnings).orElse(List.of()));
+        latest.map(SentinelReport::zoneWarnings).orElse(List.of()),
+        any.map(SentinelReport::recovery).orElse(RecoveryView.NONE));
   }
 
   /** Returns the zone of the named process; empty if it has none. */
@@ -187,6 +187,7 @@ public record ClusterView(
         missing.add("sentinel at " + sentinel.address() + " has no topology yet");
       }
     }
+    missing.addAll(recovery.problems());
     if (shards.isEmpty() && inventory.shards() > 0) {
       missing.add("0 of " + inventory.shards() + " shards have a master");
     }

@@ -39,6 +39,7 @@ record SentinelReport(
     List<Reply> members,
     List<ZoneView> zones,
     List<String> zoneWarnings,
+    RecoveryView recovery,
     Map<String, Reply> settings) {
   private static final int TIMEOUT_MS = 2000;
 
@@ -67,6 +68,7 @@ record SentinelReport(
           told.getOrDefault("zone-warnings", new Reply.Nil()).items().stream()
               .map(Reply::text)
               .toList(),
+          RecoveryView.of(told.get("recovery")),
           client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas").fields());
     } catch (IOException e) {
       return silent(sentinel, !ConnectionFailure.isSilence(e), String.valueOf(e.getMessage()));
@@ -75,8 +77,24 @@ record SentinelReport(
 
   private static SentinelReport silent(Address sentinel, boolean isThere, String refusal) {
     return new SentinelReport(
-        sentinel, isThere, refusal, 0, List.of(), List.of(), List.of(), List.of(), List.of(),
+        sentinel,
+        isThere,
+        refusal,
+        0,
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        RecoveryView.NONE,
         Map.of());
+  }
+
+  /** Returns the report of the sentinel with the newest topology; empty if none has answered. */
+  static Optional<SentinelReport> newest(List<SentinelReport> reports) {
+    return reports.stream()
+        .filter(SentinelReport::isReachable)
+        .max(Comparator.comparingLong(SentinelReport::epoch));
   }
 
   boolean isReachable() {
@@ -86,11 +104,7 @@ record SentinelReport(
   /** See {@link ClusterInventory#of}. */
   static ClusterInventory inventory(List<Address> sentinels, ClientAccess access) {
     List<SentinelReport> words = Parallel.each(sentinels, one -> ask(one, access));
-    SentinelReport newest =
-        words.stream()
-            .filter(SentinelReport::isReachable)
-            .max(Comparator.comparingLong(SentinelReport::epoch))
-            .orElseThrow(() -> refused(words));
+    SentinelReport newest = newest(words).orElseThrow(() -> refused(words));
     Map<String, Entry> processes = new LinkedHashMap<>();
     for (SentinelReport word : words) {
       for (Reply process : word.processes) {

@@ -33,7 +33,8 @@ class ClusterViewTest {
             List.of(proxies),
             Map.of("node node-4", new MemberView("1.2", "left", 7, "")),
             List.of(),
-            List.of())
+            List.of(),
+            RecoveryView.NONE)
         .missing();
   }
 

@@ -94,7 +94,7 @@ public final class ShardReads implements ReplyCollector {
     }
     ReplicaSet set = pool.setOf(shard);
     return set.prefersReplica(session.client().readFrom(settings))
-        && settings.allowsReplicas(session.client().policyAt(shard), set.layout().copies().size());
+        && settings.allowsReplicas(session.client().policyAt(shard), set.layout());
   }
 
   /** Returns whether the next read goes to a replica, and if so prepares {@link #add}. */

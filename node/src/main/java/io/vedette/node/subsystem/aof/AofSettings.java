@@ -22,6 +22,12 @@ public final class AofSettings {
   /** Whether the policy is another one for the sake of those who confirm writes. */
   boolean isForConfirmations;
 
+  /**
+   * Whether writes are refused instead of held while the disk hangs. In a cluster, a held write
+   * would block the reads behind it on a proxy's shared connection.
+   */
+  boolean refusesWhileHung;
+
   /** {@code no-appendfsync-on-rewrite}: the policy rests while a snapshot is written. */
   public boolean restWhileSaving;
 

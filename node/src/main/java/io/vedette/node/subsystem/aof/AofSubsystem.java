@@ -57,6 +57,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
         new AofSettings(
             place.directory().resolve(copy.settings().get(AofDirectives.APPENDDIRNAME)),
             copy.settings().get(AofDirectives.APPENDFILENAME));
+    own.refusesWhileHung = place.isMember();
     AofDisk disk = files.orElseGet(this::disk);
     this.aof =
         new AppendOnlyFile(

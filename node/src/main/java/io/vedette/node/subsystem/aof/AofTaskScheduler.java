@@ -10,6 +10,7 @@ final class AofTaskScheduler {
   private final AofDisk disk;
   private final AofListener listener;
   private boolean busy;
+  private long submitted;
 
   /** The rewrite that the increment which is being begun is half of; 0: of none. */
   private long switchingFor;
@@ -26,14 +27,21 @@ final class AofTaskScheduler {
     return busy;
   }
 
+  /** Returns the number of the task in flight, counted from 1; 0 if there is none. */
+  long runningTask() {
+    return busy ? submitted : 0;
+  }
+
   void submit(AofTask task) {
     busy = true;
+    submitted++;
     disk.submit(life.chainNumber(), task);
   }
 
   /** The same, and rests until it is done, no longer than this; returns whether it is. */
   boolean submitAndAwait(AofTask task, long maxNs) {
     busy = true;
+    submitted++;
     return disk.submitAndAwait(life.chainNumber(), task, maxNs);
   }
 

@@ -1,8 +1,10 @@
 package io.vedette.node.subsystem.aof;
 
+import io.vedette.control.message.DiskHealth;
 import io.vedette.node.engine.Durability;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.aof.AofManifest;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Writes a shard copy's replication log to disk, decides when to fsync, and tracks the durable
@@ -15,6 +17,8 @@ import io.vedette.protocol.aof.AofManifest;
  */
 public final class AppendOnlyFile implements Durability {
   private static final long SOON = 0;
+  private static final String HUNG =
+      "MISCONF Errors writing to the AOF file: the disk does not respond";
 
   private final AofSettings settings;
   private final ReplicationLog log;
@@ -27,6 +31,7 @@ public final class AppendOnlyFile implements Durability {
   private final AofWriter writer;
   private final FsyncWaitPolicy fsyncWaitPolicy = new FsyncWaitPolicy();
   private final GroupCommitWindow groupCommitWindow = new GroupCommitWindow();
+  private final DiskMonitor monitor = new DiskMonitor();
   private long wakeAtNs = FsyncScheduler.NEVER;
   private boolean attention;
 
@@ -126,10 +131,29 @@ public final class AppendOnlyFile implements Durability {
     reconcile(nowNs);
     pump();
     life.checkFirstWrites(nowNs);
+    monitorDisk(nowNs);
     if (writer.checkHolding(isTimed(), nowNs)) {
       listener.logInfo(
           "Asynchronous AOF fsync is taking too long (disk is busy?). Writes are delayed.");
     }
+  }
+
+  private void monitorDisk(long nowNs) {
+    boolean wasHung = isHung();
+    monitor.tick(
+        tasks.runningTask(), !life.errorState().isHealthy(), TimeUnit.NANOSECONDS.toMillis(nowNs));
+    if (isHung() && !wasHung) {
+      listener.warn("The disk of the AOF does not respond. Writes are refused until it does.");
+      listener.onDurabilityLost();
+    }
+  }
+
+  private boolean isHung() {
+    return settings.refusesWhileHung && monitor.isHung();
+  }
+
+  public DiskHealth diskHealth() {
+    return settings.enabled ? monitor.health() : DiskHealth.OK;
   }
 
   private void reconcile(long nowNs) {
@@ -272,7 +296,10 @@ public final class AppendOnlyFile implements Durability {
 
   @Override
   public String writeRefusal() {
-    return settings.enabled ? life.errorState().writeRefusal() : null;
+    if (!settings.enabled) {
+      return null;
+    }
+    return isHung() ? HUNG : life.errorState().writeRefusal();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.WriteConfirmation;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.replication.ReplicaQuorum;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.confirm.ConfirmPolicy;
@@ -63,9 +64,6 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
 
   private boolean guardsReads;
   private long timeoutMs;
-
-  /** Copies of the shard, this one among them; 0: nobody has said. */
-  private int copies;
 
   /** Whether any reply may have to wait. */
   private boolean isWanted;
@@ -151,6 +149,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
 
   private void decideWhetherWanted() {
     isWanted = policyResolver.isAnyConfirmed();
+    if (isWanted) {
+      replication.quorum().markAwaited();
+    }
     if ((guardsReads && isWanted) != (changes != null)) {
       // What the database acknowledged without a confirmation may be read without one.
       boolean ofAll = policyResolver.defaultPolicy() != ConfirmPolicy.NO;
@@ -191,9 +192,18 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     ProxyPolicyNotifier.register(copy);
   }
 
-  /** Says of how many copies the shard consists. */
-  public void copies(int now) {
-    copies = now;
+  /** Reevaluates the waiting replies, because the voters of {@link ReplicaQuorum} have changed. */
+  public void onVotersChanged() {
+    for (ConfirmedOffset each : thresholds) {
+      each.cancelQuestion();
+    }
+    heard();
+    askWhereAwaited();
+  }
+
+  /** Returns whether a client without a policy of its own waits for a replica. */
+  public boolean waitsForReplicas() {
+    return replication.quorum().minReplicas(policyResolver.writePolicy(null)) > 0;
   }
 
   @Override
@@ -218,9 +228,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
       return;
     }
     held.advanceTime(passedMs);
-    int good = replication.replicas().goodReplicaCount(nowMs);
+    long maxLagMs = replication.settings().minReplicasMaxLagMs;
     for (ConfirmedOffset each : thresholds) {
-      each.trackMissingReplicas(good, copies, passedMs);
+      each.trackMissingReplicas(replica -> replica.isGood(maxLagMs, nowMs), passedMs);
       concedeIfDue(each);
     }
     askWhereAwaited();
@@ -235,7 +245,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   private void concedeIfDue(ConfirmedOffset wanted) {
     ConfirmPolicy policy = wanted.policy;
     if (fallbacks.isActive(policy)) {
-      wanted.ask(copies);
+      wanted.ask();
     } else if (fallbacks.canActivate(policy)
         && policyResolver.isWanted(policy)
         && (wanted.isLacking(timeoutMs) || held.isLate(policy, timeoutMs))) {
@@ -248,7 +258,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
           weaker.word(),
           timeoutMs);
       held.move(policy, weaker, _ -> true);
-      wanted.ask(copies);
+      wanted.ask();
     }
   }
 
@@ -317,13 +327,13 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
 
   @Override
   public void request(ConfirmPolicy policy) {
-    thresholds[policy.ordinal()].ask(copies);
+    thresholds[policy.ordinal()].ask();
   }
 
   private void askWhereAwaited() {
     for (ConfirmedOffset each : thresholds) {
       if (held.isAwaited(each.policy)) {
-        each.ask(copies);
+        each.ask();
       }
     }
   }
@@ -343,7 +353,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
    */
   private void heard() {
     for (ConfirmedOffset each : thresholds) {
-      if (held.isAwaited(each.policy) && each.advance(copies)) {
+      if (held.isAwaited(each.policy) && each.advance()) {
         held.onConfirmed(each.policy, each.confirmedOffset());
       }
     }
@@ -366,7 +376,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
           + policy.word()
           + "', but there is no append-only file: set appendonly to yes.";
     }
-    if (policy.countsCopies() && copies == 0) {
+    if (policy.countsCopies() && !replication.quorum().isKnown()) {
       return "MISCONF confirm-writes is '"
           + policy.word()
           + "', but the number of shard copies is unknown. This policy requires a cluster;"

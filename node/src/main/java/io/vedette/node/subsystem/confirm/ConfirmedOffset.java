@@ -2,10 +2,12 @@ package io.vedette.node.subsystem.confirm;
 
 import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.subsystem.replication.ReplicaProgress;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationMessage;
 import io.vedette.node.subsystem.replication.WaitRequest;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import java.util.function.Predicate;
 
 /**
  * Tracks the replication offset up to which one confirmation policy is satisfied. One
@@ -44,24 +46,24 @@ final class ConfirmedOffset {
 
   /** Nothing is known to be confirmed, and nobody asks. */
   void reset() {
+    cancelQuestion();
+    confirmedOffset = Durability.NOTHING;
+    lackingForMs = 0;
+  }
+
+  void cancelQuestion() {
     if (question != null) {
       Question former = question;
       question = null;
       replication.stopWaiting(waiting -> waiting == former);
     }
-    confirmedOffset = Durability.NOTHING;
-    lackingForMs = 0;
   }
 
-  /**
-   * Asks, unless that is under way.
-   *
-   * @param copies of the shard; 0: nobody has said
-   */
-  void ask(int copies) {
+  /** Requests acknowledgments, unless a request is in flight. */
+  void ask() {
     if (question == null) {
       question = new Question();
-      question.ask(policy.replicas(copies));
+      question.ask(replication.quorum().minReplicas(policy));
     }
   }
 
@@ -74,6 +76,11 @@ final class ConfirmedOffset {
               ? new ReplicationMessage.AwaitFsync(this, offset, 1, replicas, 0)
               : new ReplicationMessage.AwaitReplicas(this, offset, replicas, 0),
           nowMs);
+    }
+
+    @Override
+    public boolean isHeld(long offset) {
+      return replication.quorum().heldOffset(policy) >= offset;
     }
 
     @Override
@@ -104,26 +111,21 @@ final class ConfirmedOffset {
   }
 
   /** Looks at what replicas and disk have said; answers whether more is confirmed than before. */
-  boolean advance(int copies) {
-    long local = policy.wantsDisk() ? disk.durableOffset() : Long.MAX_VALUE;
-    int replicas = policy.replicas(copies);
-    long elsewhere =
-        replicas == 0
-            ? replication.log().offset()
-            : replication.replicas().offsetHeldBy(replicas, policy.wantsDisk());
-    long reached = Math.min(local, elsewhere);
+  boolean advance() {
+    long local = policy.wantsDisk() ? disk.durableOffset() : replication.log().offset();
+    long reached = Math.min(local, replication.quorum().heldOffset(policy));
     boolean more = reached > confirmedOffset;
     confirmedOffset = Math.max(confirmedOffset, reached);
     return more;
   }
 
   /**
-   * Time passed.
+   * Accounts for elapsed time.
    *
-   * @param good replicas that follow and were heard of lately
+   * @param isGood selects the replicas that follow and have acknowledged recently
    */
-  void trackMissingReplicas(int good, int copies, long passedMs) {
-    boolean lacks = good < policy.replicas(copies) && replication.isMaster();
+  void trackMissingReplicas(Predicate<ReplicaProgress> isGood, long passedMs) {
+    boolean lacks = replication.isMaster() && !replication.quorum().isMet(policy, isGood);
     lackingForMs = lacks ? lackingForMs + passedMs : 0;
   }
 

@@ -38,8 +38,8 @@ public final class ClusteredReplication implements CopyReplication {
   }
 
   @Override
-  public void discardData() {
-    replication.discardData();
+  public void discardData(boolean mayBeUnique) {
+    replication.discardData(mayBeUnique);
   }
 
   @Override

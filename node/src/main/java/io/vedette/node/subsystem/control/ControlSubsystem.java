@@ -46,6 +46,7 @@ public final class ControlSubsystem implements Subsystem {
   private final ShardCopyContext copy;
   private final ReplicationSubsystem replicationSubsystem;
   private final ConfirmSubsystem confirm;
+  private final ConditionReporter conditions;
   private final BooleanSupplier scriptPaused;
   private final Supplier<SlotGuard> slotGuard;
   private final ShardClock clock;
@@ -81,6 +82,7 @@ public final class ControlSubsystem implements Subsystem {
       CopyMembership membership,
       ReplicationSubsystem replicationSubsystem,
       ConfirmSubsystem confirm,
+      ConditionReporter conditions,
       AccessSubsystem access,
       UserReplication shared,
       BooleanSupplier scriptPaused,
@@ -88,6 +90,7 @@ public final class ControlSubsystem implements Subsystem {
     this.copy = copy;
     this.replicationSubsystem = replicationSubsystem;
     this.confirm = confirm;
+    this.conditions = conditions;
     this.scriptPaused = scriptPaused;
     this.slotGuard = slotGuard;
     this.clock = copy.clock();
@@ -121,6 +124,7 @@ public final class ControlSubsystem implements Subsystem {
   /** The copy knows the users of the whole database, and the cluster's other processes. */
   private void join(CopyMembership membership, AccessSubsystem access, UserReplication shared) {
     copy.authenticator().admitMembers(membership.admission()::isMember);
+    replication.settings().node = membership.node().name();
     replication.settings().memberPassword = membership.admission()::loginPassword;
     shared.applyRemoteChanges(membership.users().texts());
     membership
@@ -145,6 +149,7 @@ public final class ControlSubsystem implements Subsystem {
     confirm.enableProxyNotifications();
     replicationSubsystem.onSynced(control::onSynced);
     replication.onDataReleased(control::onDataReleased);
+    replication.onDataReloaded(control::onDataReloaded);
   }
 
   @Override
@@ -203,8 +208,9 @@ public final class ControlSubsystem implements Subsystem {
 
   /** Completes a report and makes it the answer to the next heartbeats. */
   private HealthReport publish(HealthReport roleReport, Optional<CopyWeight> weight) {
-    HealthReport report =
-        roleReport.with(new HealthReport.More(roleReport.announced(), slots.progress(), weight));
+    HealthReport.More more =
+        new HealthReport.More(roleReport.announced(), slots.progress(), weight);
+    HealthReport report = roleReport.with(more.with(conditions.condition()));
     return report.withRevision(responder.publish(report));
   }
 
@@ -260,8 +266,9 @@ public final class ControlSubsystem implements Subsystem {
       case TopologyUpdate update -> {
         long epoch = control.epoch();
         boolean changed = control.onTopology(update.topology(), clock.leaseMs());
-        confirm.copies(control.copies());
-        if (changed && control.role() == CopyRole.MASTER) {
+        boolean isMaster = control.role() == CopyRole.MASTER;
+        control.shard().ifPresent(shard -> conditions.follow(shard, isMaster));
+        if (changed && isMaster) {
           confirm.onAppointed();
         }
         if (control.epoch() != epoch) {

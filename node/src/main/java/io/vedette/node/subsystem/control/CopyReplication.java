@@ -18,8 +18,12 @@ public interface CopyReplication {
   /** Cuts the link to the master, if any, and does not try again until told. */
   void cutLink();
 
-  /** Follows nobody, and has no data any more. */
-  void discardData();
+  /**
+   * Stops following any master and deletes the data.
+   *
+   * @param mayBeUnique whether the shard's other copies may lack some of it
+   */
+  void discardData(boolean mayBeUnique);
 
   /** 40 hex digits. */
   String replicationId();

@@ -58,6 +58,8 @@ public final class CopyRoleController {
   private Optional<Endpoint> master = Optional.empty();
   private TopologyVersion known = TopologyVersion.NONE;
   private boolean intact;
+  private boolean wasIntactBeforeRelease;
+  private long syncedEpoch;
 
   /** Whether this replica has caught up with the master of {@link #roleEpoch}. */
   private boolean caughtUp;
@@ -70,7 +72,7 @@ public final class CopyRoleController {
   private long firstLeaseDueMs = NEVER;
 
   private SlotSet slots;
-  private int copies;
+  private Optional<Shard> knownShard = Optional.empty();
 
   /**
    * Creates a controller without a role.
@@ -100,9 +102,9 @@ public final class CopyRoleController {
     this.responder = responder;
   }
 
-  /** Returns the number of copies of the shard; 0 if it is not known yet. */
-  public int copies() {
-    return copies;
+  /** Returns the shard as the newest known topology describes it. */
+  Optional<Shard> shard() {
+    return knownShard;
   }
 
   public String shardName() {
@@ -148,9 +150,10 @@ public final class CopyRoleController {
       return false;
     }
     known = topology.version();
-    Shard shard = topology.shard(shardName).orElse(null);
+    knownShard = topology.shard(shardName);
+    Shard shard = knownShard.orElse(null);
     slots = shard == null || topology.shards().size() == 1 ? null : shard.slots();
-    copies = shard == null ? 0 : shard.copies().size();
+
     if (shard != null && shard.copy(node).isEmpty()) {
       return leaveShard(topology, shard);
     }
@@ -184,8 +187,10 @@ public final class CopyRoleController {
     roleEpoch = 0;
     master = Optional.empty();
     intact = false;
+    wasIntactBeforeRelease = false;
     lease.revoke();
-    replication.discardData();
+    // A copy that missed an election may hold writes that the election gave up.
+    replication.discardData(replication.dataEpoch() < shard.epoch());
     return true;
   }
 
@@ -205,6 +210,7 @@ public final class CopyRoleController {
     roleEpoch = shard.epoch();
     master = Optional.empty();
     intact = true;
+    syncedEpoch = shard.epoch();
     lease.appoint(shard.epoch());
     firstLeaseDueMs = nowMs + FIRST_LEASE_MS;
     replication.becomeMaster(shard.epoch());
@@ -242,13 +248,20 @@ public final class CopyRoleController {
    */
   public void onSynced() {
     intact = true;
+    syncedEpoch = replication.dataEpoch();
     caughtUp = true;
   }
 
   /** Called when this replica has freed its data for a full resync; it counts as restarted. */
   public void onDataReleased() {
+    wasIntactBeforeRelease = intact;
     intact = false;
     caughtUp = false;
+  }
+
+  /** Called when this replica has reloaded everything that it had released. */
+  public void onDataReloaded() {
+    intact = wasIntactBeforeRelease;
   }
 
   /** Whether this copy has been the master, or has synced with one, since it joined the shard. */
@@ -372,7 +385,8 @@ public final class CopyRoleController {
         replication.dataEpoch(),
         replication.appliedOffset(),
         replication.fsyncedOffset(),
-        intact);
+        intact,
+        intact ? syncedEpoch : 0);
   }
 
   /** Like {@link #refusal}, but also refuses a new write while the lease is about to expire. */

@@ -8,6 +8,7 @@ import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitFsync;
 import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitReplicas;
 import io.vedette.node.subsystem.replication.WaitAofTracker;
 import io.vedette.node.subsystem.replication.WaitRequest;
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientUnblocker;
@@ -127,7 +128,7 @@ public final class ProxyHandlers {
     ProxyWait wait = new ProxyWait(x.session(), id, false);
     if (replicas == ProxyCommands.AS_MANY_AS_FOLLOW) {
       int follow = replication.replicas().goodReplicaCount(clock.monotonicMs());
-      wait.needed = Math.min(follow, control.copies() / 2);
+      wait.needed = Math.min(follow, replication.quorum().minReplicas(ConfirmPolicy.MAJORITY));
       replicas = wait.needed;
     }
     replication.on(

@@ -85,7 +85,7 @@ public final class LostWritesSubsystem implements Subsystem {
         new OffsetTimeline.Moment(
             offset, replication.identity().database(), copy.clock().wallMs()));
     if (replication.isMaster()) {
-      othersHaveBytes = Math.max(othersHaveBytes, replication.replicas().offsetHeldBy(1, false));
+      othersHaveBytes = Math.max(othersHaveBytes, replication.replicas().highestOffset());
     } else if (replication.master().map(MasterView::isUp).orElse(false)) {
       othersHaveBytes = offset;
       isFollowing = true;

@@ -130,7 +130,7 @@ public final class RecoverySubsystem
         recovered.source(),
         tookMs / 1000,
         String.format(Locale.ROOT, "%03d", tookMs % 1000),
-        recovered.entries());
+        copy.keyspace().size());
     onLoaded.accept(recovered);
   }
 

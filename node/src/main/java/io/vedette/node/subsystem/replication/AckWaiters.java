@@ -113,7 +113,8 @@ final class AckWaiters {
         waiter ->
             nowMs >= waiter.deadlineMs
                 || holders.locally(waiter.offset) >= waiter.local
-                    && holders.onReplicas(waiter.offset) >= waiter.replicas,
+                    && holders.onReplicas(waiter.offset) >= waiter.replicas
+                    && waiter.client.isHeld(waiter.offset),
         waiter -> waiter.complete(holders));
   }
 

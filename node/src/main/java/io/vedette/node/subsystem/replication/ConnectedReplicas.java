@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -128,8 +129,12 @@ public final class ConnectedReplicas {
   /** A copy that reconnects has abandoned its earlier connection, even if TCP still has it open. */
   private void replaceEarlier(ConnectedReplica member) {
     String runId = member.progress.runId();
+    String node = member.progress.node();
     for (ConnectedReplica other : List.copyOf(members.values())) {
-      if (other != member && !runId.isEmpty() && other.progress.runId().equals(runId)) {
+      boolean isSameCopy =
+          !runId.isEmpty() && other.progress.runId().equals(runId)
+              || !node.isEmpty() && other.progress.node().equals(node);
+      if (other != member && isSameCopy) {
         port.logInfo(
             "Replica " + other.describe() + " reconnected; closing its previous connection");
         close(other);
@@ -359,18 +364,28 @@ public final class ConnectedReplicas {
     return count;
   }
 
+  /** Returns the offset that at least one replica has applied; -1 if none follows. */
+  public long highestOffset() {
+    return offsetHeldBy(1, false, _ -> true);
+  }
+
   /**
-   * The offset up to which so many replicas have everything; -1: fewer follow.
+   * Returns the highest offset that this many of the selected replicas hold; -1 if fewer follow.
    *
-   * @param onDisk whether it must be fsynced there
+   * @param onDisk whether the offset must be fsynced there
    */
-  public long offsetHeldBy(int replicas, boolean onDisk) {
+  long offsetHeldBy(int replicas, boolean onDisk, Predicate<ReplicaProgress> isSelected) {
     long highest = -1;
     for (ConnectedReplica member : members.values()) {
-      long offset = onDisk ? member.progress.fsyncedOffset() : member.progress.appliedOffset();
-      int having = onDisk ? fsynced(offset) : acknowledged(offset);
-      if (offset > highest && having >= replicas) {
-        highest = offset;
+      long offset = member.progress.heldOffset(onDisk);
+      if (offset > highest) {
+        int holders = 0;
+        for (ConnectedReplica other : members.values()) {
+          if (other.progress.heldOffset(onDisk) >= offset && isSelected.test(other.progress)) {
+            holders++;
+          }
+        }
+        highest = holders >= replicas ? offset : highest;
       }
     }
     return highest;

@@ -11,6 +11,7 @@ import io.vedette.protocol.topology.SlotSet;
  * @param listeningPort the replica's own port
  * @param announcedHost the address it wants to be known by; empty for the connection's
  * @param runId the replica's own run id
+ * @param node the name of its node; empty outside a cluster
  * @param knownEpoch the newest epoch that the replica knows; 0 when it runs without sentinels
  * @param slots the slots to replicate; empty for all keys
  * @param historyPath the histories that the replica's data come from; empty if it has none
@@ -21,6 +22,7 @@ public record HandshakeSettings(
     int listeningPort,
     String announcedHost,
     String runId,
+    String node,
     long knownEpoch,
     SlotSet slots,
     String historyPath) {

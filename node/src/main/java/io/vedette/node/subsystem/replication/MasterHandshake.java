@@ -7,6 +7,7 @@ import io.vedette.protocol.psync.PsyncReply;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.resp.CommandText;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -135,6 +136,8 @@ public final class MasterHandshake {
         line.startsWith("+")
             || line.startsWith("-NOAUTH")
             || line.startsWith("-NOPERM")
+            // A master with a failed disk needs its replicas to hand over.
+            || line.startsWith("-MISCONF")
             || line.startsWith("-ERR operation not permitted");
     if (!mayGoOn) {
       return failed("Error reply to PING from master: " + line);
@@ -163,25 +166,16 @@ public final class MasterHandshake {
   }
 
   private byte[] capabilities() {
-    return settings.slots().isEmpty()
-        ? CommandText.of(
-            "REPLCONF",
-            "capa",
-            "eof",
-            "capa",
-            "psync2",
-            "capa",
-            Replconf.TELLS_EACH,
-            "capa",
-            Replconf.TRANSACTIONS)
-        : CommandText.of(
-            "REPLCONF",
-            "capa",
-            "eof",
-            "capa",
-            "psync2",
-            Replconf.SLOTS_OPTION,
-            settings.slots().toString());
+    List<String> words = new ArrayList<>(List.of("REPLCONF", "capa", "eof", "capa", "psync2"));
+    if (!settings.slots().isEmpty()) {
+      words.addAll(List.of(Replconf.SLOTS_OPTION, settings.slots().toString()));
+    } else {
+      words.addAll(List.of("capa", Replconf.TELLS_EACH, "capa", Replconf.TRANSACTIONS));
+      if (!settings.node().isEmpty()) {
+        words.addAll(List.of("capa", Replconf.nodeCapability(settings.node())));
+      }
+    }
+    return CommandText.of(words.toArray(String[]::new));
   }
 
   private List<Effect> onAuth(String line) {

@@ -63,6 +63,7 @@ public final class ReplicaProgress {
   private Replconf.RdbFilter filter;
   private long knownEpoch;
   private String runId = "";
+  private String node = "";
   private boolean cameWithSync;
   private long appliedOffset;
   private long fsyncedOffset = UNKNOWN;
@@ -99,6 +100,7 @@ public final class ReplicaProgress {
       case Replconf.RdbFilter f -> filter = f;
       case Replconf.KnownEpoch e -> knownEpoch = Math.max(knownEpoch, e.epoch());
       case Replconf.CopyId c -> runId = c.runId();
+      case Replconf.NodeName n -> node = n.node();
       case Replconf.Slots s -> slots = s.slots();
       case Replconf.AtCut c -> cutTimeMs = c.timeMs();
       case Replconf.KnownHistory _ -> {
@@ -290,6 +292,11 @@ public final class ReplicaProgress {
     return runId;
   }
 
+  /** Returns the name of its node; empty outside a cluster, and for an earlier release. */
+  public String node() {
+    return node;
+  }
+
   /** It came with SYNC, which is answered by the snapshot alone. */
   void withoutReplyLine() {
     cameWithSync = true;
@@ -308,6 +315,14 @@ public final class ReplicaProgress {
   /** Bytes that it has fsynced, or {@link #UNKNOWN}. */
   public long fsyncedOffset() {
     return fsyncedOffset;
+  }
+
+  /** Returns the offset that counts in a quorum; -1 unless the peer is a replica that follows. */
+  long heldOffset(boolean onDisk) {
+    if (!isReplicaOnline()) {
+      return UNKNOWN;
+    }
+    return onDisk ? fsyncedOffset : appliedOffset;
   }
 
   /** Whether it has sent an acknowledgement on this connection. */

@@ -470,7 +470,7 @@ final class ReplicaRole {
   }
 
   private void loaded(LinkEvent.Loaded loaded, long nowMs) {
-    replication.leaveHistory(loaded.origin().sharedBytes());
+    replication.prepareReplacement(loaded.origin().sharedBytes(), loaded.data().size() == 0);
     keyspace.adopt(loaded.data());
     forgetSnapshot();
     pause();

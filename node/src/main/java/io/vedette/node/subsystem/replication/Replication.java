@@ -49,6 +49,7 @@ public final class Replication implements WriteStream {
   private final ReplicationLog log;
   private final ReplicationHistory history;
   private final ConnectedReplicas replicas;
+  private final ReplicaQuorum quorum;
   private final ReleasedData released;
   private final ReplicaRole replicaRole;
   private final WaitTracker waits = WaitTracker.untilAcknowledged(this);
@@ -71,11 +72,19 @@ public final class Replication implements WriteStream {
   private boolean restored;
 
   private Runnable releaseListener = () -> {};
+  private Runnable reloadListener = () -> {};
+
+  /** The position in the replication stream of the data that was last released. */
+  private String releasedId = "";
+
+  private long releasedOffset;
+
   private Optional<MasterView> expected = Optional.empty();
   private LongConsumer inputListener = bytes -> {};
   private Runnable acknowledgementListener = () -> {};
   private Supplier<SlotSet> given = () -> SlotSet.NONE;
   private LongConsumer leavingListener = sharedBytes -> {};
+  private ReplacementListener replacementListener = (_, _) -> {};
   private int goodReplicas;
   private long tickedAtMs;
   private long lastPingMs;
@@ -102,6 +111,7 @@ public final class Replication implements WriteStream {
     this.history = new ReplicationHistory(ReplicationHistory.newId(random));
     this.replicas = new ConnectedReplicas(settings, log, history, port, snapshots, random);
     replicas.onSlotSnapshot(this::announceToImporter);
+    this.quorum = new ReplicaQuorum(replicas);
     this.released = new ReleasedData(port, this::restoreReleased);
     this.replicaRole = new ReplicaRole(this, keyspace, released, new StreamApplier(log, executor));
   }
@@ -240,12 +250,36 @@ public final class Replication implements WriteStream {
     leavingListener = sharedBytes;
   }
 
+  /** Is called before a master's snapshot replaces the data, while the files still hold it. */
+  public interface ReplacementListener {
+    /**
+     * @param sharedBytes see {@link #onLeavingHistory}
+     * @param isEmpty whether the snapshot has no keys
+     */
+    void beforeReplacement(long sharedBytes, boolean isEmpty);
+  }
+
+  public void onReplacement(ReplacementListener listener) {
+    replacementListener = listener;
+  }
+
+  /** Prepares for a master's snapshot to replace the data. */
+  void prepareReplacement(long sharedBytes, boolean isEmpty) {
+    replacementListener.beforeReplacement(sharedBytes, isEmpty);
+    leaveHistory(sharedBytes);
+  }
+
   /** Prepares for the replacement of the data, the log and the history. */
-  void leaveHistory(long sharedBytes) {
+  private void leaveHistory(long sharedBytes) {
     leavingListener.accept(sharedBytes);
     replicas.closeAll();
     waitAofTracker.disk().historyReplaced();
     released.markPresent();
+  }
+
+  /** Sets the listener that is called when all released data has returned from the files. */
+  public void onDataReloaded(Runnable listener) {
+    reloadListener = listener;
   }
 
   /** Sets the memory that limits a full resync, and the files that restore released data. */
@@ -377,6 +411,9 @@ public final class Replication implements WriteStream {
     restore(data.history(), data.epoch());
     // The copy is still a replica and needs no new role.
     restored = false;
+    if (history.id().equals(releasedId) && offset() >= releasedOffset) {
+      reloadListener.run();
+    }
   }
 
   /**
@@ -424,6 +461,7 @@ public final class Replication implements WriteStream {
         settings.announcedPort(),
         settings.announceHost,
         runId,
+        settings.node,
         knownEpoch,
         slots,
         historyPath);
@@ -432,8 +470,13 @@ public final class Replication implements WriteStream {
   /**
    * Disconnects from the master and deletes all data and its history, so that the next master must
    * do a full resync.
+   *
+   * @param mayBeUnique whether the shard's other copies may lack some of the data
    */
-  public void discardData() {
+  public void discardData(boolean mayBeUnique) {
+    if (mayBeUnique) {
+      replacementListener.beforeReplacement(ReplicationHistory.UNKNOWN, false);
+    }
     leaveHistory(ReplicationHistory.UNKNOWN);
     replicaRole.forget();
     clear();
@@ -450,7 +493,9 @@ public final class Replication implements WriteStream {
   void releaseData(long sharedBytes, long reloadBytes) {
     port.logInfo(
         "Releasing " + keyspace.size() + " keys: the master's snapshot does not fit beside them");
-    leaveHistory(sharedBytes);
+    prepareReplacement(sharedBytes, false);
+    releasedId = history.id();
+    releasedOffset = offset();
     clear();
     released.release(reloadBytes);
     releaseListener.run();
@@ -558,7 +603,7 @@ public final class Replication implements WriteStream {
 
   private void await(ReplicationMessage.AwaitReplicas wait, long nowMs) {
     int acknowledged = replicas.acknowledged(wait.offset());
-    if (acknowledged >= wait.replicas()) {
+    if (acknowledged >= wait.replicas() && wait.replyTo().isHeld(wait.offset())) {
       wait.replyTo().resolved(0, acknowledged);
     } else {
       waits.await(wait.replyTo(), wait.offset(), 0, wait.replicas(), wait.timeoutMs(), nowMs);
@@ -615,6 +660,10 @@ public final class Replication implements WriteStream {
 
   public ConnectedReplicas replicas() {
     return replicas;
+  }
+
+  public ReplicaQuorum quorum() {
+    return quorum;
   }
 
   /** Returns the state of the master that this copy follows; empty if this copy is the master. */

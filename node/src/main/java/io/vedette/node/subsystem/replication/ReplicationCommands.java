@@ -190,6 +190,9 @@ public final class ReplicationCommands {
               + " replicas are just local and are not propagated.");
     }
     Session session = x.session();
+    if (replicas > 0) {
+      replication.quorum().markAwaited();
+    }
     long offset = session.lastWriteOffset();
     int acknowledged = replication.replicas().acknowledged(offset);
     if (acknowledged >= replicas || !x.mayBlock()) {

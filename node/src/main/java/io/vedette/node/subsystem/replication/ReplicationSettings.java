@@ -33,6 +33,9 @@ public final class ReplicationSettings {
   /** {@code replica-announce-ip}; empty for the connection's address. */
   public String announceHost = "";
 
+  /** The name of this copy's node; empty outside a cluster. */
+  public String node = "";
+
   /** {@code replica-announce-port}; 0 for the port that is listened on. */
   public int announcePort;
 

@@ -92,20 +92,17 @@ public final class ShardPersistence {
   }
 
   /**
-   * Whether this master and enough replicas have persisted the stream.
+   * Returns whether this master has persisted the stream.
    *
-   * @param offset must be applied, and fsynced on copies with an append-only file
-   * @param snapshotOffset must be saved on the other copies; -1 if no snapshot is needed
+   * @param offset must be applied, and fsynced on a copy with an append-only file
+   * @param snapshotOffset must be saved on any other copy; -1 if no snapshot is needed
    */
-  public boolean isPersisted(long offset, long snapshotOffset, int replicas) {
-    return covers(local(), replication.waitAofTracker().durableOffset(), offset, snapshotOffset)
-        && replication.replicas().attached().stream()
-                .filter(replica -> hasPersisted(replica, offset, snapshotOffset))
-                .count()
-            >= replicas;
+  boolean isPersisted(long offset, long snapshotOffset) {
+    return covers(local(), replication.waitAofTracker().durableOffset(), offset, snapshotOffset);
   }
 
-  private static boolean hasPersisted(ReplicaProgress replica, long offset, long snapshotOffset) {
+  /** Like {@link #isPersisted}, for a replica. */
+  static boolean hasPersisted(ReplicaProgress replica, long offset, long snapshotOffset) {
     // A replica without a run id is not a copy of the shard, so sentinels cannot promote it.
     if (replica.runId().isEmpty()
         || !replica.hasAcknowledged()

@@ -57,7 +57,9 @@ public final class WaitAofTracker implements AckWaiters.Holders {
   /** Makes a client wait, or answers it at once if enough copies have fsynced its offset. */
   void await(ReplicationMessage.AwaitFsync wait, long nowMs) {
     long offset = wait.offset();
-    if (locally(offset) >= wait.local() && onReplicas(offset) >= wait.replicas()) {
+    if (locally(offset) >= wait.local()
+        && onReplicas(offset) >= wait.replicas()
+        && wait.replyTo().isHeld(offset)) {
       wait.replyTo().resolved(locally(offset), onReplicas(offset));
       return;
     }

@@ -13,6 +13,11 @@ public interface WaitRequest {
   /** It cannot be answered any more; the error's code word first. */
   void failed(String error);
 
+  /** Returns whether the right replicas hold the offset, if their number alone is not enough. */
+  default boolean isHeld(long offset) {
+    return true;
+  }
+
   /** The client's session. */
   long sessionId();
 }

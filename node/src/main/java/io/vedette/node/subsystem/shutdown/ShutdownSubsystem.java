@@ -60,6 +60,12 @@ public final class ShutdownSubsystem implements Subsystem, ProcessCommands.Shutd
     return shutdown;
   }
 
+  /** Returns whether a signal makes the copy save a snapshot even without save points. */
+  public boolean savesOnSignal() {
+    return copy.settings().get(ShutdownDirectives.SHUTDOWN_ON_SIGTERM).save()
+        || copy.settings().get(ShutdownDirectives.SHUTDOWN_ON_SIGINT).save();
+  }
+
   @Override
   public void request(ShutdownRequest request, Runnable failed) {
     requesters.add(new Requester(coordinator.request(request), failed));

@@ -4,6 +4,7 @@ import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.control.message.SlotMoveProgress.Stage;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.replication.Checkpoint;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
@@ -246,7 +247,7 @@ final class HiddenKeys {
       // Until slots have moved, a restart cannot tell imported keys from those of direct clients.
       boolean hasSlots = moving.shard().filter(shard -> !shard.slots().isEmpty()).isPresent();
       if (hasSlots && !moving.topology().hasMoved()) {
-        deletion = new Checkpoint(copy, moving, replication);
+        deletion = new Checkpoint(copy, replication);
       }
     }
     return replication.replicas().allHave(cleanOffset)

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.slots;
 
 import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.subsystem.replication.Checkpoint;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.SourcePersistence;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -74,8 +75,7 @@ final class ImportDurability {
       resetImport();
     } else if (source != SourcePersistence.UNKNOWN
         || nowMs - copyingAtMs >= ANNOUNCEMENT_TIMEOUT_MS) {
-      beforeHandover =
-          beforeHandover == null ? new Checkpoint(copy, moving, replication) : beforeHandover;
+      beforeHandover = beforeHandover == null ? new Checkpoint(copy, replication) : beforeHandover;
       onSource(source);
       beforeHandover.tick();
     }
@@ -152,7 +152,7 @@ final class ImportDurability {
     if (move == null) {
       afterHandover = null;
     } else if (!move.equals(received)) {
-      afterHandover = new Checkpoint(copy, moving, replication);
+      afterHandover = new Checkpoint(copy, replication);
     }
     received = move;
   }

@@ -22,6 +22,7 @@ import io.vedette.node.subsystem.replication.MasterConnector;
 import io.vedette.node.subsystem.replication.MasterLink;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.SourcePersistence;
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -319,10 +320,8 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   /** Slots change hands only when a majority has their keys: until then writes would wait. */
   private boolean areReplicasNear() {
-    int others = migrationState.shard().map(shard -> shard.copies().size() / 2).orElse(0);
-    return others == 0
-        || replication.offset() - replication.replicas().offsetHeldBy(others, false)
-            <= MAX_BEHIND_BYTES;
+    long held = replication.quorum().heldOffset(ConfirmPolicy.MAJORITY);
+    return held >= replication.offset() - MAX_BEHIND_BYTES;
   }
 
   @Override

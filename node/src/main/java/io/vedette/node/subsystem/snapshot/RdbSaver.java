@@ -150,6 +150,11 @@ public final class RdbSaver implements SnapshotSaver {
     return offsetOf(saved, historyId);
   }
 
+  /** Returns the offset of the last snapshot that this process saved, of any history. */
+  public long lastSavedOffset() {
+    return saved == null ? NOTHING : saved.offsetBytes();
+  }
+
   @Override
   public void saveUpTo(String historyId, long offset) {
     boolean isRunning = saving.isInProgress() && offsetOf(started, historyId) >= offset;

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.transaction;
 import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.subsystem.replication.ReplicaProgress;
+import io.vedette.node.subsystem.replication.ReplicaQuorum;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitFsync;
 import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitReplicas;
@@ -10,7 +11,6 @@ import io.vedette.node.subsystem.replication.WaitRequest;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -19,26 +19,30 @@ import java.util.List;
  *
  * <p>A record of two-phase commit must survive whatever the other shards' records survive,
  * regardless of the client's policy. It waits without a time limit for a majority of the shard's
- * copies, and for their disks if the master keeps an append-only file. A reply waits for the
+ * voters, and for their disks if the master keeps an append-only file. A reply waits for the
  * client's policy, and only for as long as the client does.
  */
 final class DurabilityWaits {
   private static final long ASK_TIMEOUT_MS = 100;
 
   /** Only makes the replicas and the disk report; the offsets are compared here. */
-  private static final WaitRequest QUESTION =
-      new WaitRequest() {
-        @Override
-        public void resolved(int local, int replicas) {}
+  private record Question(ReplicaQuorum quorum, ConfirmPolicy policy) implements WaitRequest {
+    @Override
+    public boolean isHeld(long offset) {
+      return quorum.heldOffset(policy) >= offset;
+    }
 
-        @Override
-        public void failed(String error) {}
+    @Override
+    public void resolved(int local, int replicas) {}
 
-        @Override
-        public long sessionId() {
-          return -1;
-        }
-      };
+    @Override
+    public void failed(String error) {}
+
+    @Override
+    public long sessionId() {
+      return -1;
+    }
+  }
 
   private record RecordWait(long offset, Runnable action) {}
 
@@ -47,6 +51,7 @@ final class DurabilityWaits {
 
   private final ShardCopyContext copy;
   private final Replication replication;
+  private final ReplicaQuorum quorum;
   private final Durability disk;
 
   /** In the order of their offsets. */
@@ -54,17 +59,12 @@ final class DurabilityWaits {
 
   private final List<ReplyWait> replies = new ArrayList<>();
   private boolean mustAsk;
-  private int copies = 1;
 
   DurabilityWaits(ShardCopyContext copy, Replication replication, Durability disk) {
     this.copy = copy;
     this.replication = replication;
+    this.quorum = replication.quorum();
     this.disk = disk;
-  }
-
-  /** Sets the number of the shard's copies, the master included. */
-  void copies(int now) {
-    copies = now;
   }
 
   boolean isEmpty() {
@@ -136,84 +136,55 @@ final class DurabilityWaits {
 
   private boolean isFirstRecordDurable() {
     RecordWait first = records.peek();
-    // The count of acknowledgements rules most calls out, and allocates nothing.
-    return first != null
-        && replication.replicas().acknowledged(first.offset) >= copies / 2
-        && first.offset <= majorityOffset();
+    return first != null && first.offset <= majorityOffset();
   }
 
   private boolean isMet(ReplyWait wait) {
-    int needed = wait.policy.replicas(copies);
     return (!wait.needsDisk || disk.durableOffset() >= wait.offset)
-        && (needed == 0
-            || replication.replicas().offsetHeldBy(needed, wait.policy.wantsDisk()) >= wait.offset);
+        && quorum.heldOffset(wait.policy) >= wait.offset;
   }
 
   /** Returns the highest offset that a majority holds; -1 if too few replicas are connected. */
   private long majorityOffset() {
-    boolean onDisk = disk.isEnabled();
-    long local = onDisk ? disk.durableOffset() : Long.MAX_VALUE;
-    int needed = copies / 2;
-    if (needed == 0) {
-      return local;
-    }
-    List<ReplicaProgress> members = members();
-    long[] offsets = new long[members.size()];
-    Arrays.setAll(offsets, i -> heldOffset(members.get(i), onDisk));
-    Arrays.sort(offsets);
-    return offsets.length < needed ? -1 : Math.min(local, offsets[offsets.length - needed]);
-  }
-
-  private static long heldOffset(ReplicaProgress replica, boolean onDisk) {
-    if (replica.state() != ReplicaProgress.State.ONLINE) {
-      return -1;
-    }
-    return onDisk ? replica.fsyncedOffset() : replica.appliedOffset();
-  }
-
-  /** Returns the connected replicas that sentinels could promote. Only those know an epoch. */
-  private List<ReplicaProgress> members() {
-    List<ReplicaProgress> members = new ArrayList<>();
-    for (ReplicaProgress replica : replication.replicas().attached()) {
-      if (replica.knownEpoch() > 0) {
-        members.add(replica);
-      }
-    }
-    return members;
+    return disk.isEnabled()
+        ? quorum.fsyncedByMajority(disk.durableOffset())
+        : quorum.heldOffset(ConfirmPolicy.MAJORITY);
   }
 
   // ---- admission
 
   /** Returns why a record written now might not survive a failover; null if it would. */
   String whyUnsafe() {
-    List<ReplicaProgress> members = members();
-    for (ReplicaProgress member : members) {
-      if (!member.keepsTransactions()) {
+    for (ReplicaProgress replica : replication.replicas().attached()) {
+      // Only the replicas that sentinels could promote know an epoch.
+      if (replica.knownEpoch() > 0 && !replica.keepsTransactions()) {
         return "has a replica that runs an earlier release";
       }
     }
-    return whyNoMajority(members);
+    return whyNoMajority();
   }
 
   /** Whether a record written now can be expected to become durable. */
   boolean hasMajority() {
-    return whyNoMajority(members()) == null;
+    return whyNoMajority() == null;
   }
 
-  private String whyNoMajority(List<ReplicaProgress> members) {
-    int online = 0;
-    int withFile = 0;
-    for (ReplicaProgress member : members) {
-      if (member.state() == ReplicaProgress.State.ONLINE) {
-        online++;
-        withFile += member.fsyncedOffset() >= 0 || !member.hasAcknowledged() ? 1 : 0;
-      }
-    }
-    if (online < copies / 2) {
+  private String whyNoMajority() {
+    if (!quorum.isMajority(DurabilityWaits::isOnline)) {
       return "has too few connected replicas for a majority";
     }
-    boolean lacksFiles = disk.isEnabled() && (disk.durableOffset() < 0 || withFile < copies / 2);
+    boolean lacksFiles =
+        disk.isEnabled()
+            && (disk.durableOffset() < 0 || !quorum.isMajority(DurabilityWaits::hasFile));
     return lacksFiles ? "has no complete append-only file on a majority of its copies" : null;
+  }
+
+  private static boolean isOnline(ReplicaProgress replica) {
+    return replica.state() == ReplicaProgress.State.ONLINE;
+  }
+
+  private static boolean hasFile(ReplicaProgress replica) {
+    return isOnline(replica) && (replica.fsyncedOffset() >= 0 || !replica.hasAcknowledged());
   }
 
   // ---- asking
@@ -225,19 +196,21 @@ final class DurabilityWaits {
       return;
     }
     mustAsk = false;
-    int needed = records.isEmpty() ? 0 : copies / 2;
+    int needed = records.isEmpty() ? 0 : quorum.minReplicas(ConfirmPolicy.MAJORITY);
     boolean needsDisk = !records.isEmpty() && disk.isEnabled();
     for (ReplyWait wait : replies) {
-      needed = Math.max(needed, wait.policy.replicas(copies));
+      needed = Math.max(needed, quorum.minReplicas(wait.policy));
       needsDisk |= wait.needsDisk;
     }
-    // Other replicas, such as an import, must not answer in place of the members.
-    needed += needed == 0 ? 0 : replication.replicas().attached().size() - members().size();
+    Question applied =
+        new Question(quorum, needed == 0 ? ConfirmPolicy.NO : ConfirmPolicy.MAJORITY);
     long offset = replication.writtenOffset();
     long nowMs = copy.clock().monotonicMs();
-    replication.on(new AwaitReplicas(QUESTION, offset, needed, ASK_TIMEOUT_MS), nowMs);
+    replication.on(new AwaitReplicas(applied, offset, needed, ASK_TIMEOUT_MS), nowMs);
     if (needsDisk) {
-      replication.on(new AwaitFsync(QUESTION, offset, 1, needed, ASK_TIMEOUT_MS), nowMs);
+      Question fsynced =
+          new Question(quorum, needed == 0 ? ConfirmPolicy.DISK : ConfirmPolicy.MAJORITY_DISK);
+      replication.on(new AwaitFsync(fsynced, offset, 1, needed, ASK_TIMEOUT_MS), nowMs);
     }
   }
 

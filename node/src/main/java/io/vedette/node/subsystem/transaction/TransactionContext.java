@@ -86,7 +86,7 @@ final class TransactionContext {
 
   void onTopology(Topology now) {
     topology = now;
-    durability.copies(now.shard(shard).map(own -> own.copies().size()).orElse(1));
+
     peers.onTopology(now);
   }
 

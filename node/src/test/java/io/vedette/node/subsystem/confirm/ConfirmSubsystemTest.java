@@ -8,8 +8,13 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.metrics.CopyStatsSnapshot;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
+import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Voters;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ConfirmSubsystemTest {
@@ -123,7 +128,7 @@ class ConfirmSubsystemTest {
     ConfirmSubsystem part = rig.confirm;
     rig.state.writeRefusal = part.writeRefusal(null);
     assertThat(client.send("SET k a")).startsWith("-MISCONF confirm-writes is 'majority', but");
-    part.copies(5);
+    vote(fiveVoters());
     second.leave();
     after(100);
     after(1_000);
@@ -135,7 +140,7 @@ class ConfirmSubsystemTest {
   @Test
   void aMajorityIsMoreThanHalfOfAllCopies() throws Exception {
     confirm("majority");
-    rig.confirm.copies(5);
+    vote(fiveVoters());
     client.send("SET k a");
     first.has(rig.log.offset());
     assertThat(client.take()).isEmpty();
@@ -258,7 +263,7 @@ class ConfirmSubsystemTest {
 
   @Test
   void oneAnswerIsHeardByAllWhomItConcerns() throws Exception {
-    rig.confirm.copies(5);
+    vote(fiveVoters());
     client.send("CLIENT CONFIRM majority");
     other.send("CLIENT CONFIRM replica");
     client.send("SET k a");
@@ -272,7 +277,7 @@ class ConfirmSubsystemTest {
 
   @Test
   void lessIsConfirmedWhereThatIsPreferredToErrors() throws Exception {
-    rig.confirm.copies(5);
+    vote(fiveVoters());
     rig.config.change(List.of("confirm-fallback", "replica"), false);
     confirm("majority");
     client.send("SET k a");
@@ -324,6 +329,48 @@ class ConfirmSubsystemTest {
     rig.config.change(List.of("confirm-writes-users", policies), false);
   }
 
+  @Test
+  void aLearnerConfirmsNothing() throws Exception {
+    confirm("majority");
+    vote(voters("master", "101", "down"));
+    client.send("SET k a");
+    second.has(rig.log.offset());
+    assertThat(client.take()).isEmpty();
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("+OK");
+  }
+
+  @Test
+  void whileTheVotersChangeAWriteNeedsBothMajorities() throws Exception {
+    confirm("majority");
+    vote(voters("master", "101", "down").changingTo(Set.of("master", "102", "down")));
+    client.send("SET k a");
+    first.has(rig.log.offset());
+    assertThat(client.take()).as("only the old majority").isEmpty();
+    second.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("+OK");
+    client.send("SET k b");
+    second.has(rig.log.offset());
+    assertThat(client.take()).as("only the new majority").isEmpty();
+    vote(voters("master", "102", "down"));
+    assertThat(client.take()).isEqualTo("+OK");
+  }
+
+  private static Voters fiveVoters() {
+    return voters("master", "101", "102", "down-1", "down-2");
+  }
+
+  private static Voters voters(String... nodes) {
+    return new Voters(
+        Stream.of(nodes).collect(Collectors.toMap(node -> node, _ -> Voters.ANY_PROCESS)),
+        Set.of());
+  }
+
+  private void vote(Voters voters) {
+    rig.replication.quorum().follow(voters);
+    rig.confirm.onVotersChanged();
+  }
+
   private void confirm(String policy) throws Exception {
     rig.config.change(List.of("confirm-writes", policy), false);
   }
@@ -344,6 +391,8 @@ class ConfirmSubsystemTest {
 
     Replica(long id) {
       this.id = id;
+      List<String> name = List.of("capa", Replconf.nodeCapability(Long.toString(id)));
+      rig.replication.requests().replconf(id, "127.0.0.1", ShardRig.unread(), name, rig.nowMs);
       rig.replication
           .requests()
           .psync(

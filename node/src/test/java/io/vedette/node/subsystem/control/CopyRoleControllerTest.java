@@ -262,7 +262,7 @@ class CopyRoleControllerTest {
     }
 
     @Override
-    public void discardData() {
+    public void discardData(boolean mayBeUnique) {
       told.add("forget");
     }
 

@@ -61,7 +61,7 @@ class BackupConnectionTest {
     rig.inTurn(() -> rig.replication.on(new ReplicaAck(PEER_SESSION, offset, offset), rig.nowMs));
     assertThat(replicas.acknowledged(offset)).isZero();
     assertThat(replicas.fsynced(offset)).isZero();
-    assertThat(replicas.offsetHeldBy(1, false)).isEqualTo(-1);
+    assertThat(replicas.highestOffset()).isEqualTo(-1);
     assertThat(replicas.goodReplicaCount(rig.nowMs)).isZero();
     assertThat(replicas.attached()).isEmpty();
   }

@@ -15,7 +15,7 @@ class MasterHandshakeTest {
 
   private static MasterHandshake handshake(String password, long epoch, boolean takeOver) {
     return new MasterHandshake(
-        new HandshakeSettings("", password, 6380, "", "run-1", epoch, SlotSet.NONE, ID + ":10"),
+        new HandshakeSettings("", password, 6380, "", "run-1", "", epoch, SlotSet.NONE, ID + ":10"),
         ID,
         11,
         takeOver);

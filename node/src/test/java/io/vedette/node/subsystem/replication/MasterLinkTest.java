@@ -140,7 +140,7 @@ class MasterLinkTest {
   private ActorRef<MasterLink.Message> start(
       Endpoint master, String password, Supplier<MasterInput.SnapshotTarget> targets) {
     HandshakeSettings settings =
-        new HandshakeSettings("", password, 1, "", "run", 0, SlotSet.NONE, "");
+        new HandshakeSettings("", password, 1, "", "run", "", 0, SlotSet.NONE, "");
     return kit.spawn(
         MasterLink.create(
             new MasterLink.Environment(

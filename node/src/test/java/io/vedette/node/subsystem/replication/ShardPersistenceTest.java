@@ -64,12 +64,12 @@ class ShardPersistenceTest {
     persistence.requestSnapshot(offset);
     assertThat(rig.logged(offset)).contains("SAVE:" + offset);
     report(offset, -1, Mode.SNAPSHOT, offset, false);
-    assertThat(persistence.isPersisted(offset, offset, 1)).isFalse();
+    assertThat(isPersisted(offset, offset, 1)).isFalse();
     saver.complete();
-    assertThat(persistence.isPersisted(offset, offset, 1)).isTrue();
-    assertThat(persistence.isPersisted(offset, offset, 2)).isFalse();
+    assertThat(isPersisted(offset, offset, 1)).isTrue();
+    assertThat(isPersisted(offset, offset, 2)).isFalse();
     report(offset, -1, Mode.SNAPSHOT, offset - 1, true);
-    assertThat(persistence.isPersisted(offset, offset, 1)).isFalse();
+    assertThat(isPersisted(offset, offset, 1)).isFalse();
     assertThat(persistence.failure().orElseThrow()).contains("replica host:7001");
   }
 
@@ -77,19 +77,19 @@ class ShardPersistenceTest {
   void aReplicaWithAnAppendOnlyFileCountsAfterItsFsync() {
     long offset = writeWithCopy();
     report(offset, -1, Mode.AOF, -1, false);
-    assertThat(persistence.isPersisted(offset, -1, 1)).isFalse();
+    assertThat(isPersisted(offset, -1, 1)).isFalse();
     report(offset, offset, Mode.AOF, -1, false);
-    assertThat(persistence.isPersisted(offset, -1, 1)).isTrue();
+    assertThat(isPersisted(offset, -1, 1)).isTrue();
   }
 
   @Test
   void aReplicaOfAnOlderReleaseCountsByItsAcknowledgement() {
     long offset = writeWithCopy();
-    assertThat(persistence.isPersisted(offset, -1, 1)).isFalse();
+    assertThat(isPersisted(offset, -1, 1)).isFalse();
     receive(Replconf.acknowledgement(offset, -1));
-    assertThat(persistence.isPersisted(offset, -1, 1)).isTrue();
+    assertThat(isPersisted(offset, -1, 1)).isTrue();
     receive(Replconf.acknowledgement(offset, 0));
-    assertThat(persistence.isPersisted(offset, -1, 1)).isFalse();
+    assertThat(isPersisted(offset, -1, 1)).isFalse();
   }
 
   @Test
@@ -120,7 +120,7 @@ class ShardPersistenceTest {
   void aReplicaOutsideTheShardDoesNotCount() {
     long offset = writeWithReplica("listening-port", "7001");
     receive(Replconf.acknowledgement(offset, -1));
-    assertThat(persistence.isPersisted(offset, -1, 1)).isFalse();
+    assertThat(isPersisted(offset, -1, 1)).isFalse();
   }
 
   @Test
@@ -150,5 +150,13 @@ class ShardPersistenceTest {
     long offset = rig.log.offset();
     rig.replication.tick(rig.nowMs + 1_000);
     assertThat(rig.logged(offset)).contains("kept-script:return 1").doesNotContain("return 2");
+  }
+
+  private boolean isPersisted(long offset, long snapshotOffset, int replicas) {
+    return persistence.isPersisted(offset, snapshotOffset)
+        && rig.replication.replicas().attached().stream()
+                .filter(replica -> ShardPersistence.hasPersisted(replica, offset, snapshotOffset))
+                .count()
+            >= replicas;
   }
 }

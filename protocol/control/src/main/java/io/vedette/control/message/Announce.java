@@ -1,6 +1,7 @@
 package io.vedette.control.message;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.TopologyStamp;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.Optional;
 
@@ -24,6 +25,8 @@ import java.util.Optional;
  * @param clientAddress present if the node serves Redis Cluster clients; the sentinel then replies
  *     with {@link ClusterStatus}
  * @param zone the value of {@code availability-zone}; empty if not set
+ * @param stored the newest topology that a node has, which may be from before its restart; empty
+ *     for a proxy, and for a node whose release does not know voters
  */
 public record Announce(
     Endpoint from,
@@ -39,7 +42,8 @@ public record Announce(
     String trouble,
     long capacityBytes,
     Optional<AnnouncedAddress> clientAddress,
-    String zone)
+    String zone,
+    Optional<TopologyStamp> stored)
     implements ToSentinel {
 
   /** Creates the heartbeat of a healthy process, with defaults for the optional fields. */
@@ -67,27 +71,32 @@ public record Announce(
         "",
         0,
         Optional.empty(),
-        "");
+        "",
+        Optional.empty());
   }
 
   public Announce withLeaving(boolean now) {
-    return with(now, trouble, capacityBytes, clientAddress, zone);
+    return with(now, trouble, capacityBytes, clientAddress, zone, stored);
   }
 
   public Announce withTrouble(String newTrouble) {
-    return with(leaving, newTrouble, capacityBytes, clientAddress, zone);
+    return with(leaving, newTrouble, capacityBytes, clientAddress, zone, stored);
   }
 
   public Announce withCapacity(long bytes) {
-    return with(leaving, trouble, bytes, clientAddress, zone);
+    return with(leaving, trouble, bytes, clientAddress, zone, stored);
   }
 
   public Announce withClientAddress(Optional<AnnouncedAddress> address) {
-    return with(leaving, trouble, capacityBytes, address, zone);
+    return with(leaving, trouble, capacityBytes, address, zone, stored);
   }
 
   public Announce withZone(String newZone) {
-    return with(leaving, trouble, capacityBytes, clientAddress, newZone);
+    return with(leaving, trouble, capacityBytes, clientAddress, newZone, stored);
+  }
+
+  public Announce withStored(TopologyStamp stamp) {
+    return with(leaving, trouble, capacityBytes, clientAddress, zone, Optional.of(stamp));
   }
 
   private Announce with(
@@ -95,7 +104,8 @@ public record Announce(
       String newTrouble,
       long bytes,
       Optional<AnnouncedAddress> address,
-      String newZone) {
+      String newZone,
+      Optional<TopologyStamp> newStored) {
     return new Announce(
         from,
         database,
@@ -110,6 +120,7 @@ public record Announce(
         newTrouble,
         bytes,
         address,
-        newZone);
+        newZone,
+        newStored);
   }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param votedEpoch the epoch of that vote; 0 before the first vote
  * @param zone the sender's {@code availability-zone}, which may be the empty string; absent if the
  *     sender's release does not know zones
+ * @param knowsVoters false if the sender's release would drop the voters from a topology
  */
 public record DownVotes(
     Endpoint from,
@@ -32,7 +33,8 @@ public record DownVotes(
     Optional<Endpoint> votedFor,
     long votedEpoch,
     List<DownVote> down,
-    Optional<String> zone)
+    Optional<String> zone,
+    boolean knowsVoters)
     implements ToSentinel {
   public DownVotes {
     down = List.copyOf(down);

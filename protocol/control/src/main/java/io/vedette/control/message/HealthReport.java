@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param priority {@code replica-priority}; a copy with priority 0 is never promoted
  * @param leaseHeld whether the copy is a master that may acknowledge writes right now
  * @param replicas the connected replicas, on a master
- * @param more the state of announcement, slot migration and load
+ * @param more the state of announcement, slot migration, load and disk
  */
 public record HealthReport(
     Endpoint from,
@@ -49,22 +49,31 @@ public record HealthReport(
   public static final long NO_REVISION = 0;
 
   /**
-   * The parts of a report that do not concern failover.
+   * The parts of a report that were added after the first release.
    *
    * @param announced {@code replica-announced}: whether this replica may be listed to clients
    * @param moves the progress of slot migrations to or from this master
    * @param weight empty in most reports; the last value stays valid until a new one arrives
    * @param revision equal in two reports of a copy only if they differ in nothing but sequence
    *     number, clock and weight
+   * @param condition empty if the copy's release does not know voters
    */
   public record More(
-      boolean announced, List<SlotMoveProgress> moves, Optional<CopyWeight> weight, long revision) {
+      boolean announced,
+      List<SlotMoveProgress> moves,
+      Optional<CopyWeight> weight,
+      long revision,
+      Optional<CopyCondition> condition) {
     public More {
       moves = List.copyOf(moves);
     }
 
     public More(boolean announced, List<SlotMoveProgress> moves, Optional<CopyWeight> weight) {
-      this(announced, moves, weight, NO_REVISION);
+      this(announced, moves, weight, NO_REVISION, Optional.empty());
+    }
+
+    public More with(CopyCondition now) {
+      return new More(announced, moves, weight, revision, Optional.of(now));
     }
   }
 
@@ -88,13 +97,18 @@ public record HealthReport(
     return more.revision;
   }
 
+  public Optional<CopyCondition> condition() {
+    return more.condition;
+  }
+
   public HealthReport withRevision(long revision) {
-    return with(new More(more.announced, more.moves, more.weight, revision));
+    return with(new More(more.announced, more.moves, more.weight, revision, more.condition));
   }
 
   /** Returns this report without the fields that a revision does not cover, for comparisons. */
   public HealthReport state() {
-    return with(0, 0, new More(more.announced, more.moves, Optional.empty()));
+    return with(
+        0, 0, new More(more.announced, more.moves, Optional.empty(), NO_REVISION, more.condition));
   }
 
   public HealthReport with(More now) {

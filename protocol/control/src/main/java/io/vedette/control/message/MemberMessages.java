@@ -1,6 +1,9 @@
 package io.vedette.control.message;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.TopologyStamp;
+import io.vedette.protocol.topology.TopologyVersion;
+import java.util.List;
 import java.util.Optional;
 
 /** Fields of the messages between sentinels and nodes or proxies; see {@link MessageCodec}. */
@@ -24,6 +27,10 @@ final class MemberMessages {
     out.writeBoolean(m.clientAddress().isPresent());
     m.clientAddress().ifPresent(address -> AnnouncedAddress.write(out, address));
     out.writeString(m.zone());
+    if (m.stored().isPresent()) {
+      out.writeFixedLong(m.stored().get().databaseId());
+      TopologyCodec.write(out, m.stored().get().version());
+    }
   }
 
   static Announce readAnnounce(Endpoint from, WireReader in) {
@@ -47,13 +54,17 @@ final class MemberMessages {
       // Only nodes remove shard copies, so proxies of release 78e37f04 send false.
       in.readBoolean();
     }
-    return announce
-        .withCapacity(in.readLong())
-        .withClientAddress(
-            in.hasMore() && in.readBoolean()
-                ? Optional.of(AnnouncedAddress.read(in))
-                : Optional.empty())
-        .withZone(in.hasMore() ? in.readString() : "");
+    announce =
+        announce
+            .withCapacity(in.readLong())
+            .withClientAddress(
+                in.hasMore() && in.readBoolean()
+                    ? Optional.of(AnnouncedAddress.read(in))
+                    : Optional.empty())
+            .withZone(in.hasMore() ? in.readString() : "");
+    return in.hasMore()
+        ? announce.withStored(new TopologyStamp(in.readFixedLong(), TopologyCodec.readVersion(in)))
+        : announce;
   }
 
   static void write(WireWriter out, HealthCheck m) {
@@ -100,29 +111,49 @@ final class MemberMessages {
           o.writeBoolean(replica.online());
         });
     write(out, m.more());
+    out.writeLong(m.progress().syncedEpoch());
+    m.condition().ifPresent(condition -> CopyCondition.write(out, condition));
   }
 
   static HealthReport readHealthReport(Endpoint from, WireReader in) {
+    String shard = in.readString();
+    String node = in.readString();
+    long incarnation = in.readFixedLong();
+    String runId = in.readString();
+    long seq = in.readLong();
+    long clockMs = in.readLong();
+    CopyRole role = constant(CopyRole.values(), in.readByte());
+    long epoch = in.readLong();
+    TopologyVersion known = TopologyCodec.readVersion(in);
+    ReplicationProgress progress = readProgress(in);
+    boolean linkUp = in.readBoolean();
+    long linkDownMs = in.readLong();
+    Optional<Endpoint> master = MessageCodec.readOptional(in);
+    int priority = in.readInt();
+    boolean leaseHeld = in.readBoolean();
+    List<ReplicaReport> replicas =
+        in.readList(
+            i -> new ReplicaReport(TopologyCodec.readEndpoint(i), i.readLong(), i.readBoolean()));
+    HealthReport.More more = readMore(in);
     return new HealthReport(
         from,
-        in.readString(),
-        in.readString(),
-        in.readFixedLong(),
-        in.readString(),
-        in.readLong(),
-        in.readLong(),
-        constant(CopyRole.values(), in.readByte()),
-        in.readLong(),
-        TopologyCodec.readVersion(in),
-        readProgress(in),
-        in.readBoolean(),
-        in.readLong(),
-        MessageCodec.readOptional(in),
-        in.readInt(),
-        in.readBoolean(),
-        in.readList(
-            i -> new ReplicaReport(TopologyCodec.readEndpoint(i), i.readLong(), i.readBoolean())),
-        readMore(in));
+        shard,
+        node,
+        incarnation,
+        runId,
+        seq,
+        clockMs,
+        role,
+        epoch,
+        known,
+        readSyncedEpoch(in, progress),
+        linkUp,
+        linkDownMs,
+        master,
+        priority,
+        leaseHeld,
+        replicas,
+        in.hasMore() ? more.with(CopyCondition.read(in)) : more);
   }
 
   static void write(WireWriter out, HealthReport.More more) {
@@ -138,7 +169,8 @@ final class MemberMessages {
         in.readBoolean(),
         in.readList(SlotMoveProgress::read),
         in.readBoolean() ? Optional.of(CopyWeight.read(in)) : Optional.empty(),
-        in.hasMore() ? in.readLong() : HealthReport.NO_REVISION);
+        in.hasMore() ? in.readLong() : HealthReport.NO_REVISION,
+        Optional.empty());
   }
 
   static void write(WireWriter out, Fence m) {
@@ -160,19 +192,28 @@ final class MemberMessages {
     out.writeByte(m.role().ordinal());
     write(out, m.progress());
     out.writeLong(m.priority());
+    out.writeLong(m.progress().syncedEpoch());
   }
 
   static FenceAck readFenceAck(Endpoint from, WireReader in) {
+    String shard = in.readString();
+    String node = in.readString();
+    long incarnation = in.readFixedLong();
+    long epoch = in.readLong();
+    long asked = in.readLong();
+    CopyRole role = constant(CopyRole.values(), in.readByte());
+    ReplicationProgress progress = readProgress(in);
+    int priority = in.readInt();
     return new FenceAck(
         from,
-        in.readString(),
-        in.readString(),
-        in.readFixedLong(),
-        in.readLong(),
-        in.readLong(),
-        constant(CopyRole.values(), in.readByte()),
-        readProgress(in),
-        in.readInt());
+        shard,
+        node,
+        incarnation,
+        epoch,
+        asked,
+        role,
+        readSyncedEpoch(in, progress),
+        priority);
   }
 
   static void write(WireWriter out, CatchUp m) {
@@ -242,6 +283,19 @@ final class MemberMessages {
   private static ReplicationProgress readProgress(WireReader in) {
     return new ReplicationProgress(
         in.readString(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean());
+  }
+
+  /** This field ends its message, because earlier releases do not send it. */
+  private static ReplicationProgress readSyncedEpoch(WireReader in, ReplicationProgress read) {
+    return in.hasMore()
+        ? new ReplicationProgress(
+            read.replId(),
+            read.dataEpoch(),
+            read.appliedOffset(),
+            read.fsyncedOffset(),
+            read.intact(),
+            in.readLong())
+        : read;
   }
 
   static <T> T constant(T[] constants, int ordinal) {

@@ -63,7 +63,7 @@ public final class MessageCodec {
       case Propose m -> {
         TopologyCodec.write(start(out, PROPOSE, m), m.topology());
         out.writeList(m.released(), WireWriter::writeString);
-        TopologyCodec.writeZones(out, m.topology());
+        TopologyCodec.writeAdditions(out, m.topology());
       }
       case Accepted m -> {
         TopologyCodec.write(start(out, ACCEPTED, m), m.version());
@@ -72,7 +72,7 @@ public final class MessageCodec {
       }
       case TopologyUpdate m -> {
         TopologyCodec.write(start(out, TOPOLOGY_UPDATE, m), m.topology());
-        TopologyCodec.writeZones(out, m.topology());
+        TopologyCodec.writeAdditions(out, m.topology());
       }
       case CatchUp m -> MemberMessages.write(start(out, CATCH_UP, m), m);
       case CaughtUp m -> MemberMessages.write(start(out, CAUGHT_UP, m), m);
@@ -131,12 +131,12 @@ public final class MessageCodec {
       case PROPOSE -> {
         Topology topology = TopologyCodec.readTopology(in);
         List<String> released = in.readList(WireReader::readString);
-        yield new Propose(from, TopologyCodec.readZones(in, topology), released);
+        yield new Propose(from, TopologyCodec.readAdditions(in, topology), released);
       }
       case ACCEPTED ->
           new Accepted(from, TopologyCodec.readVersion(in), in.readBoolean(), in.readLong());
       case TOPOLOGY_UPDATE ->
-          new TopologyUpdate(from, TopologyCodec.readZones(in, TopologyCodec.readTopology(in)));
+          new TopologyUpdate(from, TopologyCodec.readAdditions(in, TopologyCodec.readTopology(in)));
       case CATCH_UP -> MemberMessages.readCatchUp(from, in);
       case CAUGHT_UP -> MemberMessages.readCaughtUp(from, in);
       case PUBLISHED -> MemberMessages.readPublished(from, in);
@@ -158,7 +158,10 @@ public final class MessageCodec {
     out.writeLong(m.votedEpoch());
     writeDown(out, m.down());
     writeCapability(out);
-    m.zone().ifPresent(out::writeString);
+    if (m.zone().isPresent()) {
+      out.writeString(m.zone().get());
+      out.writeBoolean(m.knowsVoters());
+    }
   }
 
   /** Writes a flag for a capability that all supported releases have, and that some still check. */
@@ -216,7 +219,8 @@ public final class MessageCodec {
         votedFor,
         votedEpoch,
         down,
-        in.hasMore() ? Optional.of(in.readString()) : Optional.empty());
+        in.hasMore() ? Optional.of(in.readString()) : Optional.empty(),
+        in.hasMore() && in.readBoolean());
   }
 
   static void writeOptional(WireWriter out, Optional<Endpoint> endpoint) {

@@ -1,5 +1,7 @@
 package io.vedette.control.message;
 
+import io.vedette.protocol.topology.Shard;
+
 /**
  * How much of a shard's replication history a copy has. Offsets are comparable only between copies
  * with the same {@link #dataEpoch}, and a later data epoch is always more up to date. The pair
@@ -12,10 +14,44 @@ package io.vedette.control.message;
  * @param fsyncedOffset the replication offset known to be on disk, in bytes; 0 without persistence
  * @param intact whether the copy still has everything that it acknowledged in dataEpoch; false from
  *     process start until it is appointed master or completes a resync
+ * @param syncedEpoch the epoch of the last master that this process has caught up with, or has been
  */
 public record ReplicationProgress(
-    String replId, long dataEpoch, long appliedOffset, long fsyncedOffset, boolean intact) {
-  /** Of a copy that has just started with nothing. */
+    String replId,
+    long dataEpoch,
+    long appliedOffset,
+    long fsyncedOffset,
+    boolean intact,
+    long syncedEpoch) {
+  /** The progress of a copy that has just started without data. */
   public static final ReplicationProgress EMPTY =
       new ReplicationProgress("0".repeat(40), 0, 0, 0, false);
+
+  /** Creates the progress of a copy whose release does not report {@link #syncedEpoch}. */
+  public ReplicationProgress(
+      String replId, long dataEpoch, long appliedOffset, long fsyncedOffset, boolean intact) {
+    this(replId, dataEpoch, appliedOffset, fsyncedOffset, intact, intact ? dataEpoch : 0);
+  }
+
+  /** Returns whether this has a later data epoch, or the same one and a higher offset. */
+  public boolean isAheadOf(ReplicationProgress other) {
+    return dataEpoch != other.dataEpoch
+        ? dataEpoch > other.dataEpoch
+        : appliedOffset > other.appliedOffset;
+  }
+
+  /** Returns whether the copy has caught up with the shard's current master, or is that master. */
+  public boolean isSyncedWith(Shard shard) {
+    return intact && syncedEpoch >= shard.epoch();
+  }
+
+  /**
+   * Returns whether this is a voter that holds every write that its node has ever confirmed. Files
+   * never prove that, because they can lack the last writes or come from an older directory. A
+   * resync proves it only if it came from the current master, not from a deposed one.
+   */
+  public boolean isTrusted(Shard shard, String node, long incarnation) {
+    return shard.voters().contains(node)
+        && (isSyncedWith(shard) || intact && shard.voters().isRecorded(node, incarnation));
+  }
 }

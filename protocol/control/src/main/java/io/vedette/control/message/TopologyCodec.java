@@ -2,15 +2,21 @@ package io.vedette.control.message;
 
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.protocol.topology.Voters;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** Encodes and decodes topologies for control messages and journal records. */
 public final class TopologyCodec {
@@ -107,7 +113,75 @@ public final class TopologyCodec {
       }
       shards.add(labeled);
     }
-    return new Topology(topology.version(), shards, topology.moves(), topology.handovers());
+    return topology.withShards(shards);
+  }
+
+  /** Returns whether {@link #writeVoters} would append anything but the defaults. */
+  public static boolean hasVoters(Topology topology) {
+    return topology.databaseId() != Topology.NO_ID
+        || topology.shards().stream()
+            .anyMatch(
+                shard ->
+                    !shard.voters().equals(Voters.of(shard.copies()))
+                        || shard.retention() != Retention.DISK
+                        || !shard.dataLoss().isEmpty());
+  }
+
+  /**
+   * Appends the database ID, and each shard's voters, retention and data loss. Earlier releases do
+   * not know these fields, so they must follow the zones.
+   */
+  public static void writeVoters(WireWriter out, Topology topology) {
+    out.writeFixedLong(topology.databaseId());
+    for (Shard shard : topology.shards()) {
+      Voters voters = shard.voters();
+      for (CopyLocation copy : shard.copies()) {
+        out.writeBoolean(voters.next().contains(copy.node()));
+        out.writeBoolean(voters.contains(copy.node()));
+        if (voters.contains(copy.node())) {
+          out.writeLong(voters.current().get(copy.node()));
+        }
+      }
+      out.writeByte(shard.retention().ordinal());
+      out.writeString(shard.dataLoss());
+    }
+  }
+
+  /** Returns the topology with the fields that {@link #writeVoters} appended, if any. */
+  public static Topology readVoters(WireReader in, Topology topology) {
+    if (!in.hasMore()) {
+      return topology;
+    }
+    long databaseId = in.readFixedLong();
+    List<Shard> shards = new ArrayList<>();
+    for (Shard shard : topology.shards()) {
+      Map<String, Long> current = new HashMap<>();
+      Set<String> next = new HashSet<>();
+      for (CopyLocation copy : shard.copies()) {
+        if (in.readBoolean()) {
+          next.add(copy.node());
+        }
+        if (in.readBoolean()) {
+          current.put(copy.node(), in.readLong());
+        }
+      }
+      shards.add(
+          shard
+              .withVoters(new Voters(current, next))
+              .withRetention(MemberMessages.constant(Retention.values(), in.readByte()))
+              .withDataLoss(in.readString()));
+    }
+    return topology.withShards(shards).withDatabaseId(databaseId);
+  }
+
+  /** Appends all fields that were added after the first release. */
+  public static void writeAdditions(WireWriter out, Topology topology) {
+    writeZones(out, topology);
+    writeVoters(out, topology);
+  }
+
+  public static Topology readAdditions(WireReader in, Topology topology) {
+    return readVoters(in, readZones(in, topology));
   }
 
   private static void writeShard(WireWriter out, Shard shard) {

@@ -4,7 +4,8 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 
 /**
- * Sentinel to nodes, proxies and other sentinels: this topology is committed (a majority of
- * sentinels has it on disk). A receiver that knows the same or a newer version ignores it.
+ * Delivers a committed topology, which a majority of sentinels has had on disk. Sentinels send it
+ * to nodes, proxies and each other. A node that has a newer topology replies with that one, so that
+ * sentinels can recover theirs.
  */
 public record TopologyUpdate(Endpoint from, Topology topology) implements ToSentinel, ToMember {}

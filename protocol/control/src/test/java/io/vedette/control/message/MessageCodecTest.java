@@ -71,7 +71,7 @@ class MessageCodecTest {
     }
   }
 
-  /** Returns the size of the trailing fields that the previous release does not send. */
+  /** Returns the size of the trailing fields that release 78e37f04 does not send. */
   private static int appendedBytes(ControlMessage message) {
     WireWriter out = new WireWriter();
     switch (message) {
@@ -85,7 +85,43 @@ class MessageCodecTest {
       case TopologyUpdate m -> TopologyCodec.writeZones(out, m.topology());
       default -> {}
     }
+    return out.toByteArray().length + voterBytes(message);
+  }
+
+  /** Returns the size of the trailing fields that release 37cd47b2 does not send. */
+  private static int voterBytes(ControlMessage message) {
+    WireWriter out = new WireWriter();
+    switch (message) {
+      case Announce m when m.stored().isPresent() -> {
+        out.writeFixedLong(m.stored().get().databaseId());
+        TopologyCodec.write(out, m.stored().get().version());
+      }
+      case HealthReport m -> {
+        out.writeLong(m.progress().syncedEpoch());
+        m.condition().ifPresent(condition -> CopyCondition.write(out, condition));
+      }
+      case FenceAck m -> out.writeLong(m.progress().syncedEpoch());
+      case DownVotes m -> out.writeBoolean(m.knowsVoters());
+      case Propose m -> TopologyCodec.writeVoters(out, m.topology());
+      case TopologyUpdate m -> TopologyCodec.writeVoters(out, m.topology());
+      default -> {}
+    }
     return out.toByteArray().length;
+  }
+
+  @Test
+  void aMessageOfAReleaseWithoutVotersIsRecognized() {
+    for (ControlMessage message : new Samples(3).all()) {
+      byte[] bytes = MessageCodec.encode(message);
+      switch (MessageCodec.decode(Arrays.copyOf(bytes, bytes.length - voterBytes(message)))) {
+        case Announce m -> assertThat(m.stored()).isEmpty();
+        case HealthReport m -> assertThat(m.condition()).isEmpty();
+        case DownVotes m -> assertThat(m.knowsVoters()).isFalse();
+        case Propose m -> assertThat(TopologyCodec.hasVoters(m.topology())).isFalse();
+        case TopologyUpdate m -> assertThat(TopologyCodec.hasVoters(m.topology())).isFalse();
+        default -> {}
+      }
+    }
   }
 
   @Test
@@ -127,7 +163,7 @@ class MessageCodecTest {
 
     byte[] current = MessageCodec.encode(more.withRevision(7));
     assertThat(MessageCodec.decode(current)).isEqualTo(more.withRevision(7));
-    assertThat(MessageCodec.decode(Arrays.copyOf(current, current.length - 1)))
+    assertThat(MessageCodec.decode(Arrays.copyOf(current, current.length - appendedBytes(more))))
         .as("the previous release sends no revision")
         .isEqualTo(more);
   }
@@ -139,7 +175,8 @@ class MessageCodecTest {
         plain.withClientAddress(Optional.of(new AnnouncedAddress("a", "b", "c", 1, 2, 3)));
     byte[] current = MessageCodec.encode(plain);
     byte[] previous = Arrays.copyOf(current, current.length - appendedBytes(plain));
-    assertThat(MessageCodec.decode(previous)).isEqualTo(plain);
+    assertThat(((Announce) MessageCodec.decode(previous)).withStored(plain.stored().orElseThrow()))
+        .isEqualTo(plain);
     assertThat(MessageCodec.encode(addressed)).startsWith(previous);
     assertThat(MessageCodec.decode(MessageCodec.encode(addressed))).isEqualTo(addressed);
   }

@@ -2,15 +2,20 @@ package io.vedette.control.message;
 
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyStamp;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.protocol.topology.Voters;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 
 /** One random message of each type. */
 final class Samples {
@@ -33,7 +38,8 @@ final class Samples {
                 port(),
                 random.nextInt(1 << 22),
                 version())
-            .withZone(text()),
+            .withZone(text())
+            .withStored(new TopologyStamp(random.nextLong(), version())),
         new HealthCheck(from, text(), number(), number(), -1, 1_000),
         report(from),
         new Heartbeat(
@@ -72,12 +78,13 @@ final class Samples {
             random.nextBoolean() ? Optional.of(endpoint()) : Optional.empty(),
             number(),
             List.of(new DownVote(text(), text(), number(), random.nextBoolean())),
-            Optional.of(text())),
+            Optional.of(text()),
+            true),
         new RequestVote(from, number(), version(), List.of(text(), text())),
         new Vote(from, number(), random.nextBoolean(), number()),
-        new Propose(from, topology(), List.of(text())),
+        new Propose(from, withVoters(topology()), List.of(text())),
         new Accepted(from, version(), random.nextBoolean(), number()),
-        new TopologyUpdate(from, topology()),
+        new TopologyUpdate(from, withVoters(topology())),
         new CatchUp(from, text(), version(), number(), "0".repeat(40), number()),
         new CaughtUp(from, text(), text(), random.nextLong(), version(), "0".repeat(40), number()),
         new ClusterStatus(
@@ -108,7 +115,15 @@ final class Samples {
         : moving(new Topology(version(), shards));
   }
 
-  /** Some slots of the first shard have gone to the second, and others shall. */
+  /** Makes node-1 a learner that is about to vote in the first shard. */
+  private Topology withVoters(Topology topology) {
+    Voters voters = new Voters(Map.of("node-2", random.nextLong()), Set.of("node-1", "node-2"));
+    Shard shard = topology.shards().getFirst();
+    return topology
+        .with(shard.withVoters(voters).withRetention(Retention.MEMORY).withDataLoss(text()))
+        .withDatabaseId(random.nextLong());
+  }
+
   private HealthReport report(Endpoint from) {
     return new HealthReport(
         from,
@@ -128,9 +143,22 @@ final class Samples {
         100,
         random.nextBoolean(),
         List.of(new ReplicaReport(endpoint(), number(), true)),
-        new HealthReport.More(true, List.of(), Optional.empty()));
+        new HealthReport.More(true, List.of(), Optional.empty()).with(condition()));
   }
 
+  private CopyCondition condition() {
+    return new CopyCondition(
+        Retention.values()[random.nextInt(3)],
+        DiskHealth.values()[random.nextInt(3)],
+        random.nextBoolean(),
+        random.nextBoolean(),
+        random.nextBoolean(),
+        List.of(text()),
+        number(),
+        number());
+  }
+
+  /** Migrates slots from the first shard to the second, and plans a migration back. */
   private Topology moving(Topology before) {
     Shard from = before.shards().get(0);
     Shard to = before.shards().get(1);

@@ -149,6 +149,12 @@ public final class SimDisk extends FileSystemProvider {
   }
 
   @Override
+  public void createLink(Path link, Path existing) throws IOException {
+    requireParent(link);
+    files.put(link, find(existing));
+  }
+
+  @Override
   public void delete(Path path) throws IOException {
     find(path);
     requireNoEntries(path);

@@ -1,13 +1,11 @@
 package io.vedette.tests.simulation.recovery;
 
-import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.SimFaultLog;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.SimulationAborted;
 import io.vedette.tests.simulation.recovery.WriteLocator.Holder;
 import io.vedette.tests.simulation.server.SimCluster;
-import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.workload.SimViolation;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
@@ -26,8 +24,7 @@ final class RecoverySimulation {
   /** How long the operator waits for a failover before running {@code recover}. */
   private static final long RECOVER_AFTER_MS = 5_000;
 
-  /** A health report that is older than this does not show that a master is working. */
-  private static final long MAX_REPORT_AGE_MS = 1_000;
+  private static final int MAX_RECOVER_COMMANDS = 3;
 
   /**
    * The result of a run.
@@ -144,9 +141,8 @@ final class RecoverySimulation {
     for (List<RecoveryFault> round : scenario.rounds()) {
       injectAndRepair(round);
       // The loss of one node alone is an ordinary failover, which must not need an operator.
-      if (round.size() > 1 && !recoverFromLostNodes(round)) {
-        violations.addAll(checker.checkUnhealed());
-        return;
+      if (round.size() > 1 && round.contains(RecoveryFault.LOST_NODE)) {
+        recoverFromLostNodes(round);
       }
       checkRecovery();
       if (!violations.isEmpty()) {
@@ -184,32 +180,15 @@ final class RecoverySimulation {
     scheduler.runFor(scheduler.random().nextInt(maxMs));
   }
 
-  /** Runs {@code recover} for each shard that needs it. Returns false if that is not possible. */
-  private boolean recoverFromLostNodes(List<RecoveryFault> round) {
+  /** Adopting a topology, promoting a copy and forgetting others can each take one command. */
+  private void recoverFromLostNodes(List<RecoveryFault> round) {
     long loadMs =
         round.contains(RecoveryFault.SLOW_LOADING) ? RecoveryFaultInjector.MAX_LOAD_DELAY_MS : 0;
-    if (!round.contains(RecoveryFault.LOST_NODE)
-        || awaitHealthy(loadMs + RECOVER_AFTER_MS).isEmpty()) {
-      return true;
+    for (int i = 0;
+        i < MAX_RECOVER_COMMANDS && awaitHealthy(loadMs + RECOVER_AFTER_MS).isPresent();
+        i++) {
+      operator.recover();
     }
-    return cluster.newestTopologyEver().shards().stream()
-        .filter(this::needsRecover)
-        .allMatch(shard -> operator.recover(shard, lostNodes(shard)));
-  }
-
-  private boolean needsRecover(Shard shard) {
-    int lost = lostNodes(shard).size();
-    SimNode master = cluster.node(shard.master());
-    boolean hasMaster = master.holdsLease(shard.name(), scheduler.nowMs() - MAX_REPORT_AGE_MS);
-    // Replacements that have not caught up do not count towards a majority.
-    return lost > 0 && (!hasMaster || 2 * lost > SimOperator.COPIES);
-  }
-
-  private List<String> lostNodes(Shard shard) {
-    return shard.copies().stream()
-        .map(CopyLocation::node)
-        .filter(name -> !cluster.nodes().contains(cluster.node(name)))
-        .toList();
   }
 
   /** Returns the problem that remains at the timeout, if any. */

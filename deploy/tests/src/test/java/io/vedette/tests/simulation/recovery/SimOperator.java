@@ -1,7 +1,9 @@
 package io.vedette.tests.simulation.recovery;
 
+import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.CopyLocation;
-import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.view.RecoveryReport;
 import io.vedette.tests.simulation.SimFaultLog;
 import io.vedette.tests.simulation.recovery.RecoveryScenario.Persistence;
 import io.vedette.tests.simulation.recovery.WriteLocator.Holder;
@@ -12,10 +14,13 @@ import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimProcess;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Runs an operator's commands: saves, {@code join}, {@code leave} and {@code recover}. */
 final class SimOperator {
@@ -35,6 +40,9 @@ final class SimOperator {
 
   private final List<SimNode> departed = new ArrayList<>();
 
+  /** The leaving nodes are one setting, so of two simultaneous requests only the last counts. */
+  private boolean isLeaveInFlight;
+
   SimOperator(SimCluster cluster, SimProcess host, DurabilityChecker checker, SimFaultLog log) {
     this.cluster = cluster;
     this.host = host;
@@ -48,13 +56,41 @@ final class SimOperator {
     host.every(RETRY_MS, this::continueLeaves);
   }
 
-  /**
-   * Does what {@code vedette recover} does for a shard that has no master or no majority because
-   * nodes are lost for good. Returns false if the command is not available, which ends the run.
-   */
-  boolean recover(Shard shard, List<String> lostNodes) {
-    log.add(shard.name() + " needs recover after the loss of " + lostNodes);
-    return false;
+  /** Does what {@code vedette recover --yes} does, which may be nothing. */
+  void recover() {
+    SimSentinel sentinel = scheduler.pick(cluster.sentinels());
+    RecoveryReport report = sentinel.recoveryReport();
+    if (!report.silentNodes().isEmpty()) {
+      request(sentinel, new RecoveryRequest.AdoptTopology());
+    }
+    for (RecoveryReport.BlockedShard shard : report.blocked()) {
+      Set<String> down = new TreeSet<>();
+      shard.copies().stream().filter(SimOperator::isDown).forEach(copy -> down.add(copy.node()));
+      if (shard.hasMaster()) {
+        request(sentinel, new RecoveryRequest.Forget(down));
+      } else if (shard.copies().stream().noneMatch(copy -> copy.state().equals("loading"))) {
+        shard.copies().stream()
+            .filter(copy -> !isDown(copy))
+            .max(
+                Comparator.comparing(
+                    copy -> copy.progress().orElseThrow(),
+                    Comparator.comparingLong(ReplicationProgress::dataEpoch)
+                        .thenComparingLong(ReplicationProgress::appliedOffset)))
+            .ifPresent(
+                best ->
+                    request(
+                        sentinel, new RecoveryRequest.Promote(shard.name(), best.node(), down)));
+      }
+    }
+  }
+
+  private static boolean isDown(RecoveryReport.CopyHolding copy) {
+    return copy.state().equals("stopped") || copy.state().equals("unreachable");
+  }
+
+  private void request(SimSentinel sentinel, RecoveryRequest request) {
+    log.add("recover: " + request.getClass().getSimpleName() + " at " + sentinel.host());
+    sentinel.requestRecovery(request);
   }
 
   /** Saves a snapshot, or rewrites the AOF, on random copies at random times. */
@@ -112,6 +148,7 @@ final class SimOperator {
   }
 
   private void continueLeaves() {
+    isLeaveInFlight = false;
     // The sentinels may have placed a copy on a node just before it stopped.
     departed.stream().filter(this::hasCopies).forEach(it -> leaving.putIfAbsent(it, NOT_ACCEPTED));
     List.copyOf(leaving.keySet()).forEach(this::continueLeave);
@@ -133,9 +170,12 @@ final class SimOperator {
       return;
     }
     // A request applies to one incarnation, so a node that has restarted needs a new one.
-    boolean isDue = accepted == NOT_ACCEPTED || node.isAlive() && accepted != node.incarnation();
+    boolean isDue =
+        !isLeaveInFlight
+            && (accepted == NOT_ACCEPTED || node.isAlive() && accepted != node.incarnation());
     if (anySentinel().filter(_ -> isDue).filter(it -> cluster.requestLeave(it, node)).isPresent()) {
       log.add("leave " + node.host());
+      isLeaveInFlight = true;
       leaving.put(node, node.incarnation());
       if (!node.isAlive()) {
         checker.abandon(node);

@@ -84,7 +84,10 @@ public final class SimCluster {
     leaving
         .map(all -> Map.of(LeavingNodes.SETTING, all.toString()))
         .ifPresent(settings -> sentinels.forEach(each -> each.setSettings(settings)));
-    return leaving.isPresent();
+    // A sentinel that has not heard from a restarted node names its previous process.
+    return leaving
+        .filter(it -> !node.isAlive() || it.has(node.host(), node.incarnation()))
+        .isPresent();
   }
 
   /** Starts every process that is not running. */
@@ -135,6 +138,9 @@ public final class SimCluster {
       return Optional.of("a proxy does not know the current topology");
     }
     for (Shard shard : topology.shards()) {
+      if (!shard.isSettled()) {
+        return Optional.of("the voters of " + shard.name() + " are changing: " + shard.voters());
+      }
       for (CopyLocation copy : shard.copies()) {
         Optional<SimNode.Report> report = node(copy.node()).report(shard.name());
         if (report.filter(r -> r.atMs() > sinceMs && isHealthy(shard, r.health())).isEmpty()) {
@@ -146,7 +152,7 @@ public final class SimCluster {
   }
 
   private static boolean isHealthy(Shard shard, HealthReport health) {
-    if (health.epoch() != shard.epoch() || !health.progress().intact()) {
+    if (health.epoch() != shard.epoch() || !health.progress().isSyncedWith(shard)) {
       return false;
     }
     return health.node().equals(shard.master())

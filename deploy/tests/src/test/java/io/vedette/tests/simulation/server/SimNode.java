@@ -21,6 +21,7 @@ import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
+import io.vedette.node.subsystem.control.StoredTopology;
 import io.vedette.node.subsystem.keyspace.ValueDirectives;
 import io.vedette.node.subsystem.memory.MemoryShare;
 import io.vedette.node.subsystem.memory.MemoryShareAccess;
@@ -69,6 +70,7 @@ public final class SimNode extends SimStatefulProcess {
   private MemoryShare memory;
   private HeartbeatResponders outbox;
   private Topology topology;
+  private StoredTopology stored;
   private boolean isDiskHung;
   private long loadDelayMs;
   private Consumer<String> snapshotListener = _ -> {};
@@ -107,11 +109,6 @@ public final class SimNode extends SimStatefulProcess {
       keys.forEach(key -> lists.put(key, copies.get(shard).list(key)));
     }
     return lists;
-  }
-
-  /** Whether the node's copy of a shard has reported, after the given time, that it has a lease. */
-  public boolean holdsLease(String shard, long sinceMs) {
-    return report(shard).filter(it -> it.atMs() > sinceMs && it.health().leaseHeld()).isPresent();
   }
 
   /**
@@ -198,6 +195,9 @@ public final class SimNode extends SimStatefulProcess {
     copies.clear();
     reports.clear();
     topology = Topology.none();
+    stored =
+        new StoredTopology(
+            identity(), new SimLineStore(this, disk.directory(DIRECTORY).resolve("topology")));
     memory = MemoryShareAccess.ofHeap(heapBytes);
     outbox = new HeartbeatResponders(this::sendToSentinel);
     config = new ConfigSet(DIRECTIVES);
@@ -226,7 +226,13 @@ public final class SimNode extends SimStatefulProcess {
       }
       case Fence fence -> forward(fence.shard(), fence);
       case CatchUp catchUp -> forward(catchUp.shard(), catchUp);
-      case TopologyUpdate update -> onTopology(update);
+      case TopologyUpdate update -> {
+        switch (stored.offer(update.topology())) {
+          case APPLY -> onTopology(update);
+          case OUTDATED -> sendToSentinel(update.from(), stored.newest());
+          case FOREIGN -> scheduler.trace(() -> host() + " belongs to another database");
+        }
+      }
       default -> throw new IllegalStateException("Unexpected control message: " + message);
     }
   }
@@ -260,18 +266,22 @@ public final class SimNode extends SimStatefulProcess {
     announce();
   }
 
+  private NodeIdentity identity() {
+    return new NodeIdentity(
+        controlAddress(),
+        SimClusterLayout.DATABASE,
+        host(),
+        incarnation(),
+        host(),
+        PORT_BASE,
+        SimClusterLayout.zoneOf(host()));
+  }
+
   private SimCopy startCopy(Shard shard) {
     CopyMembership membership =
         new CopyMembership(
             shard.name(),
-            new NodeIdentity(
-                controlAddress(),
-                SimClusterLayout.DATABASE,
-                host(),
-                incarnation(),
-                host(),
-                PORT_BASE,
-                SimClusterLayout.zoneOf(host())),
+            identity(),
             layout.sentinels().size(),
             outbox,
             (_, _) -> {},
@@ -317,7 +327,8 @@ public final class SimNode extends SimStatefulProcess {
                 PORT_BASE,
                 1,
                 topology.version())
-            .withZone(SimClusterLayout.zoneOf(host()));
+            .withZone(SimClusterLayout.zoneOf(host()))
+            .withStored(stored.stamp());
     layout.sentinels().forEach(sentinel -> network.send(this, sentinel, announce));
   }
 }

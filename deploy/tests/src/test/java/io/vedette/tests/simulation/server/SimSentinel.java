@@ -10,6 +10,8 @@ import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
+import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.view.RecoveryReport;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimSocket;
 import java.util.HashMap;
@@ -64,6 +66,17 @@ public final class SimSentinel extends SimStatefulProcess {
     boolean isAccepted = core.requestReshard(shards, monotonicMs()).isEmpty();
     tick();
     return isAccepted;
+  }
+
+  /** Does what {@code SENTINEL RECOVER} does. */
+  public void requestRecovery(RecoveryRequest request) {
+    core.requestRecovery(request, monotonicMs())
+        .ifPresent(refusal -> scheduler.trace(() -> host() + " " + refusal));
+    tick();
+  }
+
+  public RecoveryReport recoveryReport() {
+    return core.views(monotonicMs()).recovery();
   }
 
   /** Does what {@code SENTINEL SPREAD} does. */
@@ -125,6 +138,7 @@ public final class SimSentinel extends SimStatefulProcess {
             SimClusterLayout.REPLICAS,
             DOWN_AFTER_MS,
             FAILOVER_TIMEOUT_MS,
+            0,
             0,
             0,
             0,

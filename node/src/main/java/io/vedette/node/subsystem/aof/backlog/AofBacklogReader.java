@@ -77,6 +77,16 @@ public final class AofBacklogReader implements AutoCloseable {
     }
   }
 
+  /** Returns whether the files hold the stream from this offset on, as single commands. */
+  public static boolean holds(AofLocation place, long offset) {
+    try (AofBacklogReader _ =
+        open(new BacklogRange(0, place.directory(), place.fileName(), offset, Long.MAX_VALUE))) {
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
   private void openParts() throws IOException {
     Path manifest = range.directory().resolve(AofManifest.fileName(range.fileName()));
     try {

@@ -1,15 +1,14 @@
-package io.vedette.node.subsystem.slots;
+package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.subsystem.replication.Replication;
-import io.vedette.node.subsystem.replication.ShardPersistence;
+import java.util.function.Predicate;
 
 /**
  * Persists everything that a master has written so far, on the master and on enough replicas for a
- * majority. After a crash of all nodes, sentinels hear from at least half of the copies and promote
- * the most advanced one, so the new master has these writes. Shard's thread only.
+ * majority. After a crash of all nodes, sentinels promote the most advanced copy, so the new master
+ * has these writes. Confined to the shard's thread.
  */
-final class Checkpoint {
+public final class Checkpoint {
   /** The request is repeated for replicas that have restarted and for saves that have failed. */
   private static final long REPEAT_MS = 1_000;
 
@@ -17,7 +16,7 @@ final class Checkpoint {
   private static final long SLOW_MS = 30_000;
 
   private final ShardCopyContext copy;
-  private final SlotMigrationState moving;
+  private final Predicate<Predicate<ReplicaProgress>> isMajority;
   private final ShardPersistence persistence;
   private final long offset;
   private final long startedMs;
@@ -25,9 +24,21 @@ final class Checkpoint {
   private boolean isSnapshotRequired;
 
   /** Creates a checkpoint at the master's last write. */
-  Checkpoint(ShardCopyContext copy, SlotMigrationState moving, Replication replication) {
+  public Checkpoint(ShardCopyContext copy, Replication replication) {
+    this(copy, replication, replication.quorum()::isMajority);
+  }
+
+  /** Creates a checkpoint that the voters being removed need not reach. */
+  public static Checkpoint ofNextVoters(ShardCopyContext copy, Replication replication) {
+    return new Checkpoint(copy, replication, replication.quorum()::isNextMajority);
+  }
+
+  private Checkpoint(
+      ShardCopyContext copy,
+      Replication replication,
+      Predicate<Predicate<ReplicaProgress>> isMajority) {
     this.copy = copy;
-    this.moving = moving;
+    this.isMajority = isMajority;
     this.persistence = replication.persistence();
     this.offset = replication.writtenOffset();
     this.startedMs = copy.clock().monotonicMs();
@@ -35,7 +46,7 @@ final class Checkpoint {
   }
 
   /** Makes copies save a snapshot even if this shard has kept nothing on disk so far. */
-  void requireSnapshot() {
+  public void requireSnapshot() {
     isSnapshotRequired = true;
   }
 
@@ -45,7 +56,7 @@ final class Checkpoint {
   }
 
   /** Sends or repeats the requests. */
-  void tick() {
+  public void tick() {
     long nowMs = copy.clock().monotonicMs();
     if (nowMs >= requestAtMs && !isComplete()) {
       requestAtMs = nowMs + REPEAT_MS;
@@ -56,7 +67,7 @@ final class Checkpoint {
     }
   }
 
-  boolean isComplete() {
+  public boolean isComplete() {
     return isCompleteUpTo(offset);
   }
 
@@ -64,13 +75,15 @@ final class Checkpoint {
    * Whether it is complete, and the same copies also have the writes up to a later offset: fsynced
    * if they have an append-only file, otherwise in memory.
    */
-  boolean isCompleteUpTo(long laterOffset) {
-    int replicas = moving.shard().map(shard -> shard.copies().size() / 2).orElse(0);
-    return persistence.isPersisted(laterOffset, needsSnapshot() ? offset : -1, replicas);
+  public boolean isCompleteUpTo(long laterOffset) {
+    long snapshotOffset = needsSnapshot() ? offset : -1;
+    return persistence.isPersisted(laterOffset, snapshotOffset)
+        && isMajority.test(
+            replica -> ShardPersistence.hasPersisted(replica, laterOffset, snapshotOffset));
   }
 
   /** Why it does not complete, for the move's progress; empty if there is no problem. */
-  String trouble() {
+  public String trouble() {
     if (isComplete()) {
       return "";
     }

@@ -1,0 +1,217 @@
+package io.vedette.cli.command;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.text.TextTable;
+import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.RecoveryClient.Survey;
+import io.vedette.cluster.view.RecoveryView;
+import io.vedette.cluster.view.RecoveryView.BlockedShard;
+import io.vedette.cluster.view.RecoveryView.Holding;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The steps that {@code recover} proposes for the state of a cluster, and their description. */
+final class RecoveryPlan {
+  /**
+   * One {@code SENTINEL RECOVER} request.
+   *
+   * @param text what the step does, for the operator
+   */
+  record Step(String text, List<String> arguments, Predicate<Survey> isDone) {}
+
+  private final StringBuilder text = new StringBuilder();
+  private final List<Step> steps = new ArrayList<>();
+  private final SortedSet<String> lostNodes = new TreeSet<>();
+  private boolean isBlocked;
+
+  /**
+   * @param choices the node to promote, by shard; by default the one with the newest data
+   * @throws ClusterException if a choice is impossible
+   */
+  RecoveryPlan(Survey survey, Map<String, String> choices) {
+    describeSentinels(survey);
+    RecoveryView recovery = survey.recovery();
+    for (String shard : choices.keySet()) {
+      if (recovery.blocked().stream().noneMatch(it -> it.name().equals(shard) && !it.hasMaster())) {
+        throw new ClusterException(
+            "--promote: " + shard + " is not a shard that waits for a master");
+      }
+    }
+    if (!survey.hasQuorum()) {
+      block(
+          "Too few sentinels are running to change anything. Start the others at their addresses."
+              + " One whose directory is lost can start with an empty one.");
+    } else if (!survey.hasTopology()) {
+      planTopology(recovery);
+    } else {
+      recovery.blocked().forEach(shard -> plan(shard, choices.get(shard.name())));
+      planForgetting();
+    }
+  }
+
+  String text() {
+    return text.toString();
+  }
+
+  List<Step> steps() {
+    return steps;
+  }
+
+  /** Returns whether a problem remains that no step solves. */
+  boolean isBlocked() {
+    return isBlocked;
+  }
+
+  private void describeSentinels(Survey survey) {
+    for (ClusterView.SentinelView sentinel : survey.sentinels()) {
+      String holding =
+          sentinel.epoch() == 0 ? "no topology" : "topology of epoch " + sentinel.epoch();
+      line(
+          "sentinel "
+              + sentinel.address()
+              + "  "
+              + (sentinel.reachable() ? holding : "not responding"));
+    }
+  }
+
+  private void planTopology(RecoveryView recovery) {
+    if (recovery.silentNodes().isEmpty()) {
+      block(
+          "The sentinels have no topology yet. They get it by themselves when all nodes and a majority of the sentinels run.");
+      return;
+    }
+    line("");
+    line(
+        "The sentinels have lost the topology. The newest one on a running node is "
+            + recovery.offeredTopology()
+            + ".");
+    line(
+        "Adopting it loses any later failover or reshard known only to "
+            + or(recovery.silentNodes())
+            + ".");
+    steps.add(
+        new Step(
+            "adopt topology " + recovery.offeredTopology(),
+            List.of("TOPOLOGY"),
+            Survey::hasTopology));
+  }
+
+  private void plan(BlockedShard shard, String choice) {
+    line("");
+    line(
+        shard.name() + (shard.hasMaster() ? " has no majority of its voters:" : " has no master:"));
+    text.append(table(shard).indent(2));
+    List<String> down = shard.copies().stream().filter(Holding::isDown).map(Holding::node).toList();
+    if (shard.hasMaster()) {
+      line("  The master has all writes, so forgetting the copies that are down loses none.");
+      lostNodes.addAll(down);
+      return;
+    }
+    List<Holding> running = shard.copies().stream().filter(Holding::isRunning).toList();
+    if (shard.copies().stream().anyMatch(Holding::isLoading)) {
+      block("  A copy is loading its data. Wait until it has finished.");
+    } else if (running.isEmpty()) {
+      block(
+          "  No copy is running. Start a node of this shard, with an empty directory if all are lost.");
+    } else {
+      running.forEach(
+          copy -> line("  Promoting " + copy.node() + " " + cost(copy, shard, down) + "."));
+      promote(shard, choose(shard, running, choice), down);
+    }
+  }
+
+  private static Holding choose(BlockedShard shard, List<Holding> running, String choice) {
+    return running.stream()
+        .filter(copy -> choice == null || copy.node().equals(choice))
+        .max(Holding.AGE)
+        .orElseThrow(
+            () ->
+                new ClusterException(
+                    "--promote: " + choice + " has no running copy of " + shard.name()));
+  }
+
+  private void promote(BlockedShard shard, Holding copy, List<String> down) {
+    steps.add(
+        new Step(
+            "promote "
+                + copy.node()
+                + " in "
+                + shard.name()
+                + (down.isEmpty() ? "" : ", and forget its copies on " + String.join(", ", down)),
+            Stream.concat(Stream.of("PROMOTE", shard.name(), copy.node()), down.stream()).toList(),
+            now ->
+                now.recovery().blocked().stream()
+                    .noneMatch(it -> it.name().equals(shard.name()) && !it.hasMaster())));
+  }
+
+  private void planForgetting() {
+    if (!lostNodes.isEmpty()) {
+      steps.add(
+          new Step(
+              "forget all copies on " + String.join(", ", lostNodes),
+              Stream.concat(Stream.of("FORGET"), lostNodes.stream()).toList(),
+              now -> now.recovery().blocked().stream().noneMatch(BlockedShard::hasMaster)));
+    }
+  }
+
+  private static String cost(Holding copy, BlockedShard shard, List<String> down) {
+    Holding newest = Collections.max(shard.copies(), Holding.AGE);
+    List<String> losses = new ArrayList<>();
+    if (copy.offsetBytes() == 0 && (newest.offsetBytes() > 0 || !down.isEmpty())) {
+      return "loses ALL data of " + shard.name() + ", because this copy is empty";
+    }
+    if (newest.dataEpoch() > copy.dataEpoch()) {
+      losses.add(
+          "all writes after epoch "
+              + copy.dataEpoch()
+              + ", which "
+              + newest.node()
+              + " has reported");
+    } else if (newest.offsetBytes() > copy.offsetBytes()) {
+      losses.add(
+          (newest.offsetBytes() - copy.offsetBytes())
+              + " bytes of the replication stream that "
+              + newest.node()
+              + " has reported");
+    }
+    if (!down.isEmpty()) {
+      losses.add("any unreported writes that only " + or(down) + " has");
+    }
+    return losses.isEmpty() ? "loses nothing" : "loses " + String.join(", and ", losses);
+  }
+
+  private static String table(BlockedShard shard) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("NODE", "STATE", "VOTER", "DATA EPOCH", "OFFSET"));
+    for (Holding copy : shard.copies()) {
+      boolean isKnown = copy.offsetBytes() >= 0 && !copy.isLoading();
+      rows.add(
+          List.of(
+              copy.node(),
+              copy.state(),
+              copy.isVoter() ? "yes" : "no",
+              isKnown ? Long.toString(copy.dataEpoch()) : "?",
+              isKnown ? copy.offsetBytes() + (copy.isDown() ? " (last report)" : "") : "?"));
+    }
+    return TextTable.draw(rows);
+  }
+
+  private static String or(List<String> nodes) {
+    return String.join(" or ", nodes);
+  }
+
+  private void block(String reason) {
+    line(reason);
+    isBlocked = true;
+  }
+
+  private void line(String line) {
+    text.append(line).append('\n');
+  }
+}

@@ -1,0 +1,67 @@
+package io.vedette.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vedette.client.Address;
+import io.vedette.cluster.view.RecoveryClient.Survey;
+import io.vedette.cluster.view.RecoveryView;
+import io.vedette.cluster.view.RecoveryView.BlockedShard;
+import io.vedette.cluster.view.RecoveryView.Holding;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RecoveryPlanTest {
+  private static final Holding LOST = new Holding("node-1", "stopped", true, 2, 900);
+  private static final Holding BEHIND = new Holding("node-2", "running", true, 2, 700);
+  private static final Holding EMPTY = new Holding("node-3", "running", true, 0, 0);
+
+  @Test
+  void promotesTheNewestRunningCopyAndStatesTheCostOfEachChoice() {
+    RecoveryPlan plan = new RecoveryPlan(survey(false, LOST, BEHIND, EMPTY), Map.of());
+
+    assertThat(requests(plan)).containsExactly("PROMOTE shard-0 node-2 node-1");
+    assertThat(plan.text())
+        .contains("Promoting node-2 loses 200 bytes", "Promoting node-3 loses ALL data");
+  }
+
+  @Test
+  void theOperatorCanChooseAnyRunningCopy() {
+    Survey survey = survey(false, LOST, BEHIND, EMPTY);
+
+    assertThat(requests(new RecoveryPlan(survey, Map.of("shard-0", "node-3"))))
+        .containsExactly("PROMOTE shard-0 node-3 node-1");
+    assertThatThrownBy(() -> new RecoveryPlan(survey, Map.of("shard-0", "node-1")))
+        .hasMessageContaining("node-1 has no running copy");
+    assertThatThrownBy(() -> new RecoveryPlan(survey, Map.of("shard-1", "node-2")))
+        .hasMessageContaining("shard-1 is not a shard that waits");
+  }
+
+  @Test
+  void waitsForACopyThatIsLoading() {
+    Holding loading = new Holding("node-2", "loading", true, 0, 0);
+    RecoveryPlan plan = new RecoveryPlan(survey(false, LOST, loading, EMPTY), Map.of());
+
+    assertThat(plan.steps()).isEmpty();
+    assertThat(plan.isBlocked()).isTrue();
+  }
+
+  @Test
+  void forgetsTheLostReplicasOfALoneMaster() {
+    Holding silent = new Holding("node-3", "unreachable", true, 2, 700);
+    RecoveryPlan plan = new RecoveryPlan(survey(true, LOST, BEHIND, silent), Map.of());
+
+    assertThat(requests(plan)).containsExactly("FORGET node-1 node-3");
+  }
+
+  private static List<String> requests(RecoveryPlan plan) {
+    return plan.steps().stream().map(step -> String.join(" ", step.arguments())).toList();
+  }
+
+  private static Survey survey(boolean hasMaster, Holding... copies) {
+    List<BlockedShard> blocked = List.of(new BlockedShard("shard-0", hasMaster, List.of(copies)));
+    RecoveryView recovery = new RecoveryView(List.of(), List.of(), blocked, "", List.of());
+    return new Survey(List.of(), new Address("db1", 26379), true, true, recovery);
+  }
+}

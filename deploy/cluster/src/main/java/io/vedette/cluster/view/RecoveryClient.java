@@ -1,0 +1,124 @@
+package io.vedette.cluster.view;
+
+import io.vedette.client.Address;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Parallel;
+import io.vedette.cluster.PollSleep;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Sends the steps of a recovery to the sentinels and waits for their effect. Blocking. */
+public final class RecoveryClient {
+  private static final int TIMEOUT_MS = 2_000;
+  private static final int POLL_MS = 100;
+
+  /** A sentinel drops a request after ten seconds. */
+  private static final long REPEAT_MS = 5_000;
+
+  /**
+   * What the sentinels know.
+   *
+   * @param sentinels one entry per sentinel, in inventory order
+   * @param source the sentinel with the newest topology, whose account {@code recovery} is
+   * @param hasQuorum whether enough sentinels run to change the topology
+   */
+  public record Survey(
+      List<ClusterView.SentinelView> sentinels,
+      Address source,
+      boolean hasQuorum,
+      boolean hasTopology,
+      RecoveryView recovery) {}
+
+  private final ClusterInventory inventory;
+  private final Duration timeout;
+  private final Consumer<String> progress;
+
+  /**
+   * @param timeout for each step
+   */
+  public RecoveryClient(ClusterInventory inventory, Duration timeout, Consumer<String> progress) {
+    this.inventory = inventory;
+    this.timeout = timeout;
+    this.progress = progress;
+  }
+
+  public Survey survey() {
+    List<SentinelReport> reports =
+        Parallel.each(inventory.sentinels(), it -> SentinelReport.ask(it, inventory.access()));
+    SentinelReport newest =
+        SentinelReport.newest(reports)
+            .orElseThrow(
+                () ->
+                    new ClusterException(
+                        "no sentinel responds ("
+                            + reports.getFirst().refusal()
+                            + "). Start the sentinels. One whose directory is lost can start with"
+                            + " an empty one, and gets the topology from the others or the nodes."));
+    return new Survey(
+        reports.stream()
+            .map(it -> new ClusterView.SentinelView(it.from(), it.refusal(), it.epoch()))
+            .toList(),
+        newest.from(),
+        newest.shards().isEmpty() || hasQuorum(newest),
+        !newest.shards().isEmpty(),
+        newest.recovery());
+  }
+
+  private boolean hasQuorum(SentinelReport report) {
+    String shard = report.shards().getFirst().fields().get("name").text();
+    return !(call(report.from(), "SENTINEL", "CKQUORUM", shard) instanceof Reply.Failure);
+  }
+
+  /**
+   * Sends {@code SENTINEL RECOVER} with these arguments, and returns when a survey shows the
+   * effect.
+   *
+   * @throws ClusterException if the sentinel refuses, or the timeout expires
+   */
+  public void run(List<String> arguments, Predicate<Survey> isDone) {
+    String[] command =
+        Stream.concat(Stream.of("SENTINEL", "RECOVER"), arguments.stream()).toArray(String[]::new);
+    long startMs = nowMs();
+    long sentMs = startMs - REPEAT_MS;
+    for (Survey now = survey(); !isDone.test(now); now = survey()) {
+      if (nowMs() - startMs >= timeout.toMillis()) {
+        throw new ClusterException(
+            String.join(" ", command)
+                + " had no effect within "
+                + timeout.toSeconds()
+                + " s; run 'vedette status' for details");
+      }
+      if (nowMs() - sentMs >= REPEAT_MS) {
+        boolean isFirst = sentMs < startMs;
+        sentMs = nowMs();
+        // A repeated request is refused if the first one has just taken effect.
+        if (call(now.source(), command) instanceof Reply.Failure(String message) && isFirst) {
+          throw new ClusterException(message.substring(message.indexOf(' ') + 1));
+        }
+        if (!isFirst) {
+          progress.accept("waiting (" + (sentMs - startMs) / 1000 + " s)");
+        }
+      }
+      PollSleep.ms(POLL_MS);
+    }
+  }
+
+  private Reply call(Address sentinel, String... command) {
+    try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, inventory.access())) {
+      return client.call(command);
+    } catch (IOException e) {
+      throw new ClusterException(
+          "cannot reach the sentinel at " + sentinel + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static long nowMs() {
+    return System.nanoTime() / 1_000_000;
+  }
+}

@@ -1,0 +1,150 @@
+package io.vedette.node.subsystem.control;
+
+import io.vedette.control.message.CopyCondition;
+import io.vedette.control.message.DiskHealth;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.aof.AppendOnlyFile;
+import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
+import io.vedette.node.subsystem.replication.Checkpoint;
+import io.vedette.node.subsystem.replication.ReplicaProgress;
+import io.vedette.node.subsystem.replication.ReplicaQuorum;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.snapshot.RdbSaver;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.topology.Retention;
+import io.vedette.protocol.topology.Shard;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Applies the voters of each topology to a shard copy, and computes the {@link CopyCondition} that
+ * the copy reports to the sentinels. Confined to the shard's thread.
+ */
+public final class ConditionReporter implements Subsystem {
+  private static final String METRICS =
+      """
+      disk_failed vedette_disk_failed 1 Whether the copy's disk hangs or its last write failed
+      """;
+
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
+
+  private final ShardCopyContext copy;
+  private final Replication replication;
+  private final ConfirmSubsystem confirm;
+  private final AppendOnlyFile aof;
+  private final RdbSaver saver;
+  private final BooleanSupplier savesAtShutdown;
+  private final IsolationDetector isolation = new IsolationDetector();
+  private Retention retention = Retention.CACHE;
+
+  /** Null until a topology names the shard. */
+  private Shard shard;
+
+  /** Covers the writes that were confirmed without the next voters; null unless they change. */
+  private Checkpoint voterChange;
+
+  public ConditionReporter(
+      ShardCopyContext copy,
+      Replication replication,
+      ConfirmSubsystem confirm,
+      AppendOnlyFile aof,
+      RdbSaver saver,
+      BooleanSupplier savesAtShutdown) {
+    this.copy = copy;
+    this.replication = replication;
+    this.confirm = confirm;
+    this.aof = aof;
+    this.saver = saver;
+    this.savesAtShutdown = savesAtShutdown;
+  }
+
+  /** Counts the shard's voters from now on. The copy has already taken its role in the shard. */
+  void follow(Shard now, boolean isMaster) {
+    Shard before = shard;
+    shard = now;
+    if (before != null && before.epoch() == now.epoch() && before.voters().equals(now.voters())) {
+      return;
+    }
+    replication.quorum().follow(now.voters());
+    voterChange =
+        isMaster && now.voters().isChanging() ? Checkpoint.ofNextVoters(copy, replication) : null;
+    if (voterChange != null) {
+      voterChange.tick();
+    }
+    confirm.onVotersChanged();
+  }
+
+  @Override
+  public void tick() {
+    if (voterChange != null) {
+      voterChange.tick();
+    }
+    long nowMs = copy.clock().monotonicMs();
+    ReplicaQuorum quorum = replication.quorum();
+    boolean isMaster = replication.isMaster() && replication.epoch() > 0;
+    isolation.onReplicas(
+        !isMaster || quorum.isMajority(replica -> isInContact(replica, nowMs)),
+        isMaster ? quorum.heldOffset(ConfirmPolicy.MAJORITY) : Long.MAX_VALUE,
+        nowMs);
+    isolation.onWrites(
+        copy.stats().changes(), replication.writtenOffset(), confirm.waitsForReplicas());
+  }
+
+  /** A replica sends no acknowledgments during a full resync. */
+  private static boolean isInContact(ReplicaProgress replica, long nowMs) {
+    return replica.state() != ReplicaProgress.State.ONLINE
+        || replica.lagMs(nowMs) < IsolationDetector.MAX_ACK_AGE_MS;
+  }
+
+  CopyCondition condition() {
+    boolean isLoading = copy.state().isLoading() || replication.isReloadPending();
+    // Files stay when persistence is turned off, so the retention never decreases.
+    boolean saves =
+        savesAtShutdown.getAsBoolean() || saver.isInUse() || saver.saving().isInProgress();
+    if (isLoading || saves || aof.isEnabled()) {
+      retention = Retention.DISK;
+    } else if (replication.quorum().wasAwaited()) {
+      retention = retention.max(Retention.MEMORY);
+    }
+    return new CopyCondition(
+        retention,
+        diskHealth(),
+        isLoading,
+        isolation.isIsolated(),
+        voterChange != null && voterChange.isComplete(),
+        followers(),
+        isolation.soloOffset(),
+        replication.writtenOffset());
+  }
+
+  private List<String> followers() {
+    long nowMs = copy.clock().monotonicMs();
+    List<String> nodes = new ArrayList<>();
+    for (ReplicaProgress replica : replication.replicas().attached()) {
+      if (!replica.node().isEmpty() && replica.isGood(IsolationDetector.MAX_ACK_AGE_MS, nowMs)) {
+        nodes.add(replica.node());
+      }
+    }
+    return nodes;
+  }
+
+  private DiskHealth diskHealth() {
+    if (saver.writeRefusal() != null) {
+      return DiskHealth.FAILED;
+    }
+    DiskHealth health = aof.diskHealth();
+    return health == DiskHealth.OK && !saver.lastFailure().isEmpty() ? DiskHealth.SLOW : health;
+  }
+
+  @Override
+  public void reportStats(InfoSection section, StatsSink out) {
+    if (section == InfoSection.PERSISTENCE) {
+      out.flag("disk_failed", diskHealth() == DiskHealth.FAILED);
+    }
+  }
+}

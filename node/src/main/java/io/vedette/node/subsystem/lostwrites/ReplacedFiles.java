@@ -1,0 +1,83 @@
+package io.vedette.node.subsystem.lostwrites;
+
+import io.vedette.runtime.file.DurableFile;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Keeps one generation of a shard copy's data files in the subdirectory {@value #DIRECTORY}. The
+ * files are linked, not moved, so the writers of the originals are undisturbed, and a crash leaves
+ * the copy with its old data. All methods block.
+ */
+final class ReplacedFiles {
+  static final String DIRECTORY = "replaced";
+
+  private ReplacedFiles() {}
+
+  /**
+   * Replaces the kept generation with the current files. If there are none, it stays.
+   *
+   * @param snapshot the RDB file, which need not exist
+   * @param aofDirectory the directory of the append-only file, which need not exist
+   * @return the directory that holds the files; empty if there were none
+   */
+  static Optional<Path> keep(Path directory, Path snapshot, Path aofDirectory) throws IOException {
+    List<Path> aofFiles = list(aofDirectory);
+    boolean hasSnapshot = Files.exists(snapshot);
+    if (!hasSnapshot && aofFiles.isEmpty()) {
+      return Optional.empty();
+    }
+    Path kept = directory.resolve(DIRECTORY);
+    deleteContent(kept);
+    Files.createDirectories(kept);
+    if (hasSnapshot) {
+      link(snapshot, kept);
+    }
+    if (!aofFiles.isEmpty()) {
+      Path keptAof = Files.createDirectories(kept.resolve(aofDirectory.getFileName().toString()));
+      for (Path file : aofFiles) {
+        link(file, keptAof);
+      }
+      DurableFile.syncDirectory(keptAof);
+    }
+    DurableFile.syncDirectory(kept);
+    DurableFile.syncDirectory(directory);
+    return Optional.of(kept);
+  }
+
+  private static void link(Path file, Path directory) throws IOException {
+    Path target = directory.resolve(file.getFileName().toString());
+    try {
+      Files.createLink(target, file);
+    } catch (NoSuchFileException _) {
+      // A rewrite has just deleted an obsolete file.
+    } catch (FileSystemException | UnsupportedOperationException _) {
+      // The file system has no hard links.
+      Files.copy(file, target);
+    }
+  }
+
+  private static void deleteContent(Path directory) throws IOException {
+    for (Path entry : list(directory)) {
+      if (!Files.isSymbolicLink(entry)) {
+        deleteContent(entry);
+      }
+      Files.delete(entry);
+    }
+  }
+
+  private static List<Path> list(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.toList();
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package io.vedette.node.subsystem.lostwrites;
+
+import io.vedette.node.engine.CopyDescriptor;
+import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.log.ReplicationHistory;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.aof.AofDirectives;
+import io.vedette.node.subsystem.aof.AofSubsystem;
+import io.vedette.node.subsystem.aof.backlog.AofBacklogReader;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.snapshot.RdbSaver;
+import io.vedette.node.subsystem.snapshot.SnapshotSaver;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a shard copy's files before a full resync replaces data that the master may not have. An
+ * ordinary failover loses only a short tail of the log, which {@link LostWritesSubsystem} saves.
+ *
+ * <p>The files must be linked before the resync starts new ones, so this blocks the shard's thread
+ * for a few directory operations. A copy that is only behind its master never gets here.
+ */
+public final class ReplacedFilesSubsystem implements Subsystem {
+  private static final String METRICS =
+      """
+      replaced_data_sets vedette_replaced_data_sets_total 1 \
+      Times that data files were kept before a master's data replaced them
+      """;
+
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
+
+  /** A longer divergence may be incomplete in a lost-writes file. */
+  private static final long MAX_TAIL_BYTES = 16L << 20;
+
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  private final ShardCopyContext copy;
+  private final CopyDescriptor descriptor;
+  private final Replication replication;
+  private final RdbSaver saver;
+  private final AofSubsystem aof;
+
+  /** The offset of the snapshot that was loaded at startup, until its history is replaced. */
+  private long loadedOffset = SnapshotSaver.NOTHING;
+
+  private long replaced;
+
+  public ReplacedFilesSubsystem(
+      ShardCopyContext copy,
+      CopyDescriptor descriptor,
+      Replication replication,
+      RdbSaver saver,
+      AofSubsystem aof) {
+    this.copy = copy;
+    this.descriptor = descriptor;
+    this.replication = replication;
+    this.saver = saver;
+    this.aof = aof;
+    replication.onReplacement(this::beforeReplacement);
+  }
+
+  @Override
+  public void onStart(Optional<RecoveredState> data) {
+    data.filter(loaded -> loaded.aof().isEmpty())
+        .ifPresent(loaded -> loadedOffset = loaded.history().offsetBytes());
+  }
+
+  private void beforeReplacement(long sharedBytes, boolean isEmpty) {
+    long savedOffset = Math.max(loadedOffset, saver.lastSavedOffset());
+    loadedOffset = SnapshotSaver.NOTHING;
+    boolean isDiverged =
+        sharedBytes == ReplicationHistory.UNKNOWN
+            // A Redis master never reports a shared history, and each of its resyncs would count.
+            ? descriptor.isMember()
+            : sharedBytes < savedOffset
+                || sharedBytes < replication.offset() - MAX_TAIL_BYTES
+                || isRewrittenAfter(sharedBytes);
+    // An empty copy has nothing that is worth the place of the previous generation.
+    if ((isEmpty || isDiverged) && copy.keyspace().size() > 0) {
+      keepFiles(isEmpty ? "is empty" : "may lack writes that this copy has");
+    }
+  }
+
+  /** A rewrite turns writes into a snapshot, from which no lost-writes file can be made. */
+  private boolean isRewrittenAfter(long offset) {
+    return offset < replication.offset()
+        && aof.place().filter(files -> !AofBacklogReader.holds(files, offset)).isPresent();
+  }
+
+  private void keepFiles(String reason) {
+    Path directory = descriptor.directory();
+    Path aofDirectory = directory.resolve(copy.settings().get(AofDirectives.APPENDDIRNAME));
+    try {
+      Optional<Path> kept = ReplacedFiles.keep(directory, saver.settings().path(), aofDirectory);
+      if (kept.isPresent()) {
+        replaced++;
+        LOG.warn(
+            "The master's data set {}, and replaces {} keys. The previous data files are kept in"
+                + " {}; delete that directory when you no longer need them.",
+            reason,
+            copy.keyspace().size(),
+            kept.get());
+      }
+    } catch (IOException e) {
+      LOG.error("Could not keep the data files that a full resync replaces: {}", e.toString());
+    }
+  }
+
+  @Override
+  public void reportStats(InfoSection section, StatsSink out) {
+    if (section == InfoSection.REPLICATION) {
+      out.count("replaced_data_sets", replaced);
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.vedette.node.subsystem.replication;
+
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.topology.Voters;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Decides at a master whether enough replicas have something. Write confirmation, cross-shard
+ * commits and slot migrations all ask here, so they count the same {@link Voters} as elections do.
+ * Learners and replicas from outside the cluster do not count. Confined to the shard's thread.
+ */
+public final class ReplicaQuorum {
+  /**
+   * One set of voters.
+   *
+   * @param size the number of voters, including the master; 0 outside a cluster
+   */
+  private record Group(int size, Predicate<ReplicaProgress> isVoter) {
+    /** Without other voters, the policy {@code replica} is met by any replica. */
+    static Group of(Set<String> nodes, boolean countsUnnamed) {
+      return new Group(
+          nodes.size(),
+          replica ->
+              nodes.size() == 1
+                  || nodes.contains(replica.node())
+                  || countsUnnamed && replica.node().isEmpty() && replica.knownEpoch() > 0);
+    }
+  }
+
+  private final ConnectedReplicas replicas;
+  private Group current = new Group(0, _ -> true);
+
+  /** The same as {@link #current} unless the voters are changing. */
+  private Group next = current;
+
+  private boolean wasAwaited;
+
+  ReplicaQuorum(ConnectedReplicas replicas) {
+    this.replicas = replicas;
+  }
+
+  /**
+   * Counts these voters from now on. A copy of an earlier release does not name its node. It is
+   * never a learner, because sentinels add no copy to such a node.
+   */
+  public void follow(Voters voters) {
+    current = Group.of(voters.nodes(), true);
+    next = voters.isChanging() ? Group.of(voters.next(), false) : current;
+  }
+
+  /** Records that a client relies on the replicas, through WAIT or a confirmation policy. */
+  public void markAwaited() {
+    wasAwaited = true;
+  }
+
+  /** Returns whether any client has done so since the copy started. */
+  public boolean wasAwaited() {
+    return wasAwaited;
+  }
+
+  /** Returns whether a topology has named the voters. */
+  public boolean isKnown() {
+    return current.size > 0;
+  }
+
+  /** Returns how many replicas the policy needs at least. */
+  public int minReplicas(ConfirmPolicy policy) {
+    return policy.replicas(Math.max(current.size, next.size));
+  }
+
+  /**
+   * Returns the offset up to which the replicas meet the policy: -1 if too few follow, and {@link
+   * Long#MAX_VALUE} if it needs none.
+   */
+  public long heldOffset(ConfirmPolicy policy) {
+    long offset = heldOffset(current, policy.replicas(current.size), policy.wantsDisk());
+    return next == current
+        ? offset
+        : Math.min(offset, heldOffset(next, policy.replicas(next.size), policy.wantsDisk()));
+  }
+
+  private long heldOffset(Group group, int needed, boolean onDisk) {
+    return needed == 0 ? Long.MAX_VALUE : replicas.offsetHeldBy(needed, onDisk, group.isVoter);
+  }
+
+  /** Returns the offset that any majority has fsynced, with or without the master's own disk. */
+  public long fsyncedByMajority(long ownOffset) {
+    long offset = fsyncedByMajority(current, ownOffset);
+    return next == current ? offset : Math.min(offset, fsyncedByMajority(next, ownOffset));
+  }
+
+  private long fsyncedByMajority(Group group, long ownOffset) {
+    long withMaster = Math.min(ownOffset, heldOffset(group, group.size / 2, true));
+    return group.size <= 1
+        ? withMaster
+        : Math.max(withMaster, heldOffset(group, group.size / 2 + 1, true));
+  }
+
+  /** Returns whether the replicas that pass the test are enough for the policy. */
+  public boolean isMet(ConfirmPolicy policy, Predicate<ReplicaProgress> test) {
+    return isMet(current, policy, test) && (next == current || isMet(next, policy, test));
+  }
+
+  /** Returns whether they are a majority together with the master. */
+  public boolean isMajority(Predicate<ReplicaProgress> test) {
+    return isMet(ConfirmPolicy.MAJORITY, test);
+  }
+
+  /** Like {@link #isMajority}, but disregards the voters that are being removed. */
+  public boolean isNextMajority(Predicate<ReplicaProgress> test) {
+    return isMet(next, ConfirmPolicy.MAJORITY, test);
+  }
+
+  private boolean isMet(Group group, ConfirmPolicy policy, Predicate<ReplicaProgress> test) {
+    int passed = 0;
+    for (ReplicaProgress replica : replicas.attached()) {
+      passed += group.isVoter.test(replica) && test.test(replica) ? 1 : 0;
+    }
+    return passed >= policy.replicas(group.size);
+  }
+}

@@ -1,0 +1,58 @@
+package io.vedette.node.subsystem.aof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.control.message.DiskHealth;
+import org.junit.jupiter.api.Test;
+
+class DiskMonitorTest {
+  private static final int TICK_MS = 100;
+  private static final long IDLE = 0;
+
+  private final DiskMonitor monitor = new DiskMonitor();
+  private long nowMs;
+
+  @Test
+  void aTaskThatNeverFinishesMarksTheDiskSlowThenFailedThenHung() {
+    run(1, 1_000);
+    assertThat(monitor.health()).isEqualTo(DiskHealth.SLOW);
+    run(1, 2_000);
+    assertThat(monitor.health()).isEqualTo(DiskHealth.FAILED);
+    assertThat(monitor.isHung()).isFalse();
+    run(1, 2_000);
+    assertThat(monitor.isHung()).isTrue();
+  }
+
+  @Test
+  void aBusyDiskThatFinishesItsTasksIsHealthy() {
+    for (int task = 1; task <= 100; task++) {
+      run(task, 300);
+    }
+    assertThat(monitor.health()).isEqualTo(DiskHealth.OK);
+  }
+
+  @Test
+  void aDiskThatRecoversStaysSlowForThirtySeconds() {
+    monitor.tick(IDLE, true, nowMs);
+    assertThat(monitor.health()).isEqualTo(DiskHealth.FAILED);
+    run(IDLE, 29_000);
+    assertThat(monitor.health()).isEqualTo(DiskHealth.SLOW);
+    run(IDLE, 1_000);
+    assertThat(monitor.health()).isEqualTo(DiskHealth.OK);
+  }
+
+  @Test
+  void aPauseOfTheProcessIsNotBlamedOnTheDisk() {
+    run(1, TICK_MS);
+    nowMs += 60_000;
+    run(1, TICK_MS);
+    assertThat(monitor.health()).isEqualTo(DiskHealth.OK);
+  }
+
+  private void run(long task, int durationMs) {
+    for (int passedMs = 0; passedMs < durationMs; passedMs += TICK_MS) {
+      nowMs += TICK_MS;
+      monitor.tick(task, false, nowMs);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.vedette.control.message;
+
+import io.vedette.protocol.topology.Retention;
+import java.util.List;
+
+/**
+ * The part of a {@link HealthReport} that recovery and changes of the voters depend on.
+ *
+ * @param retention the most that this process has been expected to keep
+ * @param loading whether the copy is loading its files, and so cannot answer a fence
+ * @param isolated whether this master has lost contact with a majority of the voters, and is not
+ *     acknowledging writes without them
+ * @param nextVotersReady whether this master confirms writes with the next voters of the topology
+ *     that it knows, and a majority of them has persisted all earlier writes
+ * @param followers the nodes whose replicas have acknowledged this master's stream recently
+ * @param soloOffset the end of the last write that this master acknowledged while it had been cut
+ *     off from a majority for seconds; 0 if a majority has that write
+ * @param writtenOffset the end of the last write, without the heartbeats that follow it
+ */
+public record CopyCondition(
+    Retention retention,
+    DiskHealth disk,
+    boolean loading,
+    boolean isolated,
+    boolean nextVotersReady,
+    List<String> followers,
+    long soloOffset,
+    long writtenOffset) {
+
+  public CopyCondition {
+    followers = List.copyOf(followers);
+  }
+
+  static void write(WireWriter out, CopyCondition condition) {
+    out.writeByte(condition.retention.ordinal());
+    out.writeByte(condition.disk.ordinal());
+    out.writeBoolean(condition.loading);
+    out.writeBoolean(condition.isolated);
+    out.writeBoolean(condition.nextVotersReady);
+    out.writeList(condition.followers, WireWriter::writeString);
+    out.writeLong(condition.soloOffset);
+    out.writeLong(condition.writtenOffset);
+  }
+
+  static CopyCondition read(WireReader in) {
+    return new CopyCondition(
+        MemberMessages.constant(Retention.values(), in.readByte()),
+        MemberMessages.constant(DiskHealth.values(), in.readByte()),
+        in.readBoolean(),
+        in.readBoolean(),
+        in.readBoolean(),
+        in.readList(WireReader::readString),
+        in.readLong(),
+        in.readLong());
+  }
+}

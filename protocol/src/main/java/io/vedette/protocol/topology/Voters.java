@@ -1,0 +1,94 @@
+package io.vedette.protocol.topology;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The copies of a shard that confirm writes and decide elections. Any other copy is a learner: it
+ * replicates, but no quorum counts it.
+ *
+ * <p>The set changes as in Raft's joint consensus. While {@code next} is not empty, a write needs a
+ * majority of both sets, and elections count {@code current}. The change ends when the master
+ * reports that a majority of {@code next} has all earlier writes.
+ *
+ * @param current for each voter's node, the incarnation of the process that held the copy's data
+ *     when the master was appointed; or {@link #ANY_PROCESS} or {@link #NO_PROCESS}
+ * @param next the nodes that will be the voters; empty unless a change is in progress
+ */
+public record Voters(Map<String, Long> current, Set<String> next) {
+  /** No process is recorded, as in a new shard or in a topology of an earlier release. */
+  public static final long ANY_PROCESS = 0;
+
+  /** The copy must catch up with the master before an election counts it. */
+  public static final long NO_PROCESS = -1;
+
+  public Voters {
+    current = Collections.unmodifiableMap(new TreeMap<>(current));
+    next = Collections.unmodifiableSet(new TreeSet<>(next));
+  }
+
+  /** Returns the set in which each of these copies votes. */
+  public static Voters of(List<CopyLocation> copies) {
+    Map<String, Long> all = new TreeMap<>();
+    copies.forEach(copy -> all.put(copy.node(), ANY_PROCESS));
+    return new Voters(all, Set.of());
+  }
+
+  public Set<String> nodes() {
+    return current.keySet();
+  }
+
+  public boolean contains(String node) {
+    return current.containsKey(node);
+  }
+
+  public boolean isChanging() {
+    return !next.isEmpty();
+  }
+
+  /** Returns whether the node votes now, and still will after the change in progress. */
+  public boolean isStaying(String node) {
+    return contains(node) && (next.isEmpty() || next.contains(node));
+  }
+
+  /** Returns the smallest number of voters that overlaps with every majority. */
+  public int half() {
+    return (current.size() + 1) / 2;
+  }
+
+  /** Returns whether this process is the one that is recorded for the node's copy. */
+  public boolean isRecorded(String node, long incarnation) {
+    long recorded = current.getOrDefault(node, NO_PROCESS);
+    return recorded == ANY_PROCESS || recorded != NO_PROCESS && recorded == incarnation;
+  }
+
+  /** Returns these voters with the node as one of them, and with this process recorded for it. */
+  public Voters with(String node, long incarnation) {
+    Map<String, Long> now = new TreeMap<>(current);
+    now.put(node, incarnation);
+    return new Voters(now, next);
+  }
+
+  /** Returns these voters without the node. Any change in progress is canceled. */
+  public Voters without(String node) {
+    Map<String, Long> now = new TreeMap<>(current);
+    now.remove(node);
+    return new Voters(now, Set.of());
+  }
+
+  /** Starts a change to these nodes. An empty set cancels the change in progress. */
+  public Voters changingTo(Set<String> nodes) {
+    return new Voters(current, nodes.equals(nodes()) ? Set.of() : nodes);
+  }
+
+  /** Returns the voters after the change in progress. */
+  Voters changed() {
+    Map<String, Long> now = new TreeMap<>();
+    next.forEach(node -> now.put(node, current.getOrDefault(node, NO_PROCESS)));
+    return new Voters(now, Set.of());
+  }
+}

@@ -1,0 +1,96 @@
+package io.vedette.sentinel.failover;
+
+import io.vedette.control.message.CopyCondition;
+import io.vedette.control.message.DiskHealth;
+import io.vedette.control.message.HealthReport;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.failover.FailoverStateMachine.Reason;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the masters that answer the sentinels but cannot do their work. A master is replaced only
+ * by a copy that is known not to have the same problem, so a fault of all copies moves nothing.
+ */
+final class GrayFailures {
+  /** Outlasts the stale report of a master whose replicas, or which itself, was paused. */
+  private static final int ISOLATED_MS = 1_000;
+
+  /** The pause after a failed attempt, because each attempt blocks writes. */
+  private static final int RETRY_MS = 5_000;
+
+  /** An isolated master stays if its replicas lack more than this. */
+  private static final long MAX_LOST_BYTES = 16L << 20;
+
+  private record Suspicion(String master, long epoch, long dueMs) {}
+
+  private final HealthMonitor monitor;
+  private final Map<String, Suspicion> suspicions = new HashMap<>();
+
+  GrayFailures(HealthMonitor monitor) {
+    this.monitor = monitor;
+  }
+
+  /** Returns how the shard's master is to be replaced now; empty if it stays. */
+  Optional<Reason> assess(Shard shard, long nowMs) {
+    Optional<HealthReport> master = monitor.liveReport(shard, shard.master());
+    boolean isIsolated = master.filter(report -> isIsolated(shard, report)).isPresent();
+    boolean hasFailedDisk = master.filter(report -> hasDisk(report, DiskHealth.FAILED)).isPresent();
+    if (!isIsolated && !hasFailedDisk) {
+      suspicions.remove(shard.name());
+      return Optional.empty();
+    }
+    Suspicion known = suspicions.get(shard.name());
+    if (known == null || known.epoch != shard.epoch()) {
+      boolean isRetry = known != null && known.master.equals(shard.master());
+      long delayMs = isRetry ? RETRY_MS : isIsolated ? ISOLATED_MS : 0;
+      known = new Suspicion(shard.master(), shard.epoch(), nowMs + delayMs);
+      suspicions.put(shard.name(), known);
+    }
+    if (nowMs < known.dueMs) {
+      return Optional.empty();
+    }
+    return isIsolated ? Optional.of(Reason.ISOLATION) : successor(shard).map(_ -> Reason.HANDOVER);
+  }
+
+  /** Returns the replica that is to take over from a master with a failed disk. */
+  Optional<String> successor(Shard shard) {
+    if (!suspicions.containsKey(shard.name())) {
+      return Optional.empty();
+    }
+    return candidates(shard).stream()
+        .filter(report -> report.linkUp() && hasDisk(report, DiskHealth.OK))
+        .max(Comparator.comparingLong(report -> report.progress().appliedOffset()))
+        .map(HealthReport::node);
+  }
+
+  /**
+   * The replicas must have reached this master before. Otherwise a network that separates all nodes
+   * would move the master from one to the next.
+   */
+  private boolean isIsolated(Shard shard, HealthReport master) {
+    if (master.condition().filter(CopyCondition::isolated).isEmpty()) {
+      return false;
+    }
+    List<HealthReport> replicas = candidates(shard);
+    long minOffset = master.progress().appliedOffset() - MAX_LOST_BYTES;
+    return replicas.size() >= shard.voters().half()
+        && replicas.stream().anyMatch(report -> report.progress().appliedOffset() >= minOffset);
+  }
+
+  private List<HealthReport> candidates(Shard shard) {
+    return shard.replicas().stream()
+        .filter(copy -> shard.voters().isStaying(copy.node()))
+        .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream())
+        .filter(report -> report.priority() != 0 && report.progress().isSyncedWith(shard))
+        .toList();
+  }
+
+  private static boolean hasDisk(HealthReport report, DiskHealth health) {
+    return report.condition().filter(condition -> condition.disk() == health).isPresent();
+  }
+}

@@ -1,0 +1,113 @@
+package io.vedette.sentinel.failover;
+
+import io.vedette.control.message.CopyCondition;
+import io.vedette.control.message.FenceAck;
+import io.vedette.protocol.topology.Retention;
+import io.vedette.sentinel.failover.FailoverState.Recovery;
+import io.vedette.sentinel.failover.FailoverState.Selected;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Selects the next master from the answers to a fence, when the old master cannot hand over. */
+record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long epoch, long nowMs) {
+  FenceQuorum.Verdict verdict() {
+    return quorum.judge(asAnswers(), nowMs);
+  }
+
+  /** Returns the copy with the most data; empty if the shard must wait, or that copy is barred. */
+  Optional<Selected> select(FenceQuorum.Verdict verdict, boolean released) {
+    return switch (verdict) {
+      case WAIT -> Optional.empty();
+      case TRUSTED_HALF ->
+          ReplicaSelector.select(voters())
+              .map(
+                  best ->
+                      new Selected(best.node(), best.incarnation(), released, Optional.empty()));
+      case ALL_COPIES ->
+          ReplicaSelector.select(answers).map(best -> recover(best, Set.of(), knownLoss(best)));
+      case TIMED_OUT ->
+          ReplicaSelector.select(answers).map(best -> recover(best, Set.of(), possibleLoss(best)));
+    };
+  }
+
+  /**
+   * Selects the copy that an operator has named, if exactly the copies that the operator has given
+   * up are missing.
+   */
+  Optional<Selected> force(RecoveryRequest.Promote request) {
+    Set<String> lost = request.lostNodes();
+    boolean isAsSeen =
+        quorum
+            .copies()
+            .allMatch(
+                copy ->
+                    lost.contains(copy.copy().node())
+                        ? copy.isAbsent() && !hasAnswered(copy.copy().node())
+                        : hasAnswered(copy.copy().node()));
+    return answers.stream()
+        .filter(ack -> isAsSeen && ack.node().equals(request.node()))
+        .findAny()
+        .map(chosen -> recover(chosen, lost, forcedLoss(chosen)));
+  }
+
+  private static Selected recover(FenceAck best, Set<String> forgotten, String dataLoss) {
+    return new Selected(
+        best.node(), best.incarnation(), false, Optional.of(new Recovery(forgotten, dataLoss)));
+  }
+
+  private String knownLoss(FenceAck best) {
+    if (quorum.retention() == Retention.CACHE) {
+      return "";
+    }
+    long written = quorum.lastMasterCondition().map(CopyCondition::writtenOffset).orElse(0L);
+    long missingBytes = written - best.progress().appliedOffset();
+    return missingBytes > 0
+        ? describe(best, "without at least the last " + missingBytes + " bytes of writes")
+        : "";
+  }
+
+  private String possibleLoss(FenceAck best) {
+    return quorum.retention() == Retention.CACHE ? "" : describe(best, without(absentNodes()));
+  }
+
+  private String forcedLoss(FenceAck chosen) {
+    List<String> others = new ArrayList<>(absentNodes());
+    answers.stream()
+        .filter(ack -> ack.progress().isAheadOf(chosen.progress()))
+        .forEach(ack -> others.add(ack.node()));
+    return others.isEmpty()
+        ? knownLoss(chosen)
+        : describe(chosen, "on an operator's command, " + without(others));
+  }
+
+  private static String without(List<String> nodes) {
+    return "without the writes that only " + String.join(" or ", new TreeSet<>(nodes)) + " had";
+  }
+
+  private String describe(FenceAck master, String how) {
+    String state = master.progress().appliedOffset() == 0 ? ", which was empty," : "";
+    return master.node() + state + " became master in epoch " + epoch + " " + how;
+  }
+
+  private List<String> absentNodes() {
+    return quorum.absent(asAnswers(), nowMs).stream().map(copy -> copy.copy().node()).toList();
+  }
+
+  private boolean hasAnswered(String node) {
+    return answers.stream().anyMatch(ack -> ack.node().equals(node));
+  }
+
+  private List<FenceQuorum.Answer> asAnswers() {
+    return answers.stream()
+        .map(ack -> new FenceQuorum.Answer(ack.node(), ack.incarnation(), ack.progress()))
+        .toList();
+  }
+
+  private List<FenceAck> voters() {
+    return answers.stream().filter(ack -> quorum.shard().voters().contains(ack.node())).toList();
+  }
+}

@@ -1,0 +1,158 @@
+package io.vedette.sentinel.failover;
+
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.consensus.VoteLedger;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.placement.CopyPlacement;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Checks an operator's {@link RecoveryRequest}s, and holds them until a leader has carried them
+ * out. A request applies only to the state that the operator saw, and expires, so that it cannot
+ * take effect in a later failure.
+ */
+public final class RecoveryRequests {
+  private static final int REQUEST_MS = 10_000;
+
+  private record Promotion(RecoveryRequest.Promote request, long shardEpoch, long untilMs) {}
+
+  private final VoteLedger ledger;
+  private final HealthMonitor monitor;
+  private final TopologyRecovery topologyRecovery;
+  private final Map<String, Promotion> promotions = new HashMap<>();
+  private final Map<String, Long> forgottenUntilMs = new HashMap<>();
+  private final Map<String, String> acknowledgedLosses = new HashMap<>();
+
+  RecoveryRequests(VoteLedger ledger, HealthMonitor monitor, TopologyRecovery topologyRecovery) {
+    this.ledger = ledger;
+    this.monitor = monitor;
+    this.topologyRecovery = topologyRecovery;
+  }
+
+  /** Returns the error reply; empty if the request is accepted. */
+  public Optional<String> request(RecoveryRequest request, long nowMs) {
+    return switch (request) {
+      case RecoveryRequest.Promote promote -> promote(promote, nowMs);
+      case RecoveryRequest.Forget(Set<String> nodes) -> forget(nodes, nowMs);
+      case RecoveryRequest.AdoptTopology _ -> adoptTopology();
+      case RecoveryRequest.Acknowledge _ -> {
+        ledger.committed().shards().forEach(it -> acknowledgedLosses.put(it.name(), it.dataLoss()));
+        yield Optional.empty();
+      }
+    };
+  }
+
+  private Optional<String> promote(RecoveryRequest.Promote request, long nowMs) {
+    String name = request.shard();
+    Shard shard = ledger.committed().shard(name).orElse(null);
+    if (shard == null) {
+      return Optional.of("ERR No such master with that name");
+    }
+    if (!monitor.downQuorum().isDown(shard)) {
+      return Optional.of(
+          "ERR a quorum of sentinels does not consider the master of "
+              + name
+              + " down: use SENTINEL FAILOVER to replace a running master");
+    }
+
+    if (monitor.copy(name, request.node()).filter(CopyFailureDetector::isRunning).isEmpty()) {
+      return Optional.of("ERR " + request.node() + " has no running copy of " + name);
+    }
+    Set<String> down = new TreeSet<>();
+    for (CopyLocation place : shard.copies()) {
+      CopyFailureDetector copy = monitor.copy(name, place.node()).orElseThrow();
+      if (!copy.isRunning()) {
+        down.add(place.node());
+      } else if (copy.isLoading()) {
+        return Optional.of("TRYAGAIN " + place.node() + " is still loading its copy of " + name);
+      }
+    }
+    if (!down.equals(request.lostNodes())) {
+      return Optional.of(
+          "ERR the copies of "
+              + name
+              + " that are down are now "
+              + down
+              + ", not "
+              + new TreeSet<>(request.lostNodes())
+              + ": run 'vedette recover' again");
+    }
+    promotions.put(name, new Promotion(request, shard.epoch(), nowMs + REQUEST_MS));
+    return Optional.empty();
+  }
+
+  private Optional<String> forget(Set<String> nodes, long nowMs) {
+    if (monitor.isUpgradeInProgress(nowMs)) {
+      return Optional.of(CopyPlacement.UPGRADE_IN_PROGRESS);
+    }
+    for (String node : new TreeSet<>(nodes)) {
+      if (ledger.committed().shardsOn(node).isEmpty()) {
+        return Optional.of("ERR " + node + " has no shard copies");
+      }
+      if (!isDown(node)) {
+        return Optional.of("ERR " + node + " is running: use SENTINEL LEAVE to remove it");
+      }
+    }
+    nodes.forEach(node -> forgottenUntilMs.put(node, nowMs + REQUEST_MS));
+    return Optional.empty();
+  }
+
+  private boolean isDown(String node) {
+    return ledger.committed().shardsOn(node).stream()
+        .allMatch(
+            shard ->
+                monitor.copy(shard.name(), node).filter(CopyFailureDetector::isRunning).isEmpty());
+  }
+
+  private Optional<String> adoptTopology() {
+    if (topologyRecovery.offered().isEmpty()) {
+      return Optional.of(
+          ledger.accepted().isNone()
+              ? "ERR no running node has sent a topology"
+              : "ERR this sentinel already has a topology");
+    }
+    topologyRecovery.force();
+    return Optional.empty();
+  }
+
+  /** Drops the requests that are done, have expired, or concern a state that has changed. */
+  void expire(Topology committed, long nowMs) {
+    promotions
+        .entrySet()
+        .removeIf(
+            entry ->
+                nowMs >= entry.getValue().untilMs
+                    || committed
+                        .shard(entry.getKey())
+                        .filter(shard -> shard.epoch() == entry.getValue().shardEpoch)
+                        .isEmpty());
+    forgottenUntilMs.entrySet().removeIf(it -> nowMs >= it.getValue() || !isDown(it.getKey()));
+    acknowledgedLosses
+        .keySet()
+        .removeIf(name -> committed.shard(name).filter(this::isAcknowledged).isEmpty());
+  }
+
+  boolean hasPromotions() {
+    return !promotions.isEmpty();
+  }
+
+  Optional<RecoveryRequest.Promote> promotion(String shard) {
+    return Optional.ofNullable(promotions.get(shard)).map(Promotion::request);
+  }
+
+  Set<String> forgottenNodes() {
+    return forgottenUntilMs.keySet();
+  }
+
+  boolean isAcknowledged(Shard shard) {
+    return !shard.dataLoss().isEmpty()
+        && shard.dataLoss().equals(acknowledgedLosses.get(shard.name()));
+  }
+}

@@ -1,0 +1,58 @@
+package io.vedette.sentinel.placement;
+
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import java.util.List;
+
+/** Answers what placement needs to know about each shard copy, as of one moment. */
+record CopyStates(SentinelConfig config, HealthMonitor monitor, long nowMs) {
+  /** Returns whether the copy is neither lost nor on a node that an operator is removing. */
+  boolean isStaying(Shard shard, String node) {
+    return !isAskedToLeave(node) && !isLost(shard, node);
+  }
+
+  /** A node that is only shutting down keeps its copies. */
+  private boolean isAskedToLeave(String node) {
+    return monitor.desiredState().leaving().incarnations().containsKey(node)
+        && monitor.isLeaving(node);
+  }
+
+  private boolean isLost(Shard shard, String node) {
+    return config.replaceAfterMs() > 0
+        && monitor
+            .copy(shard.name(), node)
+            .filter(seen -> seen.isDown() && nowMs - seen.downSinceMs() >= config.replaceAfterMs())
+            .isPresent();
+  }
+
+  List<CopyLocation> staying(Shard shard) {
+    return shard.copies().stream().filter(copy -> isStaying(shard, copy.node())).toList();
+  }
+
+  boolean isDown(Shard shard, String node) {
+    return monitor.copy(shard.name(), node).map(CopyFailureDetector::isDown).orElse(true);
+  }
+
+  /** Returns whether the copy is running and has caught up with the current master. */
+  boolean hasData(Shard shard, String node) {
+    return monitor
+        .liveReport(shard, node)
+        .filter(it -> it.progress().isSyncedWith(shard))
+        .isPresent();
+  }
+
+  /** Returns whether a staying copy of a shard that has a master is starting or catching up. */
+  boolean hasSyncingCopy(Shard shard) {
+    return !isDown(shard, shard.master())
+        && staying(shard).stream()
+            .anyMatch(copy -> !isDown(shard, copy.node()) && !hasData(shard, copy.node()));
+  }
+
+  /** Returns the number of copies that each shard is to have. */
+  int wanted() {
+    return monitor.desiredState().replicas() + 1;
+  }
+}

@@ -1,0 +1,117 @@
+package io.vedette.sentinel.placement;
+
+import io.vedette.control.message.CopyCondition;
+import io.vedette.control.message.DiskHealth;
+import io.vedette.control.message.HealthReport;
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.protocol.topology.Voters;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Starts, finishes and cancels changes of a shard's {@link Voters}. Adding, removing and replacing
+ * a voter are the same change, and so is replacing several lost ones. It needs a serving master and
+ * a majority of the new voters, but none of those that it removes.
+ *
+ * @param forgotten nodes whose copies are to go even if nothing replaces them
+ */
+record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten) {
+  /**
+   * Returns the shard after the next step; the same object if there is none.
+   *
+   * @param known the version of the topology that contains the shard
+   */
+  Shard next(Shard shard, TopologyVersion known) {
+    HealthReport master = copies.monitor().servingMaster(shard).orElse(null);
+    if (master == null) {
+      return shard;
+    }
+    Voters voters = shard.voters();
+    if (voters.isChanging()) {
+      if (master.known().equals(known)
+          && master.condition().filter(CopyCondition::nextVotersReady).isPresent()) {
+        return shard.withVotersChanged();
+      }
+      // Writes need both majorities, so a change that cannot finish must not stay.
+      return hasMajority(shard, master, voters.next())
+          ? shard
+          : shard.withVoters(voters.changingTo(Set.of()));
+    }
+    Set<String> target = target(shard);
+    for (CopyLocation copy : shard.replicas()) {
+      if (!voters.contains(copy.node()) && isNeedless(shard, copy.node(), target)) {
+        return shard.withoutCopy(copy.node());
+      }
+    }
+    return target.equals(voters.nodes()) || !hasMajority(shard, master, target)
+        ? shard
+        : shard.withVoters(voters.changingTo(target));
+  }
+
+  private boolean isNeedless(Shard shard, String learner, Set<String> target) {
+    if (!copies.isStaying(shard, learner) || forgotten.contains(learner)) {
+      return true;
+    }
+    boolean isRejected = copies.hasData(shard, learner) && !target.contains(learner);
+    return copies.staying(shard).size() > copies.wanted()
+        && (copies.isDown(shard, learner) || isRejected && !copies.hasSyncingCopy(shard));
+  }
+
+  /** Returns the voters that the shard should have, of the copies that can be voters now. */
+  private Set<String> target(Shard shard) {
+    Shard candidates = shard;
+    for (CopyLocation copy : shard.replicas()) {
+      String node = copy.node();
+      boolean isEligible =
+          shard.voters().contains(node)
+              || copies.isStaying(shard, node) && copies.hasData(shard, node);
+      if (!isEligible || forgotten.contains(node)) {
+        candidates = candidates.withoutCopy(node);
+      }
+    }
+    // A master that is leaving needs a complete set of voters to hand over to.
+    int limit = copies.wanted() + (copies.isStaying(shard, shard.master()) ? 0 : 1);
+    while (candidates.copies().size() > limit) {
+      Optional<CopyLocation> surplus = surplus(candidates);
+      if (surplus.isEmpty()) {
+        return shard.voters().nodes();
+      }
+      candidates = candidates.withoutCopy(surplus.get().node());
+    }
+    return candidates.copies().stream().map(CopyLocation::node).collect(Collectors.toSet());
+  }
+
+  /** Chooses a replica to remove; empty while a resync makes a good copy look like a bad one. */
+  private Optional<CopyLocation> surplus(Shard shard) {
+    Comparator<CopyLocation> uselessness =
+        Comparator.comparing((CopyLocation copy) -> !copies.isStaying(shard, copy.node()))
+            .thenComparing(copy -> copies.isDown(shard, copy.node()));
+    return shard.replicas().stream()
+        .filter(copy -> !copies.isStaying(shard, copy.node()) || copies.isDown(shard, copy.node()))
+        .max(uselessness)
+        .or(() -> copies.hasSyncingCopy(shard) ? Optional.empty() : spread.surplus(shard));
+  }
+
+  /** Returns whether the master and enough of these nodes can receive and persist writes now. */
+  private boolean hasMajority(Shard shard, HealthReport master, Set<String> nodes) {
+    List<String> followers = master.condition().map(CopyCondition::followers).orElse(List.of());
+    long replicas =
+        nodes.stream().filter(followers::contains).filter(it -> isUsable(shard, it)).count();
+    return isUsable(shard, shard.master()) && replicas >= nodes.size() / 2;
+  }
+
+  private boolean isUsable(Shard shard, String node) {
+    return copies.hasData(shard, node)
+        && copies
+            .monitor()
+            .liveReport(shard, node)
+            .flatMap(HealthReport::condition)
+            .filter(condition -> condition.disk() != DiskHealth.FAILED)
+            .isPresent();
+  }
+}

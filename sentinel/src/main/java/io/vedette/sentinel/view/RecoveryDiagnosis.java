@@ -1,0 +1,173 @@
+package io.vedette.sentinel.view;
+
+import io.vedette.control.message.DiskHealth;
+import io.vedette.control.message.HealthReport;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.failover.FenceQuorum;
+import io.vedette.sentinel.failover.TopologyRecovery;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.Members;
+import io.vedette.sentinel.view.RecoveryReport.BlockedShard;
+import io.vedette.sentinel.view.RecoveryReport.CopyHolding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds a {@link RecoveryReport}. One instance serves one report. */
+final class RecoveryDiagnosis {
+  private static final String RECOVER = "run 'vedette recover'";
+
+  private final SentinelConfig config;
+  private final HealthMonitor monitor;
+  private final long nowMs;
+  private final List<String> problems = new ArrayList<>();
+  private final List<BlockedShard> blocked = new ArrayList<>();
+
+  RecoveryDiagnosis(SentinelConfig config, HealthMonitor monitor, long nowMs) {
+    this.config = config;
+    this.monitor = monitor;
+    this.nowMs = nowMs;
+  }
+
+  RecoveryReport report(Topology topology, TopologyRecovery recovery) {
+    List<String> losses = new ArrayList<>();
+    for (Shard shard : topology.shards()) {
+      if (monitor.downQuorum().isDown(shard)) {
+        checkElection(shard);
+      } else {
+        checkVoters(shard);
+      }
+      checkDisks(shard);
+      if (!shard.dataLoss().isEmpty()) {
+        losses.add(shard.name() + ": " + shard.dataLoss());
+      }
+    }
+    checkNodes();
+    List<String> silent =
+        recovery.offered().map(_ -> List.copyOf(recovery.silentNodes())).orElse(List.of());
+    if (!silent.isEmpty()) {
+      problems.add(
+          "the sentinels have lost the topology, and wait for "
+              + String.join(", ", silent)
+              + ", which may have the newest one; start the nodes, or "
+              + RECOVER);
+    } else if (recovery.isBehind()) {
+      problems.add(
+          "the sentinels change nothing until they have the topology that a node has reported;"
+              + " start all nodes");
+    }
+    String offered = recovery.offered().map(it -> it.version().toString()).orElse("");
+    return new RecoveryReport(problems, losses, blocked, offered, silent);
+  }
+
+  /** Judges the last reports as an election would judge the answers to its fence. */
+  private void checkElection(Shard shard) {
+    List<HealthReport> ready =
+        copies(shard)
+            .filter(copy -> copy.isRunning() && !copy.isLoading())
+            .flatMap(copy -> copy.report().stream())
+            .toList();
+    List<FenceQuorum.Answer> answers =
+        ready.stream()
+            .map(it -> new FenceQuorum.Answer(it.node(), it.incarnation(), it.progress()))
+            .toList();
+    FenceQuorum quorum = new FenceQuorum(config, monitor, shard);
+    List<CopyFailureDetector> absent = quorum.absent(answers, nowMs);
+    if (ready.isEmpty()) {
+      block(shard, false, "no copy is ready: " + describe(copies(shard).toList()));
+    } else if (quorum.judge(answers, nowMs) == FenceQuorum.Verdict.WAIT) {
+      boolean isLoading = absent.stream().allMatch(CopyFailureDetector::isRunning);
+      block(
+          shard,
+          false,
+          "the election waits for "
+              + describe(absent)
+              + ", which may hold newer data"
+              + (isLoading ? "" : "; if that data is lost for good, " + RECOVER));
+    } else if (ready.stream().allMatch(it -> it.priority() == 0 || isBehindAny(it, ready))) {
+      block(
+          shard,
+          false,
+          "the copy with the newest data has replica-priority 0; raise it, or " + RECOVER);
+    }
+  }
+
+  private static boolean isBehindAny(HealthReport copy, List<HealthReport> others) {
+    return others.stream().anyMatch(other -> other.progress().isAheadOf(copy.progress()));
+  }
+
+  private void checkVoters(Shard shard) {
+    List<CopyFailureDetector> down =
+        copies(shard)
+            .filter(copy -> shard.voters().contains(copy.copy().node()) && copy.isAbsent())
+            .toList();
+    int voters = shard.voters().nodes().size();
+    if (down.size() >= shard.voters().half() && monitor.servingMaster(shard).isPresent()) {
+      block(
+          shard,
+          true,
+          "confirmed and cross-shard writes have no majority without "
+              + describe(down)
+              + "; if the copies are lost for good, "
+              + RECOVER);
+    } else if (voters < shard.copies().size()
+        && voters - down.size() <= monitor.desiredState().replicas()) {
+      problems.add(shard.name() + ": a new copy does not vote yet");
+    }
+  }
+
+  private void checkDisks(Shard shard) {
+    copies(shard)
+        .filter(CopyFailureDetector::isRunning)
+        .filter(
+            it -> it.reportedCondition().filter(now -> now.disk() == DiskHealth.FAILED).isPresent())
+        .forEach(
+            it ->
+                problems.add(
+                    shard.name() + ": the disk of " + it.copy().node() + " hangs or fails"));
+  }
+
+  private void checkNodes() {
+    for (Members.Member node : monitor.members().nodes()) {
+      if (node.isFresh(nowMs) && monitor.members().isForeign(node.announce())) {
+        problems.add(node.announce().name() + " cannot join: " + node.announce().trouble());
+      }
+    }
+  }
+
+  private void block(Shard shard, boolean hasMaster, String reason) {
+    problems.add(shard.name() + ": " + reason);
+    List<CopyHolding> holdings =
+        copies(shard)
+            .map(
+                copy ->
+                    new CopyHolding(
+                        copy.copy().node(),
+                        state(copy),
+                        shard.voters().contains(copy.copy().node()),
+                        copy.report().map(HealthReport::progress)))
+            .toList();
+    blocked.add(new BlockedShard(shard.name(), hasMaster, holdings));
+  }
+
+  private static String describe(List<CopyFailureDetector> copies) {
+    return copies.stream()
+        .map(copy -> copy.copy().node() + " (" + state(copy) + ")")
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String state(CopyFailureDetector copy) {
+    if (copy.isRunning()) {
+      return copy.isLoading() ? "loading" : "running";
+    }
+    return copy.isRefused() ? "stopped" : "unreachable";
+  }
+
+  private Stream<CopyFailureDetector> copies(Shard shard) {
+    return shard.copies().stream().flatMap(it -> monitor.copy(shard.name(), it.node()).stream());
+  }
+}

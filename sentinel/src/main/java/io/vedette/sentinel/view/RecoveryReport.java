@@ -1,0 +1,36 @@
+package io.vedette.sentinel.view;
+
+import io.vedette.control.message.ReplicationProgress;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What keeps a cluster from healing itself, as one sentinel sees it.
+ *
+ * @param problems one sentence for each
+ * @param dataLosses the recorded losses that no operator has acknowledged
+ * @param blocked the shards that have no master, or no majority of voters
+ * @param offeredTopology the version that this sentinel, which has no topology, has received from a
+ *     node; otherwise empty
+ * @param silentNodes the nodes that keep the sentinel from adopting that topology
+ */
+public record RecoveryReport(
+    List<String> problems,
+    List<String> dataLosses,
+    List<BlockedShard> blocked,
+    String offeredTopology,
+    List<String> silentNodes) {
+  public static final RecoveryReport NONE =
+      new RecoveryReport(List.of(), List.of(), List.of(), "", List.of());
+
+  public record BlockedShard(String name, boolean hasMaster, List<CopyHolding> copies) {}
+
+  /**
+   * The data of one copy, as it last reported.
+   *
+   * @param state {@code running}, {@code loading}, {@code stopped} or {@code unreachable}
+   * @param progress empty if the copy has never reported to this sentinel
+   */
+  public record CopyHolding(
+      String node, String state, boolean isVoter, Optional<ReplicationProgress> progress) {}
+}

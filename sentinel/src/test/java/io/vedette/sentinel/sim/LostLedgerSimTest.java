@@ -1,0 +1,111 @@
+package io.vedette.sentinel.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.consensus.LedgerState;
+import io.vedette.sentinel.failover.RecoveryRequest;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Sentinels that return with empty or older directories get the topology from the nodes. */
+class LostLedgerSimTest {
+  private static final int SEEDS = Integer.getInteger("sim.seeds", 10);
+
+  private Cluster cluster;
+  private List<SimSentinel> sentinels;
+  private LedgerState firstLedger;
+  private Topology before;
+
+  /** Starts a cluster whose topology differs from that of a new database. */
+  private void start(long seed) {
+    cluster = new Cluster(seed, 3, 3, 1, 2, true, 0);
+    sentinels = List.copyOf(cluster.sentinels.values());
+    cluster.startAll();
+    assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
+    cluster.world.runFor(1_000);
+    SimSentinel first = sentinels.getFirst();
+    firstLedger = first.durable();
+    assertThat(first.core.requestReshard(2, first.clockMs())).isEmpty();
+    cluster.world.runFor(10_000);
+    before = cluster.topology();
+    assertThat(before.shards()).hasSize(2);
+    assertThat(before.moves()).isEmpty();
+    sentinels.forEach(Process::crash);
+  }
+
+  private void restart(LedgerState ledger, List<SimSentinel> which) {
+    for (SimSentinel sentinel : which) {
+      sentinel.replaceLedger(ledger);
+      cluster.invariants.onLedgerLost(sentinel);
+      sentinel.start();
+    }
+  }
+
+  private void assertRecovers(long seed) {
+    cluster.heal();
+    assertThat(cluster.awaitHealthy(15_000)).as("seed %d, %s", seed, cluster).isNotNegative();
+    Topology now = cluster.topology();
+    assertThat(now.databaseId()).isEqualTo(before.databaseId());
+    assertThat(now.shards().stream().map(Shard::slots))
+        .containsExactlyElementsOf(before.shards().stream().map(Shard::slots).toList());
+    for (Shard shard : now.shards()) {
+      assertThat(cluster.node(shard.master()).copies.get(shard.name()).log)
+          .as("seed %d, %s", seed, cluster)
+          .containsAll(cluster.invariants.acknowledged(shard.slots()));
+    }
+  }
+
+  @Test
+  void twoEmptySentinelsServeWithoutTheThird() {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      start(seed);
+      restart(LedgerState.EMPTY, sentinels.subList(0, 2));
+      cluster.world.runFor(6_000);
+      SimNode master = cluster.masterNode("shard-0");
+      assertThat(master.copies.get("shard-0").mayWrite()).as("seed %d, %s", seed, cluster).isTrue();
+      master.crash();
+      cluster.world.runFor(2_000);
+      assertThat(cluster.masterNode("shard-0")).isNotSameAs(master);
+      assertRecovers(seed);
+    }
+  }
+
+  @Test
+  void allSentinelsAreEmptyAndAllNodesRestart() {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      start(seed);
+      cluster.nodes.values().forEach(Process::crash);
+      restart(LedgerState.EMPTY, sentinels);
+      assertRecovers(seed);
+    }
+  }
+
+  @Test
+  void allSentinelsReturnWithOlderDirectories() {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      start(seed);
+      cluster.nodes.values().forEach(Process::crash);
+      restart(firstLedger, sentinels);
+      assertRecovers(seed);
+    }
+  }
+
+  @Test
+  void emptySentinelsWaitForEveryNodeUntilAnOperatorDecides() {
+    start(1);
+    cluster.node("node-3").crash();
+    restart(LedgerState.EMPTY, sentinels);
+    cluster.world.runFor(30_000);
+    assertThat(cluster.topology().isNone()).isTrue();
+    SimSentinel asked = sentinels.getLast();
+    assertThat(asked.core.views(asked.clockMs()).recovery().silentNodes())
+        .containsExactly("node-3");
+    assertThat(asked.core.requestRecovery(new RecoveryRequest.AdoptTopology(), asked.clockMs()))
+        .isEmpty();
+    cluster.world.runFor(3_000);
+    assertThat(cluster.topology().shards()).hasSize(2);
+    assertRecovers(1);
+  }
+}
