@@ -295,11 +295,18 @@ class ClusterFaultIT {
     return output.text();
   }
 
-  /** One copy of three may not decide alone; with a second one the cluster goes on. */
+  /**
+   * One copy of three may not decide alone. A restarted replica does not change that, because the
+   * stopped master may have saved writes that only these two had confirmed.
+   */
   @Test
   @Order(6)
   void oneCopyAloneTakesNoWrites() throws Exception {
+    try (RespClient direct = RespClient.connect(cluster.masterOf(0), TIMEOUT_MS)) {
+      assertThat(direct.call("SAVE")).isEqualTo(new Reply.Text("OK"));
+    }
     try (RespClient client = cluster.connect()) {
+
       assertThat(client.call("SET", "kept", "safe")).isEqualTo(new Reply.Text("OK"));
       assertThat(client.call("WAIT", "2", "60000")).isEqualTo(new Reply.Number(2));
     }
@@ -323,12 +330,20 @@ class ClusterFaultIT {
       assertThat(alone.call("GET", "kept")).isEqualTo(new Reply.Text("safe"));
     }
     cluster.restart(replica);
+    Address restarted = shard.replicas().getFirst().address();
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .ignoreExceptions()
+        .until(() -> CopyInfo.ask(restarted, ClientAccess.OPEN).role().equals("slave"));
+    long beforeRestart = abandoned();
+    await().atMost(WAIT_TIMEOUT).until(() -> abandoned() >= beforeRestart + 2);
+    assertThat(cluster.view().shards().getFirst().epoch()).isEqualTo(epoch);
+    cluster.restart(master);
     await().atMost(WAIT_TIMEOUT).until(() -> CopyInfo.ask(survivor, ClientAccess.OPEN).isMaster());
     awaitWrite("after");
     try (RespClient client = cluster.connect()) {
       assertThat(client.call("GET", "kept")).isEqualTo(new Reply.Text("safe"));
     }
-    cluster.restart(master);
     cluster.awaitReady();
   }
 
