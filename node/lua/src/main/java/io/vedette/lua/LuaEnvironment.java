@@ -1,6 +1,7 @@
 package io.vedette.lua;
 
 import io.vedette.lua.compile.ChunkCompiler;
+import io.vedette.lua.compile.TieredChunk;
 import io.vedette.lua.library.StandardLibraries;
 import io.vedette.lua.runtime.JavaFunction;
 import io.vedette.lua.runtime.LuaError;
@@ -41,6 +42,14 @@ public final class LuaEnvironment {
    */
   public LuaFunction compile(byte[] source, String chunkName) {
     return ChunkCompiler.compile(source, chunkName, globals, meter);
+  }
+
+  /**
+   * Like {@link #compile}, for a script that only the host calls and that may run only once. It is
+   * interpreted at first.
+   */
+  public LuaFunction load(byte[] source, String chunkName) {
+    return TieredChunk.load(source, chunkName, globals, meter);
   }
 
   /**

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.vedette.lua.runtime.JavaFunction;
 import io.vedette.lua.runtime.LuaError;
+import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 /** What a host and its scripts see of each other. */
@@ -73,5 +75,18 @@ class HostTest {
     LuaError error = catchThrowableOfType(LuaError.class, () -> lua.compile("return 1\n+"));
     assertThat(error).hasMessage("user_script:2: unexpected symbol near '<eof>'");
     assertThat(error.line()).isEqualTo(2);
+  }
+
+  @Test
+  void aScriptGivesTheSameResultsAndErrorsBeforeAndAfterItIsCompiled() {
+    byte[] source =
+        "local n = 0\nrepeat n = n + 1 until n >= 3\nreturn n + ..."
+            .getBytes(StandardCharsets.UTF_8);
+    LuaFunction script = lua.world.load(source, "@user_script");
+    for (int i = 0; i < 300; i++) {
+      assertThat(lua.world.call(script, (double) i)).isEqualTo(i + 3.0);
+      LuaError error = catchThrowableOfType(LuaError.class, () -> lua.world.call(script));
+      assertThat(error).hasMessage("user_script:3: attempt to perform arithmetic on a nil value");
+    }
   }
 }

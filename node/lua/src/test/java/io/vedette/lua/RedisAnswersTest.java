@@ -24,15 +24,25 @@ class RedisAnswersTest {
 
   /** In scripts that begin with a question mark, {@code S} makes one text of many values. */
   private static final String SHOW =
-      "local function S(...) local t={...} for i=1,select('#',...) do t[i]=tostring(t[i]) end"
-          + " return table.concat(t,'|') end return S(";
+      "local t={...} for i=1,select('#',...) do t[i]=tostring(t[i]) end return table.concat(t,'|')";
 
   @ParameterizedTest
   @ValueSource(strings = {"language", "libraries", "json", "packing"})
-  void givesTheSameAnswers(String file) {
+  void compiledScriptsGiveTheSameAnswers(String file) {
+    check(file, false);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"language", "libraries", "json", "packing"})
+  void interpretedScriptsGiveTheSameAnswers(String file) {
+    check(file, true);
+  }
+
+  private static void check(String file, boolean interprets) {
     TestEnvironment lua = new TestEnvironment();
     lua.world.globals().set("KEYS", new LuaTable());
     lua.world.globals().set("ARGV", new LuaTable());
+    lua.world.globals().set("S", lua.compile(SHOW));
     lua.world.freeze();
     List<String> lines = read(file);
     assertThat(lines).hasSizeGreaterThan(50);
@@ -40,7 +50,7 @@ class RedisAnswersTest {
         .allSatisfy(
             line -> {
               String script = line.substring(0, line.indexOf(MARK));
-              assertThat(script + MARK + answer(lua, script)).isEqualTo(line);
+              assertThat(script + MARK + answer(lua, script, interprets)).isEqualTo(line);
             });
   }
 
@@ -52,11 +62,15 @@ class RedisAnswersTest {
     }
   }
 
-  private static String answer(TestEnvironment lua, String script) {
-    String source = script.startsWith("?") ? SHOW + script.substring(1) + ")" : script;
+  private static String answer(TestEnvironment lua, String script, boolean interprets) {
+    String source = script.startsWith("?") ? "return S(" + script.substring(1) + ")" : script;
     try {
       byte[] bytes = source.getBytes(StandardCharsets.ISO_8859_1);
-      Object[] results = LuaFunction.all(lua.world.call(lua.world.compile(bytes, "@user_script")));
+      LuaFunction chunk =
+          interprets
+              ? lua.world.load(bytes, "@user_script")
+              : lua.world.compile(bytes, "@user_script");
+      Object[] results = LuaFunction.all(lua.world.call(chunk));
       return text(results.length == 0 ? null : results[0]);
     } catch (LuaError e) {
       return "-" + escape(e.getMessage());

@@ -32,6 +32,8 @@ public final class StartupCacheTraining {
   private static final Duration WRITE_CACHE = Duration.ofSeconds(120);
 
   private static final int WARM_COMMANDS = 200;
+  private static final String SCRIPT =
+      "local n = redis.call('INCR', KEYS[1]) if n == 0 then return nil end return n + ";
   private static final int TIMEOUT_MS = 5000;
 
   private final Path directory;
@@ -148,6 +150,7 @@ public final class StartupCacheTraining {
         client.call("SET", "key:" + i, "value");
         client.call("GET", "key:" + i);
         client.call("INCR", "counter");
+        client.call("EVAL", SCRIPT + i, "1", "counter");
       }
       client.call("INFO");
       client.call("COMMAND", "COUNT");

@@ -31,8 +31,20 @@ public final class ChunkCompiler {
    */
   public static LuaFunction compile(
       byte[] source, String chunkName, LuaTable globals, ResourceMeter meter) {
+    return compile(parse(source, chunkName), chunkName, globals, meter);
+  }
+
+  static List<FunctionBody> parse(byte[] source, String chunkName) {
     try {
-      List<FunctionBody> functions = Parser.parse(source, chunkName);
+      return Parser.parse(source, chunkName);
+    } catch (StackOverflowError _) {
+      throw tooLarge(chunkName, "expression too long");
+    }
+  }
+
+  static LuaFunction compile(
+      List<FunctionBody> functions, String chunkName, LuaTable globals, ResourceMeter meter) {
+    try {
       ChunkWriter writer = new ChunkWriter(functions, chunkName, globals, meter);
       byte[] classFile = CLASS_FILE.build(Jvm.CHUNK, writer::write);
       return ChunkLoading.load(classFile, writer.constants());

@@ -277,7 +277,7 @@ final class Expressions {
   /**
    * C Lua's compact form of sizes knows four digits only: how large a new table is depends on it.
    */
-  private static int roundSize(int size) {
+  static int roundSize(int size) {
     int rounded = size;
     int shift = 0;
     while (rounded >= 16) {

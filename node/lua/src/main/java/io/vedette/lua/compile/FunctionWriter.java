@@ -8,7 +8,7 @@ import java.lang.classfile.Label;
 
 /** Writes the method that is a function's body. */
 final class FunctionWriter {
-  private static final int FIRST_TURNS = 100;
+  static final int FIRST_TURNS = 100;
 
   /**
    * What interpreted frames take beside variables: of the body and of the methods that lead there.
@@ -17,12 +17,16 @@ final class FunctionWriter {
 
   private FunctionWriter() {}
 
+  static int frameBytes(FunctionBody body) {
+    return 8 * (FRAME_WORDS + 2 * body.maxLocals);
+  }
+
   /** May be called again for the same function: with long jumps, if the short ones do not reach. */
   static Site[] write(CodeBuilder code, FunctionBody body, Constants constants) {
     boolean takesArray = ChunkWriter.takesArray(body);
     int parameters = body.parameters.size();
     Emitter out = new Emitter(code, body, constants, takesArray ? 2 : parameters + 1);
-    int frameBytes = 8 * (FRAME_WORDS + 2 * body.maxLocals);
+    int frameBytes = frameBytes(body);
     out.meter();
     code.loadConstant(frameBytes);
     out.site(body.line);

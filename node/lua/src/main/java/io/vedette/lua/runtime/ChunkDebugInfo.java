@@ -40,14 +40,11 @@ public final class ChunkDebugInfo {
     return NOTES.get(chunk);
   }
 
-  /** In C Lua a tail call of a function in Lua takes the caller's place on the stack. */
   Level levelAt(StackFrame frame, boolean calledLua) {
     int function = Integer.parseInt(frame.getMethodName().substring(FUNCTION.length()));
     int number = frame.toStackTraceElement().getLineNumber();
     Site site = number < 1 ? Site.NONE : sites[function][number - 1];
-    return site.tailCall() && calledLua
-        ? Level.OF_TAIL_CALL
-        : new Level(new SourceLocation(source, site.line()), site);
+    return Level.of(source, site, calledLua);
   }
 
   /** How messages name a chunk: a file's name, or the beginning of the text that was compiled. */

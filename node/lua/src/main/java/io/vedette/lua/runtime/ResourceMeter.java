@@ -29,6 +29,9 @@ public final class ResourceMeter {
   private int nestedCalls;
   private Coroutine coroutine;
 
+  /** Null unless the running script is interpreted. */
+  InterpretedFrame interpreted;
+
   /** Those that were left in their midst and must not outlive the script. */
   private final Set<Fiber> left = new HashSet<>();
 

@@ -18,6 +18,13 @@ public record SourceLocation(String source, int line) {
   public record Level(SourceLocation where, Site site) {
     static final Level OF_JAVA = new Level(JAVA, Site.NONE);
     static final Level OF_TAIL_CALL = new Level(new SourceLocation("=(tail call)", -1), Site.NONE);
+
+    /** In C Lua, a tail call of a Lua function takes the caller's place on the stack. */
+    static Level of(String source, Site site, boolean calledLua) {
+      return site.tailCall() && calledLua
+          ? OF_TAIL_CALL
+          : new Level(new SourceLocation(source, site.line()), site);
+    }
   }
 
   /** The innermost Lua code that runs, seen from a Java function that it called or from itself. */
@@ -42,7 +49,9 @@ public record SourceLocation(String source, int line) {
       if (type == LuaFunction.class || type == Calls.CalledValue.class) {
         continue;
       }
-      if (!LuaFunction.class.isAssignableFrom(type)) {
+      if (type == InterpretedFrame.class) {
+        found = ResourceMeter.running().interpreted.level(calledLua);
+      } else if (!LuaFunction.class.isAssignableFrom(type)) {
         inJavaCall = false;
       } else if (Closure.class.isAssignableFrom(type)) {
         inJavaCall = false;
