@@ -236,6 +236,7 @@ public final class CopyAssembly {
     confirm.connect(replication, appendOnly, aof::confirms);
     replicationSubsystem.connect(scriptScheduler, saves, aof);
     replication.limitFullResyncs(memory, recovery);
+    replication.replicas().freeMemory(memory::freeBytes);
 
     // The cluster subsystems that need the command path.
     if (membership != null) {

@@ -98,7 +98,8 @@ public final class ServingState implements CopyState, Subsystem {
         (diskHoldsWrites() ? 1 : 0)
             | (diskHoldsCommands() ? 2 : 0)
             | (awaitsSuccessor() ? 4 : 0)
-            | (cuts.pausesWrites() ? 8 : 0);
+            | (cuts.pausesWrites() ? 8 : 0)
+            | (replication.replicas().throttlesWrites() ? 16 : 0);
     boolean hasEnded = (holds & ~now) != 0;
     holds = now;
     if (hasEnded) {
@@ -218,6 +219,7 @@ public final class ServingState implements CopyState, Subsystem {
   @Override
   public boolean holdsWrites() {
     return diskHoldsWrites()
+        || replication.replicas().throttlesWrites()
         || cuts.pausesWrites()
         || shutdown.holdsWrites()
         || replication.failover().pausesWrites()

@@ -139,6 +139,7 @@ public final class BlockedClientHandler {
   /** Time passed; {@link #serve} follows. */
   void tick() {
     blocked.offers().tick(clock.monotonicMs());
+    blocked.signalPolled();
     retryLockedOut();
   }
 
@@ -177,6 +178,9 @@ public final class BlockedClientHandler {
 
   private boolean attempt(BlockedClient client) {
     Session session = client.session();
+    if (blocked.offers().ignores(proxied.connectionOf(session), client.spec())) {
+      return false;
+    }
     Deferred number = proxied.numberOf(session);
     if (number != null && number.source().isFenced()) {
       return false;

@@ -94,6 +94,10 @@ public final class CommandInvoker {
     wrote = now;
   }
 
+  CommandObserver observer() {
+    return observer;
+  }
+
   /** Whether a write is being executed. */
   boolean isWriting() {
     return writing;
@@ -114,6 +118,7 @@ public final class CommandInvoker {
       boolean replicates) {
     boolean timed = observer.shouldTime(spec);
     long startedNs = timed ? clock.monotonicNs() : 0;
+    long repliedBytes = timed ? x.reply().totalBytes() : 0;
     execute(x, session, batch, command, spec, nowMs);
     Tracker tracker = session.client().tracker();
     if (tracker != null) {
@@ -123,6 +128,7 @@ public final class CommandInvoker {
     if (timed && !waits) {
       long tookNs = clock.monotonicNs() - startedNs;
       observer.recordDuration(spec, session, batch, command, nowMs, tookNs);
+      observer.recordKeys(x, tookNs, x.reply().totalBytes() - repliedBytes);
       if (tookNs >= SLOW_NS && x.mayBlock()) {
         // Deadlines of later commands count from now. Inside a transaction, time is frozen.
         keyspace.advanceTo(clock.wallMs());

@@ -17,6 +17,12 @@ public interface CommandObserver {
   void recordDuration(
       CommandSpec spec, Session by, CommandBatch batch, int command, long atMs, long tookNs);
 
+  /** Attributes the time and the reply of a timed command to its keys, if HOTKEYS is active. */
+  void recordKeys(Execution x, long tookNs, long replyBytes);
+
+  /** Returns how many commands have entered the slow log. */
+  long slowCommandCount();
+
   /** A round of deleting expired keys took so long. */
   void recordExpiryCycle(long atMs, long tookNs);
 

@@ -10,4 +10,9 @@ public interface EvictionHook {
 
   /** Checks that there is memory for a command of this size; if not, the copy counts as full. */
   void ensureHeapFor(int commandBytes);
+
+  /** Reserves memory for buffers until {@link #release}; returns false if it is not free. */
+  boolean tryReserve(long bytes);
+
+  void release(long bytes);
 }

@@ -17,9 +17,6 @@ final class ExpiryPropagation implements ExpiryListener {
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] DELETE_FIELDS = "HDEL".getBytes(StandardCharsets.US_ASCII);
 
-  /** A longer command would stall the replica that executes it. */
-  private static final int FIELDS_PER_COMMAND = 1000;
-
   private final Keyspace keyspace;
   private final WriteStream stream;
   private final KeyspaceEvents events;
@@ -81,12 +78,14 @@ final class ExpiryPropagation implements ExpiryListener {
   }
 
   private void deleteFields(int database, byte[] key, List<byte[]> fields) {
+    if (fields.isEmpty()) {
+      delete(database, key);
+      return;
+    }
     try {
-      for (int i = 0; i < fields.size(); i += FIELDS_PER_COMMAND) {
-        List<byte[]> words = new ArrayList<>(List.of(DELETE_FIELDS, key));
-        words.addAll(fields.subList(i, Math.min(fields.size(), i + FIELDS_PER_COMMAND)));
-        append(database, key, words.toArray(byte[][]::new));
-      }
+      List<byte[]> words = new ArrayList<>(List.of(DELETE_FIELDS, key));
+      words.addAll(fields);
+      append(database, key, words.toArray(byte[][]::new));
     } catch (RuntimeException | VirtualMachineError e) {
       throw PartialWriteError.of("the deletion of expired fields", e);
     }

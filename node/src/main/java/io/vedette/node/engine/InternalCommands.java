@@ -7,6 +7,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Keyspace;
@@ -22,6 +23,8 @@ public final class InternalCommands {
   private final WriteStream stream;
   private final ShardClock clock;
   private final CommandInvoker invoker;
+  private final CommandObserver observer;
+  private final Commands table;
   private final CommandPreconditions preconditions;
   private final ClientPause pause;
   private final ScriptScheduler scriptScheduler;
@@ -44,6 +47,8 @@ public final class InternalCommands {
     this.stream = stream;
     this.clock = copy.clock();
     this.invoker = pipeline.invoker();
+    this.observer = invoker.observer();
+    this.table = copy.commands();
     this.preconditions = pipeline.preconditions();
     this.pause = pause;
     this.scriptScheduler = scriptScheduler;
@@ -138,6 +143,22 @@ public final class InternalCommands {
     } else {
       all.run();
     }
+  }
+
+  /**
+   * Starts to time all the work for a client's commands, including values that are shipped. The
+   * result logs the first command if that work was slow and no step has been logged for it.
+   */
+  public Runnable startTiming(Session session, CommandBatch commands) {
+    long startedNs = clock.monotonicNs();
+    long loggedBefore = observer.slowCommandCount();
+    return () -> {
+      if (commands.size() > 0 && observer.slowCommandCount() == loggedBefore) {
+        CommandSpec spec = table.resolveNamed(commands, 0);
+        observer.recordDuration(
+            spec, session, commands, 0, clock.wallMs(), clock.monotonicNs() - startedNs);
+      }
+    };
   }
 
   /** Serves the blocked clients that a released lock has kept waiting. */

@@ -2,6 +2,9 @@ package io.vedette.node.engine;
 
 import io.vedette.node.log.ReaderLimit;
 import io.vedette.store.command.ClientKind;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The output buffer limits for each client class, {@code client-output-buffer-limit}. */
 public record OutputLimits(ReaderLimit normal, ReaderLimit replica, ReaderLimit pubsub) {
@@ -10,6 +13,20 @@ public record OutputLimits(ReaderLimit normal, ReaderLimit replica, ReaderLimit 
   /** Redis's defaults. */
   public static final OutputLimits DEFAULT =
       new OutputLimits(NONE, ReaderLimit.REPLICA, new ReaderLimit(32L << 20, 8L << 20, 60_000));
+
+  /** Parses the result of {@link #toText}. */
+  public static OutputLimits parse(String text) {
+    long[] n = Arrays.stream(text.split(" ")).mapToLong(Long::parseLong).toArray();
+    return new OutputLimits(
+        new ReaderLimit(n[0], n[1], n[2]), ReaderLimit.REPLICA, new ReaderLimit(n[3], n[4], n[5]));
+  }
+
+  /** Returns the limits of clients in the form in which a master sends them to a proxy. */
+  public String toText() {
+    return Stream.of(normal, pubsub)
+        .map(limit -> limit.hardBytes() + " " + limit.softBytes() + " " + limit.softMs())
+        .collect(Collectors.joining(" "));
+  }
 
   /** The limit of a connection; a replica's applies to its stream, a master's link has none. */
   ReaderLimit of(ClientKind kind) {

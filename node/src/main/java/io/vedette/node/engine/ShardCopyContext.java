@@ -6,6 +6,7 @@ import io.vedette.protocol.command.CommandTable;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.ServerContext;
 import io.vedette.store.event.KeyspaceEvents;
+import io.vedette.store.keyspace.ActiveExpiry;
 import io.vedette.store.keyspace.Keyspace;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -26,6 +27,8 @@ public final class ShardCopyContext {
   private final KeyspaceEvents events = KeyspaceEvents.disabled();
   private final ClientPolicy policy = new ClientPolicy();
   private final MessageRouter messages = new MessageRouter();
+  private final BackgroundScheduler background;
+  private final ActiveExpiry activeExpiry;
   private final Clients clients;
   private final PushMessages pushes;
   private final ServerContext server;
@@ -55,6 +58,8 @@ public final class ShardCopyContext {
     this.ports = ports;
     this.keyspace = keyspace;
     this.authenticator = authenticator;
+    this.background = new BackgroundScheduler(clock, ports.timer(), messages);
+    this.activeExpiry = new ActiveExpiry(keyspace);
     this.clients = new Clients(policy, authenticator, stats);
     this.held = new HeldReplies(() -> state().mayAcknowledge(), ports.resume());
     this.pushes = new PushMessages(clients, held, ports.inbox(), clock);
@@ -120,6 +125,14 @@ public final class ShardCopyContext {
   /** Returns the router in which each subsystem registers the handler of its messages. */
   public MessageRouter messages() {
     return messages;
+  }
+
+  public BackgroundScheduler background() {
+    return background;
+  }
+
+  public ActiveExpiry activeExpiry() {
+    return activeExpiry;
   }
 
   /** Returns the copy's statistics. */

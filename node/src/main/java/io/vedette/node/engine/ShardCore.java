@@ -35,8 +35,8 @@ public final class ShardCore {
    */
   private static final int FLUSH_BYTES = 64 * 1024;
 
-  /** The maximum time that one tick may spend on deleting expired keys. */
-  private static final long EXPIRY_BUDGET_NS = 1_000_000;
+  /** The time that each tick spends on expired keys. A backlog is left to a background job. */
+  private static final long EXPIRY_BUDGET_NS = 10 * BackgroundScheduler.SLICE_NS;
 
   /** The error that replaces a reply that is too large. */
   static final String TOO_LARGE =
@@ -76,6 +76,7 @@ public final class ShardCore {
   private long sentInRun;
 
   private final ActiveExpiry activeExpiry;
+  private final BackgroundScheduler.Job expiryJob;
 
   public ShardCore(
       ShardCopyContext of,
@@ -109,7 +110,10 @@ public final class ShardCore {
     this.proxiedUsers = new ProxiedUsers(commands);
     this.execContext = ExecutionContext.of(keyspace, server, events, this::runQueued);
     scriptScheduler.attach(this, ExecutionContext.of(keyspace, server, events, this::runQueued));
-    this.activeExpiry = new ActiveExpiry(keyspace);
+    this.activeExpiry = of.activeExpiry();
+    this.expiryJob =
+        of.background()
+            .newJob(BackgroundScheduler.Kind.EXPIRY, () -> expire(BackgroundScheduler.SLICE_NS));
     keyspace.hidesExpired(this::keepsExpired);
     keyspace.expiryListener(new ExpiryPropagation(keyspace, stream, events, speculation));
   }
@@ -234,21 +238,30 @@ public final class ShardCore {
   /** Does periodic work, such as active expiry. Call it about ten times a second. */
   public void tick() {
     if (!scriptScheduler.isPaused()) {
-      keyspace.advanceTo(clock.wallMs());
-      long startedNs = clock.monotonicNs();
-      if (stream.isMaster()) {
-        activeExpiry.run(clock::monotonicNs, EXPIRY_BUDGET_NS);
-        invoker.replicaExpiry().clear();
-      } else {
-        invoker.replicaExpiry().run(clock::monotonicNs, EXPIRY_BUDGET_NS);
-      }
-      long tookNs = clock.monotonicNs() - startedNs;
-      observation.recordExpiryCycle(clock.wallMs(), tookNs);
-      stats.recordExpiryCycle(tookNs);
+      expire(EXPIRY_BUDGET_NS);
     }
     stats.sample(clock.monotonicMs());
     blocking.tick();
     pause.tick();
+  }
+
+  private void expire(long budgetNs) {
+    keyspace.advanceTo(clock.wallMs());
+    long startedNs = clock.monotonicNs();
+    boolean isBehind;
+    if (stream.isMaster()) {
+      activeExpiry.run(clock::monotonicNs, budgetNs);
+      invoker.replicaExpiry().clear();
+      isBehind = activeExpiry.isBehind();
+    } else {
+      isBehind = !invoker.replicaExpiry().run(clock::monotonicNs, budgetNs);
+    }
+    long tookNs = clock.monotonicNs() - startedNs;
+    observation.recordExpiryCycle(clock.wallMs(), tookNs);
+    stats.recordExpiryCycle(tookNs);
+    if (isBehind) {
+      expiryJob.request();
+    }
   }
 
   /**

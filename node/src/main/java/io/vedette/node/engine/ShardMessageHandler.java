@@ -79,6 +79,17 @@ public final class ShardMessageHandler {
   }
 
   private void handle(ShardMessage message) {
+    BackgroundScheduler background = copy.background();
+    boolean earnsSlices = background.hasWork() && !(message instanceof BackgroundScheduler.Message);
+    long startedNs = earnsSlices ? copy.clock().monotonicNs() : 0;
+    dispatch(message);
+    if (earnsSlices && !scriptScheduler.isPaused() && background.afterClientWork(startedNs)) {
+      core.serveWoken();
+      endTurn();
+    }
+  }
+
+  private void dispatch(ShardMessage message) {
     switch (message) {
       case ShardMessage.Input input -> run(input.client());
       case ShardMessage.Writable writable -> run(writable.client());

@@ -64,6 +64,22 @@ public final class LogReader implements AutoCloseable {
     index += bytes;
   }
 
+  /** Passes up to this many bytes and returns a copy of them. */
+  public byte[] take(int maxBytes) {
+    byte[] taken = new byte[(int) Math.min(maxBytes, lagBytes())];
+    for (int at = 0; at < taken.length; ) {
+      int bytes = Math.min(readable(), taken.length - at);
+      if (pages() == null) {
+        System.arraycopy(array(), from(), taken, at, bytes);
+      } else {
+        pages().copyTo(from(), taken, at, bytes);
+      }
+      advance(bytes);
+      at += bytes;
+    }
+    return taken;
+  }
+
   /**
    * Closes this reader and prevents reuse of the memory between its position and the end of the
    * log, because another thread may still be reading it.

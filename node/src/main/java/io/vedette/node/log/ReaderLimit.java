@@ -14,6 +14,11 @@ public record ReaderLimit(long hardBytes, long softBytes, long softMs) {
     return hardBytes > 0 || softBytes > 0;
   }
 
+  /** Returns the limit at which a reader is halfway to being disconnected. */
+  public ReaderLimit half() {
+    return new ReaderLimit(hardBytes / 2, softBytes, softMs / 2);
+  }
+
   /** When a reader went over the soft limit. */
   public static final class Watch {
     private static final long NOT_OVER = -1;

@@ -2,12 +2,15 @@ package io.vedette.node.metrics;
 
 import io.vedette.http.metrics.JvmMetrics;
 import io.vedette.http.metrics.MetricSet;
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.stats.CommandStats;
 import io.vedette.node.stats.KeyCount;
 import io.vedette.node.stats.ReplicaPosition;
 import io.vedette.runtime.RedisVersion;
+import io.vedette.runtime.config.ConfigTokenizer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Exports the statistics of shard copies to Prometheus. Metrics that start with {@code redis_} have
@@ -115,6 +118,30 @@ public final class CopyMetrics {
                     count,
                     labels(copy, "err", code)));
     commands(copy);
+    background(copy);
+    hotKeys(copy, "vedette_hot_key_cpu_seconds", "CPU time", copy.hotKeys().byCpuMicros(), 1e-6);
+    hotKeys(copy, "vedette_hot_key_network_bytes", "Traffic", copy.hotKeys().byNetBytes(), 1);
+  }
+
+  private void background(CopyStatsSnapshot copy) {
+    for (BackgroundScheduler.Kind kind : BackgroundScheduler.Kind.values()) {
+      out.gauge(
+          "vedette_background_backlog_seconds",
+          "Time for which a background job has had unfinished work",
+          copy.number(kind.infoField()) / MILLIS,
+          labels(copy, "task", kind.label()));
+    }
+  }
+
+  private void hotKeys(
+      CopyStatsSnapshot copy, String name, String measure, Map<String, Long> keys, double scale) {
+    keys.forEach(
+        (key, value) ->
+            out.gauge(
+                name,
+                measure + " of a key since HOTKEYS START",
+                value * scale,
+                labels(copy, "key", ConfigTokenizer.quoteIfNeeded(key))));
   }
 
   private void status(String name, String help, CopyStatsSnapshot copy, String[] labels) {

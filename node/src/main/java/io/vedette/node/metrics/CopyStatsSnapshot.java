@@ -1,6 +1,7 @@
 package io.vedette.node.metrics;
 
 import io.vedette.node.stats.CommandStats;
+import io.vedette.node.stats.HotKeys;
 import io.vedette.node.stats.KeyCount;
 import io.vedette.node.stats.LatencyHistograms;
 import io.vedette.node.stats.RecentStats;
@@ -35,6 +36,7 @@ public final class CopyStatsSnapshot implements StatsSink {
   private final FamilyLatencies times = new FamilyLatencies();
   private final List<SlowCommand> slowCommands = new ArrayList<>();
   private final Map<RecentStats.Measure, long[]> recent = new EnumMap<>(RecentStats.Measure.class);
+  private HotKeys hotKeys = HotKeys.NONE;
 
   /**
    * Begins with nothing.
@@ -101,6 +103,15 @@ public final class CopyStatsSnapshot implements StatsSink {
     while (entries.hasNext() && slowCommands.size() < SLOW_COMMANDS) {
       slowCommands.add(entries.next());
     }
+  }
+
+  @Override
+  public void hotKeys(Supplier<HotKeys> results) {
+    hotKeys = results.get();
+  }
+
+  HotKeys hotKeys() {
+    return hotKeys;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.vedette.node.metrics;
 
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.stats.RecentStats;
 import io.vedette.node.stats.SlowCommand;
 import io.vedette.runtime.config.ConfigTokenizer;
@@ -48,10 +49,22 @@ public final class NodeStatsJson {
               "lostWrites",
               (long) copy.number("lost_writes"),
               "confirmsLess",
-              copy.number("confirm_fallback_active") > 0));
+              copy.number("confirm_fallback_active") > 0,
+              "backlogMs",
+              backlogs(copy)));
     }
     json.put("copies", byShard);
     return Json.write(json);
+  }
+
+  private static Map<String, Object> backlogs(CopyStatsSnapshot copy) {
+    Map<String, Object> backlogs = new LinkedHashMap<>();
+    for (BackgroundScheduler.Kind kind : BackgroundScheduler.Kind.values()) {
+      if (copy.number(kind.infoField()) > 0) {
+        backlogs.put(kind.label(), (long) copy.number(kind.infoField()));
+      }
+    }
+    return backlogs;
   }
 
   private static long ofProcess(List<CopyStatsSnapshot> copies, String figure) {
@@ -73,7 +86,7 @@ public final class NodeStatsJson {
     return Arrays.stream(sums).boxed().toList();
   }
 
-  /** The latest commands that took long. */
+  /** Returns the slow commands and the hot keys, which need the same permission. */
   public static String slowCommands(List<CopyStatsSnapshot> copies) {
     List<Object> commands = new ArrayList<>();
     for (CopyStatsSnapshot copy : copies) {
@@ -88,8 +101,18 @@ public final class NodeStatsJson {
         json.put("clientName", entry.clientName());
         commands.add(json);
       }
+      copy.hotKeys()
+          .byCpuMicros()
+          .forEach((key, us) -> commands.add(hotKey(copy, key, "cpuMicros", us)));
+      copy.hotKeys()
+          .byNetBytes()
+          .forEach((key, n) -> commands.add(hotKey(copy, key, "netBytes", n)));
     }
     return Json.write(commands);
+  }
+
+  private static Object hotKey(CopyStatsSnapshot copy, String key, String measure, long value) {
+    return Map.of("shard", copy.shard(), "key", ConfigTokenizer.quoteIfNeeded(key), measure, value);
   }
 
   /** Formats a command as a user would type it. */

@@ -139,7 +139,8 @@ final class LocalCommands {
       case "time" -> time(call);
       case "role" -> role(call);
       case "client" -> clients.run(call);
-      case "command", "slowlog", "latency", "memory", "xgroup", "xinfo" -> describeCommands(call);
+      case "command", "hotkeys", "slowlog", "latency", "memory", "xgroup", "xinfo" ->
+          describeCommands(call);
       case "info" -> info.info(call);
       case "config" -> config(call);
       case "acl" -> acl.answer(call.request(), client);

@@ -22,7 +22,11 @@ final class RouteTable {
           "latency|histogram",
           "latency|history",
           "latency|latest",
-          "function|stats");
+          "function|stats",
+          "hotkeys|start",
+          "hotkeys|stop",
+          "hotkeys|get",
+          "hotkeys|reset");
 
   /** About the processes behind the shards, replicas included, which a proxy does not speak to. */
   private static final Set<String> OF_PROCESSES = Set.of("memory|purge");

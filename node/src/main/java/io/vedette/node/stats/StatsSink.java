@@ -60,4 +60,7 @@ public interface StatsSink {
 
   /** What clients did in the last minutes, which INFO does not tell. */
   default void recent(RecentStats use) {}
+
+  /** The results of HOTKEYS, which INFO does not show. */
+  default void hotKeys(Supplier<HotKeys> results) {}
 }

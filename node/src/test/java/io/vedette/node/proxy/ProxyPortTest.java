@@ -62,6 +62,7 @@ class ProxyPortTest {
             "VEDETTE LOCKS",
             "VEDETTE CONFIRM",
             "VEDETTE READFROM",
+            "VEDETTE LIMITS",
             "SET foo 1");
   }
 

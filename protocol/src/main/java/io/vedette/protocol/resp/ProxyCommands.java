@@ -179,7 +179,15 @@ public final class ProxyCommands {
   /** Subcommand that asks a master for the settings of reads from replicas. */
   public static final String READ_FROM = "READFROM";
 
-  /** First element of the push frame that reports a change of these settings. */
+  /** Subcommand that asks a master for the output buffer limits of clients. */
+  public static final String LIMITS = "LIMITS";
+
+  /** First element of the push frame that reports a change of these limits. */
+  public static final String LIMITS_PUSH = "limits";
+
+  /**
+   * First element of the push frame that reports a change of the settings of {@link #READ_FROM}.
+   */
   public static final String READ_FROM_PUSH = "readfrom";
 
   /** Subcommand that asks a master for its epoch and replication offset. */

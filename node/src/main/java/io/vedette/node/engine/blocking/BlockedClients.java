@@ -13,9 +13,11 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -38,6 +40,7 @@ public final class BlockedClients {
   private final Keyspace keyspace;
   private final Map<Session, BlockedClient> bySession = new LinkedHashMap<>();
   private final Map<BlockingKey, AwaitedKey> awaited = new LinkedHashMap<>();
+  private final Set<BlockedClient> polled = new LinkedHashSet<>();
   private final Queue<AwaitedKey> ready = new ArrayDeque<>();
   private final TreeSet<BlockedClient> deadlines =
       new TreeSet<>(
@@ -78,6 +81,9 @@ public final class BlockedClients {
     }
     client.keys = keys;
     bySession.put(session, client);
+    if (wait.isPolled()) {
+      polled.add(client);
+    }
     if (ends) {
       deadlines.add(client);
     }
@@ -113,6 +119,11 @@ public final class BlockedClients {
     if (bySession.get(client.session()) == client) {
       client.keys.forEach(AwaitedKey::watchedKeyChanged);
     }
+  }
+
+  /** Offers the keys of the clients that wait for time to pass. */
+  public void signalPolled() {
+    polled.forEach(this::signalKeysOf);
   }
 
   /** Offers every key once more. */
@@ -161,6 +172,7 @@ public final class BlockedClients {
   private void forget(BlockedClient client) {
     bySession.remove(client.session());
     deadlines.remove(client);
+    polled.remove(client);
     for (AwaitedKey key : client.keys) {
       key.remove(client);
       if (key.clients().isEmpty()) {

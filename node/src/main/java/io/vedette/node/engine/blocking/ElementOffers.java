@@ -1,5 +1,6 @@
 package io.vedette.node.engine.blocking;
 
+import io.vedette.protocol.command.CommandSpec;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.HashedBytes;
@@ -50,6 +51,14 @@ public final class ElementOffers {
   /** Whether a connection has let offers pass, and was not heard since. */
   public boolean isSilent(Session connection) {
     return silent.contains(connection);
+  }
+
+  /**
+   * Whether a blocked command would get no offer because its proxy is slow. Executing it to find
+   * that out would check all keys of all waiting clients after each write.
+   */
+  public boolean ignores(Session connection, CommandSpec command) {
+    return !silent.isEmpty() && command.name().equals("vedette|await") && isSilent(connection);
   }
 
   /**

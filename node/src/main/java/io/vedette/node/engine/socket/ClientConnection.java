@@ -33,6 +33,8 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Arrays;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Handles one client socket: parses its input into command batches, sends each batch to the shard
@@ -50,6 +52,8 @@ import java.util.Optional;
 final class ClientConnection extends ChannelInboundHandlerAdapter implements ClientSocket {
   /** Unexecuted input at which reading from the client stops. */
   private static final long MAX_PENDING_BYTES = 1024 * 1024;
+
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final PortContext port;
   private final ShardInbox shard;
@@ -341,9 +345,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    // A reset or a broken pipe is the end of a connection, not an event worth a stack trace. It
-    // ends the half that it concerns, which is told as an event.
+    // A reset or broken pipe is a normal disconnect and needs no stack trace. It closes only the
+    // affected direction, which is reported as a separate event.
     if (!(cause instanceof IOException)) {
+      LOG.warn(
+          "Closing the connection to client {} after an error",
+          context.channel().remoteAddress(),
+          cause);
       context.close();
     }
   }

@@ -23,8 +23,6 @@ import java.util.Set;
  * have confirmed it. The class does no I/O.
  */
 public final class LoopSubscribers {
-  /** Bytes that a subscriber may leave untaken; Redis's default for its class. */
-  static final long MAX_UNTAKEN_BYTES = 32L << 20;
 
   private final ProxyCore core;
   private final SubscriberIndex<ProxySession> index = new SubscriberIndex<>();

@@ -60,7 +60,7 @@ final class PendingSubscription implements SubscriptionWaiter {
   void keep(byte[] bytes, int from, int to) {
     early.add(Arrays.copyOfRange(bytes, from, to));
     earlyBytes += to - from;
-    if (earlyBytes > LoopSubscribers.MAX_UNTAKEN_BYTES) {
+    if (session.exceedsPushLimit(earlyBytes)) {
       session.closeNow();
     }
   }

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.engine.OutputLimits;
 import io.vedette.node.proxy.replica.ReplicaPool;
 import io.vedette.node.proxy.upstream.FailoverBufferLimit;
 import io.vedette.node.proxy.upstream.PendingCommand;
@@ -365,6 +366,11 @@ public final class ProxyCore implements UpstreamContext {
   /** Connects to all masters ahead of the first command; returns whether all connections are up. */
   public boolean connect() {
     return shards.connect();
+  }
+
+  /** Returns the database's {@code client-output-buffer-limit}, as the first shard reports it. */
+  OutputLimits outputLimits() {
+    return routing().shards() == 0 ? OutputLimits.DEFAULT : shard(0).outputLimits();
   }
 
   /** Sends heartbeats on idle upstream connections; returns the delay until the next call. */

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.log.ReaderLimit;
 import io.vedette.node.proxy.replica.SessionReads;
 import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
@@ -38,6 +39,8 @@ public final class ProxySession implements SessionReads.Client {
    * io.vedette.transport.OutputBackpressure}.
    */
   static final long MAX_OUTPUT_BYTES = 256L << 20;
+
+  private final ReaderLimit.Watch outputWatch = new ReaderLimit.Watch();
 
   private final ProxyCore core;
   private final CommandDispatch router;
@@ -468,7 +471,7 @@ public final class ProxySession implements SessionReads.Client {
   public void push(byte[] bytes, int from, int to) {
     if (state.deliversReplies()) {
       output.append(bytes, from, to);
-      if (output.queuedBytes() > LoopSubscribers.MAX_UNTAKEN_BYTES) {
+      if (exceedsPushLimit(output.queuedBytes())) {
         output.close();
       }
     }
@@ -529,8 +532,20 @@ public final class ProxySession implements SessionReads.Client {
     enforceOutputLimit();
   }
 
+  /** Applies {@code client-output-buffer-limit pubsub} to unread messages. */
+  boolean exceedsPushLimit(long bytes) {
+    return outputWatch.exceeded(core.outputLimits().pubsub(), bytes, 0, core.nowMs());
+  }
+
   private void enforceOutputLimit() {
-    if (replies.heldBytes() + output.queuedBytes() > MAX_OUTPUT_BYTES && state.deliversReplies()) {
+    long bytes = replies.heldBytes() + output.queuedBytes();
+    ReaderLimit limit = core.outputLimits().normal();
+    boolean isExceeded =
+        isSubscriber()
+            ? exceedsPushLimit(bytes)
+            : limit.isSet() && outputWatch.exceeded(limit, bytes, 0, core.nowMs())
+                || limit.hardBytes() == 0 && bytes > MAX_OUTPUT_BYTES;
+    if (isExceeded && state.deliversReplies()) {
       output.close();
     }
   }
@@ -681,7 +696,9 @@ public final class ProxySession implements SessionReads.Client {
   private void releaseResources() {
     transitionTo(SessionState.CLOSED);
     batch = null;
-    core.cancelClientWaits(this);
+    if (blockedCommands > 0) {
+      core.cancelClientWaits(this);
+    }
     core.subscribers().leave(this);
     core.trackers().stopTracking(this);
     transaction.onClosed();

@@ -182,6 +182,7 @@ public final class Scatter {
           case "pubsub|numsub", "pubsub|shardnumsub" -> ofHomes(place, batch, command, shards);
           case "function|stats" -> new ScriptGathers.Running(core, place, shards);
           case "slowlog|get" -> new DiagnosticsGathers.Slowest(core, place, shards, batch, command);
+          case "hotkeys|get" -> new HotKeysMerge(core, place, shards);
           case "latency|latest" -> new DiagnosticsGathers.Events(core, place, shards);
           case "latency|histogram" -> new LatencyHistogramMerge(core, place, shards);
           case "latency|history" -> new DiagnosticsGathers.Samples(core, place, shards);

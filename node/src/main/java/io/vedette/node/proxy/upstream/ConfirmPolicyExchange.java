@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.engine.OutputLimits;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.confirm.UserPoliciesType;
 import io.vedette.protocol.reads.ReadSettings;
@@ -14,7 +15,8 @@ import java.util.Map;
  * Exchanges write confirmation policies between an upstream connection and its shard. The shard
  * reports which users have their own policy, in the handshake and after each change. The connection
  * sets the policy for all of its commands, and also announces that it retries commands whose keys
- * are locked. The shard reports its {@link ReadSettings} in the same way as the policies.
+ * are locked. The shard reports its {@link ReadSettings} and {@link OutputLimits} in the same way
+ * as the policies.
  */
 final class ConfirmPolicyExchange {
   private static final byte[] UNKNOWN = "-ERR unknown ".getBytes(StandardCharsets.US_ASCII);
@@ -24,6 +26,9 @@ final class ConfirmPolicyExchange {
   private static final byte[] READ_SETTINGS_PUSH =
       (">2\r\n$8\r\n" + ProxyCommands.READ_FROM_PUSH + "\r\n").getBytes(StandardCharsets.US_ASCII);
 
+  private static final byte[] LIMITS_PUSH =
+      ReplyBytes.ascii(">2\r\n$6\r\n" + ProxyCommands.LIMITS_PUSH + "\r\n");
+
   private final ShardState shard;
 
   /** Null: the upstream connection is for clients without a policy of their own. */
@@ -32,6 +37,7 @@ final class ConfirmPolicyExchange {
   private boolean hasLocksReply;
   private boolean hasUsersReply;
   private boolean hasReadSettingsReply;
+  private boolean hasLimitsReply;
 
   ConfirmPolicyExchange(ShardState shard, ConfirmPolicy policy) {
     this.shard = shard;
@@ -43,6 +49,7 @@ final class ConfirmPolicyExchange {
     hasLocksReply = false;
     hasUsersReply = false;
     hasReadSettingsReply = false;
+    hasLimitsReply = false;
     out.array(2);
     out.bulk(ProxyCommands.VEDETTE);
     out.bulk(ProxyCommands.LOCKS);
@@ -52,14 +59,17 @@ final class ConfirmPolicyExchange {
     out.array(2);
     out.bulk(ProxyCommands.VEDETTE);
     out.bulk(ProxyCommands.READ_FROM);
+    out.array(2);
+    out.bulk(ProxyCommands.VEDETTE);
+    out.bulk(ProxyCommands.LIMITS);
     if (policy == null) {
-      return 3;
+      return 4;
     }
     out.array(3);
     out.bulk("CLIENT");
     out.bulk("CONFIRM");
     out.bulk(policy.word());
-    return 4;
+    return 5;
   }
 
   /** Handles the next handshake reply and returns whether the connection is usable. */
@@ -85,13 +95,24 @@ final class ConfirmPolicyExchange {
       }
       return isAcceptedOrUnknown;
     }
+    if (!hasLimitsReply) {
+      hasLimitsReply = true;
+      if (bytes[from] == '$') {
+        shard.setOutputLimits(OutputLimits.parse(text(bytes, from)));
+      }
+      return isAcceptedOrUnknown;
+    }
     return isAccepted;
   }
 
-  /** Handles a push message with policies or read settings; returns false for any other message. */
+  /** Handles a push message with policies or settings; returns false for any other message. */
   boolean onPush(byte[] bytes, int from, int to) {
     if (ReplyBytes.startsWith(READ_SETTINGS_PUSH, bytes, from, to)) {
       shard.setReadSettings(ReadSettings.parse(text(bytes, from + READ_SETTINGS_PUSH.length)));
+      return true;
+    }
+    if (ReplyBytes.startsWith(LIMITS_PUSH, bytes, from, to)) {
+      shard.setOutputLimits(OutputLimits.parse(text(bytes, from + LIMITS_PUSH.length)));
       return true;
     }
     if (!ReplyBytes.startsWith(POLICIES_PUSH, bytes, from, to)) {

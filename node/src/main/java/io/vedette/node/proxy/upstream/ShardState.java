@@ -1,11 +1,13 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.engine.OutputLimits;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.reads.ReadSettings;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +20,12 @@ public final class ShardState {
    * Most upstream connections that clients with watched keys may hold at a time, per shard and
    * event loop.
    */
-  static final int MAX_WATCH_CONNECTIONS = 256;
+  static final int MAX_WATCH_CONNECTIONS = 4096;
 
-  static final int MAX_IDLE_WATCH_LANES = 16;
+  /** How long an unused one stays open. Each new one starts a write sequence on the master. */
+  static final long WATCH_IDLE_MS = 30_000;
+
+  private record IdleUpstream(UpstreamConnection upstream, long sinceMs) {}
 
   /** How an answer begins that did not come from the copy. */
   public static final String UNREACHED = "-UNREACHED ";
@@ -33,12 +38,15 @@ public final class ShardState {
   /** Those, and what clients with policies of their own have needed so far: twelve at most. */
   private UpstreamConnection[] shared;
 
-  private final ArrayDeque<UpstreamConnection> idleWatchUpstreams = new ArrayDeque<>();
+  /** The most recently used comes first, so that a surplus ages at the end. */
+  private final ArrayDeque<IdleUpstream> idleWatchUpstreams = new ArrayDeque<>();
+
   private final Set<UpstreamConnection> watchUpstreams = new LinkedHashSet<>();
   private final SubscriptionConnection subscriptions;
   private final List<DirectRequest> questions = new ArrayList<>();
   private ShardTarget target;
   private ReadSettings readSettings;
+  private OutputLimits outputLimits = OutputLimits.DEFAULT;
 
   /** What confirms the writes of some users, as its master has said. */
   private Map<String, ConfirmPolicy> users = Map.of();
@@ -107,7 +115,7 @@ public final class ShardState {
   /** Slots have gone from here to other shards, and what waits for their keys is to follow them. */
   public void onSlotsLeft() {
     while (!idleWatchUpstreams.isEmpty()) {
-      dropWatchUpstream(idleWatchUpstreams.poll());
+      dropWatchUpstream(idleWatchUpstreams.remove().upstream);
     }
     for (UpstreamConnection upstream : shared) {
       upstream.onSlotsLeft();
@@ -174,6 +182,15 @@ public final class ShardState {
     }
   }
 
+  /** Returns the master's {@code client-output-buffer-limit}. */
+  public OutputLimits outputLimits() {
+    return outputLimits;
+  }
+
+  void setOutputLimits(OutputLimits now) {
+    outputLimits = now;
+  }
+
   /** Whether any user has a policy. */
   public boolean hasPolicies() {
     return !users.isEmpty();
@@ -190,9 +207,10 @@ public final class ShardState {
    * @param policy as for {@link #upstream(int, ConfirmPolicy)}
    */
   public UpstreamConnection takeWatchUpstream(int protocol, ConfirmPolicy policy) {
-    for (UpstreamConnection upstream : idleWatchUpstreams) {
+    for (Iterator<IdleUpstream> idle = idleWatchUpstreams.iterator(); idle.hasNext(); ) {
+      UpstreamConnection upstream = idle.next().upstream;
       if (upstream.protocol() == protocol && upstream.policy() == policy) {
-        idleWatchUpstreams.remove(upstream);
+        idle.remove();
         return upstream;
       }
     }
@@ -211,8 +229,8 @@ public final class ShardState {
   public void returnWatchUpstream(UpstreamConnection upstream) {
     boolean isClean = !upstream.watch().isBroken();
     upstream.watch().reset();
-    if (isClean && idleWatchUpstreams.size() < MAX_IDLE_WATCH_LANES) {
-      idleWatchUpstreams.add(upstream);
+    if (isClean) {
+      idleWatchUpstreams.addFirst(new IdleUpstream(upstream, core.nowMs()));
     } else {
       dropWatchUpstream(upstream);
     }
@@ -275,6 +293,10 @@ public final class ShardState {
 
   /** Sends heartbeats on idle connections; returns the delay until the next call. */
   public long probe() {
+    while (!idleWatchUpstreams.isEmpty()
+        && core.nowMs() - idleWatchUpstreams.getLast().sinceMs >= WATCH_IDLE_MS) {
+      dropWatchUpstream(idleWatchUpstreams.removeLast().upstream);
+    }
     long pauseMs = Long.MAX_VALUE;
     for (UpstreamConnection upstream : shared) {
       pauseMs = Math.min(pauseMs, upstream.probe());

@@ -43,6 +43,7 @@ public final class ClientSubsystem implements Subsystem {
       ShardCopyContext copy, PortSettings port, Supplier<BlockedClients> blocked) {
     this.copy = copy;
     this.blocked = blocked;
+    ProxyOutputLimits.register(copy);
     port.traffic = copy.stats().traffic();
     follow(copy.settings(), copy.policy(), port);
     copy.settings()

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.cluster;
 
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
@@ -15,27 +15,23 @@ import java.util.function.BiConsumer;
  * client and runs in time slices between other clients' commands. Confined to the shard's thread.
  */
 final class SlotKeyQueries {
-  private static final long SLICE_NS = 500_000;
-  private static final long PAUSE_MS = 1;
-
-  /** The query that has paused the longest may run its next time slice. One per paused query. */
-  private enum ContinueQuery implements SubsystemMessage {
-    INSTANCE
-  }
 
   private record Query(Session session, SlotKeys walk, BiConsumer<SlotKeys, ReplyBuffer> answer) {}
 
   private final ShardCopyContext copy;
+  private final BackgroundScheduler.Job job;
   private final Queue<Query> paused = new ArrayDeque<>();
 
   SlotKeyQueries(ShardCopyContext copy) {
     this.copy = copy;
-    copy.messages().register(ContinueQuery.class, _ -> resume(paused.remove()));
+    this.job = copy.background().newJob(BackgroundScheduler.Kind.SLOT_SCAN, this::slice);
   }
 
   /** Starts the scan, and has {@code answer} write the reply when it is complete. */
   void answer(Execution x, SlotKeys walk, BiConsumer<SlotKeys, ReplyBuffer> answer) {
-    if (walk.run(copy.clock()::monotonicNs, x.mayBlock() ? SLICE_NS : Long.MAX_VALUE / 2)) {
+    if (walk.run(
+        copy.clock()::monotonicNs,
+        x.mayBlock() ? BackgroundScheduler.SLICE_NS : Long.MAX_VALUE / 2)) {
       answer.accept(walk, x.reply());
       return;
     }
@@ -46,7 +42,14 @@ final class SlotKeyQueries {
 
   private void pause(Query query) {
     paused.add(query);
-    copy.ports().schedule(PAUSE_MS, ContinueQuery.INSTANCE);
+    job.request();
+  }
+
+  private void slice() {
+    resume(paused.remove());
+    if (!paused.isEmpty()) {
+      job.request();
+    }
   }
 
   private void resume(Query query) {
@@ -54,7 +57,7 @@ final class SlotKeyQueries {
     if (!copy.clients().isConnected(session)) {
       return;
     }
-    if (!query.walk().run(copy.clock()::monotonicNs, SLICE_NS)) {
+    if (!query.walk().run(copy.clock()::monotonicNs, BackgroundScheduler.SLICE_NS)) {
       pause(query);
       return;
     }

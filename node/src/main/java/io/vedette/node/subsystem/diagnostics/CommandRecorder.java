@@ -8,6 +8,7 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -46,6 +47,9 @@ public final class CommandRecorder implements CommandObserver {
   private CommandSampler sampler;
 
   private int sampledEvery;
+
+  /** Null unless HOTKEYS is active. */
+  private HotKeySession hotKeys;
 
   /** Commands up to the next that is sampled; at 0 it is that one's turn. */
   private int untilSample = Integer.MAX_VALUE;
@@ -126,6 +130,7 @@ public final class CommandRecorder implements CommandObserver {
   @Override
   public boolean shouldTime(CommandSpec spec) {
     return maybeSlow[spec.id()] && settings.slowerThanMicros >= 0
+        || hotKeys != null
         || latency.isOn()
         || settings.slowerThanMicros >= 0 && settings.slowerThanMicros < TIMES_ALL_BELOW_MICROS;
   }
@@ -136,10 +141,39 @@ public final class CommandRecorder implements CommandObserver {
     long micros = tookNs / 1000;
     if (settings.slowerThanMicros >= 0
         && micros >= settings.slowerThanMicros
-        && !spec.has(CommandFlag.SKIP_SLOWLOG)) {
+        && isClientCommand(spec, by)) {
       slowLog.add(spec, by, batch, command, atMs, micros, settings);
     }
     latency.add(spec.has(CommandFlag.FAST) ? "fast-command" : "command", atMs, tookNs);
+  }
+
+  /** A RESTORE in a master's stream is how a key from another shard arrives. */
+  private static boolean isClientCommand(CommandSpec spec, Session by) {
+    return !spec.has(CommandFlag.SKIP_SLOWLOG)
+        && !spec.isInternal()
+        && !spec.name().equals("psync")
+        && !(by.kind() == ClientKind.MASTER && spec.name().equals("restore"));
+  }
+
+  @Override
+  public long slowCommandCount() {
+    return slowLog.addedCount();
+  }
+
+  /** Sets the session that sees every command; null for none. */
+  void trackKeys(HotKeySession session) {
+    hotKeys = session;
+  }
+
+  /** A script counts with its declared keys, and a transaction command by command. */
+  @Override
+  public void recordKeys(Execution x, long tookNs, long replyBytes) {
+    if (hotKeys != null
+        && !x.isScripted()
+        && !x.spec().isInternal()
+        && !x.spec().name().equals("exec")) {
+      hotKeys.record(x.spec(), x.batch(), x.commandIndex(), tookNs, replyBytes);
+    }
   }
 
   @Override

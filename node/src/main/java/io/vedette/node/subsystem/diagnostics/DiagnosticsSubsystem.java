@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.diagnostics;
 
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
@@ -11,8 +12,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Sets up SLOWLOG, LATENCY, MONITOR and keyspace notifications, and reports command statistics to
- * INFO.
+ * Sets up SLOWLOG, LATENCY, HOTKEYS, MONITOR and keyspace notifications, and reports command
+ * statistics to INFO.
  */
 public final class DiagnosticsSubsystem implements Subsystem {
   public static final SubsystemDescriptor DESCRIPTOR =
@@ -21,6 +22,7 @@ public final class DiagnosticsSubsystem implements Subsystem {
   private final ShardCopyContext copy;
   private final DiagnosticsSettings own = new DiagnosticsSettings();
   private final CommandRecorder recorder;
+  private final HotKeyCommands hotKeys;
 
   public DiagnosticsSubsystem(ShardCopyContext copy) {
     this.copy = copy;
@@ -28,7 +30,9 @@ public final class DiagnosticsSubsystem implements Subsystem {
     // commands.
     SplittableRandom samples = new SplittableRandom(copy.random().nextLong());
     this.recorder = new CommandRecorder(own, copy.server(), copy.commands().table(), samples);
+    this.hotKeys = new HotKeyCommands(copy.clock(), samples, recorder);
     copy.commands().registerLazily(CommandCategory.ADMIN, recorder::register);
+    copy.commands().registerLazily(CommandCategory.ADMIN, hotKeys::register);
     copy.clients().onLeave(recorder.monitors()::remove);
     follow(copy.settings());
   }
@@ -75,9 +79,20 @@ public final class DiagnosticsSubsystem implements Subsystem {
   }
 
   @Override
+  public void tick() {
+    hotKeys.tick();
+  }
+
+  @Override
   public void reportStats(InfoSection section, StatsSink out) {
     switch (section) {
-      case STATS -> StatsInfo.connections(out, copy.stats());
+      case STATS -> {
+        StatsInfo.connections(out, copy.stats());
+        for (BackgroundScheduler.Kind kind : BackgroundScheduler.Kind.values()) {
+          out.count(kind.infoField(), copy.background().backlogMs(kind));
+        }
+        hotKeys.report(out);
+      }
       case COMMANDSTATS -> StatsInfo.commands(out, copy.stats(), copy.commands().table());
       case ERRORSTATS -> copy.stats().errors().forEach(out::error);
       case LATENCYSTATS -> recorder.report(out);

@@ -1,13 +1,12 @@
 package io.vedette.node.subsystem.memory;
 
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.Clients;
 import io.vedette.node.engine.EvictionHook;
 import io.vedette.node.engine.PartialWriteError;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.ShardInbox;
 import io.vedette.node.engine.SnapshotMemory;
-import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -15,6 +14,7 @@ import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.event.KeyspaceEvents;
+import io.vedette.store.keyspace.ActiveExpiry;
 import io.vedette.store.keyspace.Eviction;
 import io.vedette.store.keyspace.EvictionPolicy;
 import io.vedette.store.keyspace.Keyspace;
@@ -22,9 +22,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * Keeps a shard copy within its share of {@code maxmemory}. It evicts keys before each command, for
- * as long as the eviction tenacity allows, and continues between later commands. Confined to the
- * shard's thread.
+ * Keeps a shard copy within its share of {@code maxmemory}. It reclaims expired data first. Then it
+ * evicts keys before each command, for as long as the eviction tenacity allows, and continues
+ * between later commands. Confined to the shard's thread.
  */
 public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);
@@ -45,10 +45,8 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   private static final int ENDLESS_TENACITY = 100;
 
-  /** The message that continues an eviction that has used up its time budget. */
-  private enum ContinueEviction implements SubsystemMessage {
-    INSTANCE
-  }
+  /** The pause after a search for expired data that found little. */
+  private static final long RECLAIM_PAUSE_NS = 10 * BackgroundScheduler.SLICE_NS;
 
   private final MemorySettings settings;
   private final MemoryShare share;
@@ -57,7 +55,8 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private final KeyspaceEvents events;
   private final Clients clients;
   private final ShardClock clock;
-  private final ShardInbox inbox;
+  private final BackgroundScheduler.Job job;
+  private final ActiveExpiry expiry;
   private final Eviction eviction;
 
   /** What replicas and files hear of a key that went. */
@@ -77,7 +76,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private long peakBytes;
   private boolean full;
   private long uncheckedBytes;
-  private boolean continues;
+  private long reclaimAtNs;
   private long overSinceMs;
   private long totalOverMs;
 
@@ -90,9 +89,10 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     this.events = copy.events();
     this.clients = copy.clients();
     this.clock = copy.clock();
-    this.inbox = copy.ports().inbox();
+    this.job = copy.background().newJob(BackgroundScheduler.Kind.EVICTION, this::proceed);
+    this.expiry = copy.activeExpiry();
+    this.reclaimAtNs = clock.monotonicNs();
     this.eviction = new Eviction(keyspace, this::evicted);
-    copy.messages().register(ContinueEviction.class, _ -> proceed());
   }
 
   /** What chooses the keys that go. */
@@ -154,6 +154,22 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return room;
   }
 
+  @Override
+  public boolean tryReserve(long bytes) {
+    updateShare();
+    return share.tryReserve(bytes);
+  }
+
+  @Override
+  public void release(long bytes) {
+    share.release(bytes);
+  }
+
+  /** Returns the memory that the data and logs of the whole process leave free. */
+  public long freeBytes() {
+    return share.freeBytes();
+  }
+
   /** Returns whether commands that need memory must be refused. */
   public boolean isFull() {
     return full || share.isExhausted();
@@ -197,21 +213,35 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     if (overSinceMs == 0) {
       overSinceMs = clock.monotonicMs();
     }
+    if (reclaimExpired()) {
+      job.request();
+      return;
+    }
     switch (eviction.run(this::countedBytes, limitBytes, clock::monotonicNs, budgetNs())) {
       case ROOM -> relieved();
       case FULL -> full = true;
       case UNDERWAY -> {
         full = false;
-        if (!continues) {
-          continues = true;
-          inbox.tell(ContinueEviction.INSTANCE);
-        }
+        job.request();
       }
     }
   }
 
+  /**
+   * Deletes expired data for one slice; returns whether the copy is over its limit only for now.
+   */
+  private boolean reclaimExpired() {
+    long nowNs = clock.monotonicNs();
+    if (nowNs - reclaimAtNs < 0 && !expiry.isBehind()) {
+      return false;
+    }
+    reclaimAtNs = nowNs + RECLAIM_PAUSE_NS;
+    expiry.run(clock::monotonicNs, BackgroundScheduler.SLICE_NS);
+    return expiry.isBehind() && countedBytes() > limitBytes;
+  }
+
   private void proceed() {
-    continues = false;
+
     keyspace.advanceTo(clock.wallMs());
     evictIfNeeded();
   }

@@ -21,6 +21,7 @@ public final class MemoryShare {
   private final LongConsumer dataChanges;
   private final AtomicInteger copies = new AtomicInteger();
   private final AtomicLong liveBytes = new AtomicLong();
+  private final AtomicLong reservedBytes = new AtomicLong();
   private long snapshotBytes;
 
   /**
@@ -62,6 +63,24 @@ public final class MemoryShare {
     long freeBytes = maxLiveBytes - liveBytes.get() + bytes;
     return new Room(
         freeBytes, ownBytes, maxLiveBytes / 9, snapshotBytes - bytes, processLimit.isNear());
+  }
+
+  /** Returns the memory that data and logs leave free. */
+  long freeBytes() {
+    return maxLiveBytes - liveBytes.get();
+  }
+
+  /** Reserves free memory for short-lived buffers. It does not count as data. */
+  boolean tryReserve(long bytes) {
+    if (reservedBytes.addAndGet(bytes) <= freeBytes() && !processLimit.isNear()) {
+      return true;
+    }
+    release(bytes);
+    return false;
+  }
+
+  void release(long bytes) {
+    reservedBytes.addAndGet(-bytes);
   }
 
   /** Adds a copy. */

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.log.LogReader;
+import io.vedette.node.log.ReaderLimit;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.store.command.ClientSocket;
 
@@ -17,6 +18,12 @@ final class ConnectedReplica {
   /** Null unless the append-only file is being read for this replica. */
   AofCatchUp catchUp;
 
+  /** Null unless a part of the stream waits in a file. */
+  LogSpill spill;
+
+  /** Tracks for how long the replica has been near its output buffer limit. */
+  final ReaderLimit.Watch nearLimit = new ReaderLimit.Watch();
+
   /** Null once the link owns the connection. */
   private ClientSocket socket;
 
@@ -24,6 +31,7 @@ final class ConnectedReplica {
   private ChildActorsAdapter.Child<ReplicaLinkMessage> link;
 
   private long unsentBytes;
+  private long sentPayloadBytes;
   private long fullSinceMs = NEVER;
   private long blockingSinceMs = NEVER;
   private long positionSeen = -1;
@@ -62,6 +70,7 @@ final class ConnectedReplica {
   }
 
   void onPayloadSent(long bytes) {
+    sentPayloadBytes += bytes;
     unsentBytes -= bytes;
     fullSinceMs = NEVER;
   }
@@ -89,11 +98,12 @@ final class ConnectedReplica {
     return nowMs - blockingSinceMs;
   }
 
-  /** Returns for how long the peer has left the log unread. Called on each tick. */
+  /** Returns for how long the peer has read nothing although it could. Called on each tick. */
   long updateUnreadMs(long nowMs) {
     LogReader cursor = progress.reader();
-    if (cursor.position() != positionSeen || cursor.lagBytes() == 0) {
-      positionSeen = cursor.position();
+    long position = sentPayloadBytes + (spill == null ? cursor.position() : 0);
+    if (position != positionSeen || cursor.lagBytes() == 0) {
+      positionSeen = position;
       positionSeenMs = nowMs;
     }
     return nowMs - positionSeenMs;
@@ -102,6 +112,27 @@ final class ConnectedReplica {
   /** Whether the link takes more payload. */
   boolean hasCapacity() {
     return unsentBytes < MAX_UNSENT_BYTES;
+  }
+
+  /** Starts the stream after a snapshot, if required only after the first acknowledgment. */
+  void endSnapshot(boolean afterAck) {
+    if (spill == null) {
+      streamLog(afterAck);
+      return;
+    }
+    link.tell(ReplicaLinkMessage.SnapshotEnded.INSTANCE);
+    if (!afterAck) {
+      spill.startSending();
+      sendSpilled();
+    }
+  }
+
+  /** Sends more of the spill file, and switches to the log in memory at its end. */
+  void sendSpilled() {
+    if (spill.send()) {
+      endCatchUp();
+      streamLog(false);
+    }
   }
 
   void streamLog(boolean afterAck) {
@@ -120,6 +151,10 @@ final class ConnectedReplica {
   }
 
   void endCatchUp() {
+    if (spill != null) {
+      spill.close();
+      spill = null;
+    }
     if (catchUp != null) {
       catchUp.stop();
       catchUp = null;

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -32,6 +33,9 @@ public final class ConnectedReplicas {
   /** How long a replica or an importing shard waits for a backup that makes progress. */
   private static final long MAX_SNAPSHOT_WAIT_MS = 30_000;
 
+  /** Writers are not slowed down for a replica that has read nothing for this long. */
+  private static final long MAX_THROTTLED_STALL_MS = 1_000;
+
   private final ReplicationSettings settings;
   private final ReplicationLog log;
   private final ReplicationHistory history;
@@ -39,6 +43,8 @@ public final class ConnectedReplicas {
   private final Map<Long, ConnectedReplica> members = new LinkedHashMap<>();
   private final AofCatchUpStarter catchUps;
   private final FullResyncs fullResyncs;
+  private final WriteThrottle throttle;
+  private LongSupplier freeBytes = () -> Long.MAX_VALUE;
   private long lastKeepAliveMs;
   private long logOffsetSeen;
   private long partialResyncs;
@@ -55,6 +61,7 @@ public final class ConnectedReplicas {
     this.log = log;
     this.history = history;
     this.port = port;
+    this.throttle = new WriteThrottle(port);
     this.catchUps = new AofCatchUpStarter(log, port);
     this.fullResyncs = new FullResyncs(settings, log, history, port, snapshots, random, members);
   }
@@ -62,6 +69,20 @@ public final class ConnectedReplicas {
   /** Says where older bytes of the log lie, while they can be trusted to be this log's. */
   public void backlogFiles(Supplier<Optional<AofLocation>> place) {
     catchUps.files(place);
+  }
+
+  /** Sets the source of the memory that the process has left for data and logs. */
+  public void freeMemory(LongSupplier bytes) {
+    freeBytes = bytes;
+  }
+
+  /** Whether writes must wait, so that a lagging replica can catch up. */
+  public boolean throttlesWrites() {
+    return throttle.isHolding();
+  }
+
+  long throttledMs() {
+    return throttle.heldMs();
   }
 
   /** Sets the action that runs right after a snapshot of some slots has started. */
@@ -196,6 +217,50 @@ public final class ConnectedReplicas {
     }
   }
 
+  void onSpill(long sessionId, SpillEvent event) {
+    ConnectedReplica member = members.get(sessionId);
+    if (member == null || member.spill == null) {
+      return;
+    }
+    try {
+      switch (event) {
+        case SpillEvent.Written _ -> member.spill.onWritten();
+        case SpillEvent.Read(byte[] bytes) -> member.spill.onRead(bytes);
+        case SpillEvent.Full(String reason) -> {
+          port.logWarning(
+              "Keeping the stream for replica "
+                  + member.describe()
+                  + " in memory, because its file cannot grow: "
+                  + reason);
+          member.spill.onFull();
+        }
+        case SpillEvent.ReadFailed(String reason) -> {
+          onLinkDown(new ReplicationMessage.ReplicaLinkDown(sessionId, reason));
+          return;
+        }
+      }
+      member.sendSpilled();
+      spillIfBehind(member);
+    } catch (OutOfMemoryError e) {
+      onLinkDown(new ReplicationMessage.ReplicaLinkDown(sessionId, "not enough memory"));
+    }
+  }
+
+  /** The backlog is in memory anyway, and no output buffer limit is below it. */
+  private void spillIfBehind(ConnectedReplica member) {
+    LogReader cursor = member.progress.reader();
+    long keptBytes = log.backlogBytes() / 4;
+    if (member.spill == null
+        && member.progress.state() == ReplicaProgress.State.RECEIVING
+        && cursor != null
+        && cursor.lagBytes() > keptBytes) {
+      member.spill = new LogSpill(cursor, member, port.openSpillFile(member.progress.sessionId()));
+    }
+    if (member.spill != null) {
+      member.spill.spillDownTo(keptBytes);
+    }
+  }
+
   private void sendContinue(ConnectedReplica member) {
     String id = member.progress.understandsPsync2() ? history.id() : null;
     member.link().tell(new ReplicaLinkMessage.Continue(id));
@@ -210,6 +275,8 @@ public final class ConnectedReplicas {
     member.onPayloadSent(sent.bytes());
     if (member.catchUp != null) {
       member.catchUp.pull();
+    } else if (member.spill != null && member.progress.state() == ReplicaProgress.State.ONLINE) {
+      member.sendSpilled();
     } else if (wasFull && member.hasCapacity()) {
       fullResyncs.resume();
     }
@@ -224,6 +291,10 @@ public final class ConnectedReplicas {
       return false;
     }
     member.progress.acknowledged(ack, log.offset(), nowMs);
+    if (member.spill != null) {
+      member.spill.startSending();
+      member.sendSpilled();
+    }
     return true;
   }
 
@@ -273,6 +344,7 @@ public final class ConnectedReplicas {
     if (log.offset() != logOffsetSeen) {
       for (ConnectedReplica member : members.values()) {
         member.onLogAppended(logOffsetSeen);
+        spillIfBehind(member);
       }
       logOffsetSeen = log.offset();
     }
@@ -281,8 +353,10 @@ public final class ConnectedReplicas {
   void tick(int streamDatabase, boolean streamIsOurs, long nowMs) {
     fullResyncs.tick(streamDatabase, streamIsOurs, nowMs);
     boolean keepAlive = nowMs - lastKeepAliveMs >= 1000;
+    boolean needsThrottle = false;
     for (ConnectedReplica member : List.copyOf(members.values())) {
       ReplicaProgress progress = member.progress;
+      needsThrottle |= streamIsOurs && needsThrottle(member, nowMs);
       if (progress.tooSlow(settings.outputLimit, log.backlogBytes(), nowMs)) {
         port.logInfo(
             "Replica " + member.describe() + " exceeded its output buffer limit, disconnecting");
@@ -301,6 +375,29 @@ public final class ConnectedReplicas {
     if (keepAlive) {
       lastKeepAliveMs = nowMs;
     }
+    throttle.update(needsThrottle, nowMs);
+  }
+
+  private boolean needsThrottle(ConnectedReplica member, long nowMs) {
+    LogReader cursor = member.progress.reader();
+    if (cursor == null || member.progress.isBackup() || member.progress.cameWithSync()) {
+      return false;
+    }
+    // The progress of a snapshot is reported in larger steps.
+    boolean isReceiving = member.progress.state() == ReplicaProgress.State.RECEIVING;
+    boolean isReading =
+        member.updateUnreadMs(nowMs)
+            < (isReceiving ? MAX_SNAPSHOT_STALL_MS : MAX_THROTTLED_STALL_MS);
+    boolean isNearLimit =
+        member.nearLimit.exceeded(
+            settings.outputLimit.half(), cursor.lagBytes(), log.backlogBytes() / 2, nowMs);
+    return isReading && (isNearLimit || takesTooMuchMemory(cursor));
+  }
+
+  /** Whether the log that only this reader needs takes half of the memory that it could. */
+  private boolean takesTooMuchMemory(LogReader cursor) {
+    long excessBytes = cursor.lagBytes() - log.backlogBytes();
+    return excessBytes > 0 && excessBytes > freeBytes.getAsLong();
   }
 
   /** A slow backup keeps old values or the log in memory, and blocks other snapshots. */
@@ -316,7 +413,8 @@ public final class ConnectedReplicas {
     }
     long stalledMs =
         backup.catchUp == null ? backup.updateUnreadMs(nowMs) : backup.updateStalledMs(nowMs);
-    return stalledMs > MAX_STALL_MS && cursor.lagBytes() > log.backlogBytes();
+    return stalledMs > MAX_STALL_MS && cursor.lagBytes() > log.backlogBytes()
+        || takesTooMuchMemory(cursor);
   }
 
   /** Ends the snapshot on its way to replicas, if there is one: they come back and ask again. */

@@ -203,7 +203,7 @@ final class FullResyncs {
       member.link().tell(ReplicaLinkMessage.Finish.INSTANCE);
     } else {
       // Redis looks for the mark at the end of a read, so commands right behind it would hide it.
-      member.streamLog(endsWithMark);
+      member.endSnapshot(endsWithMark);
     }
   }
 
@@ -225,7 +225,7 @@ final class FullResyncs {
       return;
     }
     if (transfer.slice()) {
-      port.requestTick(0);
+      port.requestSlice();
       return;
     }
     for (ConnectedReplica member : transfer.recipients()) {
@@ -241,7 +241,7 @@ final class FullResyncs {
   /** Resumes the transfer when a link takes more payload. */
   void resume() {
     if (transfer != null) {
-      port.requestTick(0);
+      port.requestSlice();
     }
   }
 

@@ -71,6 +71,10 @@ public final class ReplicaLinkCore {
         unreportedBytes += payload.bytes().length();
         payload.bytes().release();
       }
+      case ReplicaLinkMessage.SnapshotEnded _ -> {
+        require(state == State.SNAPSHOT, message);
+        state = State.CATCH_UP;
+      }
       case ReplicaLinkMessage.StreamLog stream -> {
         require(state == State.SNAPSHOT || state == State.CATCH_UP, message);
         state = stream.afterAck() ? State.AWAITING_ACK : State.STREAMING;

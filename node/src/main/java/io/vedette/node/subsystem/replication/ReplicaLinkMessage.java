@@ -8,8 +8,9 @@ import io.vedette.offheap.PagedBytes;
  * answers with {@link ReplicationMessage}s. No array in a message is modified after it is sent.
  *
  * <pre>
- * HANDSHAKE    --Continue--------------&gt; CATCH_UP      Payload from the append-only file, if any
+ * HANDSHAKE    --Continue--------------&gt; CATCH_UP      Payload from a file, if any
  * HANDSHAKE    --FullResync------------&gt; SNAPSHOT      Payload from the key space
+ * SNAPSHOT     --SnapshotEnded---------&gt; CATCH_UP
  * CATCH_UP     --StreamLog-------------&gt; STREAMING     LogAppended
  * SNAPSHOT     --StreamLog-------------&gt; STREAMING
  * SNAPSHOT     --StreamLog(afterAck)---&gt; AWAITING_ACK
@@ -44,6 +45,11 @@ public sealed interface ReplicaLinkMessage {
    * one reference, which the link releases.
    */
   record Payload(PagedBytes bytes) implements ReplicaLinkMessage {}
+
+  /** The snapshot is complete, and further payload is the stream from a spill file. */
+  enum SnapshotEnded implements ReplicaLinkMessage {
+    INSTANCE
+  }
 
   /**
    * Starts to stream the log from the cursor's position.

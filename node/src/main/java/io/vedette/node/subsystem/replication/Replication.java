@@ -133,6 +133,7 @@ public final class Replication implements WriteStream {
       case ReplicationMessage.PayloadSent sent -> replicas.onPayloadSent(sent);
       case ReplicationMessage.ReplicaLinkDown down -> replicas.onLinkDown(down);
       case ReplicationMessage.BacklogRead read -> replicas.onBacklog(read.event(), nowMs);
+      case ReplicationMessage.Spill spill -> replicas.onSpill(spill.sessionId(), spill.event());
       case ReplicationMessage.WorkDue _ -> tick(nowMs);
     }
   }

@@ -14,6 +14,8 @@ public final class ReplicationInfo {
       sync_full redis_replica_resyncs_full 1 Full resyncs of replicas
       sync_partial_ok redis_replica_partial_resync_accepted 1 Partial resync requests accepted
       sync_partial_err redis_replica_partial_resync_denied 1 Partial resync requests denied
+      repl_throttled_ms vedette_replication_throttled_seconds_total 1e-3 \
+      Time for which writes waited for a lagging replica
       connected_slaves redis_connected_slaves 1 Connected replicas
       master_repl_offset redis_master_repl_offset 1 Current replication offset
       second_repl_offset redis_second_repl_offset 1 \
@@ -90,6 +92,7 @@ public final class ReplicationInfo {
     out.count("sync_full", replication.replicas().fullResyncs());
     out.count("sync_partial_ok", replication.replicas().partialResyncs());
     out.count("sync_partial_err", replication.replicas().refusedPartialResyncs());
+    out.count("repl_throttled_ms", replication.replicas().throttledMs());
   }
 
   /** Writes the reply to ROLE. */

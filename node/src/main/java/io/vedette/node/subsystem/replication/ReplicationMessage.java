@@ -117,4 +117,7 @@ public sealed interface ReplicationMessage extends SubsystemMessage {
    * no acknowledgment for the old role is handled in the new one.
    */
   record RoleChanged(Optional<Endpoint> master) implements ReplicationMessage {}
+
+  /** An event of the file that holds the stream for a replica in a full resync. */
+  record Spill(long sessionId, SpillEvent event) implements ReplicationMessage {}
 }

@@ -22,6 +22,18 @@ public interface ReplicationPort {
   /** Reads a range of the stream from the append-only file; the results arrive as events. */
   FileFeed readFiles(BacklogRange range);
 
+  /** A temporary file that is read once, from its start. Results arrive as {@link SpillEvent}s. */
+  interface SpillFile {
+    void append(byte[] bytes);
+
+    void read(int bytes);
+
+    /** Deletes the file. */
+    void close();
+  }
+
+  SpillFile openSpillFile(long sessionId);
+
   /** Starts a link to a master, in place of the present one. */
   void connectToMaster(MasterTarget target);
 
@@ -65,6 +77,11 @@ public interface ReplicationPort {
   /** Requests an additional {@link Replication#tick} after a delay. */
   default void requestTick(long delayMs) {
     schedule(delayMs, ReplicationMessage.WorkDue.INSTANCE);
+  }
+
+  /** Requests a {@link Replication#tick} for the next slice of a snapshot. */
+  default void requestSlice() {
+    requestTick(0);
   }
 
   /** Clients whose writes had to wait go on. */

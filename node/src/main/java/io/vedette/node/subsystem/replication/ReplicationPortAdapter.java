@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
 import akka.actor.typed.DispatcherSelector;
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.ShardRuntime;
@@ -15,6 +16,7 @@ import io.vedette.store.command.ClientSocket;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotLoader;
 import io.vedette.transport.RequestCoalescing;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -26,17 +28,26 @@ public final class ReplicationPortAdapter implements ReplicationPort {
 
   private final ShardRuntime ports;
   private final MasterLink.Environment links;
+  private final Path directory;
   private final Runnable synced;
+  private final BackgroundScheduler.Job fullResync;
   private final RequestCoalescing coalescing;
   private ChildActorsAdapter.Child<MasterLink.Message> masterLink;
 
   /**
    * @param synced called when this replica has all that its master had when the link was opened
    */
-  ReplicationPortAdapter(ShardCopyContext copy, MasterLink.Sockets sockets, Runnable synced) {
+  ReplicationPortAdapter(
+      ShardCopyContext copy, Path directory, MasterLink.Sockets sockets, Runnable synced) {
+    this.directory = directory;
     this.ports = copy.ports();
     this.links = links(copy, sockets, ReplicationMessage.FromMaster::new);
     this.synced = synced;
+    this.fullResync =
+        copy.background()
+            .newJob(
+                BackgroundScheduler.Kind.FULL_RESYNC,
+                () -> copy.messages().dispatch(ReplicationMessage.WorkDue.INSTANCE));
     this.coalescing = RequestCoalescing.of(ports.loop());
   }
 
@@ -157,8 +168,39 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   }
 
   @Override
+  public SpillFile openSpillFile(long sessionId) {
+    Consumer<SpillEvent> shard =
+        event -> ports.inbox().tell(new ReplicationMessage.Spill(sessionId, event));
+    ChildActorsAdapter.Child<SpillFileActor.Command> actor =
+        ports
+            .children()
+            .spawn(SpillFileActor.create(directory, shard), DispatcherSelector.blocking());
+    return new SpillFile() {
+      @Override
+      public void append(byte[] bytes) {
+        actor.tell(new SpillFileActor.Append(bytes));
+      }
+
+      @Override
+      public void read(int bytes) {
+        actor.tell(new SpillFileActor.Read(bytes));
+      }
+
+      @Override
+      public void close() {
+        actor.tell(new SpillFileActor.Close());
+      }
+    };
+  }
+
+  @Override
   public void schedule(long delayMs, ReplicationMessage message) {
     ports.schedule(delayMs, message);
+  }
+
+  @Override
+  public void requestSlice() {
+    fullResync.request();
   }
 
   @Override

@@ -67,7 +67,10 @@ public final class ReplicationSubsystem implements Subsystem {
             copy.keyspace(),
             snapshots,
             stream,
-            port.orElseGet(() -> new ReplicationPortAdapter(copy, sockets, () -> synced.run())),
+            port.orElseGet(
+                () ->
+                    new ReplicationPortAdapter(
+                        copy, descriptor.directory(), sockets, () -> synced.run())),
             copy.random());
     replication.onInput(copy.stats().traffic()::recordFromMaster);
     replication.onMasterChange(

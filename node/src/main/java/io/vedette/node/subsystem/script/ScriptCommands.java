@@ -121,7 +121,7 @@ final class ScriptCommands {
     }
     try {
       Compiled compiled =
-          new Compiled(script.sha(), header.flags(), world.compile(header.code(), CHUNK));
+          new Compiled(script.sha(), header.flags(), world.load(header.code(), CHUNK));
       script.compiled(compiled);
       return compiled;
     } catch (LuaError e) {

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.slots;
 
 import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.control.message.SlotMoveProgress.Stage;
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.replication.Checkpoint;
@@ -24,14 +25,13 @@ import org.slf4j.LoggerFactory;
  */
 final class HiddenKeys {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
-  private static final long SLICE_NS = 500_000;
-  private static final long PAUSE_MS = 1;
 
   private final ShardCopyContext copy;
   private final BooleanSupplier scriptPaused;
   private final Replication replication;
   private final SlotMigrationState moving;
   private final UnownedKeyCleaner cleaner;
+  private final BackgroundScheduler.Job countJob;
 
   /** Deletes keys that neither belong here nor to a move; null: there is nothing to do. */
   private UnownedKeyCleaner rest;
@@ -73,6 +73,8 @@ final class HiddenKeys {
     this.scriptPaused = scriptPaused;
     this.replication = replication;
     this.moving = moving;
+    this.countJob =
+        copy.background().newJob(BackgroundScheduler.Kind.SLOT_SCAN, this::continueCount);
     this.cleaner = new UnownedKeyCleaner(copy, replication, scriptPaused);
   }
 
@@ -210,11 +212,11 @@ final class HiddenKeys {
     }
   }
 
-  /** Counts for one time slice. */
-  void continueCount() {
-    counting = !copy.keyspace().countMoving(copy.clock()::monotonicNs, SLICE_NS);
+  private void continueCount() {
+    counting =
+        !copy.keyspace().countMoving(copy.clock()::monotonicNs, BackgroundScheduler.SLICE_NS);
     if (counting) {
-      copy.ports().schedule(PAUSE_MS, SlotsMessage.ContinueCount.INSTANCE);
+      countJob.request();
     }
   }
 

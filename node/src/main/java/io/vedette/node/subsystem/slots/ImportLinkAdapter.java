@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.slots;
 
 import akka.actor.typed.DispatcherSelector;
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SnapshotMemory;
@@ -30,6 +31,7 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   private final MasterLink.Sockets sockets;
   private final Optional<MasterConnector> connector;
   private final SlotMigrationState moving;
+  private final BackgroundScheduler.Job job;
   private ChildActorsAdapter.Child<MasterLink.Message> link;
 
   ImportLinkAdapter(
@@ -38,13 +40,15 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
       SnapshotMemory memory,
       MasterLink.Sockets sockets,
       Optional<MasterConnector> connector,
-      SlotMigrationState moving) {
+      SlotMigrationState moving,
+      BackgroundScheduler.Job job) {
     this.copy = copy;
     this.replication = replication;
     this.memory = memory;
     this.sockets = sockets;
     this.connector = connector;
     this.moving = moving;
+    this.job = job;
   }
 
   @Override
@@ -62,13 +66,13 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
             replication.settings().timeoutMs);
     link =
         connector
-            .map(replacement -> replacement.connect(target, SlotsMessage.FromSource::new))
+            .map(replacement -> replacement.connect(target, ImportLinkEvent::new))
             .orElseGet(() -> spawn(target, "slots-link-" + move.since() + "-" + number));
   }
 
   private ChildActorsAdapter.Child<MasterLink.Message> spawn(MasterTarget target, String name) {
     MasterLink.Environment environment =
-        ReplicationPortAdapter.links(copy, sockets, SlotsMessage.FromSource::new);
+        ReplicationPortAdapter.links(copy, sockets, ImportLinkEvent::new);
     return copy.ports()
         .children()
         .spawn(MasterLink.create(environment, target), name, DispatcherSelector.sameAsParent());
@@ -99,7 +103,7 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
 
   @Override
   public void requestSlice() {
-    copy.ports().schedule(0, SlotsMessage.ContinueImport.INSTANCE);
+    job.request();
   }
 
   @Override

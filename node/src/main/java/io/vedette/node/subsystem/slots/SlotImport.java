@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.slots;
 
 import io.vedette.control.message.SlotMoveProgress;
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.SlotStreamFilter;
 import io.vedette.node.subsystem.replication.LinkEvent;
 import io.vedette.node.subsystem.replication.MasterView;
@@ -85,7 +86,7 @@ final class SlotImport {
   private static final String SELECT = "select";
   private static final String REPLCONF = "replconf";
   private static final String FUNCTION = "function";
-  private static final int SLICE_NS = 1_000_000;
+
   private static final int KEYS_AT_ONCE = 64;
   private static final long RETRY_MS = 100;
   private static final long MEMORY_RETRY_MS = 10_000;
@@ -340,7 +341,7 @@ final class SlotImport {
       waits = true;
       return;
     }
-    long untilNs = clockNs.getAsLong() + SLICE_NS;
+    long untilNs = clockNs.getAsLong() + BackgroundScheduler.SLICE_NS;
     List<byte[]> found = new ArrayList<>(KEYS_AT_ONCE);
     while (takingDatabase < loaded.databases()) {
       Database from = loaded.database(takingDatabase);

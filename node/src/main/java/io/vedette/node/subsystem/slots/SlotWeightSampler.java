@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.slots;
 
 import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.SlotBands;
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.subsystem.diagnostics.CommandRecorder;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
@@ -13,8 +14,6 @@ import io.vedette.store.keyspace.SlotMemoryEstimator;
  * work per tick. Confined to the shard's thread.
  */
 final class SlotWeightSampler {
-  /** Of each tick's 100 ms. */
-  private static final long SLICE_NS = 100_000;
 
   private static final long PAUSE_MS = 10_000;
 
@@ -37,7 +36,7 @@ final class SlotWeightSampler {
     long nowMs = copy.clock().monotonicMs();
     load.tick(nowMs);
     recorder.sample(SlotLoad.interval(copy.stats().commandsPerSecond()), load);
-    if (nowMs >= walksAtMs && bytes.run(copy.clock()::monotonicNs, SLICE_NS)) {
+    if (nowMs >= walksAtMs && bytes.run(copy.clock()::monotonicNs, BackgroundScheduler.SLICE_NS)) {
       walksAtMs = nowMs + PAUSE_MS;
     }
   }

@@ -4,6 +4,7 @@ import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.SlotMoveProgress;
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SlotGuard;
 import io.vedette.node.engine.Subsystem;
@@ -110,24 +111,19 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     this.durability = new ImportDurability(copy, migrationState, replication);
     replication.setExportedSlots(migrationState::leaving);
     control.slots(this);
-    copy.messages().register(SlotsMessage.class, this::on);
+    copy.messages().register(ImportLinkEvent.class, this::on);
   }
 
-  private void on(SlotsMessage message) {
-    switch (message) {
-      case SlotsMessage.FromSource from -> {
-        if (arriving != null) {
-          arriving.onLink(from.event(), copy.clock().monotonicMs());
-          answer();
-        }
-      }
-      case SlotsMessage.ContinueCount _ -> hidden.continueCount();
-      case SlotsMessage.ContinueCleanup next -> next.cleaner().slice(next.sweep());
-      case SlotsMessage.ContinueImport _ -> {
-        if (arriving != null) {
-          arriving.slice();
-        }
-      }
+  private void on(ImportLinkEvent message) {
+    if (arriving != null) {
+      arriving.onLink(message.event(), copy.clock().monotonicMs());
+      answer();
+    }
+  }
+
+  private void importSlice() {
+    if (arriving != null) {
+      arriving.slice();
     }
   }
 
@@ -269,7 +265,14 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     return new SlotImport(
         move,
         master,
-        new ImportLinkAdapter(copy, replication, memory, sockets, connector, migrationState),
+        new ImportLinkAdapter(
+            copy,
+            replication,
+            memory,
+            sockets,
+            connector,
+            migrationState,
+            copy.background().newJob(BackgroundScheduler.Kind.SLOT_IMPORT, this::importSlice)),
         new UnownedKeyCleaner(copy, replication, commandPath::isScriptPaused),
         new ImportedKeys(copy, replication),
         copy.commands(),

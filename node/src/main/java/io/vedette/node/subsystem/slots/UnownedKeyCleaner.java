@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.slots;
 
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.protocol.topology.SlotSet;
@@ -16,17 +17,13 @@ import java.util.function.BooleanSupplier;
 public final class UnownedKeyCleaner {
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
-  /** Clients come first: a slice takes up to a third of the time. */
-  private static final long SLICE_NS = 500_000;
-
-  private static final long PAUSE_MS = 1;
-
   /** How soon to look again whether keys may be deleted. */
   private static final long AGAIN_MS = 20;
 
   private final ShardCopyContext copy;
   private final BooleanSupplier scriptPaused;
   private final WriteStream stream;
+  private final BackgroundScheduler.Job job;
 
   /** Null before the first, and after {@link #stop}. */
   private SlotSweep sweep;
@@ -36,13 +33,13 @@ public final class UnownedKeyCleaner {
     this.copy = copy;
     this.scriptPaused = scriptPaused;
     this.stream = stream;
+    this.job = copy.background().newJob(BackgroundScheduler.Kind.SLOT_CLEANUP, this::slice);
   }
 
   /** Begins to delete all keys of these slots, in place of what it did before. */
   public void begin(SlotSet slots) {
-    SlotSweep next = new SlotSweep(copy.keyspace(), slots, this::deleted);
-    sweep = next;
-    later(next, 0);
+    sweep = new SlotSweep(copy.keyspace(), slots, this::deleted);
+    job.request();
   }
 
   /** Leaves what is not deleted yet. */
@@ -60,21 +57,17 @@ public final class UnownedKeyCleaner {
     return sweep == null ? 0 : sweep.deleted();
   }
 
-  private void later(SlotSweep which, long delayMs) {
-    copy.ports().schedule(delayMs, new SlotsMessage.ContinueCleanup(this, which));
-  }
-
-  /** Deletes keys for one time slice, if the sweep is still the current one. */
-  void slice(SlotSweep which) {
-    if (which != sweep || which.isDone()) {
+  private void slice() {
+    if (sweep == null || sweep.isDone()) {
       return;
     }
-    boolean may = mayDelete();
-    if (may) {
-      which.run(copy.clock()::monotonicNs, SLICE_NS);
+    if (!mayDelete()) {
+      job.requestAfter(AGAIN_MS);
+      return;
     }
-    if (!which.isDone()) {
-      later(which, may ? PAUSE_MS : AGAIN_MS);
+    sweep.run(copy.clock()::monotonicNs, BackgroundScheduler.SLICE_NS);
+    if (!sweep.isDone()) {
+      job.request();
     }
   }
 

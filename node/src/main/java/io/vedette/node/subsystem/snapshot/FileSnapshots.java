@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.snapshot;
 
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.protocol.rdb.RdbDraft;
 import io.vedette.protocol.rdb.RdbDraftSink;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
@@ -31,11 +32,6 @@ public final class FileSnapshots {
   /** Drafts kept for use again: what is usually on its way. */
   private static final int MAX_FREE_DRAFTS = 16;
 
-  private static final long SLICE_NS = 100_000;
-
-  /** A slice while no client is served: long enough to be fast, short enough for sentinels. */
-  private static final long URGENT_SLICE_NS = 2_000_000;
-
   /** Hears of the end of a snapshot, on the shard's thread; it may begin the next one. */
   public interface Listener {
     /** The file is durable and in its place. */
@@ -52,7 +48,7 @@ public final class FileSnapshots {
   private final ArrayDeque<RdbDraft> free = new ArrayDeque<>();
   private Running running;
   private long lastNumber;
-  private boolean urgent;
+
   private long peakUnwrittenBytes;
 
   /**
@@ -119,7 +115,7 @@ public final class FileSnapshots {
   }
 
   private void walk(Running now) {
-    long untilNs = nanoTime.getAsLong() + (urgent ? URGENT_SLICE_NS : SLICE_NS);
+    long untilNs = nanoTime.getAsLong() + BackgroundScheduler.SLICE_NS;
     do {
       if (now.failure != null || now.unwrittenBytes >= MAX_WALKED_BYTES) {
         // Goes on when the disk has taken some.
@@ -190,11 +186,6 @@ public final class FileSnapshots {
   /** Whether a snapshot is on its way to a replica, so that none can begin. */
   public boolean isTakenElsewhere() {
     return running == null && keyspace.isTaken();
-  }
-
-  /** Says whether nothing else is being done meanwhile, so that slices may be longer. */
-  public void urgent(boolean now) {
-    urgent = now;
   }
 
   /** Whether writes must wait, since the disk does not take what they preserve. */

@@ -111,7 +111,7 @@ public final class RdbSaver implements SnapshotSaver {
    */
   public void foreground(Consumer<Optional<String>> done) {
     waiting.add(done);
-    snapshots.urgent(true);
+
     tryForeground();
   }
 
@@ -273,9 +273,7 @@ public final class RdbSaver implements SnapshotSaver {
 
     private void ended(Optional<String> failure) {
       if (!background) {
-        Consumer<Optional<String>> done = waiting.poll();
-        snapshots.urgent(!waiting.isEmpty());
-        done.accept(failure);
+        waiting.poll().accept(failure);
       }
       tryForeground();
     }

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.snapshot;
 
 import akka.actor.typed.DispatcherSelector;
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.engine.ShardRuntime;
 import io.vedette.protocol.rdb.RdbDraft;
@@ -11,8 +12,10 @@ import io.vedette.protocol.rdb.RdbDraft;
  */
 final class SnapshotFileAdapter implements SnapshotPorts {
   private final ShardRuntime runtime;
+  private final BackgroundScheduler.Job job;
 
-  SnapshotFileAdapter(ShardRuntime runtime) {
+  SnapshotFileAdapter(ShardRuntime runtime, BackgroundScheduler.Job job) {
+    this.job = job;
     this.runtime = runtime;
   }
 
@@ -47,6 +50,6 @@ final class SnapshotFileAdapter implements SnapshotPorts {
 
   @Override
   public void requestSlice() {
-    runtime.schedule(0, SnapshotMessage.ContinueScan.INSTANCE);
+    job.request();
   }
 }

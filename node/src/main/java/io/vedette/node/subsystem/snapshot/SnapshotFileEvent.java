@@ -1,9 +1,10 @@
 package io.vedette.node.subsystem.snapshot;
 
+import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.protocol.rdb.RdbDraft;
 
 /** The result of an operation on a {@link SnapshotFile}. */
-public sealed interface SnapshotFileEvent extends SnapshotMessage {
+public sealed interface SnapshotFileEvent extends SubsystemMessage {
   /** Which snapshot of {@link FileSnapshots} it concerns. */
   long number();
 

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.snapshot;
 
+import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.RecoveredState;
@@ -42,10 +43,12 @@ public final class SnapshotSubsystem implements Subsystem {
     this.copy = copy;
     this.stream = stream;
     own.directory = descriptor.directory();
+    BackgroundScheduler.Job job =
+        copy.background().newJob(BackgroundScheduler.Kind.SNAPSHOT, () -> snapshots().slice());
     this.snapshots =
         new FileSnapshots(
             source,
-            files.orElseGet(() -> new SnapshotFileAdapter(copy.ports())),
+            files.orElseGet(() -> new SnapshotFileAdapter(copy.ports(), job)),
             () -> own.file,
             copy.clock()::monotonicNs);
     this.saver =
@@ -61,7 +64,7 @@ public final class SnapshotSubsystem implements Subsystem {
     copy.commands()
         .registerLazily(CommandCategory.ADMIN, all -> SaveCommands.register(all, saver))
         .after("flushall", saver::onFlushed);
-    copy.messages().register(SnapshotMessage.class, this::on);
+    copy.messages().register(SnapshotFileEvent.class, snapshots::onEvent);
     follow(copy.settings());
   }
 
@@ -81,13 +84,6 @@ public final class SnapshotSubsystem implements Subsystem {
     settings.subscribe(
         SnapshotDirectives.RDB_SAVE_INCREMENTAL_FSYNC,
         on -> own.file = new SnapshotSettings(settings.get(SnapshotDirectives.RDBCHECKSUM), on));
-  }
-
-  private void on(SnapshotMessage message) {
-    switch (message) {
-      case SnapshotFileEvent event -> snapshots.onEvent(event);
-      case SnapshotMessage.ContinueScan _ -> snapshots.slice();
-    }
   }
 
   @Override

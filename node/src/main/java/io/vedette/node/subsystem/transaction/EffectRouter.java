@@ -36,6 +36,8 @@ final class EffectRouter implements ShippedKeys {
   private final RemoteKeyspace remote;
   private final Set<String> fullShards;
   private final Map<String, List<Operation>> operations = new LinkedHashMap<>();
+  private final MemoryReservation memory;
+  private final long inputBytes;
   private long bytes;
 
   /** The listed keys that this run has deleted, so that their values no longer matter. */
@@ -53,12 +55,16 @@ final class EffectRouter implements ShippedKeys {
    * Starts with no operations.
    *
    * @param fullShards the participants that are out of memory
+   * @param memory grows with the operations
    */
   EffectRouter(
       TransactionContext context,
       TransactionSteps steps,
       RemoteKeyspace remote,
-      Set<String> fullShards) {
+      Set<String> fullShards,
+      MemoryReservation memory) {
+    this.memory = memory;
+    this.inputBytes = ValueShipping.payloadBytes(remote.values());
     this.context = context;
     this.steps = steps;
     this.remote = remote;
@@ -158,6 +164,10 @@ final class EffectRouter implements ShippedKeys {
       add(ownerOf(x, ElementMove.SOURCE), true, database, move.remove());
       add(ownerOf(x, ElementMove.DESTINATION), true, database, move.add());
     } else {
+      long estimate = ValueShipping.memoryBytes(x.keyspace(), writtenKeys);
+      if (!tryReserve(bytes + Math.min(estimate, TransactionErrors.MAX_SHIPPED_BYTES))) {
+        return true;
+      }
       for (DatabaseKey key : writtenKeys) {
         add(
             ownerOf(key),
@@ -220,13 +230,26 @@ final class EffectRouter implements ShippedKeys {
     bytes += commands.length;
     if (bytes > TransactionErrors.MAX_SHIPPED_BYTES) {
       fail(TransactionErrors.TOO_LARGE);
-    } else if (shard.equals(context.shard())) {
+      return;
+    }
+    if (!tryReserve(bytes)) {
+      return;
+    }
+    if (shard.equals(context.shard())) {
       context.stream.append(database, commands, 0, commands.length);
     } else {
       operations
           .computeIfAbsent(shard, _ -> new ArrayList<>())
           .add(new Operation(isEffect, database, commands));
     }
+  }
+
+  private boolean tryReserve(long outputBytes) {
+    boolean isReserved = memory.tryCover(inputBytes + outputBytes);
+    if (!isReserved) {
+      fail(MemoryReservation.REFUSAL);
+    }
+    return isReserved;
   }
 
   private void fail(String error) {

@@ -1,18 +1,13 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.protocol.rdb.DumpPayload;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.FlushedKeys;
-import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.ObjectEntry;
-import io.vedette.store.keyspace.PartlyExpiring;
 import io.vedette.store.keyspace.Value;
 import io.vedette.store.transaction.DatabaseKey;
-import io.vedette.store.type.Types;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,8 +15,7 @@ import java.util.Set;
 
 /**
  * Keeps the state of keys before their first write, so that a {@link SpeculativeExecution} can be
- * rolled back. A large value is kept as a view that shares its content. Confined to the shard's
- * thread.
+ * rolled back. A value object is kept as a {@link Value.Savepoint}. Confined to the shard's thread.
  */
 final class KeyUndo {
   /** Whose key is written. */
@@ -39,20 +33,13 @@ final class KeyUndo {
   private record Saved(DatabaseKey key, Kind kind, Before before) {}
 
   /**
-   * The saved state of one key. If the three value fields are all null, the key did not exist.
+   * The saved state of one key. If both value fields are null, the key did not exist.
    *
    * @param packed a copy of its entry, if the entry is packed
-   * @param copy a copy-on-write copy of its value
-   * @param frozen its frozen value, if the value has expiring fields, because copying would take a
-   *     step for each field
+   * @param savepoint the state of its value, if the entry is not packed
    */
   private record Before(
-      Database database,
-      byte[] key,
-      byte[] packed,
-      Value copy,
-      FrozenValue frozen,
-      long expiresAtMs) {}
+      Database database, byte[] key, byte[] packed, Value.Savepoint savepoint, long expiresAtMs) {}
 
   /** A flush, and how many keys had been saved before it. */
   private record Flush(FlushedKeys content, int keys) {}
@@ -74,6 +61,11 @@ final class KeyUndo {
       flushes.removeLast().content.release();
     }
     if (!saved.isEmpty()) {
+      for (Saved each : saved) {
+        if (each.before.savepoint != null) {
+          each.before.savepoint.release();
+        }
+      }
       saved.clear();
       seen.clear();
     }
@@ -87,7 +79,7 @@ final class KeyUndo {
 
   /** Saves a key that is about to be written, unless it was saved since the last mark. */
   void save(Database database, DatabaseKey key, Kind kind) {
-    if (!seen.add(key)) {
+    if (seen.contains(key)) {
       return;
     }
     if (kind == Kind.OWN) {
@@ -95,6 +87,12 @@ final class KeyUndo {
     } else {
       withoutExpiry(() -> saved.add(new Saved(key, kind, now(database, key.bytes()))));
     }
+    seen.add(key);
+  }
+
+  /** Whether a rollback to the last mark restores this key. */
+  boolean isSaved(DatabaseKey key) {
+    return seen.contains(key);
   }
 
   /** An expired entry that this shard may not delete must be saved and restored like any other. */
@@ -140,11 +138,9 @@ final class KeyUndo {
     return switch (database.peek(key, 0, key.length)) {
       case null -> absent(database, key);
       case byte[] packed ->
-          new Before(database, key, packed.clone(), null, null, Entry.expiresAtMs(packed));
-      case ObjectEntry entry when !(entry.value() instanceof PartlyExpiring) ->
-          new Before(database, key, null, entry.value().copy(), null, Entry.expiresAtMs(entry));
+          new Before(database, key, packed.clone(), null, Entry.expiresAtMs(packed));
       case ObjectEntry entry ->
-          new Before(database, key, null, null, entry.value().freeze(), Entry.expiresAtMs(entry));
+          new Before(database, key, null, entry.value().savepoint(), Entry.expiresAtMs(entry));
       case Object other ->
           throw new IllegalStateException("unexpected entry type: " + other.getClass());
     };
@@ -184,37 +180,17 @@ final class KeyUndo {
   }
 
   private static Before absent(Database database, byte[] key) {
-    return new Before(database, key, null, null, null, 0);
+    return new Before(database, key, null, null, 0);
   }
 
   private void restore(Before was) {
     byte[] key = was.key;
     if (was.packed != null) {
       was.database.putMoved(was.packed, key, 0, key.length, was.expiresAtMs);
-    } else if (was.copy != null || was.frozen != null) {
-      Value value = was.copy != null ? was.copy : thaw(was.frozen);
-      was.database.putValue(key, 0, key.length, value, was.expiresAtMs);
+    } else if (was.savepoint != null) {
+      was.database.putValue(key, 0, key.length, was.savepoint.rollBack(), was.expiresAtMs);
     } else {
       was.database.delete(key, 0, key.length);
-    }
-  }
-
-  private Value thaw(FrozenValue frozen) {
-    byte[] payload =
-        DumpPayload.of(
-            frozen.rdbType(),
-            out -> {
-              boolean more = true;
-              while (more) {
-                more = frozen.writeSome(out, Integer.MAX_VALUE);
-              }
-            });
-    try {
-      return (Value)
-          DumpPayload.read(
-              payload, 0, payload.length, type -> Types.decoder(type, keyspace.limits()));
-    } catch (RdbException e) {
-      throw new IllegalStateException("cannot decode a value that was just serialized", e);
     }
   }
 }

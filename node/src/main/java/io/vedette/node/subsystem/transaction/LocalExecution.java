@@ -1,13 +1,17 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.engine.InternalCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
+import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.KeyValue;
 import io.vedette.store.transaction.Operation;
+import io.vedette.store.type.stream.StreamPlaceholder;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * One run of a transaction's steps on the coordinator, with the shipped values in place.
@@ -23,19 +27,27 @@ record LocalExecution(
     Map<String, List<Operation>> operations,
     List<DatabaseKey> writtenKeys) {
 
+  /** Ends a run that must be repeated after the participants have reserved memory. */
+  static final String UNRESERVED = "a participant has not reserved memory for the commit";
+
   /** Runs the steps. To be called inside {@link InternalCommands#run}. */
   static LocalExecution run(
       TransactionContext context,
       Session session,
       TransactionSteps steps,
       TransactionPlan plan,
-      RemoteKeyspace remote,
-      Set<String> fullShards) {
+      TransactionLocks locks,
+      MemoryReservation memory) {
+    RemoteKeyspace remote = locks.remote();
     SpeculativeExecution speculation = context.speculation;
-    EffectRouter router = new EffectRouter(context, steps, remote, fullShards);
+    EffectRouter router = new EffectRouter(context, steps, remote, locks.fullShards(), memory);
     boolean isLocal = remote.values().isEmpty() && steps.queries().isEmpty();
-    speculation.beginCoordinated(isLocal ? null : router, steps.scriptWriteRefusal());
+    speculation.beginCoordinated(
+        isLocal ? null : router, steps.scriptWriteRefusal(), remote.values().size());
     remote.values().forEach(value -> install(context, speculation, value));
+    if (steps.isSplitGroupRead()) {
+      checkGroupRead(context, session, steps, remote);
+    }
     byte[][] replies = new byte[steps.all().size()][];
     // These come first because they can fail, and a FLUSHDB that has run cannot be rolled back.
     for (int i = 0; i < replies.length; i++) {
@@ -43,6 +55,7 @@ record LocalExecution(
         router.addStep(steps.all().get(i));
       }
     }
+    requireMemory(speculation, router, locks);
     for (int i = 0; i < replies.length; i++) {
       TransactionStep step = steps.all().get(i);
       if (speculation.isDoomed() && !speculation.tryContinue(step.spec())) {
@@ -53,8 +66,46 @@ record LocalExecution(
         replies[i] = context.commands.call(session, step.batch(), step.index(), step.spec());
       }
     }
+    requireMemory(speculation, router, locks);
     List<DatabaseKey> written = speculation.isDoomed() ? speculation.writtenKeys() : List.of();
     return new LocalExecution(speculation.end(), replies, router.operations(), written);
+  }
+
+  private static void requireMemory(
+      SpeculativeExecution speculation, EffectRouter router, TransactionLocks locks) {
+    if (speculation.isDoomed()) {
+      return;
+    }
+    for (Map.Entry<String, List<Operation>> each : router.operations().entrySet()) {
+      long bytes = 0;
+      for (Operation operation : each.getValue()) {
+        bytes += operation.commands().length;
+      }
+      if (!locks.hasMemoryFor(each.getKey(), bytes)) {
+        speculation.fail(UNRESERVED);
+      }
+    }
+  }
+
+  /** XREADGROUP delivers nothing if one of its streams lacks the group. */
+  private static void checkGroupRead(
+      TransactionContext context, Session session, TransactionSteps steps, RemoteKeyspace remote) {
+    Keyspace keyspace = context.copy.keyspace();
+    int database = steps.all().getFirst().database();
+    for (KeyValue value : remote.values()) {
+      byte[] key = value.key().bytes();
+      if (StreamPlaceholder.omitsGroups(keyspace.database(database).peek(key, 0, key.length))) {
+        return;
+      }
+    }
+    Execution x = new Execution(keyspace, null, new ReplyBuffer(), _ -> {});
+    session.select(database);
+    x.begin(steps.commands(), 0, steps.all().getFirst().spec(), session, keyspace.nowMs());
+    try {
+      StreamPlaceholder.checkGroupRead(x);
+    } catch (CommandError e) {
+      context.speculation.fail(e.getMessage());
+    }
   }
 
   private static void install(

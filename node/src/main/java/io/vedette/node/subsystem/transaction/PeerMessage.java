@@ -45,7 +45,7 @@ sealed interface PeerMessage {
    *
    * @param ship the keys whose values the coordinator needs; true where the type is enough
    * @param redirectAboveBytes the size of those values above which the participant should
-   *     coordinate instead
+   *     coordinate instead; if negative, see {@link #commitBytes}
    * @param watchToken names the connection whose watched keys must be unchanged; empty for none
    * @param handovers the number of slot handovers in the coordinator's topology
    * @param queries what the participant should list; an earlier release ignores them
@@ -60,7 +60,15 @@ sealed interface PeerMessage {
       String watchToken,
       int handovers,
       List<KeyQuery> queries)
-      implements PeerMessage {}
+      implements PeerMessage {
+    /**
+     * Returns the size of the commit for which the participant must reserve memory. It shares a
+     * field that earlier releases ignore if no values are requested.
+     */
+    long commitBytes() {
+      return Math.max(0, -redirectAboveBytes);
+    }
+  }
 
   /**
    * The participant holds the lock. If the transaction writes, the lock survives a failover.

@@ -71,6 +71,7 @@ final class RunningTransactions {
     TransactionSteps steps =
         new TransactionSteps(
             request.commands(),
+            request.isMulti(),
             proxy.db(),
             x.keyspace().databases(),
             context.copy.commands(),

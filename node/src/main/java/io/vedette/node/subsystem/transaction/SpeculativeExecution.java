@@ -31,11 +31,14 @@ import java.util.SequencedSet;
  * thread.
  */
 public final class SpeculativeExecution implements TransactionHooks.Rollback {
-  /** The most missing keys that one run looks for. */
-  private static final int MAX_MISSING_KEYS = 1_000;
+  /** The most missing keys that a first run looks for. */
+  private static final int FIRST_MISSING_KEYS = 1_000;
 
-  /** The most commands after the first missing key. Without its data a script may never end. */
-  private static final int MAX_DOOMED_COMMANDS = 10_000;
+  /** A later run looks for this many more for each shipped key, so that few runs are needed. */
+  private static final int MISSING_PER_SHIPPED_KEY = 3;
+
+  /** Limits the commands after the first missing key. Without its data a script may never end. */
+  private static final int COMMANDS_PER_MISSING_KEY = 10;
 
   /** A point to roll back to. */
   public record Mark(KeyUndo.Mark keys, BufferedEffects.Mark written, int expired) {}
@@ -67,6 +70,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
   private final SequencedSet<DatabaseKey> missing = new LinkedHashSet<>();
   private KeyQuery missingQuery;
   private Mark start;
+  private int maxMissingKeys;
   private int commandsLeft;
   private String error;
   private boolean isOn;
@@ -101,8 +105,9 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
    * @param keys null if none were shipped
    * @param scriptWriteRefusal the error if a script tries to write; null if scripts may write
    */
-  void beginCoordinated(ShippedKeys keys, String scriptWriteRefusal) {
+  void beginCoordinated(ShippedKeys keys, String scriptWriteRefusal, int shippedKeys) {
     begin(true);
+    limitSearch(shippedKeys);
     shipped = keys;
     writeRefusal = scriptWriteRefusal;
   }
@@ -112,9 +117,14 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     isRetryable = mayRetry;
     start = new Mark(undo.mark(), BufferedEffects.NOTHING, 0);
     if (mayRetry) {
-      commandsLeft = MAX_DOOMED_COMMANDS;
+      limitSearch(0);
       messages.hold();
     }
+  }
+
+  private void limitSearch(int shippedKeys) {
+    maxMissingKeys = FIRST_MISSING_KEYS + MISSING_PER_SHIPPED_KEY * shippedKeys;
+    commandsLeft = COMMANDS_PER_MISSING_KEY * maxMissingKeys;
   }
 
   /** Puts a shipped key in place until the run ends. Subscribers get no event for it. */
@@ -202,7 +212,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
   public boolean tryContinue(CommandSpec spec) {
     return error == null
         && missingQuery == null
-        && missing.size() < MAX_MISSING_KEYS
+        && missing.size() < maxMissingKeys
         && commandsLeft-- > 0
         && !(spec.isWrite() && spec.keySpecs().isEmpty());
   }
@@ -232,7 +242,10 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
 
   @Override
   public void onExpired(int database, byte[] key, Runnable toReplicas, Runnable toSubscribers) {
-    if (isOn && shippedKey(database, key) == null) {
+    // Fields that expire after the key was saved are restored by a rollback.
+    if (isOn
+        && shippedKey(database, key) == null
+        && !undo.isSaved(new DatabaseKey(database, key, 0, key.length))) {
       expired.add(new Expiry(toReplicas, toSubscribers));
     }
   }

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.EvictionHook;
 import io.vedette.node.engine.InternalCommands;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.WriteStream;
@@ -18,6 +19,8 @@ import io.vedette.store.transaction.LockTable;
 import io.vedette.store.transaction.TransactionRecords;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 
 /** What the coordinator and the participant of one shard copy share. Confined to its thread. */
 final class TransactionContext {
@@ -34,6 +37,7 @@ final class TransactionContext {
   final DurabilityWaits durability;
   final WatchTokens watches = new WatchTokens();
   final PeerLinks peers;
+  final EvictionHook memory;
 
   private final String shard;
   private final Runnable wake;
@@ -41,6 +45,9 @@ final class TransactionContext {
 
   /** Stands for the client in admission checks, which depend on its policy. */
   private final Session client = InternalCommands.newSession(0, "", "");
+
+  /** The memory that this shard has reserved as a participant, by transaction. */
+  private final Map<String, MemoryReservation> reservations = new HashMap<>();
 
   private Topology topology = Topology.none();
   private boolean isDraining;
@@ -60,7 +67,9 @@ final class TransactionContext {
       InternalCommands commands,
       CutHolds cuts,
       PeerLinks peers,
+      EvictionHook memory,
       Runnable wake) {
+    this.memory = memory;
     this.copy = copy;
     this.shard = shard;
     this.peers = peers;
@@ -189,8 +198,28 @@ final class TransactionContext {
     log(TransactionRecords.forget(""));
   }
 
+  /** Reserves memory for a participant's values until the transaction is unlocked. */
+  void reserveMemory(String id, long bytes) {
+    if (bytes > MemoryReservation.FREE_BYTES) {
+      reservations.computeIfAbsent(id, _ -> new MemoryReservation(memory)).cover(bytes);
+    }
+  }
+
+  void releaseMemory(String id) {
+    MemoryReservation reservation = reservations.isEmpty() ? null : reservations.remove(id);
+    if (reservation != null) {
+      reservation.release();
+    }
+  }
+
+  void releaseAllMemory() {
+    reservations.values().forEach(MemoryReservation::release);
+    reservations.clear();
+  }
+
   /** Releases a transaction's lock, if it holds one. A prepared lock needs a writable stream. */
   void unlock(String id) {
+    releaseMemory(id);
     Lock lock = locks.remove(id);
     if (lock != null) {
       queue.onUnlocked();

@@ -35,7 +35,7 @@ import java.util.Set;
  *
  * <pre>
  * NEW --Start--> LOCKING --all locks held, no cut--> EXECUTING --complete--> COMMITTING
- * EXECUTING --keys or a query are missing--> LOCKING
+ * EXECUTING --keys, a query or reserved memory are missing--> LOCKING
  * LOCKING --prefetched values are too large--> NEW
  * COMMITTING --Durable--> COLLECTING --all participants have replied--> DONE
  * LOCKING, EXECUTING --refusal, timeout, handover--> DONE        aborted: no effect anywhere
@@ -50,7 +50,10 @@ final class TransactionCoordinator {
   /** How often scripts may turn out to need more keys. */
   private static final int MAX_ROUNDS = 100;
 
-  private static final int MAX_UNDECLARED_KEYS = 10_000;
+  private static final int MAX_UNDECLARED_KEYS = 200_000;
+
+  /** The memory that a key takes in plans, locks and messages, beside its name and value. */
+  private static final int KEY_OVERHEAD_BYTES = 100;
 
   private static final String TOO_MANY_VALUES =
       "ERR This script needs the values of more than "
@@ -116,6 +119,7 @@ final class TransactionCoordinator {
   /** The participants whose reply is outstanding. */
   private final Set<String> awaited = new LinkedHashSet<>();
 
+  private final MemoryReservation memory;
   private State state = State.NEW;
   private String id;
   private TransactionPlan plan;
@@ -134,6 +138,7 @@ final class TransactionCoordinator {
     this.coordinator = coordinator;
     this.context = coordinator.context;
     this.call = call;
+    this.memory = new MemoryReservation(context.memory);
     this.steps = steps;
     call.request()
         .undeclaredKeys()
@@ -160,16 +165,21 @@ final class TransactionCoordinator {
   }
 
   private void onRefused(String error) {
-    if (!prefetched.isEmpty() && error.equals(TransactionErrors.TOO_LARGE)) {
+    boolean isTooLarge =
+        error.equals(TransactionErrors.TOO_LARGE) || error.equals(MemoryReservation.REFUSAL);
+    if (!prefetched.isEmpty() && isTooLarge) {
       prefetched.clear();
       mayPrefetch = false;
       state = State.NEW;
       on(new Event.Start());
-    } else if (steps.isWriteOnlyByScripts() && TransactionErrors.mayAdmitRead(error)) {
+    } else if (!isTooLarge
+        && steps.isWriteOnlyByScripts()
+        && TransactionErrors.mayAdmitRead(error)) {
       // Scripts often only read, so they get a second attempt as a read if writes are refused.
       locks.releaseExcept(List.of());
       state = State.DONE;
       coordinator.unregister(id);
+      memory.release();
       coordinator.restartAsRead(call, steps, error);
     } else {
       fail(error);
@@ -294,6 +304,10 @@ final class TransactionCoordinator {
     if (steps.isWrite() && coordinator.runner.evictAndCheckFull(shippedBytes) && needsMemory()) {
       throw new CommandError(CommandPreconditions.OOM);
     }
+    memory.cover(
+        shippedBytes
+            + call.request().commands().length
+            + (long) KEY_OVERHEAD_BYTES * locks.remote().values().size());
     enter(State.EXECUTING);
     Session proxy = call.proxy();
     Session session =
@@ -327,10 +341,10 @@ final class TransactionCoordinator {
 
   /** Nothing else runs on this shard meanwhile, so the own lock can make way for the steps. */
   private void runSteps(Session session) {
+    Runnable endTiming = context.commands.startTiming(session, steps.commands());
     Lock own = context.locks.get(id);
     context.unlock(id);
-    execution =
-        LocalExecution.run(context, session, steps, plan, locks.remote(), locks.fullShards());
+    execution = LocalExecution.run(context, session, steps, plan, locks, memory);
     if (!execution.result().isComplete()) {
       locks.relockOwn(own, execution.writtenKeys());
     } else if (steps.isWrite() && !execution.operations().isEmpty()) {
@@ -347,6 +361,7 @@ final class TransactionCoordinator {
         && context.stream.log().mark().commands() > 0) {
       recordCommit();
     }
+    endTiming.run();
   }
 
   /** Lets a later master tell the proxy that this transaction has committed. */
@@ -373,12 +388,22 @@ final class TransactionCoordinator {
   }
 
   private void onExecuted() {
-    if (execution.result().error() != null) {
+    if (LocalExecution.UNRESERVED.equals(execution.result().error())) {
+      repeatWithMemory();
+    } else if (execution.result().error() != null) {
       fail(execution.result().error());
     } else if (!execution.result().isComplete()) {
       onMissing(execution.result().missing(), execution.result().query());
     } else {
       commit();
+    }
+  }
+
+  private void repeatWithMemory() {
+    if (++rounds > MAX_ROUNDS) {
+      fail(MemoryReservation.REFUSAL);
+    } else {
+      beginRound();
     }
   }
 
@@ -524,6 +549,7 @@ final class TransactionCoordinator {
   }
 
   private void finish(byte[] result) {
+    memory.release();
     state = State.DONE;
     coordinator.unregister(id);
     if (recordedResult != null) {

@@ -12,6 +12,7 @@ import io.vedette.store.transaction.LockQueue;
 import io.vedette.store.transaction.LockScope;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -40,6 +41,11 @@ final class TransactionLocks {
   private final Set<DatabaseKey> placeholders = new HashSet<>();
   private final Set<String> fullShards = new HashSet<>();
   private final Set<KeyQuery> asked = new HashSet<>();
+
+  /** The size of the commit that each participant has reserved memory for, or is being asked to. */
+  private final Map<String, Long> commitBytes = new HashMap<>();
+
+  private final Set<String> unreserved = new HashSet<>();
   private List<KeyQuery> queries = List.of();
   private TransactionPlan plan;
   private boolean isFirstRound;
@@ -63,10 +69,25 @@ final class TransactionLocks {
     plan = next;
     for (String shard : plan.shards()) {
       if (isFirstRound
-          || !shard.equals(context.shard()) && (hasNewQuery || !missingValues(shard).isEmpty())) {
+          || !shard.equals(context.shard())
+              && (hasNewQuery || unreserved.contains(shard) || !missingValues(shard).isEmpty())) {
         remaining.add(shard);
       }
     }
+  }
+
+  /**
+   * Returns whether a participant has memory for a commit of this size. If it has not been asked
+   * yet, the next round does so.
+   */
+  boolean hasMemoryFor(String shard, long bytes) {
+    if (bytes <= commitBytes.getOrDefault(shard, MemoryReservation.FREE_BYTES)) {
+      return true;
+    }
+    // The next run may produce a little more, for example other random elements.
+    commitBytes.put(shard, bytes + bytes / 16);
+    unreserved.add(shard);
+    return false;
   }
 
   private Map<DatabaseKey, Boolean> missingValues(String shard) {
@@ -116,6 +137,9 @@ final class TransactionLocks {
         });
     String token = plan.shareOf(awaited).isWatched() && !isHeld ? call.request().watchToken() : "";
     long redirectAbove = ship.isEmpty() ? Long.MAX_VALUE : redirectAboveBytes();
+    if (unreserved.remove(awaited)) {
+      redirectAbove = -commitBytes.get(awaited);
+    }
     context.peers.send(
         awaited,
         new Prepare(

@@ -132,6 +132,7 @@ final class TransactionParticipant {
     try {
       context.copy.keyspace().advanceTo(context.copy.clock().wallMs());
       check(prepare);
+      context.reserveMemory(id, prepare.commitBytes());
       values = ValueShipping.read(context, prepare);
       listing =
           prepare.queries().isEmpty()
@@ -140,6 +141,8 @@ final class TransactionParticipant {
     } catch (CommandError e) {
       if (held != null) {
         context.locks.put(held);
+      } else {
+        context.releaseMemory(id);
       }
       refuse(coordinator, id, e.getMessage());
       return;
@@ -297,6 +300,7 @@ final class TransactionParticipant {
     queued.values().forEach(waiting -> context.queue.remove(waiting.request));
     queued.clear();
     decisions.clear();
+    context.releaseAllMemory();
     List.copyOf(context.locks.all()).stream()
         .filter(lock -> !lock.isPrepared())
         .forEach(lock -> context.unlock(lock.id()));

@@ -73,6 +73,8 @@ final class TransactionPlan {
         share.keys.add(key);
         if (isOnCoordinator[i]) {
           share.values.put(new DatabaseKey(step.database(), key), isTypeEnough(step, key));
+        } else if (steps.isSplitGroupRead()) {
+          share.values.put(new DatabaseKey(step.database(), key), true);
         }
       }
     }

@@ -15,6 +15,8 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
+import io.vedette.store.command.Execution;
+import io.vedette.store.type.stream.ReadOptions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -42,7 +44,10 @@ final class TransactionSteps {
 
   private final Topology topology;
   private final List<TransactionStep> steps = new ArrayList<>();
+  private final boolean isMulti;
+  private final CommandBatch commands;
   private final int commandCount;
+  private boolean isSplitGroupRead;
   private Account actor;
   private boolean hasWriteCommand;
   private boolean hasWritableScript;
@@ -64,8 +69,15 @@ final class TransactionSteps {
    * @param database the selected database before the first command
    * @param databases how many there are
    */
-  TransactionSteps(byte[] resp, int database, int databases, Commands commands, Topology topology) {
+  TransactionSteps(
+      byte[] resp,
+      boolean isMulti,
+      int database,
+      int databases,
+      Commands commands,
+      Topology topology) {
     this.topology = topology;
+    this.isMulti = isMulti;
     CommandBatch batch = InternalCommands.parse(resp);
     commandCount = batch.size();
     // Unwrapping a command makes the one before it unreadable, so each is copied out first.
@@ -77,6 +89,7 @@ final class TransactionSteps {
         break;
       }
     }
+    this.commands = plain;
     int selected = database;
     for (int i = 0; i < commandCount; i++) {
       CommandSpec spec = commands.resolveNamed(plain, i);
@@ -161,6 +174,8 @@ final class TransactionSteps {
     }
     if (!isOneShard && isSplittable(spec, batch.argumentCount(command))) {
       split(command, database, spec, batch, positions, keys);
+    } else if (!isOneShard && isSplittableStreamRead(spec)) {
+      splitStreamRead(command, database, spec, batch);
     } else {
       shard = isOneShard && !spec.hasUndeclaredKeys() ? shard : null;
       steps.add(new TransactionStep(command, database, spec, batch, command, keys, shard));
@@ -198,6 +213,48 @@ final class TransactionSteps {
           new TransactionStep(
               command, database, spec, pieces, pieces.size() - 1, List.of(name), ownerOf(name)));
     }
+  }
+
+  /** Inside MULTI, an earlier command could change the groups that XREADGROUP needs. */
+  private boolean isSplittableStreamRead(CommandSpec spec) {
+    return spec.name().equals("xread") || spec.name().equals("xreadgroup") && !isMulti;
+  }
+
+  private void splitStreamRead(int command, int database, CommandSpec spec, CommandBatch batch) {
+    Execution x = new Execution(null, null, new ReplyBuffer(), _ -> {});
+    x.begin(batch, command, spec, null, 0);
+    ReadOptions options;
+    try {
+      options = ReadOptions.of(x, spec.isWrite());
+    } catch (CommandError _) {
+      // The command fails in the same way on the coordinator, before it needs a key.
+      steps.add(new TransactionStep(command, database, spec, batch, command, List.of(), null));
+      return;
+    }
+    isSplitGroupRead = spec.isWrite();
+    pieces = pieces == null ? new CommandBatch() : pieces;
+    for (int stream = 0; stream < options.streams(); stream++) {
+      for (int i = 0; i < options.firstKey(); i++) {
+        pieces.add(x.copy(i));
+      }
+      String key = RespArrayBuilder.text(x.copy(options.firstKey() + stream));
+      pieces.add(RespArrayBuilder.bytes(key));
+      pieces.add(x.copy(options.id(stream)));
+      pieces.complete();
+      steps.add(
+          new TransactionStep(
+              command, database, spec, pieces, pieces.size() - 1, List.of(key), ownerOf(key)));
+    }
+  }
+
+  /** Whether the only command is an XREADGROUP with one step for each stream. */
+  boolean isSplitGroupRead() {
+    return isSplitGroupRead;
+  }
+
+  /** Returns the client's commands. */
+  CommandBatch commands() {
+    return commands;
   }
 
   /** Returns the shard that owned a key when the transaction began. */
@@ -288,14 +345,21 @@ final class TransactionSteps {
   }
 
   /**
-   * An error wins, integers add up, arrays concatenate, and anything else is the same everywhere.
+   * An error wins, nulls are left out, integers add up, arrays and maps concatenate, and anything
+   * else is the same everywhere.
    */
-  private static void merge(List<byte[]> parts, ReplyBuffer out) {
+  private static void merge(List<byte[]> all, ReplyBuffer out) {
+    List<byte[]> parts =
+        all.size() == 1 ? all : all.stream().filter(part -> !isNull(part)).toList();
+    if (parts.isEmpty()) {
+      out.raw(all.getFirst());
+      return;
+    }
     byte[] first = parts.getFirst();
     for (byte[] part : parts) {
       first = first[0] != '-' && part[0] == '-' ? part : first;
     }
-    if (parts.size() == 1 || first[0] != ':' && first[0] != '*') {
+    if (parts.size() == 1 || first[0] != ':' && first[0] != '*' && first[0] != '%') {
       out.raw(first);
       return;
     }
@@ -307,11 +371,19 @@ final class TransactionSteps {
       out.integer(sum);
       return;
     }
-    out.array((int) sum);
+    if (first[0] == '%') {
+      out.map((int) sum);
+    } else {
+      out.array((int) sum);
+    }
     for (byte[] part : parts) {
       int elements = lineEnd(part) + 2;
       out.raw(part, elements, part.length - elements);
     }
+  }
+
+  private static boolean isNull(byte[] reply) {
+    return reply[0] == '_' || reply[0] == '*' && reply[1] == '-';
   }
 
   private static int lineEnd(byte[] reply) {

@@ -101,7 +101,16 @@ public final class TransactionSubsystem implements Subsystem {
             this::onUnreachable);
     context =
         new TransactionContext(
-            copy, shard, replication, disk, isolation, commands, cuts, peers, this::schedule);
+            copy,
+            shard,
+            replication,
+            disk,
+            isolation,
+            commands,
+            cuts,
+            peers,
+            evictor,
+            this::schedule);
     OperationRunner runner = new OperationRunner(context, evictor);
     participant = new TransactionParticipant(context, runner);
     delivery = new CommitDelivery(context);

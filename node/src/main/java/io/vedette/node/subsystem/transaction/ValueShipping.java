@@ -10,9 +10,9 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.keyspace.ValueType;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.KeyValue;
+import io.vedette.store.type.stream.StreamPlaceholder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -23,10 +23,6 @@ final class ValueShipping {
   private static final int RDB_SET = 2;
   private static final int RDB_HASH = 4;
   private static final int RDB_ZSET = 5;
-  private static final int RDB_STREAM = 15;
-
-  /** The lengths that make up an empty stream: nodes, entries, the last ID's two parts, groups. */
-  private static final int EMPTY_STREAM_ZEROS = 5;
 
   private static final byte[] ELEMENT = {0};
 
@@ -48,6 +44,7 @@ final class ValueShipping {
     if (estimate > 4 * TransactionErrors.MAX_SHIPPED_BYTES) {
       throw new CommandError(TransactionErrors.TOO_LARGE);
     }
+    context.reserveMemory(prepare.id(), Math.min(estimate, TransactionErrors.MAX_SHIPPED_BYTES));
     List<KeyValue> values = new ArrayList<>();
     try {
       prepare
@@ -99,14 +96,15 @@ final class ValueShipping {
 
   /**
    * Returns a minimal value of an entry's type. It stands for a listed key or for the destination
-   * of LMOVE or SMOVE, where only existence and type matter.
+   * of LMOVE or SMOVE, where only existence and type matter. A stream keeps its groups for
+   * XREADGROUP.
    */
   static KeyValue placeholder(DatabaseKey key, Object entry) {
-    return entry == null ? KeyValue.absent(key) : new KeyValue(key, 0, dump(Entry.type(entry)));
+    return entry == null ? KeyValue.absent(key) : new KeyValue(key, 0, dump(entry));
   }
 
-  private static byte[] dump(ValueType type) {
-    return switch (type) {
+  private static byte[] dump(Object entry) {
+    return switch (Entry.type(entry)) {
       case LIST -> DumpPayload.of(RDB_LIST, out -> writeElement(out, 1));
       case SET -> DumpPayload.of(RDB_SET, out -> writeElement(out, 1));
       case HASH -> DumpPayload.of(RDB_HASH, out -> writeElement(out, 2));
@@ -117,9 +115,7 @@ final class ValueShipping {
                 writeElement(out, 1);
                 out.writeLittleEndian(0, Double.BYTES);
               });
-      case STREAM ->
-          DumpPayload.of(
-              RDB_STREAM, out -> out.writeRaw(new byte[EMPTY_STREAM_ZEROS], 0, EMPTY_STREAM_ZEROS));
+      case STREAM -> StreamPlaceholder.dump(entry);
       case STRING, MODULE -> DumpPayload.of(RdbFormat.TYPE_STRING, out -> out.writeInteger(0));
     };
   }

@@ -76,7 +76,7 @@ class BlockedClientsTest {
   @Test
   void offersAKeyOnlyToWhoCanUseItsType() {
     waits("list", 0, new KeyWait(ValueType.LIST, 1, 1, 0), "x");
-    waits("gone", 0, new KeyWait(ValueType.LIST, 1, 1, 0, true, null), "x");
+    waits("gone", 0, new KeyWait(ValueType.LIST, 1, 1, 0, true, false, null), "x");
     assertThat(blocked.keysAwaitedGone()).isEqualTo(1);
     unsatisfied.add("gone");
     set("x");

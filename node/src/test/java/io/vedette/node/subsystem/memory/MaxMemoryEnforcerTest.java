@@ -9,6 +9,8 @@ import io.vedette.runtime.config.InvalidValueException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What clients, replicas and subscribers see of a copy whose memory is limited. */
 class MaxMemoryEnforcerTest {
@@ -159,5 +161,19 @@ class MaxMemoryEnforcerTest {
     long before = rig.memory.usedBytes();
     client.send("SETRANGE sparse 100000 x");
     assertThat(rig.memory.usedBytes() - before).isBetween(100_000L, 120_000L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"noeviction", "allkeys-random"})
+  void expiredKeysMakeRoomBeforeAWriteIsRefusedOrAKeyIsEvicted(String policy) {
+    set("maxmemory", "300kb", "maxmemory-policy", policy);
+    for (int round = 0; round < 10; round++) {
+      for (int i = 0; i < 100; i++) {
+        assertThat(client.send("SET " + round + ":" + i + " " + "v".repeat(1000) + " PX 50"))
+            .isEqualTo("+OK");
+      }
+      rig.nowMs += 60;
+    }
+    assertThat(rig.keyspace.stats().evictedKeys()).isZero();
   }
 }

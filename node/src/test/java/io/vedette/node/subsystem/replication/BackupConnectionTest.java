@@ -165,4 +165,18 @@ class BackupConnectionTest {
     assertThat(replicas.progress(3).state()).isEqualTo(ReplicaProgress.State.RECEIVING);
     assertThat(replicas.progress(PEER_SESSION).state()).isEqualTo(ReplicaProgress.State.WAITING);
   }
+
+  @Test
+  void anArchiverIsDisconnectedBeforeItsLagExhaustsTheMemory() {
+    rig.log.resizeBacklog(1 << 20);
+    followStream();
+    writeValues();
+    replicas.freeMemory(() -> 8 << 20);
+    pass(100);
+    assertThat(isPeerConnected()).isTrue();
+    replicas.freeMemory(() -> 4 << 20);
+    pass(100);
+    assertThat(isPeerConnected()).isFalse();
+    assertThat(replicas.throttlesWrites()).isFalse();
+  }
 }

@@ -14,8 +14,10 @@ import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotLoader;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
@@ -31,6 +33,8 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
   /** Whether everything is here that was acknowledged. */
   boolean intact;
 
+  long maxSpillBytes = Long.MAX_VALUE;
+  long spilledBytes;
   final List<String> notes = new ArrayList<>();
   private final ReplicationSimulation world;
   private ReplicationSimulation.Socket masterSocket;
@@ -203,6 +207,43 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
   @Override
   public FileFeed readFiles(BacklogRange range) {
     throw new IllegalStateException("these copies have no files");
+  }
+
+  @Override
+  public SpillFile openSpillFile(long sessionId) {
+    return new SpillFile() {
+      private final ByteArrayOutputStream content = new ByteArrayOutputStream();
+      private int readBytes;
+
+      @Override
+      public void append(byte[] bytes) {
+        if (content.size() + bytes.length > maxSpillBytes) {
+          maxSpillBytes = 0;
+          report(new SpillEvent.Full("the disk is full"));
+          return;
+        }
+        spilledBytes += bytes.length;
+        content.writeBytes(bytes);
+        report(new SpillEvent.Written());
+      }
+
+      @Override
+      public void read(int bytes) {
+        report(
+            new SpillEvent.Read(
+                Arrays.copyOfRange(content.toByteArray(), readBytes, readBytes + bytes)));
+        readBytes += bytes;
+      }
+
+      @Override
+      public void close() {
+        content.reset();
+      }
+
+      private void report(SpillEvent event) {
+        schedule(0, new ReplicationMessage.Spill(sessionId, event));
+      }
+    };
   }
 
   @Override

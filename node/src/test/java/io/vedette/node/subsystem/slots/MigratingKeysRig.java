@@ -3,7 +3,6 @@ package io.vedette.node.subsystem.slots;
 import io.vedette.control.lease.HeartbeatResponder;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.node.engine.DebugAccess;
-import io.vedette.node.engine.MessageRouter;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.subsystem.control.ClusterDirectives;
 import io.vedette.node.subsystem.control.ClusteredReplication;
@@ -55,10 +54,6 @@ final class MigratingKeysRig {
 
   MigratingKeysRig() {
     shard.slots = own;
-    MessageRouter messages = shard.copy.messages();
-    messages.register(SlotsMessage.ContinueCount.class, _ -> hidden.continueCount());
-    messages.register(
-        SlotsMessage.ContinueCleanup.class, next -> next.cleaner().slice(next.sweep()));
   }
 
   /** A key of the moving slots. */

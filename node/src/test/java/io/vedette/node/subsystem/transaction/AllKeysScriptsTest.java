@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Database;
@@ -43,10 +44,26 @@ class AllKeysScriptsTest {
   @Test
   void deletingListedKeysNeedsNoValues() {
     fill(2, "{a}", 12_000);
+    rig.ask(2, "SETRANGE", "{a}large", "30000000", "x");
+    MaxMemoryEnforcer memory = rig.shards.getFirst().memory;
+    memory.tick();
+    assertThat(memory.tryReserve(memory.freeBytes() - 20_000_000)).isTrue();
 
-    assertThat(rig.call(client, eval(SUM_ALL))).startsWith("-ERR This script needs the values");
-    assertThat(rig.call(client, eval(DELETE_ALL))).isEqualTo(":12000");
+    assertThat(rig.call(client, eval(SUM_ALL))).startsWith("-OOM");
+    assertThat(rig.call(client, eval(DELETE_ALL))).isEqualTo(":12001");
     assertThat(rig.call(client, "DBSIZE")).isEqualTo(":0");
+  }
+
+  @Test
+  void aScriptThatFindsOneKeyPerAttemptIsRefusedInTheEnd() {
+    for (int i = 0; i < 200; i++) {
+      rig.ask(2, "SET", "{a}" + i, "{a}" + (i + 1));
+    }
+    String followsLinks =
+        "redis.call('dbsize') local k='{a}0' while k do k=redis.call('get',k) end return 1";
+
+    assertThat(rig.call(client, eval(followsLinks)))
+        .startsWith("-ERR This script needs the values");
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.List;
  * @param keys the number of consecutive arguments that are keys
  * @param timeoutMs the timeout, after which the reply is a null array; 0 for none
  * @param alsoWhenGone whether to execute the command also when a key is deleted or changes its type
+ * @param isPolled whether to execute it periodically too, because time alone can make it succeed
  * @param words the command to execute instead of the original, with the keys in the same positions;
  *     null for the original
  */
@@ -22,10 +23,11 @@ public record KeyWait(
     int keys,
     long timeoutMs,
     boolean alsoWhenGone,
+    boolean isPolled,
     List<byte[]> words) {
 
   /** To wait until one of the keys holds a value of the type. */
   public KeyWait(ValueType type, int firstKey, int keys, long timeoutMs) {
-    this(type, firstKey, keys, timeoutMs, false, null);
+    this(type, firstKey, keys, timeoutMs, false, false, null);
   }
 }

@@ -31,6 +31,7 @@ public final class ProxySocket {
   private boolean hearsOfPolicies;
   private boolean retriesLockedKeys;
   private boolean wantsReadSettings;
+  private boolean wantsOutputLimits;
   private ReadGate readGate;
   private boolean isExactlyOnce;
   private NumberedCommands numberedCommands;
@@ -71,6 +72,14 @@ public final class ProxySocket {
 
   public boolean wantsReadSettings() {
     return wantsReadSettings;
+  }
+
+  public void subscribeToOutputLimits() {
+    wantsOutputLimits = true;
+  }
+
+  public boolean wantsOutputLimits() {
+    return wantsOutputLimits;
   }
 
   public void setReadGate(ReadGate gate) {

@@ -1,6 +1,7 @@
 package io.vedette.store.keyspace;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -9,24 +10,35 @@ import java.util.function.LongSupplier;
  *
  * <p>Each segment keeps a lower bound of its earliest expiry, so a pass visits only segments in
  * which something may have expired. A visit makes the bound exact again. A pass stops when its time
- * budget is used up, and the next one resumes at the same position.
+ * budget is used up. The next one starts with the next database, so that a large database cannot
+ * starve the others, and resumes each database where it stopped.
  */
 public final class ActiveExpiry {
-  /** The maximum number of fields of one value that are deleted at a time. */
-  private static final int PARTS_PER_CHECK = 1000;
-
   /** Segments between two looks at the clock. */
   private static final int SEGMENTS_PER_CHECK = 32;
 
+  /** A database is behind while more than one in this many of its volatile keys has expired. */
+  private static final int KEYS_PER_STALE_KEY = 32;
+
   private final Keyspace keyspace;
+  private final long[] cursors;
+  private final BitSet behind = new BitSet();
   private int database;
-  private long prefix;
 
   /** Keys with a time to live in the segments that this run has visited. */
   private long looked;
 
+  /** The keys and fields that this run has deleted. */
+  private long deleted;
+
   public ActiveExpiry(Keyspace keyspace) {
     this.keyspace = keyspace;
+    this.cursors = new long[keyspace.databases()];
+  }
+
+  /** Whether so much has expired that another run should follow without waiting for a tick. */
+  public boolean isBehind() {
+    return !behind.isEmpty();
   }
 
   /**
@@ -38,19 +50,25 @@ public final class ActiveExpiry {
    */
   public long run(LongSupplier nanoTime, long budgetNs) {
     if (keyspace.expiryPolicy() != ExpiryPolicy.DELETE || !keyspace.activeExpiryEnabled()) {
+      behind.clear();
       return 0;
     }
     long before = keyspace.stats().expiredKeys();
     long deadline = nanoTime.getAsLong() + budgetNs;
     looked = 0;
     boolean timedOut = false;
-    for (int i = 0; i < keyspace.databases(); i++) {
+    for (int i = 0; i < keyspace.databases() && !timedOut; i++) {
       Database current = keyspace.existing(database);
-      if (current != null && current.table().hasExpiring() && !visit(current, nanoTime, deadline)) {
-        timedOut = true;
-        break;
+      long lookedBefore = looked;
+      deleted = 0;
+      if (current != null && current.table().hasExpiring()) {
+        boolean startedMidway = cursors[database] != 0;
+        timedOut = !visit(current, nanoTime, deadline);
+        if (!timedOut && startedMidway) {
+          timedOut = !visit(current, nanoTime, deadline);
+        }
       }
-      prefix = 0;
+      behind.set(database, timedOut && deleted * KEYS_PER_STALE_KEY > looked - lookedBefore);
       database = (database + 1) % keyspace.databases();
     }
     long expired = keyspace.stats().expiredKeys() - before;
@@ -62,6 +80,7 @@ public final class ActiveExpiry {
   private boolean visit(Database current, LongSupplier nanoTime, long deadline) {
     EntryTable table = current.table();
     int untilCheck = SEGMENTS_PER_CHECK;
+    long prefix = cursors[database];
     for (; ; ) {
       Segment segment = table.segmentOf(prefix);
       looked += segment.expiring;
@@ -78,10 +97,12 @@ public final class ActiveExpiry {
       }
       Segment next = table.after(segment);
       if (next == null || !table.hasExpiring()) {
+        cursors[database] = 0;
         return true;
       }
       prefix = next.prefix;
-      untilCheck -= due ? 8 : 1;
+      cursors[database] = prefix;
+      untilCheck -= due ? SEGMENTS_PER_CHECK : 1;
       if (untilCheck <= 0) {
         untilCheck = SEGMENTS_PER_CHECK;
         if (nanoTime.getAsLong() - deadline >= 0) {
@@ -118,6 +139,7 @@ public final class ActiveExpiry {
       }
     }
     segment.earliestExpiryMs = earliest;
+    deleted += dueCount;
     for (int i = 0; i < dueCount; i++) {
       long hash = Entry.hash(current.table().seed, due[i]);
       Segment home = current.table().segmentOf(hash);
@@ -134,8 +156,15 @@ public final class ActiveExpiry {
   private boolean expireParts(Database current, Object entry) {
     long hash = Entry.hash(current.table().seed, entry);
     Segment home = current.table().segmentOf(hash);
-    FieldExpiryPolicy.remove(keyspace, current, home, home.indexOf(hash, entry), PARTS_PER_CHECK);
-    long nextMs = FieldExpiryPolicy.of(entry).earliestExpiryMs();
+    PartlyExpiring value = FieldExpiryPolicy.of(entry);
+    long fields = value.elements();
+    boolean isGone =
+        FieldExpiryPolicy.removeSome(keyspace, current, home, home.indexOf(hash, entry));
+    deleted += isGone ? 1 : fields - value.elements();
+    if (isGone) {
+      return false;
+    }
+    long nextMs = value.earliestExpiryMs();
     current.table().segmentOf(hash).noteExpiry(nextMs);
     return nextMs <= keyspace.nowMs();
   }

@@ -2,6 +2,7 @@ package io.vedette.store.keyspace;
 
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.Decimal;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -141,8 +142,7 @@ public final class Database {
     if (slot < 0 || isGone(segment, slot)) {
       return null;
     }
-    Object entry = segment.slots[slot];
-    return segment.partlyExpiring == 0 ? entry : FieldExpiryPolicy.visible(keyspace, entry);
+    return segment.slots[slot];
   }
 
   /** Returns a live key's entry, or null. After modifying it in place, call {@link #changed}. */
@@ -156,9 +156,7 @@ public final class Database {
     }
     Object entry = segment.slots[slot];
     table.beforeChange(segment, slot);
-    if (segment.partlyExpiring > 0) {
-      FieldExpiryPolicy.prepareWrite(keyspace, table, entry);
-    }
+
     keyspace.noteAccess(entry);
     return entry;
   }
@@ -171,6 +169,18 @@ public final class Database {
     if (!watched.isDeaf()) {
       int offset = Entry.keyOffset(entry);
       watched.touch(Entry.keyBytes(entry), offset, Entry.keyLength(entry), false);
+    }
+  }
+
+  /**
+   * Stores a hash from {@link #findForWrite} after the caller has removed some expired fields. A
+   * replica reports nothing, because its master sends the same deletion.
+   */
+  public void putBackExpired(byte[] key, PartlyExpiring value, List<byte[]> fields) {
+    boolean isReported = FieldExpiryPolicy.deletes(keyspace, table.get(key, 0, key.length));
+    putBack(key, 0, key.length, value);
+    if (isReported) {
+      keyspace.onFieldsExpired(index, key, fields, false);
     }
   }
 

@@ -18,7 +18,8 @@ public interface ExpiryListener {
    * Called when fields of a key's value have expired; their deletion is the effect to propagate.
    * Does nothing by default.
    *
-   * @param parts the names of the fields; the listener may keep them
+   * @param parts the names of the fields, which the listener may keep; empty if the key was deleted
+   *     with too many fields to name
    * @param all whether no field is left, so that the key was deleted too
    */
   default void onPartsExpired(int database, byte[] key, List<byte[]> parts, boolean all) {}

@@ -3,10 +3,13 @@ package io.vedette.store.keyspace;
 import java.util.List;
 
 /**
- * Deletes or hides the {@linkplain PartlyExpiring expired fields of a hash}, according to the
- * keyspace's {@link ExpiryPolicy}.
+ * Deletes the {@linkplain PartlyExpiring expired fields of a hash} in small batches. A hash that a
+ * lookup returns has a live field, but may still contain expired ones.
  */
 final class FieldExpiryPolicy {
+  /** The maximum number of fields that one access or one step of active expiry deletes. */
+  private static final int BATCH_FIELDS = 128;
+
   private FieldExpiryPolicy() {}
 
   /** Returns the entry's value if it has expired fields, otherwise null. */
@@ -23,7 +26,7 @@ final class FieldExpiryPolicy {
   }
 
   /**
-   * Expires fields lazily when an entry is accessed. A master deletes the expired fields.
+   * Expires fields lazily when an entry is accessed. A master deletes one batch of them.
    *
    * @return whether no field is left for the caller to see
    */
@@ -34,63 +37,36 @@ final class FieldExpiryPolicy {
       return false;
     }
     return deletes(keyspace, entry)
-        ? remove(keyspace, database, segment, slot, Integer.MAX_VALUE) && value.isVoid()
-        : value.livingAt(keyspace.nowMs()).isVoid();
+        ? removeSome(keyspace, database, segment, slot)
+        : !value.hasLiveFieldAt(keyspace.nowMs());
   }
 
-  private static boolean deletes(Keyspace keyspace, Object entry) {
+  static boolean deletes(Keyspace keyspace, Object entry) {
     return keyspace.expiryPolicy() == ExpiryPolicy.DELETE && !keyspace.isPinned(entry);
   }
 
-  /** An entry as who reads it may see it: without what is due but not for this copy to delete. */
-  static Object visible(Keyspace keyspace, Object entry) {
-    PartlyExpiring value = keyspace.expires() ? due(entry, keyspace.nowMs()) : null;
-    if (value == null) {
-      return entry;
-    }
-    ObjectEntry whole = (ObjectEntry) entry;
-    Value living = value.livingAt(keyspace.nowMs());
-    return new ObjectEntry(whole.key, living, whole.expiresAtMs, whole.accessClock);
-  }
-
   /**
-   * A client of a replica writes to an entry: what is due goes first, or it would count as there.
-   * The master, which will say the same, need not be told.
-   */
-  static void prepareWrite(Keyspace keyspace, EntryTable table, Object entry) {
-    PartlyExpiring value = keyspace.expires() ? due(entry, keyspace.nowMs()) : null;
-    if (value != null) {
-      value.removeExpired(keyspace.nowMs(), Integer.MAX_VALUE);
-      table.reaccount((ObjectEntry) entry);
-    }
-  }
-
-  /**
-   * Deletes and reports up to {@code maximum} expired fields of an entry. Deleting the last field
-   * also deletes the key.
+   * Deletes and reports a batch of an entry's expired fields, or its key if no field is live.
    *
-   * @return whether any were deleted
+   * @return whether the key was deleted
    */
-  static boolean remove(
-      Keyspace keyspace, Database database, Segment segment, int slot, int maximum) {
+  static boolean removeSome(Keyspace keyspace, Database database, Segment segment, int slot) {
     Object entry = segment.slots[slot];
     PartlyExpiring value = due(entry, keyspace.nowMs());
     if (value == null) {
       return false;
     }
     database.table().beforeChange(segment, slot);
-    List<byte[]> parts = value.removeExpired(keyspace.nowMs(), maximum);
-    if (parts.isEmpty()) {
-      return false;
-    }
+    boolean isGone = !value.hasLiveFieldAt(keyspace.nowMs());
+    List<byte[]> fields = value.removeExpired(keyspace.nowMs(), BATCH_FIELDS);
     byte[] key = Entry.copyKey(entry);
-    boolean all = value.isVoid();
-    if (all) {
+    if (isGone) {
       database.drop(segment, slot);
-    } else {
+      keyspace.onFieldsExpired(database.index(), key, value.isVoid() ? fields : List.of(), true);
+    } else if (!fields.isEmpty()) {
       database.putBack(key, 0, key.length, value);
+      keyspace.onFieldsExpired(database.index(), key, fields, false);
     }
-    keyspace.onFieldsExpired(database.index(), key, parts, all);
-    return true;
+    return isGone;
   }
 }

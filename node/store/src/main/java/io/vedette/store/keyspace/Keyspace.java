@@ -373,7 +373,7 @@ public final class Keyspace {
   }
 
   /** Whether keys past their expiry time are currently treated as missing. */
-  boolean expires() {
+  public boolean expires() {
     return expiryPolicy != ExpiryPolicy.KEEP && !spares();
   }
 

@@ -13,11 +13,11 @@ public interface PartlyExpiring extends Value {
   /** Whether a field has expired by this time. */
   boolean hasExpiredAt(long nowMs);
 
+  /** Whether a field has not expired by this time. Does not depend on how many have. */
+  boolean hasLiveFieldAt(long nowMs);
+
   /** Removes up to {@code maximum} expired fields and returns their names. */
   List<byte[]> removeExpired(long nowMs, int maximum);
-
-  /** What is left of the value at this time, while it keeps all itself; to be read only. */
-  Value livingAt(long nowMs);
 
   /** Returns this value, or an ordinary value to replace it if no field has an expiry any more. */
   Value settled();

@@ -59,10 +59,10 @@ public final class ReplicaExpiry {
     return inOrder.size();
   }
 
-  /** Deletes what is due, until the time is used up. */
-  public void run(LongSupplier nanoTime, long budgetNs) {
+  /** Deletes the keys that are due; returns false if the time was used up first. */
+  public boolean run(LongSupplier nanoTime, long budgetNs) {
     if (inOrder.isEmpty() || !keyspace.activeExpiryEnabled()) {
-      return;
+      return true;
     }
     long deadline = nanoTime.getAsLong() + budgetNs;
     for (int i = 1; !inOrder.isEmpty() && inOrder.first().atMs <= keyspace.nowMs(); i++) {
@@ -72,9 +72,10 @@ public final class ReplicaExpiry {
       // What has another expiry by now is the master's, or was written again.
       keyspace.database(due.place.database).expireIf(key.bytes(), due.atMs);
       if (i % KEYS_PER_CHECK == 0 && nanoTime.getAsLong() - deadline >= 0) {
-        return;
+        return false;
       }
     }
+    return true;
   }
 
   /** There is a master no more, or another data set. */

@@ -3,7 +3,9 @@ package io.vedette.store.keyspace;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A string value that is large or grows in place. It is stored in an array with spare capacity, or
@@ -21,6 +23,11 @@ public final class StringValue implements Value {
 
   private PagedBytes pages;
   private int length;
+
+  /** The overwritten ranges, oldest first; null unless a savepoint is open. */
+  private List<Overwritten> undoLog;
+
+  private record Overwritten(byte[] array, int at, byte[] before) {}
 
   /**
    * @param bytes kept, not copied
@@ -84,8 +91,46 @@ public final class StringValue implements Value {
       // Only a string that has grown once is likely to grow again.
       bytes = Arrays.copyOf(bytes, length == 0 ? end : capacityFor(end));
     }
+    beforeOverwrite(at, count);
     System.arraycopy(source, offset, bytes, at, count);
     length = Math.max(length, end);
+  }
+
+  /** Must be called before a range of {@link #bytes} is changed in place. */
+  public void beforeOverwrite(int at, int count) {
+    if (undoLog != null && count > 0) {
+      undoLog.add(new Overwritten(bytes, at, Arrays.copyOfRange(bytes, at, at + count)));
+    }
+  }
+
+  /** A large array is not copied: the ranges that change are logged instead. */
+  @Override
+  public Savepoint savepoint() {
+    if (pages != null || length < PagedBytes.MIN_BYTES) {
+      return Value.super.savepoint();
+    }
+    boolean isOutermost = undoLog == null;
+    undoLog = isOutermost ? new ArrayList<>() : undoLog;
+    int logged = undoLog.size();
+    byte[] savedArray = bytes;
+    int savedLength = length;
+    return new Savepoint() {
+      @Override
+      public Value rollBack() {
+        while (undoLog.size() > logged) {
+          Overwritten last = undoLog.removeLast();
+          System.arraycopy(last.before, 0, last.array, last.at, last.before.length);
+        }
+        replace(savedArray, savedLength);
+        release();
+        return StringValue.this;
+      }
+
+      @Override
+      public void release() {
+        undoLog = isOutermost ? null : undoLog;
+      }
+    };
   }
 
   /**

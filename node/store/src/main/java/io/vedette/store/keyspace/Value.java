@@ -37,4 +37,19 @@ public interface Value {
    * any other stays as it is, and taking it must not take longer if there are many elements.
    */
   FrozenValue freeze();
+
+  /** An earlier state of a value, which a transaction can return to. */
+  interface Savepoint {
+    /** Returns the value as it was. Savepoints of one value are used in reverse order. */
+    Value rollBack();
+
+    /** Ends a savepoint that was not rolled back. */
+    default void release() {}
+  }
+
+  /** Remembers the current state. The cost must not be proportional to the size of the value. */
+  default Savepoint savepoint() {
+    Value copy = copy();
+    return () -> copy;
+  }
 }

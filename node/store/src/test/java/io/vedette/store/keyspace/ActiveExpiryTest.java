@@ -49,4 +49,31 @@ class ActiveExpiryTest {
     assertThat(expiry.run(nanoTime::get, 1)).isZero();
     assertThat(keyspace.size()).isEqualTo(1);
   }
+
+  @Test
+  void isBehindOnlyWhileAGoodShareOfTheKeysHasExpired() {
+    for (int i = 0; i < 50_000; i++) {
+      set(keyspace.database(0), "k" + i, "v", START_MS + (i % 200 == 0 ? 1 : 1_000));
+    }
+    keyspace.advanceTo(START_MS + 1);
+    expiry.run(() -> nanoTime.getAndAdd(10), 50);
+    assertThat(expiry.isBehind()).isFalse();
+    keyspace.advanceTo(START_MS + 1_000);
+    do {
+      expiry.run(() -> nanoTime.getAndAdd(10), 5);
+    } while (expiry.isBehind());
+    assertThat(keyspace.size()).isZero();
+  }
+
+  @Test
+  void aLargeDatabaseDoesNotStarveAnother() {
+    for (int i = 0; i < 50_000; i++) {
+      set(keyspace.database(0), "k" + i, "v", START_MS + 1);
+    }
+    set(keyspace.database(1), "k", "v", START_MS + 1);
+    keyspace.advanceTo(START_MS + 1);
+    expiry.run(() -> nanoTime.getAndAdd(10), 5);
+    expiry.run(() -> nanoTime.getAndAdd(10), 5);
+    assertThat(keyspace.database(1).size()).isZero();
+  }
 }

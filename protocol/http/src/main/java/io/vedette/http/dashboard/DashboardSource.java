@@ -11,7 +11,7 @@ public interface DashboardSource {
   /** How the database is, as JSON. */
   CompletionStage<String> stats(DashboardViewer viewer);
 
-  /** The latest slow commands of each node, as JSON. */
+  /** The latest slow commands and the hot keys of each node, as JSON. */
   CompletionStage<String> slowCommands();
 
   /**

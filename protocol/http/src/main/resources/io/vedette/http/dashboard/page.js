@@ -4,6 +4,7 @@ const EVERY_MS = 1000;
 const SLOW_EVERY_MS = 3000;
 const PATIENCE_MS = 4000;
 const SLOW_SHOWN = 10;
+const HOT_KEYS_SHOWN = 5;
 const LONG_COMMAND = 140;
 const MEASURES = ['reads', 'writes', 'received', 'sent'];
 const at = id => document.getElementById(id);
@@ -76,7 +77,8 @@ function shards(news) {
   show(at('shards'), news.shards.map(shard => {
     const master = news.use[shard.master]?.copies[shard.name];
     const facts = master
-      ? [number(master.keys) + ' keys', bytes(master.usedBytes), number(master.perSecond) + '/s'].join(' · ')
+      ? [number(master.keys) + ' keys', bytes(master.usedBytes), number(master.perSecond) + '/s',
+        ...Object.entries(master.backlogMs ?? {}).map(([job, ms]) => job.replace('_', ' ') + ' backlog ' + span(ms))].join(' · ')
       : 'slots ' + shard.slots;
     const copies = [...shard.copies].sort((one, other) => order.indexOf(one.node) - order.indexOf(other.node));
     return make('li', {},
@@ -148,11 +150,24 @@ function slowCommand(entry, longest) {
     make('small', {}, [when.toLocaleTimeString(), entry.shard, entry.clientName || entry.client].filter(Boolean).join(' · ')));
 }
 
+function hotKeys(entries) {
+  const lists = [['cpuMicros', micros => span(micros / 1000)], ['netBytes', bytes]].flatMap(([measure, format]) => {
+    const top = entries.filter(entry => measure in entry).sort((one, other) => other[measure] - one[measure]).slice(0, HOT_KEYS_SHOWN);
+    return top.map(entry => make('li', {},
+      make('span', {class: 'took'}, make('b', {}, format(entry[measure])), bar(entry[measure] / Math.max(1, top[0][measure]))),
+      make('code', {}, entry.key), make('small', {}, entry.shard)));
+  });
+  show(at('hot'), lists.length ? [make('ul', {}, lists)]
+    : [make('p', {class: 'quiet'}, 'Run HOTKEYS START METRICS 2 CPU NET to measure them')]);
+}
+
 async function slow() {
   try {
     const answer = await fetch('slow.json', {signal: AbortSignal.timeout(PATIENCE_MS)});
     if (!answer.ok) throw new Error(await answer.text());
-    const latest = Object.values(await answer.json()).flat().sort((one, other) => other.atMs - one.atMs).slice(0, SLOW_SHOWN);
+    const entries = Object.values(await answer.json()).flat();
+    hotKeys(entries);
+    const latest = entries.filter(entry => 'command' in entry).sort((one, other) => other.atMs - one.atMs).slice(0, SLOW_SHOWN);
     const longest = Math.max(...latest.map(entry => entry.tookMicros));
     show(at('slow'), latest.length ? [make('ul', {}, latest.map(entry => slowCommand(entry, longest)))]
       : [make('p', {class: 'quiet'}, 'No command has exceeded slowlog-log-slower-than')]);
@@ -195,7 +210,7 @@ async function look() {
     processes(news);
     at('main').className = '';
     if (!news.maySeeCommands) {
-      show(at('slow'), [make('p', {class: 'quiet'}, 'Log in as a user with permission to run SLOWLOG GET')]);
+      for (const id of ['slow', 'hot']) show(at(id), [make('p', {class: 'quiet'}, 'Log in as a user with permission to run SLOWLOG GET')]);
     } else if (Date.now() - slowAskedMs >= SLOW_EVERY_MS) {
       slowAskedMs = Date.now();
       slow();

@@ -13,9 +13,12 @@ import io.vedette.node.subsystem.replication.ReplicaLinkMessage;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationMessage;
 import io.vedette.node.subsystem.replication.ReplicationPort;
+import io.vedette.node.subsystem.replication.SpillEvent;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.ClientSocket;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Optional;
 
 /** Connects the real {@link Replication} of a copy to the simulated network and disk. */
@@ -74,6 +77,43 @@ final class SimReplicationPort implements ReplicationPort {
   @Override
   public FileFeed readFiles(BacklogRange range) {
     return new AofFeed(range);
+  }
+
+  @Override
+  public SpillFile openSpillFile(long sessionId) {
+    return new SpillFile() {
+      private final ByteArrayOutputStream content = new ByteArrayOutputStream();
+      private int readBytes;
+      private boolean isFull;
+
+      @Override
+      public void append(byte[] bytes) {
+        isFull |= copy.node().disk().isFull();
+        if (isFull) {
+          report(new SpillEvent.Full("the disk is full"));
+          return;
+        }
+        content.writeBytes(bytes);
+        report(new SpillEvent.Written());
+      }
+
+      @Override
+      public void read(int bytes) {
+        report(
+            new SpillEvent.Read(
+                Arrays.copyOfRange(content.toByteArray(), readBytes, readBytes + bytes)));
+        readBytes += bytes;
+      }
+
+      @Override
+      public void close() {
+        content.reset();
+      }
+
+      private void report(SpillEvent event) {
+        schedule(0, new ReplicationMessage.Spill(sessionId, event));
+      }
+    };
   }
 
   @Override

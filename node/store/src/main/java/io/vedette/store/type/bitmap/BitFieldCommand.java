@@ -146,6 +146,8 @@ final class BitFieldCommand {
       return false;
     }
     long result = field.sum(value, increment, step.overflow);
+    int first = (int) (step.bit >> 3);
+    string.beforeOverwrite(first, (int) (step.bit + field.bits() - 1 >> 3) - first + 1);
     field.write(string.array(), string.offset(), step.bit, result);
     x.reply().integer(sets ? old : result);
     return string.grown() || result != old;

@@ -24,6 +24,7 @@ final class SingleBitCommands {
     at += string.offset();
     boolean was = (array[at] & mask) != 0;
     if (string.grown() || was != on) {
+      string.beforeOverwrite(at - string.offset(), 1);
       array[at] = (byte) (on ? array[at] | mask : array[at] & ~mask);
       string.changed(x, 1);
       x.notify(EventClass.STRING, "setbit", KEY);

@@ -18,8 +18,8 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
 
   private final FieldTimes times;
 
-  /** What {@link #livingAt} answered; null once this hash has changed. */
-  private HashValue living;
+  /** Counting expired fields takes a step for each, so it stops here. */
+  private static final int MAX_COUNTED_FIELDS = 1_000;
 
   private ExpiringHash(HashValue fields, FieldTimes times) {
     super(fields.table());
@@ -61,13 +61,11 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
       byte[] value,
       int valueOffset,
       int valueLength) {
-    living = null;
     return super.setValue(limits, field, offset, length, value, valueOffset, valueLength);
   }
 
   @Override
   boolean remove(byte[] field, int offset, int length) {
-    living = null;
     times.remove(field, offset, length);
     return super.remove(field, offset, length);
   }
@@ -79,13 +77,11 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
 
   /** Says when a field, which there is, expires. */
   void expireAt(byte[] field, int offset, int length, long atMs) {
-    living = null;
     times.put(field, offset, length, atMs);
   }
 
   /** Lets a field stay; says whether it had a time. */
   boolean persist(byte[] field, int offset, int length) {
-    living = null;
     return times.remove(field, offset, length);
   }
 
@@ -98,13 +94,26 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
 
   @Override
   public boolean hasExpiredAt(long nowMs) {
-    // The earliest time may be one that has since been replaced.
-    return earliestExpiryMs() <= nowMs && livingAt(nowMs).elements() < elements();
+    return expiredCount(nowMs) > 0;
+  }
+
+  @Override
+  public boolean hasLiveFieldAt(long nowMs) {
+    return elements() > times.fields() || times.hasLaterThan(nowMs);
+  }
+
+  /** Returns the number of expired fields, which is exact up to {@link #MAX_COUNTED_FIELDS}. */
+  long expiredCount(long nowMs) {
+    return times.countUntil(nowMs, MAX_COUNTED_FIELDS);
+  }
+
+  boolean isExpired(byte[] field, int offset, int length, long nowMs) {
+    long atMs = times.get(field, offset, length);
+    return atMs != FieldTimes.NONE && atMs <= nowMs;
   }
 
   @Override
   public List<byte[]> removeExpired(long nowMs, int maximum) {
-    living = null;
     List<byte[]> removed = new ArrayList<>();
     while (removed.size() < maximum) {
       byte[] field = times.pollUntil(nowMs);
@@ -117,15 +126,11 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
     return removed;
   }
 
-  @Override
-  public HashValue livingAt(long nowMs) {
-    if (living == null
-        || living instanceof ExpiringHash expiring && expiring.earliestExpiryMs() <= nowMs) {
-      ExpiringHash copy = copy();
-      copy.removeExpired(nowMs, Integer.MAX_VALUE);
-      living = copy.settled();
-    }
-    return living;
+  /** Returns a copy without the expired fields. */
+  HashValue liveCopy(long nowMs) {
+    ExpiringHash copy = copy();
+    copy.removeExpired(nowMs, Integer.MAX_VALUE);
+    return copy.settled();
   }
 
   @Override
@@ -143,6 +148,14 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
   @Override
   public ExpiringHash copy() {
     return new ExpiringHash(super.copy(), times.copy());
+  }
+
+  /** Shares the tables. The heap of expiry times is rebuilt only if there is a rollback. */
+  @Override
+  public Savepoint savepoint() {
+    HashValue fields = super.copy();
+    FieldTimes frozen = times.freeze();
+    return () -> new ExpiringHash(fields, frozen.thaw());
   }
 
   @Override

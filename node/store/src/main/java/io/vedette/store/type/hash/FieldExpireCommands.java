@@ -7,7 +7,7 @@ import io.vedette.store.command.ExpiryUnit;
 
 /** HEXPIRE and its like: setting the time at which fields expire. */
 final class FieldExpireCommands {
-  private static final int KEY = 1;
+
   private static final int TIME = 2;
   private static final int FIRST_OPTION = 3;
 
@@ -42,7 +42,7 @@ final class FieldExpireCommands {
   private FieldExpireCommands() {}
 
   static void expire(Execution x, ExpiryUnit unit) {
-    HashValue hash = x.findForWrite(KEY, HashValue.KIND);
+    HashValue hash = HashLookup.forWrite(x);
     long atMs = FieldTime.of(x, TIME, unit);
     Options options = options(x);
     ReplyBuffer reply = x.reply();

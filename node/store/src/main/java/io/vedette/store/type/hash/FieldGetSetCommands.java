@@ -13,7 +13,7 @@ final class FieldGetSetCommands {
   private FieldGetSetCommands() {}
 
   static void getEx(Execution x) {
-    HashValue hash = x.findForWrite(KEY, HashValue.KIND);
+    HashValue hash = HashLookup.forWrite(x);
     FieldOptions options = FieldOptions.of(x, false);
     x.reply().array(options.fields());
     if (hash == null) {
@@ -62,7 +62,7 @@ final class FieldGetSetCommands {
 
   static void setEx(Execution x) {
     FieldOptions options = FieldOptions.of(x, true);
-    HashValue hash = x.findOrCreate(KEY, HashValue.KIND);
+    HashValue hash = HashLookup.forWriteOrNew(x);
     if (!options.keyCondition().holds(hash.elements() > 0) || !hasFields(x, hash, options)) {
       x.reply().integer(0);
       return;

@@ -4,14 +4,14 @@ import io.vedette.store.keyspace.Bytes;
 import io.vedette.store.keyspace.PackedEntry;
 import io.vedette.store.type.table.MemberLayout;
 import io.vedette.store.type.table.MemberTable;
-import io.vedette.store.type.table.MemberWalk;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 
 /**
  * The expiry times of the fields of one hash, as a min-heap. Each entry is a field name followed by
  * its time. A few entries are searched linearly; with many, there is also a table. Deletion from
  * the heap is then lazy: an entry that is no longer in the table stays until it is reached, or
- * until stale entries are the majority.
+ * until stale entries are the majority and a sweep finds it.
  */
 final class FieldTimes {
   /** A field that does not expire. */
@@ -22,14 +22,26 @@ final class FieldTimes {
   /** Up to so many there is no table. */
   private static final int FEW = 16;
 
+  private static final int SWEEP_ENTRIES = 8;
+
   private byte[][] heap;
   private int size;
 
   /** Null while there are few. */
   private MemberTable table;
 
+  /** No field expires after this time. */
+  private long latestMs = Long.MAX_VALUE;
+
+  /** A late entry, which usually proves without a search that a field is live; may be stale. */
+  private byte[] late;
+
+  /** The position in the heap of the sweep for stale entries. */
+  private int sweep;
+
   FieldTimes() {
     this(new byte[1][], 0, null);
+    latestMs = NONE;
   }
 
   private FieldTimes(byte[][] heap, int size, MemberTable table) {
@@ -45,6 +57,15 @@ final class FieldTimes {
   /** The times as they are now, to be asked for single fields only; takes no longer if many. */
   FieldTimes freeze() {
     return table == null ? copy() : new FieldTimes(null, 0, table.copy());
+  }
+
+  /** Returns usable times from the result of {@link #freeze}. */
+  FieldTimes thaw() {
+    if (heap == null) {
+      heap = new byte[Math.max(1, table.size())][];
+      table.forEach(entry -> rise(size++, entry));
+    }
+    return this;
   }
 
   /** How many fields expire. */
@@ -89,6 +110,10 @@ final class FieldTimes {
       heap = Arrays.copyOf(heap, 2 * size);
     }
     rise(size++, entry);
+    latestMs = Math.max(latestMs, timeMs);
+    if (late == null || timeMs >= timeMs(late)) {
+      late = entry;
+    }
     if (table != null) {
       table.put(entry);
       dropLeftovers();
@@ -119,6 +144,49 @@ final class FieldTimes {
   /** No field expires before this. */
   long earliestMs() {
     return size == 0 ? Long.MAX_VALUE : timeMs(heap[0]);
+  }
+
+  /** Whether a field expires after this time. */
+  boolean hasLaterThan(long nowMs) {
+    if (latestMs <= nowMs) {
+      return false;
+    }
+    if (table != null && late != null && timeMs(late) > nowMs && isCurrent(late)) {
+      return true;
+    }
+    // The late entries of a heap are near its end.
+    for (int i = size - 1; i >= 0; i--) {
+      if (timeMs(heap[i]) > nowMs && isCurrent(heap[i])) {
+        late = heap[i];
+        return true;
+      }
+    }
+    latestMs = nowMs;
+    return false;
+  }
+
+  /** Counts the fields that expire by this time among the first {@code maxEntries} due entries. */
+  int countUntil(long nowMs, int maxEntries) {
+    int count = 0;
+    ArrayDeque<Integer> due = new ArrayDeque<>();
+    if (earliestMs() <= nowMs) {
+      due.push(0);
+    }
+    for (int visited = 0; visited < maxEntries && !due.isEmpty(); visited++) {
+      int at = due.pop();
+      count += isCurrent(heap[at]) ? 1 : 0;
+      for (int child = 2 * at + 1; child <= 2 * at + 2 && child < size; child++) {
+        if (timeMs(heap[child]) <= nowMs) {
+          due.push(child);
+        }
+      }
+    }
+    return count;
+  }
+
+  private boolean isCurrent(byte[] entry) {
+    int at = MemberLayout.BEFORE_VALUE.memberOffset(entry);
+    return table == null || table.get(entry, at, entry.length - Long.BYTES - at) == entry;
   }
 
   /** Takes away the time of a field that expires up to now, and returns the field; null: none. */
@@ -178,16 +246,16 @@ final class FieldTimes {
     heap[at] = entry;
   }
 
-  /** Rebuilds the heap once most of its entries are stale. */
+  /** Checks a few entries while most are stale, so that no single change rebuilds the heap. */
   private void dropLeftovers() {
-    if (size <= FEW || size <= 2 * table.size()) {
-      return;
+    for (int i = 0; i < SWEEP_ENTRIES && size > FEW && size > 2 * table.size(); i++) {
+      sweep = (sweep > 0 ? Math.min(sweep, size) : size) - 1;
+      if (!isCurrent(heap[sweep])) {
+        removeAt(sweep);
+      }
     }
-    heap = new byte[Math.max(FEW, table.size() + table.size() / 2)][];
-    size = 0;
-    MemberWalk walk = table.walk();
-    for (byte[] entry = walk.next(); entry != null; entry = walk.next()) {
-      rise(size++, entry);
+    if (heap.length > 4 * Math.max(FEW, size)) {
+      heap = Arrays.copyOf(heap, heap.length / 2);
     }
   }
 

@@ -22,7 +22,7 @@ final class FieldTtlCommands {
   private FieldTtlCommands() {}
 
   static void ttl(Execution x, ExpiryUnit unit) {
-    HashValue hash = HashCommands.find(x);
+    HashValue hash = HashLookup.namedFields(x);
     beginReply(x);
     for (int i = FIRST_FIELD; i < x.argumentCount(); i++) {
       long atMs = timeMs(x, hash, i);
@@ -54,7 +54,7 @@ final class FieldTtlCommands {
   }
 
   static void persist(Execution x) {
-    HashValue hash = x.findForWrite(KEY, HashValue.KIND);
+    HashValue hash = HashLookup.forWrite(x);
     ReplyBuffer reply = beginReply(x);
     int persisted = 0;
     for (int i = FIRST_FIELD; i < x.argumentCount(); i++) {
@@ -73,7 +73,7 @@ final class FieldTtlCommands {
   }
 
   static void getDelete(Execution x) {
-    HashValue hash = x.findForWrite(KEY, HashValue.KIND);
+    HashValue hash = HashLookup.forWrite(x);
     ReplyBuffer reply = beginReply(x);
     int deleted = 0;
     for (int i = FIRST_FIELD; i < x.argumentCount(); i++) {

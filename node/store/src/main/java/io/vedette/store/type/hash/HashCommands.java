@@ -7,7 +7,7 @@ import io.vedette.store.command.ExpiryUnit;
 
 /** The commands on hashes and their handlers; here those that read fields by name. */
 public final class HashCommands {
-  private static final int KEY = 1;
+
   private static final int FIELD = 2;
 
   private HashCommands() {}
@@ -37,12 +37,8 @@ public final class HashCommands {
         .register("hsetex", FieldGetSetCommands::setEx);
   }
 
-  static HashValue find(Execution x) {
-    return x.find(KEY, HashValue.KIND);
-  }
-
   private static void get(Execution x) {
-    HashValue hash = find(x);
+    HashValue hash = HashLookup.namedFields(x);
     if (hash == null) {
       x.reply().nullBulk();
     } else {
@@ -51,7 +47,7 @@ public final class HashCommands {
   }
 
   private static void mGet(Execution x) {
-    HashValue hash = find(x);
+    HashValue hash = HashLookup.namedFields(x);
     ReplyBuffer reply = x.reply();
     reply.array(x.argumentCount() - FIELD);
     for (int i = FIELD; i < x.argumentCount(); i++) {
@@ -64,18 +60,17 @@ public final class HashCommands {
   }
 
   private static void length(Execution x) {
-    HashValue hash = find(x);
-    x.reply().integer(hash == null ? 0 : hash.elements());
+    x.reply().integer(HashLookup.length(x));
   }
 
   private static void valueLength(Execution x) {
-    HashValue hash = find(x);
+    HashValue hash = HashLookup.namedFields(x);
     x.reply()
         .integer(hash == null ? 0 : hash.valueLength(x.bytes(), x.offset(FIELD), x.length(FIELD)));
   }
 
   private static void exists(Execution x) {
-    HashValue hash = find(x);
+    HashValue hash = HashLookup.namedFields(x);
     boolean found = hash != null && hash.contains(x.bytes(), x.offset(FIELD), x.length(FIELD));
     x.reply().integer(found ? 1 : 0);
   }

@@ -17,7 +17,7 @@ final class HashCounterCommands {
 
   static void incrBy(Execution x) {
     long amount = x.integer(AMOUNT);
-    HashValue hash = x.findOrCreate(KEY, HashValue.KIND);
+    HashValue hash = HashLookup.forWriteOrNew(x);
     byte[] before = hash.get(x.bytes(), x.offset(FIELD), x.length(FIELD));
     long number = 0;
     if (before != null) {
@@ -51,7 +51,7 @@ final class HashCounterCommands {
     if (amount.isInfinite()) {
       throw new CommandError("ERR value is NaN or Infinity");
     }
-    HashValue hash = x.findOrCreate(KEY, HashValue.KIND);
+    HashValue hash = HashLookup.forWriteOrNew(x);
     byte[] before = hash.get(x.bytes(), x.offset(FIELD), x.length(FIELD));
     LongDouble number = before == null ? LongDouble.ZERO : number(before);
     if (number == null) {

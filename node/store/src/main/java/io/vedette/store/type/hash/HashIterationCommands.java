@@ -6,12 +6,13 @@ import io.vedette.store.command.ScanOptions;
 
 /** Going through all fields. */
 final class HashIterationCommands {
+  private static final int KEY = 1;
   private static final int CURSOR = 2;
 
   private HashIterationCommands() {}
 
   static void getAll(Execution x) {
-    HashValue hash = HashCommands.find(x);
+    HashValue hash = HashLookup.allFields(x);
     ReplyBuffer reply = x.reply();
     reply.map(hash == null ? 0 : (int) hash.elements());
     if (hash != null) {
@@ -41,14 +42,15 @@ final class HashIterationCommands {
   }
 
   private static HashValue beginArray(Execution x) {
-    HashValue hash = HashCommands.find(x);
+    HashValue hash = HashLookup.allFields(x);
     x.reply().array(hash == null ? 0 : (int) hash.elements());
     return hash;
   }
 
   static void scan(Execution x) {
     long cursor = ScanOptions.cursor(x, CURSOR);
-    HashValue hash = HashCommands.find(x);
+    HashValue hash = x.find(KEY, HashValue.KIND);
+    ExpiringHash due = HashLookup.ifDue(x, hash);
     if (hash == null) {
       ScanOptions.replyEmpty(x.reply());
       return;
@@ -61,7 +63,8 @@ final class HashIterationCommands {
             cursor,
             options.count(),
             (field, at, length, value, valueAt, valueLength) -> {
-              if (options.matches(field, at, length)) {
+              if (options.matches(field, at, length)
+                  && (due == null || !due.isExpired(field, at, length, x.keyspace().nowMs()))) {
                 found.bulk(field, at, length);
                 elements[0]++;
                 if (!options.namesOnly()) {

@@ -4,6 +4,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.keyspace.EntryDigest;
 import io.vedette.store.keyspace.FrozenBytes;
 import io.vedette.store.keyspace.FrozenValue;
+import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.PackedForm;
 import io.vedette.store.keyspace.PackedLimits;
@@ -90,6 +91,13 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     return entry == null
         ? null
         : Arrays.copyOfRange(entry, MemberLayout.valueOffset(entry), entry.length);
+  }
+
+  /** Like {@link #get}, but also returns null for a field that has expired. */
+  public byte[] liveValue(Keyspace keyspace, byte[] field, int offset, int length) {
+    long atMs = expiresAtMs(field, offset, length);
+    boolean isExpired = atMs != FieldTimes.NONE && atMs <= keyspace.nowMs() && keyspace.expires();
+    return isExpired ? null : get(field, offset, length);
   }
 
   /** Length of a field's value; 0 if there is no such field. */

@@ -27,7 +27,7 @@ final class HashWriteCommands {
     if (x.argumentCount() % 2 != 0) {
       throw CommandError.wrongArity(x.spec().name());
     }
-    HashValue hash = x.findOrCreate(KEY, HashValue.KIND);
+    HashValue hash = HashLookup.forWriteOrNew(x);
     PackedLimits limits = x.limits();
     for (int i = FIELD; i < x.argumentCount(); i++) {
       hash.unpackFor(limits, x.length(i));
@@ -54,7 +54,7 @@ final class HashWriteCommands {
   }
 
   static void setNx(Execution x) {
-    HashValue hash = x.findOrCreate(KEY, HashValue.KIND);
+    HashValue hash = HashLookup.forWriteOrNew(x);
     if (hash.contains(x.bytes(), x.offset(FIELD), x.length(FIELD))) {
       x.reply().integer(0);
       return;
@@ -67,7 +67,7 @@ final class HashWriteCommands {
   }
 
   static void delete(Execution x) {
-    HashValue hash = x.findForWrite(KEY, HashValue.KIND);
+    HashValue hash = HashLookup.forWrite(x);
     int deleted = 0;
     for (int i = FIELD; hash != null && i < x.argumentCount(); i++) {
       deleted += hash.remove(x.bytes(), x.offset(i), x.length(i)) ? 1 : 0;

@@ -25,6 +25,9 @@ record OpenedHyperLogLog(Object entry, HyperLogLog registers) {
       return new OpenedHyperLogLog(null, HyperLogLog.empty());
     }
     HyperLogLog registers = HyperLogLog.in(StringBytes.of(entry));
+    if (entry instanceof ObjectEntry object && object.value() instanceof StringValue value) {
+      value.beforeOverwrite(0, value.bytes().length);
+    }
     // Within a packed entry there is no room for longer runs.
     boolean inPlace = entry instanceof ObjectEntry || registers.isDense();
     return new OpenedHyperLogLog(entry, inPlace ? registers : registers.copy());

@@ -75,7 +75,9 @@ final class SortPattern {
     }
     ValueType type = Entry.type(entry);
     if (field != null) {
-      return type == ValueType.HASH ? HashValue.KIND.of(entry).get(field, 0, field.length) : null;
+      return type == ValueType.HASH
+          ? HashValue.KIND.of(entry).liveValue(x.keyspace(), field, 0, field.length)
+          : null;
     }
     if (type != ValueType.STRING) {
       return null;

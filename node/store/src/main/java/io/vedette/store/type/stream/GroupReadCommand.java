@@ -5,6 +5,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
 import io.vedette.store.keyspace.ValueType;
+import java.util.List;
 
 /**
  * XREADGROUP: gives a consumer entries that nobody of its group was given yet, or shows it again
@@ -32,12 +33,21 @@ final class GroupReadCommand {
     new GroupReadCommand(x).read();
   }
 
-  private void read() {
+  /** Throws the error with which the command would fail, without executing it. */
+  static void check(Execution x) {
+    new GroupReadCommand(x).checkStreams();
+  }
+
+  private void checkStreams() {
     for (int i = 0; i < after.length; i++) {
       GroupLookup.read(x, options.firstKey() + i, options.group())
           .required(" in XREADGROUP with GROUP option");
       after[i] = after(options.id(i));
     }
+  }
+
+  private void read() {
+    checkStreams();
     ReplyBuffer reply = x.reply();
     int begun = reply.beginMapOrPairs();
     int served = 0;
@@ -54,8 +64,18 @@ final class GroupReadCommand {
     } else {
       x.waitFor(
           new KeyWait(
-              ValueType.STREAM, options.firstKey(), after.length, options.timeoutMs(), true, null));
+              ValueType.STREAM,
+              options.firstKey(),
+              after.length,
+              options.timeoutMs(),
+              true,
+              claims(),
+              null));
     }
+  }
+
+  private boolean claims() {
+    return options.claimIdleMs() >= 0;
   }
 
   private StreamId after(int argument) {
@@ -78,7 +98,12 @@ final class GroupReadCommand {
     StreamConsumer consumer = found.seenConsumer(options.group() + 1, effects);
     StreamId from = after[index];
     boolean isNew = from == null;
-    if (isNew && !found.stream().hasEntryBehind(found.group().lastDeliveredId)) {
+    List<IdleEntries.Pending> idle =
+        isNew && claims()
+            ? IdleEntries.find(
+                found.stream(), found.group(), x.nowMs() - options.claimIdleMs(), options.count())
+            : List.of();
+    if (isNew && idle.isEmpty() && !found.stream().hasEntryBehind(found.group().lastDeliveredId)) {
       return false;
     }
     ReplyBuffer reply = x.reply();
@@ -87,20 +112,44 @@ final class GroupReadCommand {
     }
     reply.bulk(x.bytes(), x.offset(key), x.length(key));
     int list = reply.beginArray();
-    int entries = isNew ? deliver(found, consumer, effects) : showAgain(found, consumer, from);
+    idle.forEach(entry -> claim(found, consumer, effects, entry));
+    int entries =
+        isNew ? deliver(found, consumer, effects, idle.size()) : showAgain(found, consumer, from);
     reply.endArray(list, entries);
     found.storeStream();
     return true;
   }
 
-  private int deliver(GroupLookup found, StreamConsumer consumer, GroupEffects effects) {
+  private void claim(
+      GroupLookup found, StreamConsumer consumer, GroupEffects effects, IdleEntries.Pending entry) {
+    replyWithHistory(
+        found.stream().find(entry.id()), x.nowMs() - entry.timeMs(), entry.deliveries());
+    found.group().assign(entry.id(), consumer, x.nowMs(), entry.deliveries() + 1);
+    consumer.activeTimeMs = x.nowMs();
+    effects.claimed(found.group(), consumer, entry.id(), x.nowMs(), entry.deliveries() + 1);
+  }
+
+  private void replyWithHistory(StreamCursor entry, long idleMs, long deliveries) {
+    x.reply().array(4);
+    entry.replyIdAndFields(x.reply());
+    x.reply().integer(idleMs);
+    x.reply().integer(deliveries);
+  }
+
+  /** Delivers new entries after those that were claimed, and returns the number of both. */
+  private int deliver(
+      GroupLookup found, StreamConsumer consumer, GroupEffects effects, int claimed) {
     StreamGroup group = found.group();
     StreamCursor entries = found.stream().range(group.lastDeliveredId.next(), StreamId.MAX);
-    int delivered = 0;
+    int delivered = claimed;
     while ((options.count() == 0 || delivered < options.count()) && entries.next()) {
       StreamId id = entries.id();
       ReadCount.delivered(found.stream(), group, id);
-      entries.reply(x.reply());
+      if (claims()) {
+        replyWithHistory(entries, 0, 0);
+      } else {
+        entries.reply(x.reply());
+      }
       if (!options.noAck()) {
         group.assign(id, consumer, x.nowMs(), 1);
         consumer.activeTimeMs = x.nowMs();

@@ -14,6 +14,7 @@ import io.vedette.store.command.Execution;
  * @param timeoutWord argument that says so; 0: none
  * @param group argument that is the name of the group, the consumer behind it; 0: none
  * @param noAck whether entries count as acknowledged at once
+ * @param claimIdleMs the idle time after which pending entries are claimed; negative for never
  */
 public record ReadOptions(
     int firstKey,
@@ -22,7 +23,8 @@ public record ReadOptions(
     long timeoutMs,
     int timeoutWord,
     int group,
-    boolean noAck) {
+    boolean noAck,
+    long claimIdleMs) {
   static final long AT_ONCE = -1;
 
   /**
@@ -36,6 +38,7 @@ public record ReadOptions(
     int timeoutWord = 0;
     int group = 0;
     boolean noAck = false;
+    long claimIdleMs = -1;
     for (int i = 1; i < x.argumentCount(); i++) {
       int remaining = x.argumentCount() - i - 1;
       if (x.is(i, "BLOCK") && remaining > 0) {
@@ -48,7 +51,8 @@ public record ReadOptions(
         if (grouped && group == 0) {
           throw new CommandError("ERR Missing GROUP option for XREADGROUP");
         }
-        return new ReadOptions(i + 1, remaining / 2, count, timeoutMs, timeoutWord, group, noAck);
+        return new ReadOptions(
+            i + 1, remaining / 2, count, timeoutMs, timeoutWord, group, noAck, claimIdleMs);
       } else if (x.is(i, "GROUP") && remaining > 1) {
         requireGrouped(grouped, "GROUP");
         group = i + 1;
@@ -58,7 +62,12 @@ public record ReadOptions(
         noAck = true;
       } else if (x.is(i, "CLAIM") && remaining > 0) {
         requireGrouped(grouped, "CLAIM");
-        throw new CommandError("ERR XREADGROUP CLAIM is not supported: use XAUTOCLAIM");
+        claimIdleMs =
+            x.integerAtLeast(
+                ++i, Long.MIN_VALUE, "ERR min-idle-time is not an integer or out of range");
+        if (claimIdleMs < 0) {
+          throw new CommandError("ERR min-idle-time must be a positive integer");
+        }
       } else {
         throw CommandError.SYNTAX;
       }

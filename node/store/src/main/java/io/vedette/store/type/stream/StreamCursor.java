@@ -133,6 +133,10 @@ final class StreamCursor {
   /** Replies with the id, and an array of fields and values in turn. */
   void reply(ReplyBuffer reply) {
     reply.array(2);
+    replyIdAndFields(reply);
+  }
+
+  void replyIdAndFields(ReplyBuffer reply) {
     replyId(reply);
     replyFields(reply);
   }

@@ -25,6 +25,9 @@ final class StreamGroup implements SortedNames.Named {
   /** Number of entries up to that one, deleted ones included, or {@link #UNKNOWN}. */
   long entriesRead;
 
+  /** No entry that can be claimed was delivered before this time. */
+  long earliestDeliveryMs = Long.MIN_VALUE;
+
   /** Everything pending; changed through this class only. */
   final PendingTree pending;
 
@@ -137,6 +140,7 @@ final class StreamGroup implements SortedNames.Named {
 
   /** Gives an entry to a consumer, whosever it was. */
   void assign(StreamId id, StreamConsumer to, long timeMs, long deliveries) {
+    earliestDeliveryMs = Math.min(earliestDeliveryMs, timeMs);
     int had = pending.put(id, timeMs, deliveries, to.number);
     if (had != to.number) {
       StreamConsumer before = numbered(had);

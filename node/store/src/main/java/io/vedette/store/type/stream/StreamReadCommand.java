@@ -98,6 +98,7 @@ final class StreamReadCommand {
         options.streams(),
         options.timeoutMs(),
         false,
+        false,
         command);
   }
 }

@@ -2,6 +2,7 @@ package io.vedette.store.type.string;
 
 import io.vedette.store.command.Execution;
 import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.ObjectEntry;
 import io.vedette.store.keyspace.PackedEntry;
 import io.vedette.store.keyspace.StringValue;
 
@@ -53,6 +54,13 @@ public final class WritableString {
     }
     boolean grown = value.length() > length;
     return new WritableString(value.bytes(), 0, value.length(), grown, entry);
+  }
+
+  /** Must be called before bytes of the string are changed; {@code at} is relative to its start. */
+  public void beforeOverwrite(int at, int count) {
+    if (entry instanceof ObjectEntry object && object.value() instanceof StringValue value) {
+      value.beforeOverwrite(at, count);
+    }
   }
 
   /** The array that holds the string. The command may write to the string's range of it. */

@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Expected replies and errors are those in the sources of Redis 8. */
 class ExpiringFieldsTest {
@@ -234,6 +235,7 @@ class ExpiringFieldsTest {
     for (int i = 0; i < 5_000; i++) {
       run("HSETEX h PX " + (100 + i % 7) + " FIELDS 1 f" + i + " v");
     }
+    run("HSET h kept v");
     run("HSETEX other PX 50 FIELDS 1 f v");
     run("HSETEX stays PX 5000 FIELDS 1 f v");
     run("HSET stays g v");
@@ -243,7 +245,7 @@ class ExpiringFieldsTest {
     redis.passMs(200);
     active.run(() -> 0, 1);
     assertThat(redis.expired()).hasSize(5_001);
-    assertThat(redis.keyspace().size()).isEqualTo(1);
+    assertThat(redis.keyspace().size()).isEqualTo(2);
     redis.passMs(5_000);
     active.run(() -> 0, 1);
     assertThat(redis.expired()).contains("0:stays.f").hasSize(5_002);
@@ -283,5 +285,39 @@ class ExpiringFieldsTest {
             "RESTORE", "h", "0", new String(payload.array(), StandardCharsets.ISO_8859_1));
     assertThat(reply).isEqualTo("+OK");
     assertThat(run("HPEXPIRETIME h FIELDS 1 a")).isEqualTo(time);
+  }
+
+  private void expireManyFields() {
+    for (int i = 0; i < 20_000; i++) {
+      run("HSETEX h PX 100 FIELDS 1 f" + i + " 7");
+    }
+    redis.passMs(100);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCommandDeletesFewOfManyExpiredFieldsAndSeesNone(boolean isReplica) {
+    run("HSETEX h PX 5000 FIELDS 1 live v");
+    expireManyFields();
+    redis.keyspace().expiryPolicy(isReplica ? ExpiryPolicy.HIDE : ExpiryPolicy.DELETE);
+    assertThat(run("HMGET h f1 live f19999 f9999")).isEqualTo("*4 $-1 $1 v $-1 $-1");
+    assertThat(run("HPTTL h FIELDS 2 f7777 live")).isEqualTo("*2 :-2 :4900");
+    assertThat(run("HSCAN h 0 COUNT 100000")).isEqualTo("*2 $1 0 *2 $4 live $1 v");
+    assertThat(run("HGETALL h")).isEqualTo("*2 $4 live $1 v");
+    assertThat(run("HDEL h f5555")).isEqualTo(":0");
+    assertThat(run("HINCRBY h f4444 1")).isEqualTo(":1");
+    assertThat(run("HSETNX h f3333 x")).isEqualTo(":1");
+    assertThat(redis.expired()).hasSizeLessThan(2_000);
+    assertThat(redis.expired().contains("0:h.f4444")).as("replicated").isEqualTo(!isReplica);
+    assertThat(run("HDEL h live f4444 f3333")).isEqualTo(":3");
+    assertThat(run("EXISTS h")).isEqualTo(":0");
+  }
+
+  @Test
+  void aHashWithoutLiveFieldsIsDeletedInOneStep() {
+    expireManyFields();
+    assertThat(run("HLEN h")).isEqualTo(":0");
+    assertThat(redis.keyspace().size()).isZero();
+    assertThat(redis.expired()).isEmpty();
   }
 }

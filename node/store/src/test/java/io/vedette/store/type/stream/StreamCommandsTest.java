@@ -70,7 +70,7 @@ class StreamCommandsTest {
         "XREAD GROUP g c STREAMS s 0 | GROUP option is only supported by XREADGROUP",
         "XREAD COUNT 1 BLOCK 1 | syntax error",
         "XREAD CLAIM 1 STREAMS s 0 | CLAIM option is only supported by XREADGROUP",
-        "XREADGROUP GROUP g c CLAIM 1 STREAMS s > | CLAIM is not supported: use XAUTOCLAIM",
+        "XREADGROUP GROUP g c CLAIM -1 STREAMS s > | min-idle-time must be a positive integer",
         "XINFO STREAM none | no such key",
         "XINFO STREAM s ALL | unknown subcommand or wrong number of arguments for 'STREAM'",
       })

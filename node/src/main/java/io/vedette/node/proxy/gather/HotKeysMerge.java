@@ -1,0 +1,112 @@
+package io.vedette.node.proxy.gather;
+
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Merges the shards' replies to HOTKEYS GET into the reply of one server. */
+final class HotKeysMerge extends Gather {
+  private static final String SLOTS = "selected-slots";
+  private static final Set<String> NOT_SUMMED =
+      Set.of(
+          "tracking-active",
+          "sample-ratio",
+          "collection-start-time-unix-ms",
+          "collection-duration-ms");
+
+  private final Set<String> fields = new LinkedHashSet<>();
+  private final Map<String, Long> numbers = new HashMap<>();
+  private final Map<String, Map<String, Long>> keyLists = new HashMap<>();
+  private byte[] slots;
+
+  HotKeysMerge(ProxyCore core, PendingCommand place, int parts) {
+    super(core, place, parts);
+  }
+
+  @Override
+  void merge(int index, byte[] bytes, int from, int to) {
+    if (bytes[from] != '*') {
+      // This master was promoted after the measurement began, or there is none.
+      return;
+    }
+    int at = ReplyBytes.afterLine(bytes, ReplyBytes.afterLine(bytes, from));
+    while (at < to) {
+      String field = text(bytes, at);
+      fields.add(field);
+      int value = endOf(bytes, at);
+      at = endOf(bytes, value);
+      if (bytes[value] == ':') {
+        numbers.merge(
+            field,
+            ReplyBytes.numberOf(bytes, value),
+            NOT_SUMMED.contains(field) ? Math::max : Long::sum);
+      } else if (field.equals(SLOTS)) {
+        slots = Arrays.copyOfRange(bytes, value, at);
+      } else {
+        addKeys(keyLists.computeIfAbsent(field, _ -> new HashMap<>()), bytes, value, at);
+      }
+    }
+  }
+
+  private static void addKeys(Map<String, Long> keys, byte[] bytes, int from, int to) {
+    for (int at = ReplyBytes.afterLine(bytes, from); at < to; ) {
+      int value = endOf(bytes, at);
+      keys.merge(text(bytes, at), ReplyBytes.numberOf(bytes, value), Long::sum);
+      at = endOf(bytes, value);
+    }
+  }
+
+  private static String text(byte[] bytes, int at) {
+    return RespArrayBuilder.text(
+        bytes, ReplyBytes.afterLine(bytes, at), (int) ReplyBytes.numberOf(bytes, at));
+  }
+
+  private static int endOf(byte[] bytes, int from) {
+    int at = ReplyBytes.afterLine(bytes, from);
+    if (bytes[from] == '$') {
+      return at + (int) ReplyBytes.numberOf(bytes, from) + 2;
+    }
+    for (long left = bytes[from] == '*' ? ReplyBytes.numberOf(bytes, from) : 0; left > 0; left--) {
+      at = endOf(bytes, at);
+    }
+    return at;
+  }
+
+  @Override
+  void finish(ReplyBuffer out) {
+    if (fields.isEmpty()) {
+      out.nullBulk();
+      return;
+    }
+    out.array(1);
+    out.map(fields.size());
+    for (String field : fields) {
+      out.bulk(field);
+      if (numbers.containsKey(field)) {
+        out.integer(numbers.get(field));
+      } else if (field.equals(SLOTS)) {
+        out.raw(slots);
+      } else {
+        writeKeys(keyLists.get(field), out);
+      }
+    }
+  }
+
+  private static void writeKeys(Map<String, Long> keys, ReplyBuffer out) {
+    out.array(2 * keys.size());
+    keys.entrySet().stream()
+        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+        .forEach(
+            each -> {
+              out.bulk(RespArrayBuilder.bytes(each.getKey()));
+              out.integer(each.getValue());
+            });
+  }
+}

@@ -1,0 +1,87 @@
+package io.vedette.node.subsystem.replication;
+
+import io.vedette.node.log.LogReader;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/**
+ * Keeps the stream that accumulates during one replica's full resync in a temporary file, and sends
+ * it after the snapshot. The log in memory then stays short, however long the resync takes. If the
+ * file cannot grow, the rest stays in memory. Confined to the shard's thread.
+ *
+ * <pre>
+ * file: [sent ... | unsent ...]   memory: [being written | from the cursor to the end of the log]
+ * </pre>
+ */
+final class LogSpill {
+  static final int PIECE_BYTES = 256 * 1024;
+
+  /** Enough writes in flight to keep the disk busy while the shard serves clients. */
+  private static final int MAX_PENDING_WRITES = 16;
+
+  private final LogReader cursor;
+  private final ConnectedReplica replica;
+  private final ReplicationPort.SpillFile file;
+
+  /** The pieces that were taken from the log and are not in the file, oldest first. */
+  private final Queue<byte[]> unwritten = new ArrayDeque<>();
+
+  private long unsentFileBytes;
+  private boolean isFull;
+  private boolean isSending;
+  private boolean isReadPending;
+
+  LogSpill(LogReader cursor, ConnectedReplica replica, ReplicationPort.SpillFile file) {
+    this.cursor = cursor;
+    this.replica = replica;
+    this.file = file;
+  }
+
+  /** Moves the log to the file until at most this many bytes are left in memory. */
+  void spillDownTo(long keptBytes) {
+    while (!isFull && unwritten.size() < MAX_PENDING_WRITES && cursor.lagBytes() > keptBytes) {
+      byte[] piece = cursor.take(PIECE_BYTES);
+      unwritten.add(piece);
+      file.append(piece);
+    }
+  }
+
+  void onWritten() {
+    unsentFileBytes += unwritten.remove().length;
+  }
+
+  /** The file takes no more. Pieces that it has not acknowledged are sent from memory. */
+  void onFull() {
+    isFull = true;
+  }
+
+  /** The replica has its snapshot and is ready for the stream. */
+  void startSending() {
+    isSending = true;
+  }
+
+  void onRead(byte[] piece) {
+    isReadPending = false;
+    unsentFileBytes -= piece.length;
+    replica.send(piece);
+  }
+
+  /** Sends what the link can take; returns whether everything before the cursor has been sent. */
+  boolean send() {
+    if (!isSending) {
+      return false;
+    }
+    if (unsentFileBytes > 0 && !isReadPending && replica.hasCapacity()) {
+      isReadPending = true;
+      file.read((int) Math.min(unsentFileBytes, 4 * PIECE_BYTES));
+    }
+    while (isFull && unsentFileBytes == 0 && !unwritten.isEmpty()) {
+      replica.send(unwritten.remove());
+    }
+    return unsentFileBytes == 0 && unwritten.isEmpty();
+  }
+
+  void close() {
+    file.close();
+  }
+}

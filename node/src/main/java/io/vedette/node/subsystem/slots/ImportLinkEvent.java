@@ -1,0 +1,17 @@
+package io.vedette.node.subsystem.slots;
+
+import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.subsystem.replication.LinkEvent;
+
+/** An event of the link to the master that slots are imported from. */
+record ImportLinkEvent(LinkEvent event) implements SubsystemMessage {
+  @Override
+  public boolean accessesData() {
+    return true;
+  }
+
+  @Override
+  public long streamBytes() {
+    return event.streamBytes();
+  }
+}

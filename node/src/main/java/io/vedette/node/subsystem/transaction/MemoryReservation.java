@@ -1,0 +1,51 @@
+package io.vedette.node.subsystem.transaction;
+
+import io.vedette.node.engine.EvictionHook;
+import io.vedette.store.command.CommandError;
+
+/**
+ * The heap that one shard has set aside for the values of one cross-shard transaction. A commit
+ * cannot be refused and a half-written stream stops the process, so memory is reserved first.
+ */
+final class MemoryReservation {
+  /** Values up to this size fit into the headroom that every heap has. */
+  static final long FREE_BYTES = 128 * 1024;
+
+  /** A value is serialized, wrapped in messages and records, logged, parsed and decoded. */
+  private static final int COPIES = 8;
+
+  static final String REFUSAL =
+      "OOM not enough free memory to move these values between shards: nothing was executed."
+          + " Give the keys the same {hash tag}, or raise maxmemory.";
+
+  private final EvictionHook memory;
+  private long coveredBytes;
+
+  MemoryReservation(EvictionHook memory) {
+    this.memory = memory;
+  }
+
+  /** Grows the reservation to values of this total size; returns false if that is not possible. */
+  boolean tryCover(long bytes) {
+    if (bytes <= Math.max(FREE_BYTES, coveredBytes)) {
+      return true;
+    }
+    boolean isReserved = memory.tryReserve(COPIES * (bytes - coveredBytes));
+    coveredBytes = isReserved ? bytes : coveredBytes;
+    return isReserved;
+  }
+
+  /** Like {@link #tryCover}, but throws the error for the client. */
+  void cover(long bytes) {
+    if (!tryCover(bytes)) {
+      throw new CommandError(REFUSAL);
+    }
+  }
+
+  void release() {
+    if (coveredBytes > 0) {
+      memory.release(COPIES * coveredBytes);
+      coveredBytes = 0;
+    }
+  }
+}

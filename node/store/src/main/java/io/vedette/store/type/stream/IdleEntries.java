@@ -1,0 +1,44 @@
+package io.vedette.store.type.stream;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Finds the pending entries that {@code XREADGROUP ... CLAIM} takes over. */
+final class IdleEntries {
+  /** A search ends early once it has this many entries to choose the longest idle ones from. */
+  private static final int MIN_CANDIDATES = 1_000;
+
+  record Pending(StreamId id, long timeMs, long deliveries) {}
+
+  private IdleEntries() {}
+
+  /**
+   * Returns entries that were last delivered by a time and still exist, the longest idle first.
+   *
+   * @param count the most entries to return; 0 for all
+   */
+  static List<Pending> find(StreamValue stream, StreamGroup group, long untilMs, long count) {
+    if (group.earliestDeliveryMs > untilMs) {
+      return List.of();
+    }
+    long wanted = count == 0 ? Long.MAX_VALUE : count;
+    List<Pending> idle = new ArrayList<>();
+    long earliestMs = Long.MAX_VALUE;
+    PendingCursor at = group.pending.first();
+    for (; !at.isAtEnd() && idle.size() < Math.max(wanted, MIN_CANDIDATES); at.next()) {
+      if (at.timeMs() <= untilMs) {
+        if (stream.find(at.id()) == null) {
+          continue;
+        }
+        idle.add(new Pending(at.id(), at.timeMs(), at.deliveries()));
+      }
+      earliestMs = Math.min(earliestMs, at.timeMs());
+    }
+    if (at.isAtEnd()) {
+      group.earliestDeliveryMs = earliestMs;
+    }
+    idle.sort(Comparator.comparingLong(Pending::timeMs));
+    return idle.subList(0, (int) Math.min(wanted, idle.size()));
+  }
+}

@@ -1,0 +1,50 @@
+package io.vedette.store.type.stream;
+
+import io.vedette.protocol.rdb.DumpPayload;
+import io.vedette.store.command.Execution;
+import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.ValueType;
+import java.util.List;
+
+/**
+ * A stream without entries that has the groups of a stream on another shard. It lets a coordinator
+ * check an XREADGROUP before any shard delivers entries.
+ */
+public final class StreamPlaceholder {
+  private static final int RDB_STREAM = 15;
+
+  /** A group's last delivered ID, which has two parts, its pending entries and its consumers. */
+  private static final int GROUP_LENGTHS = 4;
+
+  private StreamPlaceholder() {}
+
+  /** Returns the placeholder of a stream's entry as a DUMP payload. */
+  public static byte[] dump(Object entry) {
+    List<StreamGroup> groups = StreamValue.KIND.of(entry).groups().all();
+    return DumpPayload.of(
+        RDB_STREAM,
+        out -> {
+          // No nodes, no entries, and the last ID 0-1.
+          out.writeRaw(new byte[] {0, 0, 0, 1}, 0, 4);
+          out.length(groups.size());
+          for (StreamGroup group : groups) {
+            out.writeString(group.name(), 0, group.name().length);
+            out.writeRaw(new byte[GROUP_LENGTHS], 0, GROUP_LENGTHS);
+          }
+        });
+  }
+
+  /**
+   * Whether an entry is the placeholder of an earlier release, which has the ID 0-0 and no groups.
+   */
+  public static boolean omitsGroups(Object entry) {
+    return entry != null
+        && Entry.type(entry) == ValueType.STREAM
+        && StreamValue.KIND.of(entry).lastId().isZero();
+  }
+
+  /** Throws the error with which an XREADGROUP would fail, without executing it. */
+  public static void checkGroupRead(Execution x) {
+    GroupReadCommand.check(x);
+  }
+}
