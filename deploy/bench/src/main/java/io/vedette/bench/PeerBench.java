@@ -1,11 +1,13 @@
 package io.vedette.bench;
 
+import io.vedette.bench.load.ExpiryLoad;
 import io.vedette.bench.load.RedisBenchmark;
 import io.vedette.bench.result.ResultTable;
 import io.vedette.bench.result.ResultTable.Bound;
 import io.vedette.bench.result.ResultTable.Row;
 import io.vedette.bench.result.Round;
 import io.vedette.bench.server.BenchDirectory;
+import io.vedette.bench.server.BenchServer;
 import io.vedette.bench.server.BenchTarget;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.process.Launcher;
@@ -105,6 +107,7 @@ public final class PeerBench {
         scratch -> {
           compareCpuTime(scratch);
           compareDurableWrites(scratch);
+          compareExpiry(scratch);
         });
   }
 
@@ -153,6 +156,50 @@ public final class PeerBench {
     }
   }
 
+  private interface ExpiryRun {
+    ExpiryLoad run(BenchServer server, int divisor) throws IOException;
+  }
+
+  private void compareExpiry(BenchDirectory scratch) {
+    List<BenchServer> servers = new ArrayList<>();
+    try {
+      servers.add(scratch.vedette("expiry"));
+      peers.forEach(peer -> servers.add(scratch.peer(peer, "expiry-" + servers.size())));
+      compareExpiry(servers, "short-lived keys", ExpiryLoad::shortLivedKeys);
+      compareExpiry(servers, "mass expiry", ExpiryLoad::massExpiry);
+    } catch (IOException e) {
+      throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
+    } finally {
+      servers.forEach(BenchTarget::close);
+    }
+  }
+
+  private void compareExpiry(List<BenchServer> servers, String name, ExpiryRun load)
+      throws IOException {
+    progress.accept(name);
+    load.run(servers.getFirst(), divisor);
+    List<List<ExpiryLoad>> results = new ArrayList<>();
+    servers.forEach(_ -> results.add(new ArrayList<>()));
+    for (int round = 0; round < rounds; round++) {
+      for (int i = 0; i < servers.size(); i++) {
+        results.get(i).add(load.run(servers.get(i), divisor));
+      }
+    }
+    addRows(name + ", memory", "MB", results, it -> it.usedBytes() / 1e6, Bound.ratioAtMost(1));
+    addRows(
+        name + ", longest wait", "ms", results, ExpiryLoad::longestWaitMs, Bound.ratioAtMost(1));
+  }
+
+  /** Adds a row for each peer; Vedette's results come first. */
+  private <T> void addRows(
+      String name, String unit, List<List<T>> results, ToDoubleFunction<T> metric, Bound target) {
+    List<List<Double>> values =
+        results.stream().map(list -> list.stream().map(metric::applyAsDouble).toList()).toList();
+    for (int i = 0; i < peers.size(); i++) {
+      rowsByPeer.get(i).add(Row.ofRounds(name, unit, values.getFirst(), values.get(i + 1), target));
+    }
+  }
+
   private void compareClusters(BenchDirectory scratch, String twemproxy) {
     List<BenchTarget> clusters = new ArrayList<>();
     try {
@@ -191,20 +238,14 @@ public final class PeerBench {
 
   private void compare(
       List<BenchTarget> servers, Load load, String unit, ToDoubleFunction<Round> result) {
-    List<List<Double>> results = new ArrayList<>();
+    List<List<Round>> results = new ArrayList<>();
     servers.forEach(_ -> results.add(new ArrayList<>()));
     for (int round = 0; round < rounds; round++) {
       for (int i = 0; i < servers.size(); i++) {
-        results.get(i).add(result.applyAsDouble(measure(servers.get(i), load)));
+        results.get(i).add(measure(servers.get(i), load));
       }
     }
-    for (int i = 0; i < peers.size(); i++) {
-      rowsByPeer
-          .get(i)
-          .add(
-              Row.ofRounds(
-                  load.name(), unit, results.getFirst(), results.get(i + 1), load.target()));
-    }
+    addRows(load.name(), unit, results, result, load.target());
   }
 
   private Round measure(BenchTarget server, Load load) {

@@ -14,8 +14,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "compare",
     description =
-        "Compare Vedette with Redis or Valkey servers: common commands, large values, new keys and"
-            + " durable writes.",
+        "Compare Vedette with Redis or Valkey servers: common commands, large values, new keys,"
+            + " durable writes and expiry.",
     mixinStandardHelpOptions = true)
 final class CompareBenchCommand implements Callable<Integer> {
   @Option(
