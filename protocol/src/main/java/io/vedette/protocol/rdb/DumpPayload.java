@@ -129,4 +129,29 @@ public final class DumpPayload {
       throw new RdbException("The serialized value is truncated");
     }
   }
+
+  /** Returns the length of a trusted payload's compressed string, or 0 for any other value. */
+  public static long compressedStringLength(byte[] payload) {
+    int compressed = RdbFormat.LENGTH_ENCODED << 6 | RdbFormat.ENCODED_LZF;
+    if (payload.length < 2
+        || payload[0] != RdbFormat.TYPE_STRING
+        || (payload[1] & 0xff) != compressed) {
+      return 0;
+    }
+    // The compressed length comes first.
+    int at = 2 + lengthBytes(payload[2]);
+    long length = payload[at] & 0x3f;
+    for (int i = 1; i < lengthBytes(payload[at]); i++) {
+      length = length << 8 | payload[at + i] & 0xff;
+    }
+    return length;
+  }
+
+  private static int lengthBytes(byte first) {
+    return switch (first >> 6 & 3) {
+      case RdbFormat.LENGTH_6_BITS -> 1;
+      case RdbFormat.LENGTH_14_BITS -> 2;
+      default -> 5;
+    };
+  }
 }

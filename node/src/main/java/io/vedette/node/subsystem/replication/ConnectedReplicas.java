@@ -253,6 +253,7 @@ public final class ConnectedReplicas {
     if (member.spill == null
         && member.progress.state() == ReplicaProgress.State.RECEIVING
         && cursor != null
+        && !cursor.isClosed()
         && cursor.lagBytes() > keptBytes) {
       member.spill = new LogSpill(cursor, member, port.openSpillFile(member.progress.sessionId()));
     }
@@ -388,9 +389,10 @@ public final class ConnectedReplicas {
     boolean isReading =
         member.updateUnreadMs(nowMs)
             < (isReceiving ? MAX_SNAPSHOT_STALL_MS : MAX_THROTTLED_STALL_MS);
+    long lagBytes = cursor.lagBytes() + (member.spill == null ? 0 : member.spill.growthBytes());
     boolean isNearLimit =
         member.nearLimit.exceeded(
-            settings.outputLimit.half(), cursor.lagBytes(), log.backlogBytes() / 2, nowMs);
+            settings.outputLimit.half(), lagBytes, log.backlogBytes() / 2, nowMs);
     return isReading && (isNearLimit || takesTooMuchMemory(cursor));
   }
 

@@ -27,6 +27,10 @@ final class LogSpill {
   private final Queue<byte[]> unwritten = new ArrayDeque<>();
 
   private long unsentFileBytes;
+
+  /** The least that was left to send since sending began. */
+  private long leastUnsentBytes;
+
   private boolean isFull;
   private boolean isSending;
   private boolean isReadPending;
@@ -57,12 +61,14 @@ final class LogSpill {
 
   /** The replica has its snapshot and is ready for the stream. */
   void startSending() {
+    leastUnsentBytes = isSending ? leastUnsentBytes : unsentFileBytes;
     isSending = true;
   }
 
   void onRead(byte[] piece) {
     isReadPending = false;
     unsentFileBytes -= piece.length;
+    leastUnsentBytes = Math.min(leastUnsentBytes, unsentFileBytes);
     replica.send(piece);
   }
 
@@ -79,6 +85,11 @@ final class LogSpill {
       replica.send(unwritten.remove());
     }
     return unsentFileBytes == 0 && unwritten.isEmpty();
+  }
+
+  /** Returns by how much the replica has fallen behind since it began to read the file. */
+  long growthBytes() {
+    return isSending ? unsentFileBytes - leastUnsentBytes : 0;
   }
 
   void close() {

@@ -126,11 +126,12 @@ public final class ReplicaLinkCore {
 
   /** Sends the log, or asks the shard for more payload, as far as the socket accepts output. */
   private void useCapacity() {
-    if (state == State.STREAMING) {
-      sendLog();
-    } else if (state != State.CLOSED && unreportedBytes > 0 && socket.isWritable()) {
+    if (state != State.CLOSED && unreportedBytes > 0 && socket.isWritable()) {
       shard.tell(new ReplicationMessage.PayloadSent(sessionId, unreportedBytes));
       unreportedBytes = 0;
+    }
+    if (state == State.STREAMING) {
+      sendLog();
     }
   }
 

@@ -9,9 +9,11 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.store.command.Execution;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.transaction.DatabaseKey;
+import io.vedette.store.transaction.KeyValue;
 import io.vedette.store.transaction.Operation;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,6 +38,10 @@ final class EffectRouter implements ShippedKeys {
   private final RemoteKeyspace remote;
   private final Set<String> fullShards;
   private final Map<String, List<Operation>> operations = new LinkedHashMap<>();
+
+  /** The memory that the values in each participant's operations take once they are decoded. */
+  private final Map<String, Long> decodedBytes = new HashMap<>();
+
   private final MemoryReservation memory;
   private final long inputBytes;
   private long bytes;
@@ -64,7 +70,7 @@ final class EffectRouter implements ShippedKeys {
       Set<String> fullShards,
       MemoryReservation memory) {
     this.memory = memory;
-    this.inputBytes = ValueShipping.payloadBytes(remote.values());
+    this.inputBytes = ValueShipping.reservationBytes(remote.values());
     this.context = context;
     this.steps = steps;
     this.remote = remote;
@@ -74,6 +80,17 @@ final class EffectRouter implements ShippedKeys {
   /** Returns the operations by participant. */
   Map<String, List<Operation>> operations() {
     return operations;
+  }
+
+  /** Returns the size that a participant must reserve for its operations; 0 if it is small. */
+  long reservationBytes(String shard) {
+    long encoded = 0;
+    for (Operation operation : operations.get(shard)) {
+      encoded += operation.commands().length;
+    }
+    long size =
+        Math.max(encoded, MemoryReservation.ofDecoded(decodedBytes.getOrDefault(shard, 0L)));
+    return memory.isFree(size) ? 0 : size;
   }
 
   /** Adds a step that its shard executes by itself. */
@@ -169,11 +186,10 @@ final class EffectRouter implements ShippedKeys {
         return true;
       }
       for (DatabaseKey key : writtenKeys) {
-        add(
-            ownerOf(key),
-            true,
-            key.database(),
-            KeyRestoreEffect.read(x.keyspace(), key).toCommand());
+        KeyValue value = KeyRestoreEffect.read(x.keyspace(), key);
+        decodedBytes.merge(
+            ownerOf(key), ValueShipping.memoryBytes(x.keyspace(), List.of(key)), Long::sum);
+        add(ownerOf(key), true, key.database(), value.toCommand());
       }
     }
     return true;

@@ -76,12 +76,8 @@ record LocalExecution(
     if (speculation.isDoomed()) {
       return;
     }
-    for (Map.Entry<String, List<Operation>> each : router.operations().entrySet()) {
-      long bytes = 0;
-      for (Operation operation : each.getValue()) {
-        bytes += operation.commands().length;
-      }
-      if (!locks.hasMemoryFor(each.getKey(), bytes)) {
+    for (String shard : router.operations().keySet()) {
+      if (!locks.hasMemoryFor(shard, router.reservationBytes(shard))) {
         speculation.fail(UNRESERVED);
       }
     }

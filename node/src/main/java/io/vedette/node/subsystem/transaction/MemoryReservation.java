@@ -14,20 +14,42 @@ final class MemoryReservation {
   /** A value is serialized, wrapped in messages and records, logged, parsed and decoded. */
   private static final int COPIES = 8;
 
+  /** A decoded value exists in a buffer and in the keyspace. */
+  private static final int DECODED_COPIES = 2;
+
+  /** Deletions up to this size need no reservation, because they are how clients free memory. */
+  private static final long FREE_DELETION_BYTES = 2 << 20;
+
   static final String REFUSAL =
       "OOM not enough free memory to move these values between shards: nothing was executed."
           + " Give the keys the same {hash tag}, or raise maxmemory.";
 
   private final EvictionHook memory;
+  private long freeBytes = FREE_BYTES;
   private long coveredBytes;
 
   MemoryReservation(EvictionHook memory) {
     this.memory = memory;
   }
 
+  /** Returns the size to cover for a value that is compressed until it is decoded. */
+  static long ofDecoded(long bytes) {
+    return bytes * DECODED_COPIES / COPIES;
+  }
+
+  /** Records that the transaction only deletes keys. */
+  void allowDeletion() {
+    freeBytes = FREE_DELETION_BYTES;
+  }
+
+  /** Whether this size needs no reservation on any shard. */
+  boolean isFree(long bytes) {
+    return bytes <= freeBytes;
+  }
+
   /** Grows the reservation to values of this total size; returns false if that is not possible. */
   boolean tryCover(long bytes) {
-    if (bytes <= Math.max(FREE_BYTES, coveredBytes)) {
+    if (bytes <= Math.max(freeBytes, coveredBytes)) {
       return true;
     }
     boolean isReserved = memory.tryReserve(COPIES * (bytes - coveredBytes));

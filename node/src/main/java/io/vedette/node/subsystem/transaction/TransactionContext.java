@@ -7,6 +7,7 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.subsystem.confirm.ConfirmDirectives;
 import io.vedette.node.subsystem.cut.CutHolds;
+import io.vedette.node.subsystem.replication.ConnectedReplicas;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.RespArrayBuilder;
@@ -38,6 +39,7 @@ final class TransactionContext {
   final WatchTokens watches = new WatchTokens();
   final PeerLinks peers;
   final EvictionHook memory;
+  final ConnectedReplicas replicas;
 
   private final String shard;
   private final Runnable wake;
@@ -75,6 +77,7 @@ final class TransactionContext {
     this.peers = peers;
     this.wake = wake;
     this.stream = replication;
+    this.replicas = replication.replicas();
     this.locks = copy.keyspace().locks();
     this.queue = isolation.queue();
     this.speculation = isolation.speculation();

@@ -9,6 +9,7 @@ import io.vedette.node.subsystem.transaction.PeerMessage.Committed;
 import io.vedette.node.subsystem.transaction.PeerMessage.Prepared;
 import io.vedette.node.subsystem.transaction.PeerMessage.Refused;
 import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
@@ -304,8 +305,11 @@ final class TransactionCoordinator {
     if (steps.isWrite() && coordinator.runner.evictAndCheckFull(shippedBytes) && needsMemory()) {
       throw new CommandError(CommandPreconditions.OOM);
     }
+    if (shippedBytes == 0 && steps.all().stream().allMatch(step -> isDeletion(step.spec()))) {
+      memory.allowDeletion();
+    }
     memory.cover(
-        shippedBytes
+        ValueShipping.reservationBytes(locks.remote().values())
             + call.request().commands().length
             + (long) KEY_OVERHEAD_BYTES * locks.remote().values().size());
     enter(State.EXECUTING);
@@ -328,6 +332,10 @@ final class TransactionCoordinator {
           on(new Event.Executed());
           context.wake();
         });
+  }
+
+  private static boolean isDeletion(CommandSpec spec) {
+    return spec.name().equals("del") || spec.name().equals("unlink");
   }
 
   private boolean needsMemory() {

@@ -332,9 +332,11 @@ public final class TransactionSubsystem implements Subsystem {
         && !isSuspended();
   }
 
-  /** During a cut, tasks wait rather than be refused, which would cost their clients a retry. */
+  /** During a short pause, tasks wait. A refusal would cost their clients a retry. */
   private boolean isSuspended() {
-    return context.commands.isScriptPaused() || context.cuts.pausesWrites();
+    return context.commands.isScriptPaused()
+        || context.cuts.pausesWrites()
+        || context.replicas.throttlesWrites();
   }
 
   private void schedule() {

@@ -72,6 +72,15 @@ final class ValueShipping {
     return bytes;
   }
 
+  /** Returns the size to reserve for; a sparse bitmap is a hundred times its payload. */
+  static long reservationBytes(Collection<KeyValue> values) {
+    long expandedBytes = 0;
+    for (KeyValue value : values) {
+      expandedBytes += DumpPayload.compressedStringLength(value.payload());
+    }
+    return payloadBytes(values) + MemoryReservation.ofDecoded(expandedBytes);
+  }
+
   /** Returns the memory that the values of the keys take. */
   static long memoryBytes(Keyspace keyspace, Collection<DatabaseKey> keys) {
     long bytes = 0;

@@ -56,6 +56,18 @@ class ReplicaLinkTest {
   }
 
   @Test
+  void reportsTheLastPayloadAfterTheStreamHasBegun() {
+    link.run(new Continue("id"));
+    socket.isWritable = false;
+    link.run(new ReplicaLinkMessage.Payload(PagedBytes.copyOf(new byte[7], 0, 7)));
+    link.run(new StreamLog(cursor, false));
+    socket.isWritable = true;
+    link.run(Writable.INSTANCE);
+
+    assertThat(shard.getAllReceived()).contains(new ReplicationMessage.PayloadSent(SESSION, 7));
+  }
+
+  @Test
   void streamsTheLogWhileTheSocketIsWritable() {
     startStreaming();
     append("one");

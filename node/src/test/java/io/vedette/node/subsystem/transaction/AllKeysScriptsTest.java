@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
-import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Database;
@@ -45,12 +44,9 @@ class AllKeysScriptsTest {
   void deletingListedKeysNeedsNoValues() {
     fill(2, "{a}", 12_000);
     rig.ask(2, "SETRANGE", "{a}large", "30000000", "x");
-    MaxMemoryEnforcer memory = rig.shards.getFirst().memory;
-    memory.tick();
-    assertThat(memory.tryReserve(memory.freeBytes() - 20_000_000)).isTrue();
 
-    assertThat(rig.call(client, eval(SUM_ALL))).startsWith("-OOM");
     assertThat(rig.call(client, eval(DELETE_ALL))).isEqualTo(":12001");
+    assertThat(rig.peerBytes).isLessThan(10_000_000);
     assertThat(rig.call(client, "DBSIZE")).isEqualTo(":0");
   }
 

@@ -88,6 +88,34 @@ class LargeValuesTest {
     assertThatNothingIsReserved();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void aSparseBitmapCountsWithItsDecodedSize(int fullShard) {
+    rig.ask(0, "SETBIT", "b", "64000000", "1");
+    MaxMemoryEnforcer memory = rig.shards.get(fullShard).memory;
+    memory.tick();
+    assertThat(memory.tryReserve(memory.freeBytes() - 6_000_000)).isTrue();
+
+    assertThat(rig.call(client, "RENAME b a")).startsWith("-OOM");
+    assertThat(rig.call(client, "EXISTS b", "EXISTS a")).isEqualTo(":1|:0");
+  }
+
+  @Test
+  void manyKeysCanBeDeletedWithoutFreeMemory() {
+    StringBuilder unlink = new StringBuilder("UNLINK");
+    for (int i = 0; i < 20_000; i++) {
+      unlink.append(" key:").append(i);
+    }
+    rig.call(client, "MSET key:1 1 key:2 2 key:3 3", "GET a", "GET b", "GET c");
+    rig.awaitRest();
+    for (ShardRig shard : rig.shards) {
+      shard.memory.tick();
+      assertThat(shard.memory.tryReserve(shard.memory.freeBytes())).isTrue();
+    }
+
+    assertThat(rig.call(client, unlink.toString())).isEqualTo(":3");
+  }
+
   private static String randomText() {
     byte[] bytes = new byte[200_000];
     new Random(2).nextBytes(bytes);

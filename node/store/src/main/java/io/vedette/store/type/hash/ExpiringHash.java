@@ -126,11 +126,17 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
     return removed;
   }
 
-  /** Returns a copy without the expired fields. */
-  HashValue liveCopy(long nowMs) {
-    ExpiringHash copy = copy();
-    copy.removeExpired(nowMs, Integer.MAX_VALUE);
-    return copy.settled();
+  /** Returns the live fields as a plain hash. */
+  HashValue liveCopy(PackedLimits limits, long nowMs) {
+    HashValue live = new HashValue();
+    live.unpack();
+    forEach(
+        (field, at, length, value, valueAt, valueLength) -> {
+          if (!isExpired(field, at, length, nowMs)) {
+            live.set(limits, field, at, length, value, valueAt, valueLength);
+          }
+        });
+    return live;
   }
 
   @Override

@@ -39,9 +39,27 @@ final class HashLookup {
 
   /** Returns a hash for reading all fields; null if the key is missing. */
   static HashValue allFields(Execution x) {
+    return liveFields(x, x.find(KEY, HashValue.KIND));
+  }
+
+  /**
+   * Like {@link #allFields}, but a master first deletes all expired fields, as in Redis. Otherwise
+   * each small sample would pass over all of them.
+   */
+  static HashValue forSampling(Execution x) {
     HashValue hash = x.find(KEY, HashValue.KIND);
+    long before = Long.MAX_VALUE;
+    while (ifDue(x, hash) != null && hash.elements() < before) {
+      before = hash.elements();
+      Object entry = x.db().peek(x.bytes(), x.offset(KEY), x.length(KEY));
+      hash = entry == null ? null : HashValue.KIND.of(entry);
+    }
+    return liveFields(x, hash);
+  }
+
+  private static HashValue liveFields(Execution x, HashValue hash) {
     ExpiringHash due = ifDue(x, hash);
-    return due == null ? hash : due.liveCopy(x.keyspace().nowMs());
+    return due == null ? hash : due.liveCopy(x.limits(), x.keyspace().nowMs());
   }
 
   /** Returns the number of fields. As in Redis, a large backlog of expired fields is included. */

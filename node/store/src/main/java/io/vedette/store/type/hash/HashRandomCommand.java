@@ -29,7 +29,7 @@ final class HashRandomCommand {
     if (withValues && Math.abs(count) > Long.MAX_VALUE / 2) {
       throw new CommandError("ERR value is out of range");
     }
-    HashValue hash = HashLookup.allFields(x);
+    HashValue hash = HashLookup.forSampling(x);
     if (hash == null || count == 0) {
       x.reply().array(0);
     } else if (count < 0) {
@@ -40,7 +40,7 @@ final class HashRandomCommand {
   }
 
   private static void one(Execution x) {
-    HashValue hash = HashLookup.allFields(x);
+    HashValue hash = HashLookup.forSampling(x);
     if (hash == null) {
       x.reply().nullBulk();
     } else {

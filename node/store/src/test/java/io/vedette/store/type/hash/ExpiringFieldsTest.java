@@ -314,6 +314,15 @@ class ExpiringFieldsTest {
   }
 
   @Test
+  void aRandomFieldIsPickedAfterAllExpiredFieldsAreDeleted() {
+    run("HSET h live v");
+    expireManyFields();
+
+    assertThat(run("HRANDFIELD h")).isEqualTo("$4 live");
+    assertThat(redis.expired()).hasSize(20_000);
+  }
+
+  @Test
   void aHashWithoutLiveFieldsIsDeletedInOneStep() {
     expireManyFields();
     assertThat(run("HLEN h")).isEqualTo(":0");
