@@ -116,14 +116,22 @@ public final class Clients {
   }
 
   boolean isOverHardLimit(Session session, long bytes) {
-    long hardBytes = policy.outputLimits.of(session.kind()).hardBytes();
+    long hardBytes = limitOf(session).hardBytes();
     return hardBytes > 0 && bytes > hardBytes;
+  }
+
+  private ReaderLimit limitOf(Session session) {
+    if (session.isMonitor()) {
+      return policy.outputLimits.pubsub();
+    }
+    return session.proxy() != null && session.kind() == ClientKind.PUBSUB
+        ? policy.outputLimits.sharedPubsub()
+        : policy.outputLimits.of(session.kind());
   }
 
   private boolean isTooSlow(ClientInputQueue client, long nowMs) {
     Session session = client.session();
-    ReaderLimit limit =
-        session.isMonitor() ? policy.outputLimits.pubsub() : policy.outputLimits.of(session.kind());
+    ReaderLimit limit = limitOf(session);
     return limit.isSet()
         && client
             .slowReaderWatch()

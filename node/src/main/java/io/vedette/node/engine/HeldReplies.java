@@ -3,6 +3,7 @@ package io.vedette.node.engine;
 import io.vedette.node.engine.HeldReplyQueue.Held;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.OrderedSocket;
 import io.vedette.store.command.Session;
 import java.util.Arrays;
@@ -19,6 +20,14 @@ import java.util.stream.Stream;
  * Confined to the shard's thread.
  */
 public final class HeldReplies {
+  /** How much longer a reply to a proxy with exactly-once writes waits. */
+  private static final long GRACE_MS = 1_500;
+
+  /** A proxy recognizes this beginning, and asks the same or the next master for the outcome. */
+  private static final String UNRESOLVED = "UNKNOWN The command was executed, but ";
+
+  private static final String FINAL = "UNKNOWN This command was executed, but ";
+
   private final HeldReplyQueue[] queues =
       Arrays.stream(ConfirmPolicy.values()).map(HeldReplyQueue::new).toArray(HeldReplyQueue[]::new);
   private final BooleanSupplier mayAcknowledge;
@@ -234,18 +243,47 @@ public final class HeldReplies {
     return of(policy).hasWaitedSince(nowMs - longestMs);
   }
 
+  /** Whether {@link #refuseLate} has anything to look at. */
+  public boolean hasTimedOut(ConfirmPolicy policy, long longestMs) {
+    return of(policy).hasOverdue() || isLate(policy, longestMs);
+  }
+
   /**
-   * Replaces the replies that have awaited confirmation for too long with an error.
+   * Handles the entries that have awaited confirmation for too long. A reply becomes an error. A
+   * subscriber's message waits on, because it must neither be lost nor show an unconfirmed write.
+   * Other push messages, such as invalidations, are sent.
    *
+   * <p>A proxy with exactly-once writes resolves a timeout by reconnecting, which disturbs all
+   * clients of its connection. While this master has its lease, their replies wait longer instead.
+   *
+   * @param reason what was not met; it completes the error
    * @return the number of held entries that timed out
    */
-  public int refuseLate(ConfirmPolicy policy, long longestMs, String error) {
+  public int refuseLate(ConfirmPolicy policy, long longestMs, String reason) {
+    HeldReplyQueue queue = of(policy);
     int late = 0;
     while (isLate(policy, longestMs)) {
-      refuse(of(policy).poll(), error);
-      late++;
+      Held held = queue.pollLate();
+      late += held.isLate ? 0 : 1;
+      held.isLate = true;
+      Session session = held.client.session();
+      if (held.isPush ? session.kind() == ClientKind.PUBSUB : isNumbered(held)) {
+        queue.addOverdue(held);
+      } else {
+        refuse(held, UNRESOLVED + reason, true);
+      }
+    }
+    if (queue.hasOverdue()) {
+      boolean hasLease = mayAcknowledge.getAsBoolean();
+      for (Held held : queue.takeOverdueReplies(hasLease ? nowMs - longestMs - GRACE_MS : nowMs)) {
+        refuse(held, (hasLease ? FINAL : UNRESOLVED) + reason, !hasLease);
+      }
     }
     return late;
+  }
+
+  private static boolean isNumbered(Held held) {
+    return held.client.session().numberedCommands() != null;
   }
 
   /**
@@ -258,15 +296,18 @@ public final class HeldReplies {
             .filter(queue -> queue.policy != ConfirmPolicy.NO)
             .flatMap(queue -> queue.takeAll().stream())
             .toList();
-    all.forEach(held -> refuse(held, error));
+    all.forEach(held -> refuse(held, error, true));
   }
 
-  private void refuse(Held held, String error) {
-    OrderedSocket replies = held.client.session().replies();
-    if (held.isPush) {
-      replies.discard(held.reply);
+  private void refuse(Held held, String error, boolean isResolvable) {
+    Session session = held.client.session();
+    if (!held.isPush) {
+      session.replies().refuse(held.reply, error, isResolvable && isNumbered(held));
+    } else if (session.kind() == ClientKind.PUBSUB) {
+      // The message may describe a lost write, and only a closed connection reports a gap.
+      session.socket().abort();
     } else {
-      replies.refuse(held.reply, error, held.client.session().numberedCommands() != null);
+      session.replies().release(held.reply);
     }
     goOn(held.client);
   }

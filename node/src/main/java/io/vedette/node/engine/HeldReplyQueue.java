@@ -23,6 +23,10 @@ final class HeldReplyQueue {
     final OrderedSocket.Part reply;
     final boolean untilDurable;
     final boolean isPush;
+
+    /** Whether the timeout has been counted. */
+    boolean isLate;
+
     private long sinceMs;
     private long offset;
 
@@ -43,6 +47,10 @@ final class HeldReplyQueue {
 
   final ConfirmPolicy policy;
   private final ArrayDeque<Held> waiting = new ArrayDeque<>(0);
+
+  /** Entries that have timed out and still wait. They precede all of {@link #waiting}. */
+  private final ArrayDeque<Held> overdue = new ArrayDeque<>(0);
+
   private long confirmedOffset;
 
   /** The highest offset for which a held reply awaits confirmation. */
@@ -100,7 +108,7 @@ final class HeldReplyQueue {
 
   /** Whether the first may leave. */
   boolean hasSafe(long durableOffset) {
-    Held next = waiting.peek();
+    Held next = overdue.isEmpty() ? waiting.peek() : overdue.peek();
     return next != null
         && (!next.untilDurable || next.offset <= durableOffset)
         && isConfirmed(next.offset);
@@ -112,7 +120,36 @@ final class HeldReplyQueue {
     return next != null && next.sinceMs <= ms;
   }
 
+  /** Removes the oldest entry. */
   Held poll() {
+    return overdue.isEmpty() ? pollLate() : overdue.poll();
+  }
+
+  boolean hasOverdue() {
+    return !overdue.isEmpty();
+  }
+
+  /** Lets an entry from {@link #pollLate} wait on. */
+  void addOverdue(Held held) {
+    overdue.add(held);
+  }
+
+  /** Removes the overdue replies, but no push messages, that have waited since this time. */
+  List<Held> takeOverdueReplies(long sinceMs) {
+    Predicate<Held> isTaken = held -> !held.isPush && held.sinceMs <= sinceMs;
+    List<Held> taken = overdue.stream().filter(isTaken).toList();
+    overdue.removeIf(isTaken);
+    return taken;
+  }
+
+  private void mergeOverdue() {
+    while (!overdue.isEmpty()) {
+      waiting.addFirst(overdue.pollLast());
+    }
+  }
+
+  /** Removes the oldest entry that is not overdue. */
+  Held pollLate() {
     Held first = waiting.poll();
     if (first.offset == OPEN) {
       open--;
@@ -122,6 +159,7 @@ final class HeldReplyQueue {
 
   /** Takes all out. */
   List<Held> takeAll() {
+    mergeOverdue();
     List<Held> all = List.copyOf(waiting);
     waiting.clear();
     open = 0;
@@ -131,6 +169,7 @@ final class HeldReplyQueue {
 
   /** Takes those out that wait for this copy's disk. */
   List<Held> takeUndurable() {
+    mergeOverdue();
     List<Held> taken = waiting.stream().filter(held -> held.untilDurable).toList();
     waiting.removeIf(held -> held.untilDurable);
     return taken;
@@ -138,6 +177,8 @@ final class HeldReplyQueue {
 
   /** Has the replies to some clients wait here no more, but there, for as long as any new one. */
   void move(HeldReplyQueue to, Predicate<Session> whose, long nowMs) {
+    mergeOverdue();
+    to.mergeOverdue();
     List<Held> moved = waiting.stream().filter(held -> whose.test(held.client.session())).toList();
     waiting.removeIf(held -> whose.test(held.client.session()));
     for (Held held : moved.reversed()) {
@@ -159,6 +200,6 @@ final class HeldReplyQueue {
   }
 
   int size() {
-    return waiting.size();
+    return overdue.size() + waiting.size();
   }
 }

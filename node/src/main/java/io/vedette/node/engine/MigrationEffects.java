@@ -45,6 +45,24 @@ final class MigrationEffects {
     return slots != null && stream.isMaster();
   }
 
+  /** Whether a command moves an element between a migrating key and another key. */
+  boolean isSplitMove(Execution x) {
+    return ElementMove.isMove(x.spec())
+        && slots.has(x.batch(), x.commandIndex(), ElementMove.SOURCE)
+            != slots.has(x.batch(), x.commandIndex(), ElementMove.DESTINATION);
+  }
+
+  /** Logs a removal and an insertion in place of the move, so that no collection is copied. */
+  void appendMove(Execution x) {
+    ElementMove move = ElementMove.of(x);
+    boolean began = stream.log().beginMultiCommand();
+    stream.append(x.session().db(), move.remove(), 0, move.remove().length);
+    stream.append(x.session().db(), move.add(), 0, move.add().length);
+    if (began) {
+      stream.log().endTransaction();
+    }
+  }
+
   /** Explains what a command has written to the stream: its own words, or these effects. */
   void explain(Execution x, ReplyBuffer effects) {
     if (effects == null) {

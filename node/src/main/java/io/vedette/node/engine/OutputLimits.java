@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 /** The output buffer limits for each client class, {@code client-output-buffer-limit}. */
 public record OutputLimits(ReaderLimit normal, ReaderLimit replica, ReaderLimit pubsub) {
+  private static final long SHARED_BYTES = 256L << 20;
   private static final ReaderLimit NONE = new ReaderLimit(0, 0, 0);
 
   /** Redis's defaults. */
@@ -26,6 +27,15 @@ public record OutputLimits(ReaderLimit normal, ReaderLimit replica, ReaderLimit 
     return Stream.of(normal, pubsub)
         .map(limit -> limit.hardBytes() + " " + limit.softBytes() + " " + limit.softMs())
         .collect(Collectors.joining(" "));
+  }
+
+  /**
+   * Returns the limit of a proxy's subscription connection. The proxy applies {@link #pubsub} to
+   * each of its clients, so a burst or a large message closes only their connections.
+   */
+  ReaderLimit sharedPubsub() {
+    long hardBytes = pubsub.hardBytes() == 0 ? 0 : Math.max(pubsub.hardBytes(), SHARED_BYTES);
+    return new ReaderLimit(hardBytes, pubsub.softBytes(), pubsub.softMs());
   }
 
   /** The limit of a connection; a replica's applies to its stream, a master's link has none. */

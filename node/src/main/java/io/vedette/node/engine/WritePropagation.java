@@ -22,7 +22,10 @@ final class WritePropagation {
   /** Appends the command's effects or, where it has none of its own, its words. */
   void append(Execution execution) {
     Session session = execution.session();
-    if (execution.hasOwnEffects()) {
+    if (migrationEffects.hasImporter() && migrationEffects.isSplitMove(execution)) {
+      migrationEffects.appendMove(execution);
+      execution.effects().clear();
+    } else if (execution.hasOwnEffects()) {
       boolean binds = execution.effects().needTransaction() && stream.isMaster();
       boolean began = binds && stream.log().beginMultiCommand();
       append(session.db(), execution.effects().written());

@@ -61,7 +61,8 @@ public final class NodeDirectives {
         ProxyDirectives.PARK_TIMEOUT,
         ProxyDirectives.PARK_BYTES,
         ProxyDirectives.COALESCE_US,
-        ProxyDirectives.ATOMIC);
+        ProxyDirectives.ATOMIC,
+        ProxyDirectives.CLOSE_SUBSCRIBERS);
   }
 
   /** Returns the rules for authenticating control plane peers. */

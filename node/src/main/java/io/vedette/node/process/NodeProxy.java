@@ -78,6 +78,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
             config.get(ProxyDirectives.PARK_TIMEOUT),
             config.get(ProxyDirectives.PARK_BYTES),
             config.get(ProxyDirectives.ATOMIC),
+            config.get(ProxyDirectives.CLOSE_SUBSCRIBERS),
             config.get(ProxyDirectives.COALESCE_US),
             EVENT_LOOPS,
             config.get(CpuList.SERVER_CPULIST),

@@ -137,6 +137,16 @@ final class KeyShardResolver implements ShardResolver {
   }
 
   @Override
+  public boolean needsTransaction(CommandBatch request) {
+    int shard = shardOf(request);
+    Route route = routes.of(specOf(request, request.size() - 1));
+    return shard < 0
+        && shard != SlotRouting.ANY_SHARD
+        && route != Route.BLOCKING
+        && (route != Route.MANY_KEYS || config.isAtomic());
+  }
+
+  @Override
   public boolean splitByShard(PendingCommand stray, CommandBatch request, UpstreamConnection from) {
     int last = request.size() - 1;
     CommandSpec spec = specOf(request, last);

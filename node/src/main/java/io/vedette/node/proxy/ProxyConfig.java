@@ -27,6 +27,7 @@ import java.util.function.Supplier;
  * @param parkTimeoutMs the maximum time that a command waits for a master
  * @param parkMaxBytes the maximum total size of the commands that wait for masters
  * @param isAtomic whether multi-key commands that could be split by shard also run atomically
+ * @param closesSubscribersOnLoss whether subscribers that may have missed messages are disconnected
  * @param coalesceUs the longest pause to batch requests; 0 for none
  * @param eventLoops the number of event loops, at least 1
  * @param processors the CPUs on which the event loops may run
@@ -50,6 +51,7 @@ public record ProxyConfig(
     long parkTimeoutMs,
     long parkMaxBytes,
     boolean isAtomic,
+    boolean closesSubscribersOnLoss,
     int coalesceUs,
     int eventLoops,
     CpuList processors,

@@ -69,6 +69,10 @@ public final class ProxyDirectives {
   public static final Directive<Boolean> ATOMIC =
       Directive.yesNo("proxy-atomic-commands", false).immutable();
 
+  /** Whether subscribers are disconnected when they may have missed messages. */
+  public static final Directive<Boolean> CLOSE_SUBSCRIBERS =
+      Directive.yesNo("proxy-close-subscribers-on-loss", false).immutable();
+
   /** The longest pause to batch the requests of many clients; see {@link RequestCoalescing}. */
   public static final Directive<Integer> COALESCE_US =
       Directive.integer("proxy-coalesce-requests-us", 200, 0, 1000).immutable();
@@ -98,6 +102,7 @@ public final class ProxyDirectives {
           PARK_TIMEOUT,
           PARK_BYTES,
           ATOMIC,
+          CLOSE_SUBSCRIBERS,
           COALESCE_US,
           TAKE_OVER,
           WebDirectives.PORT,
@@ -163,6 +168,7 @@ public final class ProxyDirectives {
           values.get(PARK_TIMEOUT),
           values.get(PARK_BYTES),
           values.get(ATOMIC),
+          values.get(CLOSE_SUBSCRIBERS),
           values.get(COALESCE_US),
           values.get(IO_THREADS),
           values.get(CpuList.SERVER_CPULIST),

@@ -40,6 +40,14 @@ class GroupClaimTest {
   }
 
   @Test
+  void nothingIsClaimedIfOneStreamIsReadFromItsHistory() {
+    client.send("XGROUP CREATE t g 0 MKSTREAM");
+
+    assertThat(client.send("XREADGROUP GROUP g b CLAIM 0 STREAMS t s 0 >"))
+        .isEqualTo("*2 *2 $1 t *0 *2 $1 s *1 *2 $3 4-1 *2 $1 f $1 v");
+  }
+
+  @Test
   void theCountCoversClaimedAndNewEntries() {
     assertThat(client.send("XREADGROUP GROUP g b COUNT 1 CLAIM 0 STREAMS s >"))
         .isEqualTo("*1 *2 $1 s *1" + entry("1-1", 0, 1));

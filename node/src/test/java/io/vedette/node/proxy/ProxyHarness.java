@@ -99,6 +99,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
             PARK_TIMEOUT_MS,
             PARK_MAX_BYTES,
             isAtomic,
+            false,
             0,
             1,
             CpuList.ANY,

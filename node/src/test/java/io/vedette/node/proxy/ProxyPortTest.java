@@ -63,6 +63,7 @@ class ProxyPortTest {
             "VEDETTE CONFIRM",
             "VEDETTE READFROM",
             "VEDETTE LIMITS",
+            "VEDETTE HANDOVER",
             "SET foo 1");
   }
 

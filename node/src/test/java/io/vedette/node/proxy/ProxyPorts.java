@@ -77,6 +77,7 @@ public final class ProxyPorts {
         10_000,
         64 << 20,
         false,
+        false,
         0,
         eventLoops,
         CpuList.ANY,

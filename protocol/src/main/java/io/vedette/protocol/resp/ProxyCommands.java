@@ -186,6 +186,26 @@ public final class ProxyCommands {
   public static final String LIMITS_PUSH = "limits";
 
   /**
+   * Subcommand that subscribes a connection to {@link #HANDOVER_PUSH}. With the position from such
+   * a push as its argument, it returns 1 if this master has all writes up to there, and otherwise
+   * 0.
+   */
+  public static final String HANDOVER = "HANDOVER";
+
+  /**
+   * First element of the push frame with which a fenced master reports its epoch and its final
+   * position. It accepts no further write and publishes no further message in that epoch.
+   */
+  public static final String HANDOVER_PUSH = "handover";
+
+  /**
+   * Subcommand that surrounds a proxy's first subscriptions on a new master, with the arguments
+   * {@code BEGIN} and {@code END}. The master then sends the messages that were published since its
+   * promotion. {@code END} returns 1 if it still had all of them, and otherwise 0.
+   */
+  public static final String REPLAY = "REPLAY";
+
+  /**
    * First element of the push frame that reports a change of the settings of {@link #READ_FROM}.
    */
   public static final String READ_FROM_PUSH = "readfrom";

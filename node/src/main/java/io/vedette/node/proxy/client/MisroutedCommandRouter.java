@@ -24,10 +24,12 @@ final class MisroutedCommandRouter {
 
   void reroute(UpstreamConnection upstream, PendingCommand misrouted) {
     ShardResolver shardResolver = core.shardResolver();
-    if (misrouted.lacked != null) {
+    if (misrouted.behind != null) {
       Runnable behind = misrouted.behind;
+      String error =
+          misrouted.lacked == null ? CommandErrors.CROSS_SLOT : "ERR " + ProxyCommands.FOREIGN_KEY;
       if (!shardResolver.splitByShard(misrouted, misrouted.wholeCommands(), upstream)) {
-        fail(upstream, misrouted, "ERR " + ProxyCommands.FOREIGN_KEY);
+        fail(upstream, misrouted, error);
         behind.run();
       }
       return;

@@ -92,6 +92,9 @@ public final class ProxyCore implements UpstreamContext {
   /** Counts the changes to users' confirmation policies and read modes. */
   private int policies;
 
+  private boolean closesSubscribersOnLoss;
+  private boolean hasMissedMessages;
+
   public ProxyCore(FailoverBufferLimit parking, Shell shell) {
     this.parking = parking;
     this.shell = shell;
@@ -281,6 +284,11 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   @Override
+  public boolean needsTransaction(CommandBatch request) {
+    return shardResolver().needsTransaction(request);
+  }
+
+  @Override
   public void reroute(UpstreamConnection upstream, PendingCommand misrouted) {
     if (misrouted.client instanceof ProxySession session && session.reads() != null) {
       session.reads().onUntrackedCommand();
@@ -382,6 +390,7 @@ public final class ProxyCore implements UpstreamContext {
    * Does periodic work: upstream connections reconnect and time out commands that waited too long.
    */
   public void tick() {
+    closeSubscribersAfterLoss();
     if (subscribers.tick() | maintenance.tick() | replicas.tick() | shards.tick()) {
       shell.scheduleTick();
     }
@@ -448,6 +457,29 @@ public final class ProxyCore implements UpstreamContext {
   @Override
   public void onUpstreamLost() {
     trackers.onUpstreamLost();
+  }
+
+  /** Sets whether subscribers are disconnected when they may have missed messages. */
+  public void setClosesSubscribersOnLoss(boolean closes) {
+    closesSubscribersOnLoss = closes;
+  }
+
+  @Override
+  public void onMessagesMissed() {
+    hasMissedMessages = closesSubscribersOnLoss;
+    scheduleTick();
+  }
+
+  /** Runs outside the connection's callbacks, because closing a client changes subscriptions. */
+  private void closeSubscribersAfterLoss() {
+    if (hasMissedMessages) {
+      hasMissedMessages = false;
+      List<ProxySession> all = new ArrayList<>();
+      shell.sessions().forEach(all::add);
+      all.stream()
+          .filter(session -> !session.subscriptions.isEmpty())
+          .forEach(ProxySession::closeNow);
+    }
   }
 
   @Override

@@ -19,6 +19,9 @@ public interface ShardResolver {
   /** Whether a request is a message to subscribers. */
   boolean isMessage(CommandBatch request);
 
+  /** Whether {@link #splitByShard} runs the request as a cross-shard transaction. */
+  boolean needsTransaction(CommandBatch request);
+
   /**
    * Gives each shard its keys of a command that waited at one.
    *

@@ -169,7 +169,8 @@ final class Gathers {
 
     @Override
     void merge(int index, byte[] bytes, int from, int to) {
-      long count = numberOf(bytes, from);
+      // The handshake may have shown meanwhile that the new master lacks writes.
+      long count = client().written().hasLost(asked[index]) ? 0 : numberOf(bytes, from);
       minimum = Math.min(minimum, count);
       if (count > 0 && count >= wanted || client().written().hasLost(asked[index])) {
         client().written().confirmed(asked[index]);
@@ -210,7 +211,7 @@ final class Gathers {
     @Override
     void merge(int index, byte[] bytes, int from, int to) {
       // A wait whose connection was lost says one 0 instead of two.
-      boolean isPair = bytes[from] == '*';
+      boolean isPair = bytes[from] == '*' && !client().written().hasLost(asked[index]);
       int second = isPair ? afterLine(bytes, from) : from;
       long locally = isPair ? numberOf(bytes, second) : 0;
       long replicas = isPair ? numberOf(bytes, afterLine(bytes, second)) : 0;

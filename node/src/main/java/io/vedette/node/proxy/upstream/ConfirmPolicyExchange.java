@@ -16,7 +16,7 @@ import java.util.Map;
  * reports which users have their own policy, in the handshake and after each change. The connection
  * sets the policy for all of its commands, and also announces that it retries commands whose keys
  * are locked. The shard reports its {@link ReadSettings} and {@link OutputLimits} in the same way
- * as the policies.
+ * as the policies, and takes part in the {@link HandoverCheck}.
  */
 final class ConfirmPolicyExchange {
   private static final byte[] UNKNOWN = "-ERR unknown ".getBytes(StandardCharsets.US_ASCII);
@@ -38,6 +38,8 @@ final class ConfirmPolicyExchange {
   private boolean hasUsersReply;
   private boolean hasReadSettingsReply;
   private boolean hasLimitsReply;
+  private boolean hasHandoverReply;
+  private HandoverCheck.Report presented;
 
   ConfirmPolicyExchange(ShardState shard, ConfirmPolicy policy) {
     this.shard = shard;
@@ -50,6 +52,7 @@ final class ConfirmPolicyExchange {
     hasUsersReply = false;
     hasReadSettingsReply = false;
     hasLimitsReply = false;
+    hasHandoverReply = false;
     out.array(2);
     out.bulk(ProxyCommands.VEDETTE);
     out.bulk(ProxyCommands.LOCKS);
@@ -62,14 +65,21 @@ final class ConfirmPolicyExchange {
     out.array(2);
     out.bulk(ProxyCommands.VEDETTE);
     out.bulk(ProxyCommands.LIMITS);
+    presented = shard.handovers.toVerify();
+    out.array(presented == null ? 2 : 3);
+    out.bulk(ProxyCommands.VEDETTE);
+    out.bulk(ProxyCommands.HANDOVER);
+    if (presented != null) {
+      out.bulk(presented.position());
+    }
     if (policy == null) {
-      return 4;
+      return 5;
     }
     out.array(3);
     out.bulk("CLIENT");
     out.bulk("CONFIRM");
     out.bulk(policy.word());
-    return 5;
+    return 6;
   }
 
   /** Handles the next handshake reply and returns whether the connection is usable. */
@@ -102,11 +112,23 @@ final class ConfirmPolicyExchange {
       }
       return isAcceptedOrUnknown;
     }
+    if (!hasHandoverReply) {
+      hasHandoverReply = true;
+      if (isAcceptedOrUnknown) {
+        shard.handovers.onVerdict(presented, bytes[from] == ':' && bytes[from + 1] == '1');
+      }
+      return isAcceptedOrUnknown;
+    }
     return isAccepted;
   }
 
   /** Handles a push message with policies or settings; returns false for any other message. */
   boolean onPush(byte[] bytes, int from, int to) {
+    HandoverCheck.Report report = HandoverCheck.Report.parse(bytes, from, to);
+    if (report != null) {
+      shard.handovers.onReport(report);
+      return true;
+    }
     if (ReplyBytes.startsWith(READ_SETTINGS_PUSH, bytes, from, to)) {
       shard.setReadSettings(ReadSettings.parse(text(bytes, from + READ_SETTINGS_PUSH.length)));
       return true;

@@ -97,6 +97,14 @@ final class MisroutedCommands {
     return queue;
   }
 
+  /** A transaction starts later than a plain command, so the client's next commands must wait. */
+  private boolean becomesTransaction(PendingCommand pending) {
+    return !pending.isOwn()
+        && pending.kind != Kind.WAIT
+        && !isOfWatch(pending)
+        && core.needsTransaction(pending.commands());
+  }
+
   private static boolean isOfWatch(PendingCommand pending) {
     return pending.kind == Kind.WATCH
         || pending.kind == Kind.WATCHED_EXEC
@@ -131,7 +139,7 @@ final class MisroutedCommands {
       } else if (pending.lockedKeys != null) {
         locked.add(new LockedCommand(core, upstream, pending, this::send));
         behind.put(pending.client, locked.getLast().behind());
-      } else if (pending.lacked != null) {
+      } else if (pending.lacked != null || becomesTransaction(pending)) {
         List<PendingCommand> later = new ArrayList<>();
         behind.put(pending.client, later);
         pending.behind = () -> send(later);

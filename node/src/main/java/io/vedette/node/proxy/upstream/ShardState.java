@@ -57,6 +57,8 @@ public final class ShardState {
    */
   long generation = 1;
 
+  final HandoverCheck handovers = new HandoverCheck();
+
   public ShardState(UpstreamContext core, String name, int index) {
     this.core = core;
     this.name = name;
@@ -86,19 +88,25 @@ public final class ShardState {
       return;
     }
     boolean isReappointed = now.isProcessOf(target);
+    long previousEpoch = target == null ? 0 : target.epoch();
     target = now;
     if (isReappointed) {
       onNewEpoch();
       return;
     }
     generation++;
+    handovers.onMasterChanged(previousEpoch, generation);
     for (UpstreamConnection upstream : shared) {
       upstream.onMasterChanged();
     }
     for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
       upstream.onMasterChanged();
     }
-    subscriptions.onTarget();
+    subscriptions.onMasterChanged();
+    if (handovers.toVerify() != null) {
+      // Without a connection, the next handover would go unreported.
+      usual[0].connect();
+    }
   }
 
   /** The master keeps what it knows of its connections, and what they have written to it. */

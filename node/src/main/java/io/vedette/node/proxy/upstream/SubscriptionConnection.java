@@ -63,6 +63,11 @@ public final class SubscriptionConnection implements SocketOwner {
 
   private final SubscriptionAcks confirmations = new SubscriptionAcks();
   private final ReconnectBackoff retry = new ReconnectBackoff();
+  private final SubscriptionHandover handover;
+
+  /** Whether the next reply that is not a push frame ends the replay. */
+  private boolean awaitsReplay;
+
   private State state = State.DOWN;
   private UpstreamSocket socket;
   private long connectingSinceMs;
@@ -83,6 +88,7 @@ public final class SubscriptionConnection implements SocketOwner {
   SubscriptionConnection(UpstreamContext core, ShardState shard) {
     this.core = core;
     this.shard = shard;
+    this.handover = new SubscriptionHandover(core);
   }
 
   @Override
@@ -93,6 +99,17 @@ public final class SubscriptionConnection implements SocketOwner {
   @Override
   public int protocol() {
     return 3;
+  }
+
+  @Override
+  public int writeSetup(ReplyBuffer out) {
+    return handover.writeSetup(out);
+  }
+
+  @Override
+  public boolean onSetupReply(byte[] bytes, int from, int to) {
+    handover.onSetupReply(bytes[from] != '-');
+    return true;
   }
 
   /**
@@ -207,6 +224,7 @@ public final class SubscriptionConnection implements SocketOwner {
   /** Ends a loop iteration: connects if there is a reason to, and sends what has gathered. */
   public void flush() {
     if (state == State.DOWN && wishes.isEmpty()) {
+      handover.reset();
       confirmations.end();
     } else if (state == State.DOWN) {
       connectIfDue();
@@ -237,7 +255,7 @@ public final class SubscriptionConnection implements SocketOwner {
   }
 
   private void connectIfDue() {
-    if (shard.target() != null && retry.isDue(core.nowMs())) {
+    if (shard.target() != null && !handover.isDraining() && retry.isDue(core.nowMs())) {
       state = State.CONNECTING;
       connectingSinceMs = core.nowMs();
       socket = core.connect(this);
@@ -246,6 +264,7 @@ public final class SubscriptionConnection implements SocketOwner {
 
   /** Time passed; answers whether it wants to be told again. */
   boolean tick() {
+    handover.tick();
     if (state == State.CONNECTING
         && core.nowMs() - connectingSinceMs > UpstreamConnection.CONNECT_TIMEOUT_MS) {
       UpstreamSocket old = socket;
@@ -258,18 +277,35 @@ public final class SubscriptionConnection implements SocketOwner {
 
   /** Called when the same master is reappointed in a new epoch. */
   void onNewEpoch() {
+    if (!handover.isDraining()) {
+      handover.onReappointed(isKnown);
+    }
     if (isKnown) {
       mustGreet = true;
       retry.succeeded();
       retry.atOnce();
       core.flushSubscriptions();
     } else {
-      onTarget();
+      reconnect();
     }
   }
 
-  /** Another master was appointed. */
-  void onTarget() {
+  /** Handles the appointment of another master. */
+  void onMasterChanged() {
+    UpstreamSocket old = isKnown ? socket : null;
+    if (old != null) {
+      socket = null;
+    }
+    reconnect();
+    if (!wishes.isEmpty()) {
+      handover.onMasterChanged(old);
+      core.scheduleTick();
+    } else if (old != null) {
+      old.close();
+    }
+  }
+
+  private void reconnect() {
     UpstreamSocket old = socket;
     lose();
     if (old != null) {
@@ -285,7 +321,8 @@ public final class SubscriptionConnection implements SocketOwner {
     List<SubscriptionWaiter> waiting = new ArrayList<>();
     wishes.values().forEach(wish -> waiting.addAll(wish.waiting));
     wishes.clear();
-    onTarget();
+    handover.reset();
+    reconnect();
     waiting.forEach(SubscriptionWaiter::onConfirmed);
   }
 
@@ -297,6 +334,7 @@ public final class SubscriptionConnection implements SocketOwner {
     unsubscribing.clear();
     countsToCome = 0;
     supportsSubscriberCounts = true;
+    awaitsReplay = false;
     isKnown = false;
     mustGreet = false;
     unsent = 0;
@@ -319,6 +357,7 @@ public final class SubscriptionConnection implements SocketOwner {
     if (!isKnown) {
       isKnown = true;
       wishes.forEach((key, wish) -> subscribe(key.kind, key.name, wish));
+      requestReplay();
     } else {
       retry.succeeded();
       if (refused > 0) {
@@ -345,6 +384,16 @@ public final class SubscriptionConnection implements SocketOwner {
           wish.confirmationsToCome = 0;
           subscribe(key.kind, key.name, wish);
         });
+    requestReplay();
+  }
+
+  private void requestReplay() {
+    awaitsReplay = handover.needsReplay();
+    if (awaitsReplay) {
+      outgoing.raw(SubscriptionHandover.END);
+      countsToCome++;
+      unsent++;
+    }
   }
 
   @Override
@@ -364,16 +413,20 @@ public final class SubscriptionConnection implements SocketOwner {
   @Override
   public void onConnectFailed(UpstreamSocket which) {
     if (which == socket && state == State.CONNECTING) {
-      lose();
-      retry.failed(core.nowMs());
-      core.scheduleTick();
+      onSocketLost(which);
     }
   }
 
   @Override
   public void onSocketLost(UpstreamSocket which) {
-    if (which == socket && socket != null) {
+    if (handover.isDraining(which)) {
+      handover.endDrain();
+    } else if (which == socket && socket != null) {
+      boolean wasKnown = isKnown;
       lose();
+      if (wasKnown && !wishes.isEmpty()) {
+        handover.onSocketLost();
+      }
       // A shard that refuses to talk to us would be asked for ever without a pause.
       retry.failed(core.nowMs());
       core.scheduleTick();
@@ -382,11 +435,24 @@ public final class SubscriptionConnection implements SocketOwner {
 
   @Override
   public void onProgress() {
-    // Nothing is owed here at any time.
+    handover.onProgress();
   }
 
   @Override
   public boolean onReply(byte[] bytes, int from, int to) {
+    if (HandoverCheck.Report.parse(bytes, from, to) instanceof HandoverCheck.Report report) {
+      if (handover.isDraining() || report.epoch() == shard.target().epoch()) {
+        handover.onReport();
+      }
+      return true;
+    }
+    if (handover.isDraining()) {
+      PushFrame late = PushFrame.parse(bytes, from, to);
+      if (late != null && late.event() == PushFrame.Event.MESSAGE) {
+        core.deliver(late.kind(), late.name(), bytes, from, to);
+      }
+      return true;
+    }
     if (bytes[from] == '-' && UpstreamErrors.isRefusal(bytes, from, to)) {
       refused++;
       mustGreet = true;
@@ -395,7 +461,12 @@ public final class SubscriptionConnection implements SocketOwner {
     }
     if (countsToCome > 0 && bytes[from] != '>') {
       countsToCome--;
-      supportsSubscriberCounts &= bytes[from] == '+';
+      if (awaitsReplay) {
+        awaitsReplay = false;
+        handover.onReplayed(bytes[from] == ':' && bytes[from + 1] == '1');
+      } else {
+        supportsSubscriberCounts &= bytes[from] == '+';
+      }
       return true;
     }
     PushFrame frame = PushFrame.parse(bytes, from, to);

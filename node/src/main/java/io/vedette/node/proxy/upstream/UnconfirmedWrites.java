@@ -62,9 +62,11 @@ public final class UnconfirmedWrites {
     return shard.index() < oldest.length && oldest[shard.index()] > CONFIRMED;
   }
 
-  /** Whether such a write went over a connection that is lost. */
+  /** Whether such a write went over a connection that is lost, except by a complete handover. */
   public boolean hasLost(ShardState shard) {
-    return hasUnconfirmed(shard) && oldest[shard.index()] != shard.generation;
+    return hasUnconfirmed(shard)
+        && oldest[shard.index()] != shard.generation
+        && !shard.handovers.covers(oldest[shard.index()], shard.generation);
   }
 
   /** Whether anything was ever written to the shard. */

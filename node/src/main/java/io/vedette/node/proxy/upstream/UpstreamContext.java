@@ -45,6 +45,9 @@ public interface UpstreamContext {
   /** Whether the keys of a request that waits at an upstream connection are its shard's. */
   boolean isRoutedCorrectly(UpstreamConnection upstream, CommandBatch request);
 
+  /** Whether a rerouted request becomes a cross-shard transaction. */
+  boolean needsTransaction(CommandBatch request);
+
   /** Sends a command on for which that is not so. */
   void reroute(UpstreamConnection upstream, PendingCommand stray);
 
@@ -62,4 +65,7 @@ public interface UpstreamContext {
 
   /** A message for the subscribers of a channel or pattern; its first byte may be changed. */
   void deliver(ChannelKind kind, ChannelName name, byte[] bytes, int from, int to);
+
+  /** Called when subscribers may have missed messages of a shard. */
+  void onMessagesMissed();
 }

@@ -26,7 +26,13 @@ public final class ClusterSubsystem implements Subsystem {
     ClusterCommands commands =
         new ClusterCommands(copy, membership, slots, control.control(), surroundings);
     ClusterPubSub broadcasts = new ClusterPubSub(membership, replication, slots, pubSub, control);
-    control.onFenceAck(new CopyMaintenanceNotifier(copy, membership.shard(), slots)::onFenceAck);
+    CopyMaintenanceNotifier notifier = new CopyMaintenanceNotifier(copy, membership.shard(), slots);
+    HandoverReports reports = new HandoverReports(copy, replication, control.control());
+    control.onFenceAck(
+        () -> {
+          notifier.onFenceAck();
+          reports.onFence();
+        });
     copy.settings().subscribe(ClusterDirectives.CLUSTER_CLIENTS, broadcasts::follow);
     copy.settings()
         .subscribe(

@@ -235,7 +235,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     }
     askWhereAwaited();
     for (ConfirmedOffset each : thresholds) {
-      if (each.policy != ConfirmPolicy.NO && held.isLate(each.policy, timeoutMs)) {
+      if (each.policy != ConfirmPolicy.NO && held.hasTimedOut(each.policy, timeoutMs)) {
         timeouts += held.refuseLate(each.policy, timeoutMs, late(each.policy));
       }
     }
@@ -263,7 +263,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   }
 
   private String late(ConfirmPolicy policy) {
-    return "UNKNOWN The command was executed, but confirm-writes ("
+    return "confirm-writes ("
         + policy.word()
         + ") was not met within "
         + timeoutMs

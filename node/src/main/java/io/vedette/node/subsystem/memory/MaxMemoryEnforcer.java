@@ -75,6 +75,10 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   private long peakBytes;
   private boolean full;
+
+  /** Whether the excess consists of keys that are being imported. */
+  private boolean isDeferred;
+
   private long uncheckedBytes;
   private long reclaimAtNs;
   private long overSinceMs;
@@ -118,7 +122,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   /** A read does not repeat a search that found nothing to evict; the next tick does. */
   @Override
   public void evictBeforeRead() {
-    if (!full) {
+    if (!full && !isDeferred) {
       evictIfNeeded();
     }
   }
@@ -217,9 +221,14 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
       job.request();
       return;
     }
+    isDeferred = false;
     switch (eviction.run(this::countedBytes, limitBytes, clock::monotonicNs, budgetNs())) {
       case ROOM -> relieved();
       case FULL -> full = true;
+      case DEFERRED -> {
+        full = false;
+        isDeferred = true;
+      }
       case UNDERWAY -> {
         full = false;
         job.request();
@@ -248,6 +257,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   private void relieved() {
     full = false;
+    isDeferred = false;
     totalOverMs += overLimitMs();
     overSinceMs = 0;
   }

@@ -14,6 +14,7 @@ import io.vedette.store.event.KeyspaceEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The subscribers of one copy. Confined to the shard's thread. */
@@ -28,6 +29,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
   private final List<Runnable> held = new ArrayList<>();
 
   private boolean holds;
+  private final RecentMessages recent = new RecentMessages();
 
   /** Has those hear of messages who listen elsewhere; null: nobody does. */
   private Relay relay;
@@ -147,7 +149,29 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
       return index.publish(
           kind, channel, (to, as, pattern) -> hearers(to, as, pattern == null ? channel : pattern));
     }
+    if (recent.isRecording()) {
+      recent.add(kind, channel, payload, offset, length);
+    }
     return publish(kind, channel, payload, offset, length, to -> true);
+  }
+
+  RecentMessages recent() {
+    return recent;
+  }
+
+  /** Sends a proxy the messages since the promotion; returns false if they are no longer kept. */
+  boolean replayTo(Session session) {
+    Optional<List<RecentMessages.Message>> missed = recent.removeReader(session);
+    for (RecentMessages.Message each : missed.orElse(List.of())) {
+      publish(
+          each.kind(),
+          each.channel(),
+          each.payload(),
+          0,
+          each.payload().length,
+          to -> to == session);
+    }
+    return missed.isPresent();
   }
 
   private int publish(
@@ -178,7 +202,9 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
                 }
                 // The two versions differ in the frame's type only.
                 frame.bytes()[0] = (byte) (to.protocol() == 3 ? '>' : '*');
-                server.push(to, frame.bytes(), 0, frame.size());
+                if (!recent.hasReader(to)) {
+                  server.push(to, frame.bytes(), 0, frame.size());
+                }
                 return hearers(to, as, pattern == null ? channel : pattern);
               }
             });
@@ -214,7 +240,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
 
   @Override
   public boolean hasListeners() {
-    return !index.isDeaf();
+    return !index.isDeaf() || recent.isRecording();
   }
 
   @Override

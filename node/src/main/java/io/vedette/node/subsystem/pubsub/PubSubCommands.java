@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.pubsub;
 
+import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 import io.vedette.store.channel.PubSubFrames;
@@ -117,6 +118,19 @@ public final class PubSubCommands {
     for (int i = 2; i < x.argumentCount(); i++) {
       x.reply().bulk(x.bytes(), x.offset(i), x.length(i));
       x.reply().integer(pubSub.hearers(kind, name(x, i)));
+    }
+  }
+
+  /** Handles {@link ProxyCommands#REPLAY}. */
+  static void replay(Execution x, PubSub pubSub) {
+    if (x.session().proxy() == null) {
+      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
+    }
+    if (x.is(2, "BEGIN")) {
+      pubSub.recent().addReader(x.session());
+      x.reply().ok();
+    } else {
+      x.reply().integer(pubSub.replayTo(x.session()) ? 1 : 0);
     }
   }
 

@@ -1,12 +1,15 @@
 package io.vedette.node.subsystem.pubsub;
 
+import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;
+import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
+import java.util.Optional;
 
 /** Sets up publish/subscribe for a shard copy, including the delivery of keyspace notifications. */
 public final class PubSubSubsystem implements Subsystem {
@@ -21,17 +24,34 @@ public final class PubSubSubsystem implements Subsystem {
   public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
 
   private final PubSub pubSub;
+  private final ShardClock clock;
 
   public PubSubSubsystem(ShardCopyContext copy) {
     this.pubSub = new PubSub(copy.server());
+    this.clock = copy.clock();
     copy.commands()
         .registerLazily(CommandCategory.PUBSUB, all -> PubSubCommands.register(all, pubSub));
     copy.clients().onLeave(pubSub::unsubscribeAll);
+    copy.commands().register("vedette|replay", x -> PubSubCommands.replay(x, pubSub));
     copy.events().publisher(pubSub);
   }
 
   public PubSub pubSub() {
     return pubSub;
+  }
+
+  @Override
+  public void onMasterChanged(Optional<Endpoint> master) {
+    if (master.isEmpty()) {
+      pubSub.recent().start(clock.monotonicMs());
+    } else {
+      pubSub.recent().stop();
+    }
+  }
+
+  @Override
+  public void tick() {
+    pubSub.recent().tick(clock.monotonicMs());
   }
 
   @Override

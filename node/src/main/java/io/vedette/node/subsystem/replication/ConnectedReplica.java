@@ -30,6 +30,7 @@ final class ConnectedReplica {
   /** Null until PSYNC. */
   private ChildActorsAdapter.Child<ReplicaLinkMessage> link;
 
+  private boolean isLoadingSnapshot;
   private long unsentBytes;
   private long sentPayloadBytes;
   private long fullSinceMs = NEVER;
@@ -116,12 +117,27 @@ final class ConnectedReplica {
 
   /** Starts the stream after a snapshot, if required only after the first acknowledgment. */
   void endSnapshot(boolean afterAck) {
-    if (spill == null) {
-      streamLog(afterAck);
+    link.tell(ReplicaLinkMessage.SnapshotEnded.INSTANCE);
+    isLoadingSnapshot = true;
+    if (!afterAck) {
+      startStream();
+    }
+  }
+
+  /** Whether the stream has not started yet, so that it can wait in a file. */
+  boolean maySpill() {
+    return isLoadingSnapshot || progress.state() == ReplicaProgress.State.RECEIVING;
+  }
+
+  /** Starts the stream of a replica that has loaded its snapshot; does nothing for any other. */
+  void startStream() {
+    if (!isLoadingSnapshot) {
       return;
     }
-    link.tell(ReplicaLinkMessage.SnapshotEnded.INSTANCE);
-    if (!afterAck) {
+    isLoadingSnapshot = false;
+    if (spill == null) {
+      streamLog();
+    } else {
       spill.startSending();
       sendSpilled();
     }
@@ -131,12 +147,12 @@ final class ConnectedReplica {
   void sendSpilled() {
     if (spill.send()) {
       endCatchUp();
-      streamLog(false);
+      streamLog();
     }
   }
 
-  void streamLog(boolean afterAck) {
-    link.tell(new ReplicaLinkMessage.StreamLog(progress.reader(), afterAck));
+  void streamLog() {
+    link.tell(new ReplicaLinkMessage.StreamLog(progress.reader()));
   }
 
   /**

@@ -121,7 +121,7 @@ public final class ConnectedReplicas {
         partialResyncs++;
         member.progress.startPartialResync(log.read(c.fromOffset()), nowMs);
         sendContinue(member);
-        member.streamLog(false);
+        member.streamLog();
         port.requestTick(0);
         port.logInfo(
             "Partial resynchronization of " + member.describe() + " from " + c.fromOffset());
@@ -191,7 +191,7 @@ public final class ConnectedReplicas {
         try {
           if (catchUp.send(piece.bytes())) {
             member.endCatchUp();
-            member.streamLog(false);
+            member.streamLog();
           }
         } catch (OutOfMemoryError e) {
           // At the memory limit, the replica has to retry; the process keeps serving.
@@ -251,7 +251,7 @@ public final class ConnectedReplicas {
     LogReader cursor = member.progress.reader();
     long keptBytes = log.backlogBytes() / 4;
     if (member.spill == null
-        && member.progress.state() == ReplicaProgress.State.RECEIVING
+        && member.maySpill()
         && cursor != null
         && !cursor.isClosed()
         && cursor.lagBytes() > keptBytes) {
@@ -286,16 +286,14 @@ public final class ConnectedReplicas {
   /** Records an acknowledgment. Returns false if its link is closed or belongs to a backup. */
   boolean recordAck(ReplicationMessage.ReplicaAck ack, long nowMs) {
     ConnectedReplica member = members.get(ack.sessionId());
-    if (member == null
-        || member.progress.state() != ReplicaProgress.State.ONLINE
-        || member.progress.isBackup()) {
+    if (member == null || member.progress.state() != ReplicaProgress.State.ONLINE) {
+      return false;
+    }
+    member.startStream();
+    if (member.progress.isBackup()) {
       return false;
     }
     member.progress.acknowledged(ack, log.offset(), nowMs);
-    if (member.spill != null) {
-      member.spill.startSending();
-      member.sendSpilled();
-    }
     return true;
   }
 

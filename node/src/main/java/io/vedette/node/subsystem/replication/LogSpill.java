@@ -61,7 +61,7 @@ final class LogSpill {
 
   /** The replica has its snapshot and is ready for the stream. */
   void startSending() {
-    leastUnsentBytes = isSending ? leastUnsentBytes : unsentFileBytes;
+    leastUnsentBytes = unsentFileBytes;
     isSending = true;
   }
 

@@ -15,7 +15,6 @@ public final class ReplicaLinkCore {
   private enum State {
     HANDSHAKE,
     SNAPSHOT,
-    AWAITING_ACK,
     CATCH_UP,
     STREAMING,
     CLOSED
@@ -76,8 +75,8 @@ public final class ReplicaLinkCore {
         state = State.CATCH_UP;
       }
       case ReplicaLinkMessage.StreamLog stream -> {
-        require(state == State.SNAPSHOT || state == State.CATCH_UP, message);
-        state = stream.afterAck() ? State.AWAITING_ACK : State.STREAMING;
+        require(state == State.CATCH_UP, message);
+        state = State.STREAMING;
         cursor = stream.cursor();
       }
       case ReplicaLinkMessage.KeepAlive _ -> {
@@ -119,7 +118,7 @@ public final class ReplicaLinkCore {
       return;
     }
     if (ack != null && state != State.HANDSHAKE && state != State.SNAPSHOT) {
-      state = state == State.AWAITING_ACK ? State.STREAMING : state;
+
       shard.tell(ack);
     }
   }

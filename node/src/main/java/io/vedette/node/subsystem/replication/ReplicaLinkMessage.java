@@ -12,9 +12,6 @@ import io.vedette.offheap.PagedBytes;
  * HANDSHAKE    --FullResync------------&gt; SNAPSHOT      Payload from the key space
  * SNAPSHOT     --SnapshotEnded---------&gt; CATCH_UP
  * CATCH_UP     --StreamLog-------------&gt; STREAMING     LogAppended
- * SNAPSHOT     --StreamLog-------------&gt; STREAMING
- * SNAPSHOT     --StreamLog(afterAck)---&gt; AWAITING_ACK
- * AWAITING_ACK --REPLCONF ACK----------&gt; STREAMING
  * any          --Close, Finish, error--&gt; CLOSED
  * </pre>
  *
@@ -46,7 +43,7 @@ public sealed interface ReplicaLinkMessage {
    */
   record Payload(PagedBytes bytes) implements ReplicaLinkMessage {}
 
-  /** The snapshot is complete, and further payload is the stream from a spill file. */
+  /** The snapshot is complete, and any further payload is the stream from a spill file. */
   enum SnapshotEnded implements ReplicaLinkMessage {
     INSTANCE
   }
@@ -59,10 +56,8 @@ public sealed interface ReplicaLinkMessage {
    * advances the cursor. Only the shard appends to the log and closes the cursor, and it reads the
    * position to measure the replica's lag. The link sends nothing from a closed cursor, because the
    * log may hold another history by then.
-   *
-   * @param afterAck whether the stream starts only after the replica's first acknowledgment
    */
-  record StreamLog(LogReader cursor, boolean afterAck) implements ReplicaLinkMessage {}
+  record StreamLog(LogReader cursor) implements ReplicaLinkMessage {}
 
   /** The log has grown after the link had sent all of it. One message covers many batches. */
   enum LogAppended implements ReplicaLinkMessage {

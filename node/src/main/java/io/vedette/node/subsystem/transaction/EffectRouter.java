@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.engine.CommandPreconditions;
+import io.vedette.node.engine.ElementMove;
 import io.vedette.node.engine.KeyRestoreEffect;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;

@@ -41,9 +41,10 @@ final class OperationRunner {
   /**
    * Releases a lock and performs the operations, as one entry of the replication stream.
    *
+   * @param latestMs the operations run as of this Unix time, if it has passed
    * @return the reply to each command of the client
    */
-  List<byte[]> commit(Lock lock, PeerMessage.Commit commit) {
+  List<byte[]> commit(Lock lock, PeerMessage.Commit commit, long latestMs) {
     List<byte[]> replies = new ArrayList<>();
     session.protocol(commit.protocol());
     context.commands.run(
@@ -51,8 +52,11 @@ final class OperationRunner {
         false,
         () -> {
           context.unlock(lock.id());
-          Operation.decode(commit.operations())
-              .forEach(operation -> perform(lock, operation, replies));
+          context.runAsOf(
+              latestMs,
+              () ->
+                  Operation.decode(commit.operations())
+                      .forEach(operation -> perform(lock, operation, replies)));
           recorded.record(commit, replies);
         },
         () -> {});

@@ -184,6 +184,14 @@ final class TransactionContext {
     return unsafe == null ? null : TransactionErrors.retry(shard + " " + unsafe);
   }
 
+  /** Runs commands with an earlier time for expiry. A later time has no effect. */
+  void runAsOf(long timeMs, Runnable commands) {
+    long nowMs = copy.keyspace().nowMs();
+    copy.keyspace().advanceTo(Math.min(timeMs, nowMs));
+    commands.run();
+    copy.keyspace().advanceTo(nowMs);
+  }
+
   // ---- records
 
   /** Appends a record to the replication stream. */

@@ -126,6 +126,10 @@ final class TransactionCoordinator {
   private TransactionPlan plan;
   private TransactionLocks locks;
   private LocalExecution execution;
+
+  /** Precedes every check of watched keys, so that a key that passed one is live at this time. */
+  private long attemptStartedAtMs;
+
   private CommitRecord.Current record;
 
   /** The result that was recorded with the commit; null if nothing was recorded. */
@@ -200,6 +204,7 @@ final class TransactionCoordinator {
   // ---- locking
 
   private void beginAttempt() {
+    attemptStartedAtMs = context.copy.clock().wallMs();
     if (locks != null) {
       locks.releaseExcept(List.of());
       coordinator.unregister(id);
@@ -352,7 +357,9 @@ final class TransactionCoordinator {
     Runnable endTiming = context.commands.startTiming(session, steps.commands());
     Lock own = context.locks.get(id);
     context.unlock(id);
-    execution = LocalExecution.run(context, session, steps, plan, locks, memory);
+    context.runAsOf(
+        call.request().watchedKeys().isEmpty() ? Long.MAX_VALUE : attemptStartedAtMs,
+        () -> execution = LocalExecution.run(context, session, steps, plan, locks, memory));
     if (!execution.result().isComplete()) {
       locks.relockOwn(own, execution.writtenKeys());
     } else if (steps.isWrite() && !execution.operations().isEmpty()) {

@@ -17,6 +17,7 @@ import io.vedette.store.transaction.LockQueue;
 import io.vedette.store.transaction.LockScope;
 import io.vedette.store.transaction.TransactionRecords;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,10 @@ final class TransactionParticipant {
   private final OperationRunner runner;
   private final Map<String, Queued> queued = new LinkedHashMap<>();
   private final SequencedMap<String, Decision> decisions = new LinkedHashMap<>();
+
+  /** When the watched keys of each locked transaction were found unchanged, in Unix time. */
+  private final Map<String, Long> watchCheckedAtMs = new HashMap<>();
+
   private long inquiries;
 
   TransactionParticipant(TransactionContext context, OperationRunner runner) {
@@ -147,6 +152,9 @@ final class TransactionParticipant {
       refuse(coordinator, id, e.getMessage());
       return;
     }
+    if (!prepare.watchToken().isEmpty()) {
+      watchCheckedAtMs.put(id, context.copy.keyspace().nowMs());
+    }
     Lock lock = new Lock(id, coordinator, 0, prepare.scope(), isWrite);
     context.locks.put(lock);
     Prepared vote = new Prepared(id, isWrite && runner.evictAndCheckFull(0), values, listing);
@@ -194,7 +202,7 @@ final class TransactionParticipant {
       release(commit.id());
       refuse(coordinator, commit.id(), lostLock());
     } else {
-      Committed result = new Committed(commit.id(), runner.commit(lock, commit));
+      Committed result = new Committed(commit.id(), perform(lock, commit));
       Runnable reply = () -> context.peers.send(coordinator, result);
       context.durability.afterPolicy(commit.policy(), false, context.stepDeadlineMs(), reply).run();
     }
@@ -229,7 +237,7 @@ final class TransactionParticipant {
           });
       return;
     }
-    Committed result = new Committed(commit.id(), runner.commit(lock, commit));
+    Committed result = new Committed(commit.id(), perform(lock, commit));
     if (commit.policy() == ConfirmPolicy.NO && !context.copy.state().holdsReplies()) {
       peers.send(coordinator, result);
       context.durability.awaitMajorityLazily(() -> peers.sendLazily(coordinator, acknowledged));
@@ -245,7 +253,14 @@ final class TransactionParticipant {
     }
   }
 
+  /** A watched key that was live at the check must not expire before the commands run. */
+  private List<byte[]> perform(Lock lock, Commit commit) {
+    Long checkedAtMs = watchCheckedAtMs.remove(lock.id());
+    return runner.commit(lock, commit, checkedAtMs == null ? Long.MAX_VALUE : checkedAtMs);
+  }
+
   private void release(String id) {
+    watchCheckedAtMs.remove(id);
     context.unlock(id);
     context.commands.serveBlocked();
   }
@@ -300,6 +315,7 @@ final class TransactionParticipant {
     queued.values().forEach(waiting -> context.queue.remove(waiting.request));
     queued.clear();
     decisions.clear();
+    watchCheckedAtMs.clear();
     context.releaseAllMemory();
     List.copyOf(context.locks.all()).stream()
         .filter(lock -> !lock.isPrepared())

@@ -235,7 +235,12 @@ final class TransactionSteps {
     pieces = pieces == null ? new CommandBatch() : pieces;
     for (int stream = 0; stream < options.streams(); stream++) {
       for (int i = 0; i < options.firstKey(); i++) {
-        pieces.add(x.copy(i));
+        boolean isName = i == options.group() || i == options.group() + 1;
+        if (options.claimIdleMs() < 0 && !isName && x.is(i, "CLAIM")) {
+          i++;
+        } else {
+          pieces.add(x.copy(i));
+        }
       }
       String key = RespArrayBuilder.text(x.copy(options.firstKey() + stream));
       pieces.add(RespArrayBuilder.bytes(key));

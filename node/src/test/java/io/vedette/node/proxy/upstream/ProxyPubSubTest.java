@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProxyPubSubTest {
   private static final String CONFIRM = ">3|$9|subscribe|$1|a|:1";
@@ -171,9 +173,34 @@ class ProxyPubSubTest {
     proxy.accept();
     assertThat(old.closed).isTrue();
     assertThat(proxy.messages(1)).isNotSameAs(old);
-    assertThat(proxy.messages(1).received()).isEqualTo("subscribe a");
-    proxy.messages(1).reply(CONFIRM, MESSAGE);
+    assertThat(proxy.messages(1).received()).isEqualTo("subscribe a, VEDETTE REPLAY END");
+    proxy.messages(1).reply(CONFIRM, ":1", MESSAGE);
     assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|x");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, :1, false", "true, :0, true", "false, :1, true"})
+  void aSubscriberIsClosedOnlyAfterAGap(
+      boolean isHandedOver, String replayReply, boolean isClosed) {
+    proxy.core.setClosesSubscribersOnLoss(true);
+    subscribe(client, "a");
+    client.replies();
+    List<ProxyHarness.FakeLink> old = List.of(proxy.messages(0), proxy.messages(1));
+    old.forEach(link -> link.upstream.onSetupReply(new byte[] {'+'}, 0, 1));
+    proxy.topology(ProxyHarness.topology(2, 2, 2));
+    old.getFirst().reply(MESSAGE);
+    assertThat(client.replies()).as("was in transit").isEqualTo("*3|$7|message|$1|a|$1|x");
+    if (isHandedOver) {
+      old.forEach(link -> link.reply(">3|$8|handover|:1|$3|h:7"));
+    }
+    proxy.advance(300);
+    proxy.accept();
+    if (!client.closed) {
+      proxy.messages(0).reply(CONFIRM, replayReply);
+      proxy.advance(100);
+    }
+
+    assertThat(client.closed).isEqualTo(isClosed);
   }
 
   @Test
@@ -216,8 +243,8 @@ class ProxyPubSubTest {
     proxy.advance(100);
     proxy.accept();
     assertThat(proxy.messages(0).received())
-        .isEqualTo("subscribe a, VEDETTE HEARERS subscribe 4 a");
-    proxy.messages(0).reply(CONFIRM, "+OK");
+        .isEqualTo("subscribe a, VEDETTE REPLAY END, VEDETTE HEARERS subscribe 4 a");
+    proxy.messages(0).reply(CONFIRM, ":1", "+OK");
   }
 
   @Test

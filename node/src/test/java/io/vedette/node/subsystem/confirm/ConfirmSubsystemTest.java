@@ -169,15 +169,41 @@ class ConfirmSubsystemTest {
   void subscribersHearOfWhatIsConfirmed() throws Exception {
     confirm("replica");
     other.send("SUBSCRIBE news");
-    assertThat(client.send("PUBLISH news lost")).isEmpty();
+    assertThat(client.send("PUBLISH news late")).isEmpty();
     after(1_000);
     assertThat(other.take()).isEmpty();
     client.take();
     client.send("PUBLISH news kept");
     assertThat(other.take()).isEmpty();
     first.has(rig.log.offset());
-    assertThat(other.take()).isEqualTo("*3 $7 message $4 news $4 kept");
+    assertThat(other.take())
+        .isEqualTo("*3 $7 message $4 news $4 late *3 $7 message $4 news $4 kept");
     assertThat(client.take()).isEqualTo(":1");
+  }
+
+  @Test
+  void aSubscriberIsDisconnectedIfItsMessageMayBeLost() throws Exception {
+    confirm("replica");
+    other.send("SUBSCRIBE news");
+    client.send("PUBLISH news lost");
+    after(1_000);
+    rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
+
+    assertThat(other.take()).doesNotContain("lost");
+    assertThat(other.isClosed()).isTrue();
+  }
+
+  @Test
+  void anInvalidationIsSentWhenItsWriteTimesOut() throws Exception {
+    other.send("HELLO 3");
+    other.send("CLIENT TRACKING ON");
+    other.send("GET k");
+    confirm("replica");
+    client.send("SET k a");
+    assertThat(other.take()).isEmpty();
+    after(1_000);
+
+    assertThat(other.take()).contains("invalidate");
   }
 
   @Test

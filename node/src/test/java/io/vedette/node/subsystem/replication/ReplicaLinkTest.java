@@ -42,7 +42,7 @@ class ReplicaLinkTest {
 
   private void startStreaming() {
     link.run(new Continue("id"));
-    link.run(new StreamLog(cursor, false));
+    link.run(new StreamLog(cursor));
     assertThat(socket.take()).isEqualTo("+CONTINUE id\r\n");
   }
 
@@ -60,7 +60,7 @@ class ReplicaLinkTest {
     link.run(new Continue("id"));
     socket.isWritable = false;
     link.run(new ReplicaLinkMessage.Payload(PagedBytes.copyOf(new byte[7], 0, 7)));
-    link.run(new StreamLog(cursor, false));
+    link.run(new StreamLog(cursor));
     socket.isWritable = true;
     link.run(Writable.INSTANCE);
 
@@ -90,19 +90,21 @@ class ReplicaLinkTest {
   }
 
   @Test
-  void discardsAcknowledgmentsUntilTheSnapshotIsSentAndThenWaitsForOne() {
+  void discardsAcknowledgmentsUntilTheSnapshotIsSent() {
     receive("REPLCONF ACK 5\r\n");
     link.run(KeepAlive.INSTANCE);
     link.run(new FullResync("id", 0, false));
     receive("REPLCONF ACK 6\r\n");
-    link.run(new StreamLog(cursor, true));
+    link.run(ReplicaLinkMessage.SnapshotEnded.INSTANCE);
     append("stream");
     receive("\n");
     assertThat(socket.take()).isEqualTo("\n+FULLRESYNC id 0\r\n");
     assertThat(shard.hasMessages()).isFalse();
     receive("REPLCONF ACK 0\r\n");
-    assertThat(socket.take()).isEqualTo("stream");
     shard.expectMessage(new ReplicaAck(SESSION, 0, -1));
+    assertThat(socket.take()).isEmpty();
+    link.run(new StreamLog(cursor));
+    assertThat(socket.take()).isEqualTo("stream");
   }
 
   private static Payload payload(String text) {

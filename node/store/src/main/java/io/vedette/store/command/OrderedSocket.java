@@ -16,8 +16,6 @@ public final class OrderedSocket implements ClientSocket {
   /** Held bytes of one client at which its next commands wait. */
   public static final long MAX_HELD_BYTES = 1024 * 1024;
 
-  private static final byte[] NOTHING = {};
-
   /** A reply that was held back, or what waits behind one. */
   public static final class Part {
     private byte[] bytes;
@@ -76,11 +74,6 @@ public final class OrderedSocket implements ClientSocket {
    */
   public void refuse(Part reply, String error, boolean isMarked) {
     replace(reply, RefusedReplies.of(reply.bytes, error, isMarked));
-  }
-
-  /** The same with nothing instead of what was held. */
-  public void discard(Part reply) {
-    replace(reply, NOTHING);
   }
 
   private void replace(Part reply, byte[] bytes) {

@@ -32,6 +32,7 @@ public final class ProxySocket {
   private boolean retriesLockedKeys;
   private boolean wantsReadSettings;
   private boolean wantsOutputLimits;
+  private boolean wantsHandovers;
   private ReadGate readGate;
   private boolean isExactlyOnce;
   private NumberedCommands numberedCommands;
@@ -80,6 +81,14 @@ public final class ProxySocket {
 
   public boolean wantsOutputLimits() {
     return wantsOutputLimits;
+  }
+
+  public void subscribeToHandovers() {
+    wantsHandovers = true;
+  }
+
+  public boolean wantsHandovers() {
+    return wantsHandovers;
   }
 
   public void setReadGate(ReadGate gate) {

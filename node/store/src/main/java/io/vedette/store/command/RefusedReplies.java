@@ -10,7 +10,7 @@ import java.util.Arrays;
 
 /**
  * Replaces replies that may no longer be sent with errors. Each reply becomes one error, so that
- * later replies still match their commands.
+ * later replies still match their commands. Push messages between them are kept.
  */
 final class RefusedReplies {
   private static final byte PUSH = '>';
@@ -39,7 +39,9 @@ final class RefusedReplies {
           int id = at + WAITED.length;
           errors.raw(replies, at, scanner.scan(replies, id, end) - at);
           errors.error(error);
-        } else if (replies[at] != PUSH) {
+        } else if (replies[at] == PUSH) {
+          errors.raw(replies, at, end - at);
+        } else {
           if (isMarked) {
             errors.pushFrame(1);
             errors.bulk(NumberedCommands.UNCONFIRMED_PUSH);

@@ -15,6 +15,8 @@ public final class Eviction {
     ROOM,
     /** Time ran out before there was; to be continued soon. */
     UNDERWAY,
+    /** Only imported keys could make room, and they are evicted once their slots have arrived. */
+    DEFERRED,
     /** There is none, and no key that may go. */
     FULL
   }
@@ -22,10 +24,10 @@ public final class Eviction {
   /** Keys between two looks at the clock. */
   private static final int KEYS_PER_CHECK = 16;
 
-  /** Of keys that another shard's master says everything about: they go last. */
+  /** The rank of locked and imported keys, which are not evicted. */
   private static final long SPARED = Long.MAX_VALUE;
 
-  /** How many samples are to have nothing else before such a key goes. */
+  /** How many samples must contain only such keys before eviction starts to give up. */
   private static final int SPARING_SAMPLES = 32;
 
   /** A sample in which keys are rare is content with fewer after so many segments. */
@@ -35,6 +37,7 @@ public final class Eviction {
   private static final int MAX_LOCKED_CANDIDATES = 64;
 
   private int lockedCandidates;
+  private boolean hasImportedCandidate;
   private final Keyspace keyspace;
   private final EvictionListener listener;
   private final EvictionPool pool = new EvictionPool();
@@ -87,11 +90,12 @@ public final class Eviction {
         }
       }
     }
-    return Outcome.FULL;
+    return hasImportedCandidate ? Outcome.DEFERRED : Outcome.FULL;
   }
 
   /** Deletes the best candidate; false if the policy lets no key go. */
   boolean evictOne() {
+    hasImportedCandidate = false;
     if (policy.order == EvictionPolicy.Order.NONE) {
       return false;
     }
@@ -199,6 +203,10 @@ public final class Eviction {
     for (int slot = segment.alike(hash, -1); slot >= 0; slot = segment.alike(hash, slot)) {
       Object entry = segment.slots[slot];
       if (keyspace.isLocked(entry)) {
+        lockedCandidates++;
+      } else if (rank(entry) == SPARED) {
+        // The source still has the key, and its next write would recreate a part of it here.
+        hasImportedCandidate = true;
         lockedCandidates++;
       } else if (rank(entry) <= rank && (!policy.onlyExpiring || Entry.expiresAtMs(entry) >= 0)) {
         database.drop(segment, slot);

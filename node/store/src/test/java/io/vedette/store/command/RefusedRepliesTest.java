@@ -13,8 +13,9 @@ class RefusedRepliesTest {
   }
 
   @Test
-  void whatWasPushedBetweenThemIsLeftOut() {
-    assertThat(refused(">2\r\n$7\r\nmessage\r\n:1\r\n+OK\r\n")).isEqualTo("-NO\r\n");
+  void pushMessagesBetweenThemAreKept() {
+    assertThat(refused(">2\r\n$7\r\nmessage\r\n:1\r\n+OK\r\n"))
+        .isEqualTo(">2\r\n$7\r\nmessage\r\n:1\r\n-NO\r\n");
   }
 
   @Test

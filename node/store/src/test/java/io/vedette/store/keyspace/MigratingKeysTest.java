@@ -139,6 +139,23 @@ class MigratingKeysTest {
   }
 
   @Test
+  void importedKeysAreNeverEvicted() {
+    for (int i = 0; i < 200; i++) {
+      set(database, "k" + i, "v");
+    }
+    List<String> evicted = new ArrayList<>();
+    Eviction eviction =
+        new Eviction(
+            keyspace,
+            (db, bytes, offset, length) -> evicted.add(new String(bytes, offset, length)));
+    eviction.policy(EvictionPolicy.ALLKEYS_LRU);
+    keyspace.moving(new MigratingKeys(SOME, Fate.ARRIVING));
+
+    assertThat(eviction.run(() -> 1, 0, () -> 0, 1)).isEqualTo(Eviction.Outcome.DEFERRED);
+    assertThat(evicted).isNotEmpty().noneMatch(MigratingKeysTest::isIn);
+  }
+
+  @Test
   void aSweepDeletesAllKeysOfItsSlotsWhileDatabasesAreSwapped() {
     for (int i = 0; i < 30_000; i++) {
       set(keyspace.database(i % 3 * 5), "k" + i, "v", START_MS + 1 + i % 2 * 1_000_000);

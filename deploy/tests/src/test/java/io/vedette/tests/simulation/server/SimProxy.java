@@ -90,6 +90,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
             PARK_TIMEOUT_MS,
             PARK_MAX_BYTES,
             true,
+            false,
             0,
             1,
             CpuList.ANY,

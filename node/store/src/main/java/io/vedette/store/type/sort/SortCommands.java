@@ -140,7 +140,7 @@ public final class SortCommands {
     x.store(request.target(), list, EventClass.LIST, "sortstore");
     if (!results.isEmpty()) {
       x.markChanged(results.size() - 1L);
-      if (request.isAlphabetic() && request.by() != null) {
+      if (request.by() != null || !request.gets().isEmpty()) {
         replicateResult(x, list, request.target());
       }
     }
@@ -148,8 +148,8 @@ public final class SortCommands {
   }
 
   /**
-   * Elements of equal weights have no certain order in Redis, so that a replica of that kind might
-   * store another list: it gets the list itself.
+   * Replicates the list itself. The keys that patterns name may be missing where the stream is
+   * applied, and Redis does not define the order of elements with equal weights.
    */
   private static void replicateResult(Execution x, ListValue list, int target) {
     x.effects()

@@ -51,6 +51,10 @@ public record ReadOptions(
         if (grouped && group == 0) {
           throw new CommandError("ERR Missing GROUP option for XREADGROUP");
         }
+        for (int id = i + 1 + remaining / 2; id < x.argumentCount(); id++) {
+          // As in Redis, CLAIM has no effect if one of the streams is read from its history.
+          claimIdleMs = is(x, id, '>') ? claimIdleMs : -1;
+        }
         return new ReadOptions(
             i + 1, remaining / 2, count, timeoutMs, timeoutWord, group, noAck, claimIdleMs);
       } else if (x.is(i, "GROUP") && remaining > 1) {

@@ -19,6 +19,7 @@ final class StreamWriteCommands {
   private static final CommandError BELOW_GIVEN_DELETED =
       tooSmall("ID", "the provided max_deleted_entry_id");
   private static final CommandError BELOW_TOP = tooSmall("ID", "the target stream top item");
+  private static final CommandError BELOW_DELETED = tooSmall("ID", "current max_deleted_entry_id");
   private static final CommandError BELOW_LENGTH =
       tooSmall("entries_added", "the target stream length");
 
@@ -125,6 +126,9 @@ final class StreamWriteCommands {
   }
 
   private static void checkId(StreamValue stream, StreamId id, long entriesAdded) {
+    if (id.compareTo(stream.maxDeletedId()) < 0) {
+      throw BELOW_DELETED;
+    }
     if (stream.length() > 0) {
       if (id.compareTo(stream.lastEntryId()) < 0) {
         throw BELOW_TOP;

@@ -82,7 +82,7 @@ class SortCommandsTest {
     redis.run("MSET o1 one o3 three");
     redis.run("SET target x");
     assertThat(redis.run("SORT l GET o* STORE target")).isEqualTo(":3");
-    assertThat(redis.effects()).isEqualTo("SORT l GET o* STORE target");
+    assertThat(redis.effects()).startsWith("RESTORE target 0 ");
     assertThat(redis.changes()).isEqualTo(3);
     assertThat(redis.run("LRANGE target 0 -1")).isEqualTo("*3 $3 one $0  $5 three");
     assertThat(redis.run("SORT l STORE x STORE l")).isEqualTo(":3");

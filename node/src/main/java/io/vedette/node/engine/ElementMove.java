@@ -1,4 +1,4 @@
-package io.vedette.node.subsystem.transaction;
+package io.vedette.node.engine;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.RespArrayBuilder;
@@ -12,9 +12,9 @@ import java.util.Set;
  * @param remove takes the element from the source
  * @param add puts it into the destination
  */
-record ElementMove(byte[] remove, byte[] add) {
-  static final int SOURCE = 1;
-  static final int DESTINATION = 2;
+public record ElementMove(byte[] remove, byte[] add) {
+  public static final int SOURCE = 1;
+  public static final int DESTINATION = 2;
 
   private static final int MEMBER = 3;
   private static final int FROM_END = 3;
@@ -22,12 +22,12 @@ record ElementMove(byte[] remove, byte[] add) {
   private static final Set<String> NAMES =
       Set.of("lmove", "blmove", "rpoplpush", "brpoplpush", "smove");
 
-  static boolean isMove(CommandSpec spec) {
+  public static boolean isMove(CommandSpec spec) {
     return NAMES.contains(spec.name());
   }
 
   /** Returns the effect of a command that has just moved an element. */
-  static ElementMove of(Execution x) {
+  public static ElementMove of(Execution x) {
     byte[] source = x.copy(SOURCE);
     byte[] destination = x.copy(DESTINATION);
     if (x.spec().name().equals("smove")) {

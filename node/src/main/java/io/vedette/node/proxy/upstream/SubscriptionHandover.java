@@ -1,0 +1,142 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+
+/**
+ * Carries the messages of a {@link SubscriptionConnection} over a change of master. The old socket
+ * is read up to the master's {@link ProxyCommands#HANDOVER_PUSH}, and the new master replays what
+ * it has published since its promotion. Every other course counts as a gap.
+ */
+final class SubscriptionHandover {
+  private static final byte[] SUBSCRIBE =
+      CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.HANDOVER);
+  private static final byte[] BEGIN =
+      CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.REPLAY, "BEGIN");
+  static final byte[] END = CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.REPLAY, "END");
+
+  private final UpstreamContext core;
+
+  /** Whether the connected master reports handovers, which earlier releases do not. */
+  private boolean isSupported;
+
+  /** Whether the connected master has sent its last message. */
+  private boolean isComplete;
+
+  private boolean needsReplay;
+
+  /** The socket to the previous master while messages may be in transit; otherwise null. */
+  private UpstreamSocket draining;
+
+  private long lastProgressMs;
+
+  SubscriptionHandover(UpstreamContext core) {
+    this.core = core;
+  }
+
+  int writeSetup(ReplyBuffer out) {
+    out.raw(SUBSCRIBE);
+    if (needsReplay) {
+      out.raw(BEGIN);
+    }
+    return needsReplay ? 2 : 1;
+  }
+
+  void onSetupReply(boolean isAccepted) {
+    isSupported = isAccepted;
+  }
+
+  boolean needsReplay() {
+    return needsReplay;
+  }
+
+  void onReplayed(boolean hasAllMessages) {
+    needsReplay = false;
+    if (!hasAllMessages) {
+      core.onMessagesMissed();
+    }
+  }
+
+  /** Handles the master's report that it publishes nothing more. */
+  void onReport() {
+    isComplete = true;
+    endDrain();
+  }
+
+  /** The same master continues in a new epoch. */
+  void onReappointed(boolean isConnected) {
+    boolean hasGap = isComplete && !isConnected;
+    isComplete = false;
+    if (hasGap) {
+      core.onMessagesMissed();
+    }
+  }
+
+  /** Handles the loss of a socket that has delivered messages. */
+  void onSocketLost() {
+    needsReplay = false;
+    if (!isComplete) {
+      core.onMessagesMissed();
+    }
+  }
+
+  /**
+   * Handles a change of master while there are subscriptions.
+   *
+   * @param old the socket that delivered messages, which this object now closes; null if none did
+   */
+  void onMasterChanged(UpstreamSocket old) {
+    needsReplay = true;
+    if (old == null) {
+      isComplete = false;
+      return;
+    }
+    draining = old;
+    lastProgressMs = core.nowMs();
+    if (isComplete || !isSupported) {
+      endDrain();
+    }
+  }
+
+  boolean isDraining() {
+    return draining != null;
+  }
+
+  boolean isDraining(UpstreamSocket which) {
+    return draining != null && which == draining;
+  }
+
+  void onProgress() {
+    lastProgressMs = core.nowMs();
+  }
+
+  void tick() {
+    if (core.nowMs() - lastProgressMs >= UpstreamConnection.DRAIN_TIMEOUT_MS) {
+      endDrain();
+    }
+  }
+
+  void endDrain() {
+    UpstreamSocket old = draining;
+    if (old == null) {
+      return;
+    }
+    boolean hasGap = !isComplete;
+    draining = null;
+    isComplete = false;
+    old.close();
+    core.flushSubscriptions();
+    if (hasGap) {
+      core.onMessagesMissed();
+    }
+  }
+
+  /** There are no subscriptions left whose messages could be missed. */
+  void reset() {
+    isComplete = true;
+    endDrain();
+    isComplete = false;
+    needsReplay = false;
+  }
+}
