@@ -4,6 +4,7 @@ import io.vedette.auth.login.Authenticator;
 import io.vedette.auth.login.ClientAddress;
 import io.vedette.node.log.ReaderLimit;
 import io.vedette.node.stats.CopyStats;
+import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.Session;
@@ -331,5 +332,14 @@ public final class Clients {
   /** All sessions in order of their ids. */
   public Collection<Session> sessions() {
     return byId.values().stream().map(ClientInputQueue::session).toList();
+  }
+
+  /** Sends a push frame to the connections of proxies that have subscribed to it. */
+  public void sendToProxies(Predicate<ProxySocket> isSubscribed, ReplyBuffer frame) {
+    for (Session session : sessions()) {
+      if (session.proxy() != null && isSubscribed.test(session.proxy())) {
+        session.socket().send(frame.bytes(), 0, frame.size());
+      }
+    }
   }
 }

@@ -139,11 +139,14 @@ final class KeyShardResolver implements ShardResolver {
   @Override
   public boolean needsTransaction(CommandBatch request) {
     int shard = shardOf(request);
-    Route route = routes.of(specOf(request, request.size() - 1));
     return shard < 0
         && shard != SlotRouting.ANY_SHARD
-        && route != Route.BLOCKING
-        && (route != Route.MANY_KEYS || config.isAtomic());
+        && splitsIntoTransaction(specOf(request, request.size() - 1));
+  }
+
+  private boolean splitsIntoTransaction(CommandSpec spec) {
+    Route route = routes.of(spec);
+    return route != Route.BLOCKING && (route != Route.MANY_KEYS || config.isAtomic());
   }
 
   @Override
@@ -153,7 +156,7 @@ final class KeyShardResolver implements ShardResolver {
     if (routes.of(spec) == Route.BLOCKING) {
       return pops.takeOver(stray, request, last, spec, from);
     }
-    if (routes.of(spec) != Route.MANY_KEYS || config.isAtomic()) {
+    if (splitsIntoTransaction(spec)) {
       CrossShardCommands joint = joint(request, stray.lacked);
       return joint != null && core.across().takeOver(stray, joint, from);
     }

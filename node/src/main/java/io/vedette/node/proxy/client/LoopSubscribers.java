@@ -23,7 +23,6 @@ import java.util.Set;
  * have confirmed it. The class does no I/O.
  */
 public final class LoopSubscribers {
-
   private final ProxyCore core;
   private final SubscriberIndex<ProxySession> index = new SubscriberIndex<>();
   private final List<PendingSubscription> unconfirmed = new ArrayList<>();

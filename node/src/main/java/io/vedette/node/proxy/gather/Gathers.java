@@ -170,9 +170,10 @@ final class Gathers {
     @Override
     void merge(int index, byte[] bytes, int from, int to) {
       // The handshake may have shown meanwhile that the new master lacks writes.
-      long count = client().written().hasLost(asked[index]) ? 0 : numberOf(bytes, from);
+      boolean isLost = client().written().hasLost(asked[index]);
+      long count = isLost ? 0 : numberOf(bytes, from);
       minimum = Math.min(minimum, count);
-      if (count > 0 && count >= wanted || client().written().hasLost(asked[index])) {
+      if (count > 0 && count >= wanted || isLost) {
         client().written().confirmed(asked[index]);
       }
     }
@@ -210,8 +211,9 @@ final class Gathers {
 
     @Override
     void merge(int index, byte[] bytes, int from, int to) {
+      boolean isLost = client().written().hasLost(asked[index]);
       // A wait whose connection was lost says one 0 instead of two.
-      boolean isPair = bytes[from] == '*' && !client().written().hasLost(asked[index]);
+      boolean isPair = bytes[from] == '*' && !isLost;
       int second = isPair ? afterLine(bytes, from) : from;
       long locally = isPair ? numberOf(bytes, second) : 0;
       long replicas = isPair ? numberOf(bytes, afterLine(bytes, second)) : 0;
@@ -219,7 +221,7 @@ final class Gathers {
       minReplicas = Math.min(minReplicas, replicas);
       // A write that only its master has may be lost with it, however durable.
       boolean enough = replicas > 0 && locally >= wantedLocally && replicas >= wantedReplicas;
-      if (enough || client().written().hasLost(asked[index])) {
+      if (enough || isLost) {
         client().written().confirmed(asked[index]);
       }
     }

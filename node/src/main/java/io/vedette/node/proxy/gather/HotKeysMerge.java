@@ -38,7 +38,7 @@ final class HotKeysMerge extends Gather {
     }
     int at = ReplyBytes.afterLine(bytes, ReplyBytes.afterLine(bytes, from));
     while (at < to) {
-      String field = text(bytes, at);
+      String field = ReplyBytes.textOf(bytes, at);
       fields.add(field);
       int value = endOf(bytes, at);
       at = endOf(bytes, value);
@@ -58,14 +58,9 @@ final class HotKeysMerge extends Gather {
   private static void addKeys(Map<String, Long> keys, byte[] bytes, int from, int to) {
     for (int at = ReplyBytes.afterLine(bytes, from); at < to; ) {
       int value = endOf(bytes, at);
-      keys.merge(text(bytes, at), ReplyBytes.numberOf(bytes, value), Long::sum);
+      keys.merge(ReplyBytes.textOf(bytes, at), ReplyBytes.numberOf(bytes, value), Long::sum);
       at = endOf(bytes, value);
     }
-  }
-
-  private static String text(byte[] bytes, int at) {
-    return RespArrayBuilder.text(
-        bytes, ReplyBytes.afterLine(bytes, at), (int) ReplyBytes.numberOf(bytes, at));
   }
 
   private static int endOf(byte[] bytes, int from) {

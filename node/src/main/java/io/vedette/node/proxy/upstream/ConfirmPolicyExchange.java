@@ -4,6 +4,7 @@ import io.vedette.node.engine.OutputLimits;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.confirm.UserPoliciesType;
 import io.vedette.protocol.reads.ReadSettings;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.config.InvalidValueException;
@@ -29,16 +30,21 @@ final class ConfirmPolicyExchange {
   private static final byte[] LIMITS_PUSH =
       ReplyBytes.ascii(">2\r\n$6\r\n" + ProxyCommands.LIMITS_PUSH + "\r\n");
 
+  /** The subcommands of every handshake, in the order of their replies. */
+  private static final List<String> QUERIES =
+      List.of(
+          ProxyCommands.LOCKS,
+          ProxyCommands.CONFIRM,
+          ProxyCommands.READ_FROM,
+          ProxyCommands.LIMITS,
+          ProxyCommands.HANDOVER);
+
   private final ShardState shard;
 
   /** Null: the upstream connection is for clients without a policy of their own. */
   private final ConfirmPolicy policy;
 
-  private boolean hasLocksReply;
-  private boolean hasUsersReply;
-  private boolean hasReadSettingsReply;
-  private boolean hasLimitsReply;
-  private boolean hasHandoverReply;
+  private int answeredCount;
   private HandoverCheck.Report presented;
 
   ConfirmPolicyExchange(ShardState shard, ConfirmPolicy policy) {
@@ -48,78 +54,44 @@ final class ConfirmPolicyExchange {
 
   /** Writes the handshake commands and returns their number. */
   int write(ReplyBuffer out) {
-    hasLocksReply = false;
-    hasUsersReply = false;
-    hasReadSettingsReply = false;
-    hasLimitsReply = false;
-    hasHandoverReply = false;
-    out.array(2);
-    out.bulk(ProxyCommands.VEDETTE);
-    out.bulk(ProxyCommands.LOCKS);
-    out.array(2);
-    out.bulk(ProxyCommands.VEDETTE);
-    out.bulk(ProxyCommands.CONFIRM);
-    out.array(2);
-    out.bulk(ProxyCommands.VEDETTE);
-    out.bulk(ProxyCommands.READ_FROM);
-    out.array(2);
-    out.bulk(ProxyCommands.VEDETTE);
-    out.bulk(ProxyCommands.LIMITS);
+    answeredCount = 0;
     presented = shard.handovers.toVerify();
-    out.array(presented == null ? 2 : 3);
-    out.bulk(ProxyCommands.VEDETTE);
-    out.bulk(ProxyCommands.HANDOVER);
-    if (presented != null) {
-      out.bulk(presented.position());
+    for (String query : QUERIES) {
+      boolean hasPosition = query.equals(ProxyCommands.HANDOVER) && presented != null;
+      out.raw(
+          hasPosition
+              ? CommandText.of(ProxyCommands.VEDETTE, query, presented.position())
+              : CommandText.of(ProxyCommands.VEDETTE, query));
     }
     if (policy == null) {
-      return 5;
+      return QUERIES.size();
     }
-    out.array(3);
-    out.bulk("CLIENT");
-    out.bulk("CONFIRM");
-    out.bulk(policy.word());
-    return 6;
+    out.raw(CommandText.of("CLIENT", "CONFIRM", policy.word()));
+    return QUERIES.size() + 1;
   }
 
   /** Handles the next handshake reply and returns whether the connection is usable. */
   boolean onReply(byte[] bytes, int from, int to) {
-    // A plain Redis server knows no VEDETTE command, and release 78e37f04 knows only CONFIRM.
     boolean isAccepted = bytes[from] != '-';
-    boolean isAcceptedOrUnknown = isAccepted || ReplyBytes.startsWith(UNKNOWN, bytes, from, to);
-    if (!hasLocksReply) {
-      hasLocksReply = true;
-      return isAcceptedOrUnknown;
+    if (answeredCount == QUERIES.size()) {
+      return isAccepted;
     }
-    if (!hasUsersReply) {
-      hasUsersReply = true;
-      if (bytes[from] == '$') {
-        shard.users(policies(bytes, from));
-      }
-      return isAcceptedOrUnknown;
+    String query = QUERIES.get(answeredCount++);
+    // A plain Redis server knows no VEDETTE command, and earlier releases know only some.
+    if (!isAccepted && !ReplyBytes.startsWith(UNKNOWN, bytes, from, to)) {
+      return false;
     }
-    if (!hasReadSettingsReply) {
-      hasReadSettingsReply = true;
-      if (isAcceptedOrUnknown) {
-        shard.setReadSettings(bytes[from] == '$' ? ReadSettings.parse(text(bytes, from)) : null);
-      }
-      return isAcceptedOrUnknown;
+    boolean isText = bytes[from] == '$';
+    if (query.equals(ProxyCommands.CONFIRM) && isText) {
+      shard.users(policies(bytes, from));
+    } else if (query.equals(ProxyCommands.READ_FROM)) {
+      shard.setReadSettings(isText ? ReadSettings.parse(ReplyBytes.textOf(bytes, from)) : null);
+    } else if (query.equals(ProxyCommands.LIMITS) && isText) {
+      shard.setOutputLimits(OutputLimits.parse(ReplyBytes.textOf(bytes, from)));
+    } else if (query.equals(ProxyCommands.HANDOVER)) {
+      shard.handovers.onVerdict(presented, bytes[from] == ':' && bytes[from + 1] == '1');
     }
-    if (!hasLimitsReply) {
-      hasLimitsReply = true;
-      if (bytes[from] == '$') {
-        shard.setOutputLimits(OutputLimits.parse(text(bytes, from)));
-      }
-      return isAcceptedOrUnknown;
-    }
-    if (!hasHandoverReply) {
-      hasHandoverReply = true;
-      if (isAcceptedOrUnknown) {
-        shard.handovers.onVerdict(presented, bytes[from] == ':' && bytes[from + 1] == '1');
-      }
-      return isAcceptedOrUnknown;
-    }
-    return isAccepted;
+    return true;
   }
 
   /** Handles a push message with policies or settings; returns false for any other message. */
@@ -130,11 +102,13 @@ final class ConfirmPolicyExchange {
       return true;
     }
     if (ReplyBytes.startsWith(READ_SETTINGS_PUSH, bytes, from, to)) {
-      shard.setReadSettings(ReadSettings.parse(text(bytes, from + READ_SETTINGS_PUSH.length)));
+      shard.setReadSettings(
+          ReadSettings.parse(ReplyBytes.textOf(bytes, from + READ_SETTINGS_PUSH.length)));
       return true;
     }
     if (ReplyBytes.startsWith(LIMITS_PUSH, bytes, from, to)) {
-      shard.setOutputLimits(OutputLimits.parse(text(bytes, from + LIMITS_PUSH.length)));
+      shard.setOutputLimits(
+          OutputLimits.parse(ReplyBytes.textOf(bytes, from + LIMITS_PUSH.length)));
       return true;
     }
     if (!ReplyBytes.startsWith(POLICIES_PUSH, bytes, from, to)) {
@@ -144,14 +118,8 @@ final class ConfirmPolicyExchange {
     return true;
   }
 
-  private static String text(byte[] bytes, int from) {
-    int start = ReplyBytes.afterLine(bytes, from);
-    int length = (int) ReplyBytes.numberOf(bytes, from);
-    return new String(bytes, start, length, StandardCharsets.ISO_8859_1);
-  }
-
   private static Map<String, ConfirmPolicy> policies(byte[] bytes, int from) {
-    String text = text(bytes, from);
+    String text = ReplyBytes.textOf(bytes, from);
     try {
       return UserPoliciesType.CONFIRM.parse(List.of(text.split(" ")), Map.of());
     } catch (InvalidValueException e) {

@@ -1,7 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
 import io.vedette.protocol.resp.ProxyCommands;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Tracks whether the writes to a shard's earlier masters are known to have reached its present one,
@@ -27,14 +26,9 @@ final class HandoverCheck {
         return null;
       }
       int epoch = from + HEAD.length;
-      int position = ReplyBytes.afterLine(bytes, epoch);
       return new Report(
           ReplyBytes.numberOf(bytes, epoch),
-          new String(
-              bytes,
-              ReplyBytes.afterLine(bytes, position),
-              (int) ReplyBytes.numberOf(bytes, position),
-              StandardCharsets.US_ASCII));
+          ReplyBytes.textOf(bytes, ReplyBytes.afterLine(bytes, epoch)));
     }
   }
 

@@ -42,4 +42,10 @@ public final class ReplyBytes {
     }
     return end + 1;
   }
+
+  /** Returns the bulk string that starts at {@code from}, with one char for each byte. */
+  public static String textOf(byte[] bytes, int from) {
+    return new String(
+        bytes, afterLine(bytes, from), (int) numberOf(bytes, from), StandardCharsets.ISO_8859_1);
+  }
 }

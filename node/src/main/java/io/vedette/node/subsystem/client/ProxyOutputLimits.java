@@ -4,9 +4,8 @@ import io.vedette.node.engine.OutputLimits;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
-import io.vedette.store.command.Session;
+import io.vedette.store.command.ProxySocket;
 
 /** Reports {@code client-output-buffer-limit} to proxies, which apply it to their own clients. */
 final class ProxyOutputLimits {
@@ -23,10 +22,7 @@ final class ProxyOutputLimits {
   }
 
   private void report(Execution x) {
-    if (x.session().proxy() == null) {
-      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
-    }
-    x.session().proxy().subscribeToOutputLimits();
+    x.requireProxy().subscribeToOutputLimits();
     x.reply().bulk(copy.settings().get(ClientDirectives.OUTPUT_LIMITS).toText());
   }
 
@@ -35,10 +31,6 @@ final class ProxyOutputLimits {
     frame.pushFrame(2);
     frame.bulk(ProxyCommands.LIMITS_PUSH);
     frame.bulk(limits.toText());
-    for (Session session : copy.clients().sessions()) {
-      if (session.proxy() != null && session.proxy().wantsOutputLimits()) {
-        session.socket().send(frame.bytes(), 0, frame.size());
-      }
-    }
+    copy.clients().sendToProxies(ProxySocket::wantsOutputLimits, frame);
   }
 }

@@ -5,9 +5,8 @@ import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
-import io.vedette.store.command.Session;
+import io.vedette.store.command.ProxySocket;
 
 /**
  * Lets proxies verify that a change of master has lost nothing. The fenced master reports its final
@@ -28,10 +27,7 @@ final class HandoverReports {
   }
 
   private void subscribe(Execution x) {
-    if (x.session().proxy() == null) {
-      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
-    }
-    x.session().proxy().subscribeToHandovers();
+    x.requireProxy().subscribeToHandovers();
     if (x.argumentCount() == POSITION) {
       x.reply().ok();
       return;
@@ -55,10 +51,6 @@ final class HandoverReports {
     frame.bulk(ProxyCommands.HANDOVER_PUSH);
     frame.integer(control.epoch());
     frame.bulk(replication.history().id() + ":" + replication.offset());
-    for (Session session : copy.clients().sessions()) {
-      if (session.proxy() != null && session.proxy().wantsHandovers()) {
-        session.socket().send(frame.bytes(), 0, frame.size());
-      }
-    }
+    copy.clients().sendToProxies(ProxySocket::wantsHandovers, frame);
   }
 }

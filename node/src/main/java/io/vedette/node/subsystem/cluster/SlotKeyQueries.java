@@ -15,7 +15,6 @@ import java.util.function.BiConsumer;
  * client and runs in time slices between other clients' commands. Confined to the shard's thread.
  */
 final class SlotKeyQueries {
-
   private record Query(Session session, SlotKeys walk, BiConsumer<SlotKeys, ReplyBuffer> answer) {}
 
   private final ShardCopyContext copy;

@@ -5,7 +5,6 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.confirm.UserPoliciesType;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.Session;
@@ -25,10 +24,7 @@ final class ProxyPolicyNotifier {
   }
 
   private static void answer(Execution x, ShardCopyContext copy) {
-    ProxySocket proxy = x.session().proxy();
-    if (proxy == null) {
-      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
-    }
+    ProxySocket proxy = x.requireProxy();
     proxy.hearsOfPolicies();
     writeExactlyOnceIfChanged(copy, x.session(), x.reply());
     x.reply().bulk(policies(copy));

@@ -86,9 +86,7 @@ public final class ProxyHandlers {
   }
 
   private static void letNextWait(Execution x) {
-    if (x.session().proxy() == null) {
-      throw stale("no handshake on this connection");
-    }
+    x.requireProxy();
     long id = x.integer(2);
     if (id < 0) {
       throw CommandError.NOT_AN_INTEGER;
@@ -116,9 +114,7 @@ public final class ProxyHandlers {
   }
 
   private void await(Execution x) {
-    if (x.session().proxy() == null) {
-      throw stale("no handshake on this connection");
-    }
+    x.requireProxy();
     long id = x.integer(2);
     long replicas = x.integer(3);
     long timeoutMs = x.integer(4);
@@ -139,9 +135,7 @@ public final class ProxyHandlers {
   }
 
   private void awaitDurable(Execution x) {
-    if (x.session().proxy() == null) {
-      throw stale("no handshake on this connection");
-    }
+    x.requireProxy();
     long id = x.integer(2);
     long local = x.integer(3);
     long replicas = x.integer(4);

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.diagnostics;
 
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import java.util.BitSet;
@@ -23,7 +24,6 @@ record HotKeyOptions(
   private static final int DEFAULT_COUNT = 10;
   private static final int MAX_COUNT = 64;
   private static final int MAX_DURATION_SECONDS = 1_000_000;
-  private static final int SLOT_COUNT = 16_384;
 
   /** Parses the command; throws Redis's error if it is invalid. */
   static HotKeyOptions parse(Execution x) {
@@ -72,12 +72,12 @@ record HotKeyOptions(
   }
 
   private static int readSlots(Execution x, int at, BitSet slots) {
-    int count = number(x, at, 1, SLOT_COUNT, "SLOTS count must be between 1 and 16384");
+    int count = number(x, at, 1, Slots.COUNT, "SLOTS count must be between 1 and 16384");
     if (at + count >= x.argumentCount()) {
       throw new CommandError("ERR not enough slot numbers provided");
     }
     for (int i = at + 1; i <= at + count; i++) {
-      int slot = number(x, i, 0, SLOT_COUNT - 1, "Invalid or out of range slot");
+      int slot = number(x, i, 0, Slots.COUNT - 1, "Invalid or out of range slot");
       if (slots.get(slot)) {
         throw new CommandError("ERR duplicate slot number");
       }
@@ -97,7 +97,7 @@ record HotKeyOptions(
   /** Writes the selected slots as ranges. */
   void replySlots(ReplyBuffer out) {
     BitSet selected = (BitSet) slots.clone();
-    selected.set(0, slots.isEmpty() ? SLOT_COUNT : 0);
+    selected.set(0, slots.isEmpty() ? Slots.COUNT : 0);
     int list = out.beginArray();
     int ranges = 0;
     for (int first = selected.nextSetBit(0); first >= 0; ranges++) {

@@ -250,7 +250,6 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   }
 
   private void proceed() {
-
     keyspace.advanceTo(clock.wallMs());
     evictIfNeeded();
   }

@@ -75,10 +75,7 @@ public final class ExactlyOnceSubsystem implements Subsystem {
 
   private void resume(Execution x) {
     x.requireUnlimitedUser();
-    ProxySocket proxy = x.session().proxy();
-    if (proxy == null) {
-      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
-    }
+    ProxySocket proxy = x.requireProxy();
     long id = x.integer(2);
     long generation = x.integer(3);
     long previous = x.integer(4);

@@ -123,9 +123,7 @@ public final class PubSubCommands {
 
   /** Handles {@link ProxyCommands#REPLAY}. */
   static void replay(Execution x, PubSub pubSub) {
-    if (x.session().proxy() == null) {
-      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
-    }
+    x.requireProxy();
     if (x.is(2, "BEGIN")) {
       pubSub.recent().addReader(x.session());
       x.reply().ok();

@@ -14,7 +14,6 @@ import io.vedette.runtime.config.Directive;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ProxySocket;
-import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +62,7 @@ public final class ReplicaReadCommands {
   }
 
   private void reportSettings(Execution x) {
-    proxyOf(x).subscribeToReadSettings();
+    x.requireProxy().subscribeToReadSettings();
     x.reply().bulk(settings());
   }
 
@@ -72,11 +71,7 @@ public final class ReplicaReadCommands {
     frame.pushFrame(2);
     frame.bulk(ProxyCommands.READ_FROM_PUSH);
     frame.bulk(settings());
-    for (Session session : copy.clients().sessions()) {
-      if (session.proxy() != null && session.proxy().wantsReadSettings()) {
-        session.socket().send(frame.bytes(), 0, frame.size());
-      }
-    }
+    copy.clients().sendToProxies(ProxySocket::wantsReadSettings, frame);
   }
 
   private byte[] settings() {
@@ -115,16 +110,9 @@ public final class ReplicaReadCommands {
   }
 
   private static void requireOffset(Execution x) {
-    if (!(proxyOf(x).readGate() instanceof ReplicaReadGate gate)) {
+    if (!(x.requireProxy().readGate() instanceof ReplicaReadGate gate)) {
       throw new CommandError("ERR VEDETTE AFTER requires VEDETTE READER");
     }
     x.reply().integer(gate.require(x.integer(2)));
-  }
-
-  private static ProxySocket proxyOf(Execution x) {
-    if (x.session().proxy() == null) {
-      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
-    }
-    return x.session().proxy();
   }
 }

@@ -28,13 +28,10 @@ public final class ConnectedReplicas {
   private static final long MAX_STALL_MS = 5_000;
 
   /** How long a backup may read nothing of its snapshot otherwise. */
-  private static final long MAX_SNAPSHOT_STALL_MS = 20_000;
+  static final long MAX_SNAPSHOT_STALL_MS = 20_000;
 
   /** How long a replica or an importing shard waits for a backup that makes progress. */
   private static final long MAX_SNAPSHOT_WAIT_MS = 30_000;
-
-  /** Writers are not slowed down for a replica that has read nothing for this long. */
-  private static final long MAX_THROTTLED_STALL_MS = 1_000;
 
   private final ReplicationSettings settings;
   private final ReplicationLog log;
@@ -44,7 +41,7 @@ public final class ConnectedReplicas {
   private final AofCatchUpStarter catchUps;
   private final FullResyncs fullResyncs;
   private final WriteThrottle throttle;
-  private LongSupplier freeBytes = () -> Long.MAX_VALUE;
+
   private long lastKeepAliveMs;
   private long logOffsetSeen;
   private long partialResyncs;
@@ -61,7 +58,7 @@ public final class ConnectedReplicas {
     this.log = log;
     this.history = history;
     this.port = port;
-    this.throttle = new WriteThrottle(port);
+    this.throttle = new WriteThrottle(settings, log, port);
     this.catchUps = new AofCatchUpStarter(log, port);
     this.fullResyncs = new FullResyncs(settings, log, history, port, snapshots, random, members);
   }
@@ -73,7 +70,7 @@ public final class ConnectedReplicas {
 
   /** Sets the source of the memory that the process has left for data and logs. */
   public void freeMemory(LongSupplier bytes) {
-    freeBytes = bytes;
+    throttle.setFreeMemory(bytes);
   }
 
   /** Whether writes must wait, so that a lagging replica can catch up. */
@@ -355,7 +352,7 @@ public final class ConnectedReplicas {
     boolean needsThrottle = false;
     for (ConnectedReplica member : List.copyOf(members.values())) {
       ReplicaProgress progress = member.progress;
-      needsThrottle |= streamIsOurs && needsThrottle(member, nowMs);
+      needsThrottle |= streamIsOurs && throttle.isNeededFor(member, nowMs);
       if (progress.tooSlow(settings.outputLimit, log.backlogBytes(), nowMs)) {
         port.logInfo(
             "Replica " + member.describe() + " exceeded its output buffer limit, disconnecting");
@@ -377,29 +374,6 @@ public final class ConnectedReplicas {
     throttle.update(needsThrottle, nowMs);
   }
 
-  private boolean needsThrottle(ConnectedReplica member, long nowMs) {
-    LogReader cursor = member.progress.reader();
-    if (cursor == null || member.progress.isBackup() || member.progress.cameWithSync()) {
-      return false;
-    }
-    // The progress of a snapshot is reported in larger steps.
-    boolean isReceiving = member.progress.state() == ReplicaProgress.State.RECEIVING;
-    boolean isReading =
-        member.updateUnreadMs(nowMs)
-            < (isReceiving ? MAX_SNAPSHOT_STALL_MS : MAX_THROTTLED_STALL_MS);
-    long lagBytes = cursor.lagBytes() + (member.spill == null ? 0 : member.spill.growthBytes());
-    boolean isNearLimit =
-        member.nearLimit.exceeded(
-            settings.outputLimit.half(), lagBytes, log.backlogBytes() / 2, nowMs);
-    return isReading && (isNearLimit || takesTooMuchMemory(cursor));
-  }
-
-  /** Whether the log that only this reader needs takes half of the memory that it could. */
-  private boolean takesTooMuchMemory(LogReader cursor) {
-    long excessBytes = cursor.lagBytes() - log.backlogBytes();
-    return excessBytes > 0 && excessBytes > freeBytes.getAsLong();
-  }
-
   /** A slow backup keeps old values or the log in memory, and blocks other snapshots. */
   private boolean holdsUpMaster(ConnectedReplica backup, long nowMs) {
     if (backup.progress.state() == ReplicaProgress.State.RECEIVING) {
@@ -414,7 +388,7 @@ public final class ConnectedReplicas {
     long stalledMs =
         backup.catchUp == null ? backup.updateUnreadMs(nowMs) : backup.updateStalledMs(nowMs);
     return stalledMs > MAX_STALL_MS && cursor.lagBytes() > log.backlogBytes()
-        || takesTooMuchMemory(cursor);
+        || throttle.takesTooMuchMemory(cursor);
   }
 
   /** Ends the snapshot on its way to replicas, if there is one: they come back and ask again. */

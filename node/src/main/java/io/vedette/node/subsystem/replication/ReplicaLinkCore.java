@@ -118,7 +118,6 @@ public final class ReplicaLinkCore {
       return;
     }
     if (ack != null && state != State.HANDSHAKE && state != State.SNAPSHOT) {
-
       shard.tell(ack);
     }
   }

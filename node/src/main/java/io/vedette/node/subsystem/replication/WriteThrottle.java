@@ -1,5 +1,9 @@
 package io.vedette.node.subsystem.replication;
 
+import io.vedette.node.log.LogReader;
+import io.vedette.node.log.ReplicationLog;
+import java.util.function.LongSupplier;
+
 /**
  * Slows writers down while a replica is about to be disconnected for its lag. Writes wait for most
  * of each short period but never for all of it, so a slow replica cannot stop its master.
@@ -8,13 +12,49 @@ final class WriteThrottle {
   static final long HOLD_MS = 16;
   static final long OPEN_MS = 4;
 
+  /** Writers are not slowed down for a replica that has read nothing for this long. */
+  private static final long MAX_STALL_MS = 1_000;
+
+  private final ReplicationSettings settings;
+  private final ReplicationLog log;
   private final ReplicationPort port;
+  private LongSupplier freeBytes = () -> Long.MAX_VALUE;
   private boolean isHolding;
   private long phaseEndsMs = Long.MIN_VALUE;
   private long heldMs;
 
-  WriteThrottle(ReplicationPort port) {
+  WriteThrottle(ReplicationSettings settings, ReplicationLog log, ReplicationPort port) {
+    this.settings = settings;
+    this.log = log;
     this.port = port;
+  }
+
+  void setFreeMemory(LongSupplier bytes) {
+    freeBytes = bytes;
+  }
+
+  /** Whether a replica still reads and is near a limit. Called on each tick. */
+  boolean isNeededFor(ConnectedReplica member, long nowMs) {
+    LogReader cursor = member.progress.reader();
+    if (cursor == null || member.progress.isBackup() || member.progress.cameWithSync()) {
+      return false;
+    }
+    // The progress of a snapshot is reported in larger steps.
+    boolean isReceiving = member.progress.state() == ReplicaProgress.State.RECEIVING;
+    boolean isReading =
+        member.updateUnreadMs(nowMs)
+            < (isReceiving ? ConnectedReplicas.MAX_SNAPSHOT_STALL_MS : MAX_STALL_MS);
+    long lagBytes = cursor.lagBytes() + (member.spill == null ? 0 : member.spill.growthBytes());
+    boolean isNearLimit =
+        member.nearLimit.exceeded(
+            settings.outputLimit.half(), lagBytes, log.backlogBytes() / 2, nowMs);
+    return isReading && (isNearLimit || takesTooMuchMemory(cursor));
+  }
+
+  /** Whether the log that only this reader needs takes half of the memory that it could. */
+  boolean takesTooMuchMemory(LogReader cursor) {
+    long excessBytes = cursor.lagBytes() - log.backlogBytes();
+    return excessBytes > 0 && excessBytes > freeBytes.getAsLong();
   }
 
   /** Called on each tick; requests the ticks that its phases need. */

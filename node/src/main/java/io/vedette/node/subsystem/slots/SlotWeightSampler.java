@@ -14,7 +14,6 @@ import io.vedette.store.keyspace.SlotMemoryEstimator;
  * work per tick. Confined to the shard's thread.
  */
 final class SlotWeightSampler {
-
   private static final long PAUSE_MS = 10_000;
 
   private final ShardCopyContext copy;

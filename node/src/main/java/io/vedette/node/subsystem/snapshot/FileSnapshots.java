@@ -48,7 +48,6 @@ public final class FileSnapshots {
   private final ArrayDeque<RdbDraft> free = new ArrayDeque<>();
   private Running running;
   private long lastNumber;
-
   private long peakUnwrittenBytes;
 
   /**

@@ -111,7 +111,6 @@ public final class RdbSaver implements SnapshotSaver {
    */
   public void foreground(Consumer<Optional<String>> done) {
     waiting.add(done);
-
     tryForeground();
   }
 

@@ -2,7 +2,6 @@ package io.vedette.node.subsystem.tracking;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ProxyCommands;
-import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Tracker;
@@ -34,14 +33,8 @@ public final class ProxiedTracking {
     return spec.name().equals("vedette|as") || spec.name().equals("vedette|block");
   }
 
-  private static void checkHandshake(Execution x) {
-    if (x.session().proxy() == null) {
-      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
-    }
-  }
-
   private void nextIsOf(Execution x) {
-    checkHandshake(x);
+    x.requireProxy();
     Tracker tracker = tracking.of(x.session(), x.integer(2));
     if (tracker.mode != Mode.BCAST) {
       tracker.mode = Mode.OPTIN;
@@ -54,7 +47,7 @@ public final class ProxiedTracking {
   }
 
   private void track(Execution x) {
-    checkHandshake(x);
+    x.requireProxy();
     long client = x.integer(2);
     tracking.stopTracking(x.session(), client);
     Tracker tracker = tracking.of(x.session(), client);

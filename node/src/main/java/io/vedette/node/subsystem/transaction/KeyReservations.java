@@ -45,7 +45,7 @@ final class KeyReservations {
 
   /** Handles {@code VEDETTE RESERVE}. */
   void reserve(Execution x) {
-    ProxyResults.requireProxy(x);
+    x.requireProxy();
     Ticket ticket = new Ticket(x.session(), x.integer(ID));
     long timeoutMs = x.integer(TIMEOUT);
     Set<String> keys = new LinkedHashSet<>();

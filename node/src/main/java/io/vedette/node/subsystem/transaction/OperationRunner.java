@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.EvictionHook;
 import io.vedette.node.engine.InternalCommands;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -20,21 +19,21 @@ final class OperationRunner {
 
   private final TransactionContext context;
   private final Commands commands;
-  private final EvictionHook evictor;
+
   final ParticipantReplies recorded;
   private final Session session = InternalCommands.newSession(0, "coordinator", "");
 
-  OperationRunner(TransactionContext context, EvictionHook evictor) {
+  OperationRunner(TransactionContext context) {
     this.context = context;
     this.commands = context.copy.commands();
-    this.evictor = evictor;
+
     this.recorded = new ParticipantReplies(context);
   }
 
   /** Evicts keys if necessary; returns whether there is still no room for so many new bytes. */
   boolean evictAndCheckFull(long bytes) {
-    evictor.evictIfNeeded();
-    evictor.ensureHeapFor((int) Math.min(bytes, Integer.MAX_VALUE));
+    context.memory.evictIfNeeded();
+    context.memory.ensureHeapFor((int) Math.min(bytes, Integer.MAX_VALUE));
     return context.copy.state().lacksMemory();
   }
 

@@ -2,8 +2,6 @@ package io.vedette.node.subsystem.transaction;
 
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.command.CommandError;
-import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -12,12 +10,6 @@ import java.util.Set;
 final class ProxyResults {
   private final ReplyBuffer frame = new ReplyBuffer();
   private final Set<Session> unflushed = new LinkedHashSet<>();
-
-  static void requireProxy(Execution x) {
-    if (x.session().proxy() == null) {
-      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
-    }
-  }
 
   /** Ends the wait with this id. */
   void send(Session connection, long id, byte[] result) {

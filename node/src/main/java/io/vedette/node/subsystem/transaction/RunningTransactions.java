@@ -55,7 +55,7 @@ final class RunningTransactions {
 
   /** Handles {@code VEDETTE TRANSACT}. */
   void accept(Execution x) {
-    ProxyResults.requireProxy(x);
+    x.requireProxy();
     x.requireUnlimitedUser();
     Session proxy = x.session();
     long waitId = x.integer(WAIT_ID);

@@ -111,7 +111,7 @@ public final class TransactionSubsystem implements Subsystem {
             peers,
             evictor,
             this::schedule);
-    OperationRunner runner = new OperationRunner(context, evictor);
+    OperationRunner runner = new OperationRunner(context);
     participant = new TransactionParticipant(context, runner);
     delivery = new CommitDelivery(context);
     coordinator = new RunningTransactions(context, delivery, runner, results, confirmation);

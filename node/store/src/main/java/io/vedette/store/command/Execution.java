@@ -4,6 +4,7 @@ import io.vedette.auth.login.Request;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.store.event.EventClass;
@@ -224,6 +225,14 @@ public final class Execution {
     if (session.account() != null && !session.account().user().isUnlimited()) {
       throw new CommandError("NOPERM Only proxies and nodes may use this command");
     }
+  }
+
+  /** Returns the state of a proxy's connection; throws if this connection has no handshake. */
+  public ProxySocket requireProxy() {
+    if (session.proxy() == null) {
+      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
+    }
+    return session.proxy();
   }
 
   public CommandSpec spec() {

@@ -73,11 +73,8 @@ public final class OrderedSocket implements ClientSocket {
    * @param isMarked whether a push frame tells a proxy that the error is not a script's reply
    */
   public void refuse(Part reply, String error, boolean isMarked) {
-    replace(reply, RefusedReplies.of(reply.bytes, error, isMarked));
-  }
-
-  private void replace(Part reply, byte[] bytes) {
     if (isHolding()) {
+      byte[] bytes = RefusedReplies.of(reply.bytes, error, isMarked);
       waitingBytes += bytes.length - reply.bytes.length;
       reply.bytes = bytes;
       release(reply);

@@ -202,13 +202,14 @@ public final class Eviction {
     Segment segment = database.table().segmentOf(hash);
     for (int slot = segment.alike(hash, -1); slot >= 0; slot = segment.alike(hash, slot)) {
       Object entry = segment.slots[slot];
+      long present = rank(entry);
       if (keyspace.isLocked(entry)) {
         lockedCandidates++;
-      } else if (rank(entry) == SPARED) {
+      } else if (present == SPARED) {
         // The source still has the key, and its next write would recreate a part of it here.
         hasImportedCandidate = true;
         lockedCandidates++;
-      } else if (rank(entry) <= rank && (!policy.onlyExpiring || Entry.expiresAtMs(entry) >= 0)) {
+      } else if (present <= rank && (!policy.onlyExpiring || Entry.expiresAtMs(entry) >= 0)) {
         database.drop(segment, slot);
         keyspace.stats().evictedKeys++;
         int offset = Entry.keyOffset(entry);

@@ -111,15 +111,9 @@ class MigratingKeysTest {
   }
 
   @Test
-  void keysOfAnotherShardAreEvictedLastAndThoseOfNoUseFirst() {
-    for (int i = 0; i < 2_000; i++) {
-      set(database, "k" + i, "v");
-    }
+  void ownKeysAreEvictedBeforeImportedOnesAndDepartedKeysFirst() {
     List<String> evicted = new ArrayList<>();
-    Eviction eviction =
-        new Eviction(
-            keyspace,
-            (db, bytes, offset, length) -> evicted.add(new String(bytes, offset, length)));
+    Eviction eviction = fillForEviction(2_000, evicted);
     for (EvictionPolicy policy :
         List.of(EvictionPolicy.ALLKEYS_LRU, EvictionPolicy.ALLKEYS_RANDOM)) {
       eviction.policy(policy);
@@ -138,16 +132,18 @@ class MigratingKeysTest {
     assertThat(evicted).filteredOn(MigratingKeysTest::isIn).hasSizeGreaterThan(40);
   }
 
-  @Test
-  void importedKeysAreNeverEvicted() {
-    for (int i = 0; i < 200; i++) {
+  private Eviction fillForEviction(int keys, List<String> evicted) {
+    for (int i = 0; i < keys; i++) {
       set(database, "k" + i, "v");
     }
+    return new Eviction(
+        keyspace, (db, bytes, offset, length) -> evicted.add(new String(bytes, offset, length)));
+  }
+
+  @Test
+  void importedKeysAreNeverEvicted() {
     List<String> evicted = new ArrayList<>();
-    Eviction eviction =
-        new Eviction(
-            keyspace,
-            (db, bytes, offset, length) -> evicted.add(new String(bytes, offset, length)));
+    Eviction eviction = fillForEviction(200, evicted);
     eviction.policy(EvictionPolicy.ALLKEYS_LRU);
     keyspace.moving(new MigratingKeys(SOME, Fate.ARRIVING));
 

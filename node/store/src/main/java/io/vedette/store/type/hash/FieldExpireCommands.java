@@ -7,7 +7,6 @@ import io.vedette.store.command.ExpiryUnit;
 
 /** HEXPIRE and its like: setting the time at which fields expire. */
 final class FieldExpireCommands {
-
   private static final int TIME = 2;
   private static final int FIRST_OPTION = 3;
 

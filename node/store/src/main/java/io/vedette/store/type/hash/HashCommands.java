@@ -7,7 +7,6 @@ import io.vedette.store.command.ExpiryUnit;
 
 /** The commands on hashes and their handlers; here those that read fields by name. */
 public final class HashCommands {
-
   private static final int FIELD = 2;
 
   private HashCommands() {}
