@@ -92,6 +92,7 @@ public final class ShardRig {
   public final ClientPolicy policy;
   public final Clients clients;
   public final ServerContext server;
+  public final PubSubSubsystem pubSubSubsystem;
   public final PubSub pubSub;
   public final CacheInvalidation tracking;
   public final KeyspaceEvents events;
@@ -167,7 +168,8 @@ public final class ShardRig {
             Durability.NONE,
             this::isScriptPaused);
     memory = memoryPart.limit();
-    pubSub = new PubSubSubsystem(copy).pubSub();
+    pubSubSubsystem = new PubSubSubsystem(copy);
+    pubSub = pubSubSubsystem.pubSub();
     tracking = new TrackingSubsystem(copy, place).tracking();
     KeyIsolation isolation = new KeyIsolation(copy, replication, pubSub);
     CommandPipeline serving =
@@ -344,6 +346,7 @@ public final class ShardRig {
   public void inTurn(Runnable task) {
     running = true;
     task.run();
+
     confirm.afterMessageHook().run();
     if (transactions != null) {
       transactions.afterMessageHook().run();

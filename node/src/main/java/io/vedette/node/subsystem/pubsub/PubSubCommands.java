@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.pubsub;
 
-import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 import io.vedette.store.channel.PubSubFrames;
@@ -118,17 +117,6 @@ public final class PubSubCommands {
     for (int i = 2; i < x.argumentCount(); i++) {
       x.reply().bulk(x.bytes(), x.offset(i), x.length(i));
       x.reply().integer(pubSub.hearers(kind, name(x, i)));
-    }
-  }
-
-  /** Handles {@link ProxyCommands#REPLAY}. */
-  static void replay(Execution x, PubSub pubSub) {
-    x.requireProxy();
-    if (x.is(2, "BEGIN")) {
-      pubSub.recent().addReader(x.session());
-      x.reply().ok();
-    } else {
-      x.reply().integer(pubSub.replayTo(x.session()) ? 1 : 0);
     }
   }
 

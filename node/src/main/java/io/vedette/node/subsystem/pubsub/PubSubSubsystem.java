@@ -2,12 +2,16 @@ package io.vedette.node.subsystem.pubsub;
 
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.ShardRuntime;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.SubsystemMessage;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.Session;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,21 +27,48 @@ public final class PubSubSubsystem implements Subsystem {
 
   public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
 
+  /** Messages that are sent as part of a reply would not wait for their confirmation. */
+  private record Replay(Session session) implements SubsystemMessage {}
+
   private final PubSub pubSub;
   private final ShardClock clock;
+  private final ShardRuntime runtime;
 
   public PubSubSubsystem(ShardCopyContext copy) {
     this.pubSub = new PubSub(copy.server());
     this.clock = copy.clock();
+    this.runtime = copy.ports();
     copy.commands()
         .registerLazily(CommandCategory.PUBSUB, all -> PubSubCommands.register(all, pubSub));
     copy.clients().onLeave(pubSub::unsubscribeAll);
-    copy.commands().register("vedette|replay", x -> PubSubCommands.replay(x, pubSub));
+    copy.commands().register("vedette|replay", this::replay);
+    copy.messages().register(Replay.class, this::on);
     copy.events().publisher(pubSub);
   }
 
   public PubSub pubSub() {
     return pubSub;
+  }
+
+  private void replay(Execution x) {
+    x.requireProxy();
+    if (x.is(2, "BEGIN")) {
+      pubSub.recent().addReader(x.session());
+      x.reply().ok();
+    } else {
+      boolean isKept = pubSub.recent().hasReader(x.session());
+      x.reply().integer(isKept ? 1 : 0);
+      if (isKept) {
+        runtime.schedule(0, new Replay(x.session()));
+      }
+    }
+  }
+
+  private void on(Replay replay) {
+    if (!pubSub.replayTo(replay.session())) {
+      // The messages were dropped after the reply had promised them.
+      replay.session().socket().close();
+    }
   }
 
   @Override

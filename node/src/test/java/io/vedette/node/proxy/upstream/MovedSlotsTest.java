@@ -109,6 +109,20 @@ class MovedSlotsTest {
     assertThat(proxy.link(0).received()).startsWith("VEDETTE TRANSACT").contains("RENAME");
   }
 
+  @Test
+  void aCommandThatBecomesATransactionIsNotOvertaken() {
+    connect();
+    client.send("RENAME foo " + near("foo"), "GET foo");
+    proxy.link(1).received();
+    proxy.topology(after);
+    proxy.link(1).reply(STALE, STALE);
+    proxy.accept();
+    proxy.advance(10);
+    proxy.accept();
+
+    assertThat(proxy.link(0).received()).contains("RENAME").doesNotContain("GET foo");
+  }
+
   /** A part of a command that was spread before may have to be cut again. */
   @Test
   void partsAreCutAgain() {

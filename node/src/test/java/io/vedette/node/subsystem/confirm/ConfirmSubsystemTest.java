@@ -11,7 +11,9 @@ import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Voters;
+import io.vedette.store.command.ProxySocket;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -179,6 +181,23 @@ class ConfirmSubsystemTest {
     assertThat(other.take())
         .isEqualTo("*3 $7 message $4 news $4 late *3 $7 message $4 news $4 kept");
     assertThat(client.take()).isEqualTo(":1");
+  }
+
+  @Test
+  void aReplayedMessageWaitsForItsConfirmation() throws Exception {
+    confirm("replica");
+    rig.pubSubSubsystem.onMasterChanged(Optional.empty());
+    client.send("PUBLISH news early");
+    other.client.session().proxy(new ProxySocket("proxy"));
+    other.client.session().protocol(3);
+    other.send("VEDETTE REPLAY BEGIN");
+    other.send("SUBSCRIBE news");
+
+    assertThat(other.send("VEDETTE REPLAY END")).isEqualTo(":1");
+    rig.fireTimers();
+    assertThat(other.take()).isEmpty();
+    first.has(rig.log.offset());
+    assertThat(other.take()).isEqualTo(">3 $7 message $4 news $5 early");
   }
 
   @Test
