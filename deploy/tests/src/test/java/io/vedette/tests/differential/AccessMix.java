@@ -38,6 +38,7 @@ final class AccessMix implements CommandMix {
           "hexpiretime",
           "hgetdel",
           "hgetex",
+          "hotkeys",
           "hpersist",
           "hpexpire",
           "hpexpireat",
@@ -59,7 +60,7 @@ final class AccessMix implements CommandMix {
   private static final List<String> COMMANDS =
       IntStream.range(0, CommandTable.standard().size())
           .mapToObj(id -> CommandTable.standard().byId(id))
-          .filter(spec -> spec.isListed() && !NEWER.contains(spec.name()))
+          .filter(spec -> spec.isListed() && !isNewer(spec.name()))
           .map(CommandSpec::name)
           .toList();
 
@@ -95,6 +96,10 @@ final class AccessMix implements CommandMix {
   private static final Pattern VERDICT =
       Pattern.compile(
           "permissions to (run|access) the '(.*)'( command| key| channel)", Pattern.DOTALL);
+
+  private static boolean isNewer(String name) {
+    return NEWER.contains(name) || NEWER.contains(name.split("\\|")[0]);
+  }
 
   @Override
   public String name() {

@@ -33,6 +33,7 @@ class CommandDocsIT {
           "hscan",
           "set",
           "xadd",
+          "xreadgroup",
           "xtrim",
           "zinter",
           "zinterstore",

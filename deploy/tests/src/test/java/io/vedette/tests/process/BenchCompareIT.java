@@ -27,8 +27,8 @@ class BenchCompareIT {
 
     assertThat(bench.status()).as(bench.text()).isZero();
     assertThat(bench.text().lines().filter(line -> line.contains(" x redis ")))
-        .hasSize(12)
-        .allMatch(row -> row.matches(".* (us/op|requests/s)( +[0-9.]+){3} +[<>]= .*"));
+        .hasSize(16)
+        .allMatch(row -> row.matches(".* (us/op|requests/s|MB|ms)( +[0-9.]+){3} +[<>]= .*"));
   }
 
   @Test
