@@ -10,6 +10,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
+import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.Keyspace;
 
 /**
@@ -33,6 +34,7 @@ public final class InternalCommands {
   private final ReplicationStreamExecutor replayer;
   private final ReplyBuffer reply = ReplyBuffer.limited();
   private final Execution execution;
+  private final KeyspaceEvents events;
 
   public InternalCommands(
       ShardCopyContext copy,
@@ -56,7 +58,8 @@ public final class InternalCommands {
     this.replyRecorder = pipeline.replyRecorder();
     this.replayer = new ReplicationStreamExecutor(keyspace, copy.commands(), copy.server(), clock);
     this.execution = new Execution(keyspace, copy.server(), reply, _ -> {});
-    execution.events(copy.events());
+    this.events = copy.events();
+    execution.events(events);
   }
 
   /** Parses complete commands; throws {@link CommandError} if they are malformed. */
@@ -186,7 +189,9 @@ public final class InternalCommands {
 
   /** Applies an effect as a replica would: nothing expires and no event is published. */
   public void apply(int database, CommandBatch batch, int command) {
+    KeyspaceEvents.Filter filter = events.setFilter((_, _, _, _) -> true);
     replayer.executeWithoutExpiry(batch, command, database);
+    events.setFilter(filter);
   }
 
   /** Applies an effect in the same way and appends it to the replication stream. */

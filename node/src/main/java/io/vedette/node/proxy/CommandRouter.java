@@ -21,6 +21,7 @@ import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.Topology;
 import java.util.List;
 
 /**
@@ -165,6 +166,9 @@ final class CommandRouter implements CommandDispatch {
           scatter.scan(session, batch, command);
         } else if (route == Route.WAIT) {
           scatter.await(session, batch, command, spec);
+        } else if (spec.isWrite() && isResharding()) {
+          // Sent separately, it could reach one shard before slots move and the other after.
+          return across(session, batch, command, spec);
         } else {
           if (spec.name().equals("script|flush")) {
             scripts.forget();
@@ -178,12 +182,22 @@ final class CommandRouter implements CommandDispatch {
               command,
               spec,
               local.localContribution(session, batch, command, spec));
+          if (isResharding()) {
+            // KEYS and DBSIZE are repeated if slots move, and must not see later writes.
+            session.pauseUntilAnswered();
+          }
         }
       }
       case TRANSACTION ->
           throw new IllegalStateException("the command should already have been routed");
     }
     return true;
+  }
+
+  private boolean isResharding() {
+    Topology topology = core.routing().topology();
+    return !topology.moves().isEmpty()
+        || topology.shards().stream().anyMatch(shard -> shard.slots().isEmpty());
   }
 
   /**

@@ -4,10 +4,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.vedette.node.proxy.upstream.ShardConnection;
+import io.vedette.node.proxy.upstream.ShardError;
 import io.vedette.node.proxy.upstream.ShardTarget;
 import io.vedette.node.proxy.upstream.SocketOwner;
-import io.vedette.node.proxy.upstream.UpstreamConnection;
-import io.vedette.node.proxy.upstream.UpstreamHandshake;
 import io.vedette.node.proxy.upstream.UpstreamSocket;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ProtocolException;
@@ -68,7 +68,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
 
   /** Begins to connect; see {@link Dialer.Call#muxLogin}. */
   void dial(Dialer dialer, Optional<byte[]> muxLogin) {
-    int timeoutMs = (int) UpstreamConnection.CONNECT_TIMEOUT_MS;
+    int timeoutMs = (int) ShardConnection.CONNECT_TIMEOUT_MS;
     hangUp = dialer.dial(new Dialer.Call(target.endpoint(), timeoutMs, "", muxLogin), this);
   }
 
@@ -196,7 +196,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   private void onHandshakeReply(int from, int end) {
     boolean isOfUse =
         handshakeReplies > greetings ? in[from] != '-' : upstream.onSetupReply(in, from, end);
-    if (!isOfUse && shakesAgain && UpstreamHandshake.isTransientRefusal(in, from, end)) {
+    if (!isOfUse && shakesAgain && ShardError.of(in, from, end).isUnavailable()) {
       refused = true;
     } else if (!isOfUse) {
       String error = new String(in, from + 1, end - from - 3, StandardCharsets.UTF_8);

@@ -25,6 +25,9 @@ public record Topology(
     List<SlotMove> moves,
     int handovers,
     long databaseId) {
+  /** The number of shards that the proxy's SCAN cursor can address. */
+  public static final int MAX_SHARDS = 1024;
+
   /** The database ID in a topology of an earlier release. */
   public static final long NO_ID = 0;
 

@@ -50,8 +50,8 @@ public final class Resharding {
     if (topology.isNone()) {
       return Optional.of("ERR the database has no shards yet");
     }
-    if (shards != SAME && (shards < 1 || shards > SlotPlan.maxShards())) {
-      return Optional.of("ERR the number of shards must be between 1 and " + SlotPlan.maxShards());
+    if (shards != SAME && (shards < 1 || shards > Topology.MAX_SHARDS)) {
+      return Optional.of("ERR the number of shards must be between 1 and " + Topology.MAX_SHARDS);
     }
     if (!topology.moves().isEmpty()) {
       return Optional.of(

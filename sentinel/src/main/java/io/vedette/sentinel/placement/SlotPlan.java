@@ -277,9 +277,4 @@ final class SlotPlan {
     }
     return fits;
   }
-
-  /** Shards that the slots of a database suffice for. */
-  static int maxShards() {
-    return SlotRange.SLOTS;
-  }
 }

@@ -17,8 +17,8 @@ public record ExpiryLoad(long usedBytes, double longestWaitMs) {
   private static final int MASS_KEYS = 1_000_000;
   private static final int MASS_OBSERVED_MS = 1_000;
 
-  /** The mass expiry waits for the load, which must write at least this fast. */
-  private static final int MIN_LOADED_KEYS_PER_MS = 200;
+  /** The assumed speed of the load. A load that ends after the expiry time is repeated. */
+  private static final int LOADED_KEYS_PER_MS = 200;
 
   private static final String VALUE = "v".repeat(200);
 
@@ -46,12 +46,17 @@ public record ExpiryLoad(long usedBytes, double longestWaitMs) {
   /** Writes keys that all expire at the same moment. The memory is that one second later. */
   public static ExpiryLoad massExpiry(BenchServer server, int divisor) throws IOException {
     try (RespClient client = server.connect()) {
-      client.require("FLUSHALL");
       int keys = MASS_KEYS / divisor;
-      long expiresAtMs = System.currentTimeMillis() + keys / MIN_LOADED_KEYS_PER_MS;
-      try (LoadPipeline load = new LoadPipeline(client)) {
-        for (int i = 0; i < keys; i++) {
-          load.send("SET", "seen:" + i, VALUE, "PXAT", Long.toString(expiresAtMs));
+      long expiresAtMs = 0;
+      for (long leadMs = keys / LOADED_KEYS_PER_MS;
+          System.currentTimeMillis() >= expiresAtMs;
+          leadMs *= 2) {
+        client.require("FLUSHALL");
+        expiresAtMs = System.currentTimeMillis() + leadMs;
+        try (LoadPipeline load = new LoadPipeline(client)) {
+          for (int i = 0; i < keys; i++) {
+            load.send("SET", "seen:" + i, VALUE, "PXAT", Long.toString(expiresAtMs));
+          }
         }
       }
       LockSupport.parkUntil(expiresAtMs);

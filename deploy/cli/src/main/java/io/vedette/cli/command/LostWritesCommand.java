@@ -374,7 +374,8 @@ final class LostWritesCommand implements Callable<Integer> {
       if (yes) {
         return true;
       }
-      System.out.println("These keys may have changed after the lost writes:");
+      System.out.println(
+          "These keys may have newer values, or a proxy may have resent their writes:");
       keys.stream()
           .limit(KEYS_SHOWN)
           .forEach(key -> System.out.println("  " + EscapedText.of(key)));

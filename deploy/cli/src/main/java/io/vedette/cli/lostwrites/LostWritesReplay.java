@@ -16,7 +16,8 @@ import java.util.function.Predicate;
 
 /**
  * Replays the lost writes whose effect is missing, in their original order. Before it overwrites
- * values that may be newer, it asks for confirmation once for all affected keys.
+ * values that may be newer, or repeats writes that a proxy may have resent, it asks for
+ * confirmation once for all affected keys.
  */
 public final class LostWritesReplay {
   /**
@@ -55,6 +56,7 @@ public final class LostWritesReplay {
     Set<String> contested = new HashSet<>();
     Set<String> names = new TreeSet<>();
     Set<String> changed = new HashSet<>();
+    boolean mayBeResent = hasExactlyOnceWrites();
     survey.show(
         (file, write, today, _) -> {
           keyless += today == LostWriteStatus.KEYLESS ? 1 : 0;
@@ -65,7 +67,7 @@ public final class LostWritesReplay {
             changed.addAll(write.places());
             wanted.computeIfAbsent(file, _ -> new BitSet()).set(write.number());
           }
-          if (today.isContested()) {
+          if (today.isContested() || mayBeResent && today.isPlayable()) {
             contested.addAll(write.places());
             names.addAll(write.keys());
           }
@@ -79,6 +81,21 @@ public final class LostWritesReplay {
       }
     }
     return new Result(played, failed, left, keyless);
+  }
+
+  /** Whether proxies have resent the writes that were in flight, which the files also contain. */
+  private boolean hasExactlyOnceWrites() {
+    String mode = setting("exactly-once");
+    return mode.equals("yes") || mode.equals("auto") && !setting("confirm-writes").equals("no");
+  }
+
+  private String setting(String name) {
+    Reply reply = database.ask(0, List.of(List.of("CONFIG", "GET", name))).getFirst();
+    return reply instanceof Reply.Many(List<Reply> pair)
+            && !pair.isEmpty()
+            && pair.getLast() instanceof Reply.Text(String value)
+        ? value
+        : "no";
   }
 
   private void play(LostWritesFile file, BitSet wanted, Set<String> contested) {

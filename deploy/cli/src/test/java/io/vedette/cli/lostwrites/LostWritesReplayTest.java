@@ -31,6 +31,8 @@ class LostWritesReplayTest {
 
   private final ByteArrayOutputStream lost = new ByteArrayOutputStream();
 
+  private String exactlyOnce = "no";
+
   private void lose(String... command) {
     lost.writeBytes(CommandText.of(command));
   }
@@ -42,6 +44,8 @@ class LostWritesReplayTest {
   private Reply execute(List<String> words) {
     String key = words.get(1);
     return switch (words.getFirst()) {
+      case "CONFIG" ->
+          new Reply.Many(List.of(new Reply.Text(words.get(2)), new Reply.Text(exactlyOnce)));
       case "GET" -> get(key);
       case "SET" -> put(key, words.get(2));
       case "HSET" -> put(key + "." + words.get(2), words.get(3));
@@ -125,5 +129,15 @@ class LostWritesReplayTest {
     assertThat(data).isEqualTo(Map.of("visits", "6", "balance", "75"));
     assertThat(replay(true)).isEqualTo(new LostWritesReplay.Result(1, 0, 0, 0));
     assertThat(data).isEqualTo(Map.of("visits", "6", "balance", "90"));
+  }
+
+  @Test
+  void aWriteThatAProxyMayHaveResentNeedsConfirmation() throws IOException {
+    exactlyOnce = "yes";
+    data.put("visits", "5");
+    lose("INCR", "visits");
+
+    assertThat(replay(false)).isEqualTo(new LostWritesReplay.Result(0, 0, 1, 0));
+    assertThat(data).isEqualTo(Map.of("visits", "5"));
   }
 }

@@ -24,28 +24,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 class DifferentialIT {
-  private static final List<CommandMix> MIXES =
-      List.of(
-          new StringsMix(),
-          new KeysMix(),
-          new BitmapMix(),
-          new HyperLogLogMix(),
-          new HashMix(),
-          new SetMix(),
-          new ListMix(),
-          new ZSetMix(),
-          new GeoMix(),
-          new SortMix(),
-          new StreamMix(),
-          new StreamGroupMix(),
-          new ScriptMix(),
-          new AccessMix());
 
   private static final int COMMANDS_IN_ALL = 50_000;
 
   /** For each mix. */
   private static final int COMMANDS =
-      Integer.getInteger("differential.commands", Math.ceilDiv(COMMANDS_IN_ALL, MIXES.size()));
+      Integer.getInteger("differential.commands", Math.ceilDiv(COMMANDS_IN_ALL, allMixes().size()));
 
   private static final String SERVER = System.getProperty("differential.server");
 
@@ -53,9 +37,28 @@ class DifferentialIT {
   @AutoClose private static TestServer started;
   private static Address vedette;
 
+  /** Returns new instances, because some mixes remember what they have generated. */
+  private static List<CommandMix> allMixes() {
+    return List.of(
+        new StringsMix(),
+        new KeysMix(),
+        new BitmapMix(),
+        new HyperLogLogMix(),
+        new HashMix(),
+        new SetMix(),
+        new ListMix(),
+        new ZSetMix(),
+        new GeoMix(),
+        new SortMix(),
+        new StreamMix(),
+        new StreamGroupMix(),
+        new ScriptMix(),
+        new AccessMix());
+  }
+
   static List<CommandMix> mixes() {
     String only = System.getProperty("differential.mix");
-    return MIXES.stream().filter(mix -> only == null || only.equals(mix.name())).toList();
+    return allMixes().stream().filter(mix -> only == null || only.equals(mix.name())).toList();
   }
 
   @BeforeAll

@@ -68,7 +68,7 @@ class ProxyDifferentialIT {
    * SCAN has another order there, what was elsewhere for a moment another encoding, and not every
    * command can wait, or name another database.
    */
-  private static boolean worksAcrossShards(byte[][] command) {
+  static boolean worksAcrossShards(byte[][] command) {
     List<String> words =
         Arrays.stream(command)
             .map(word -> new String(word, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT))

@@ -12,14 +12,18 @@ public final class SimSeeds {
   public static final int MAX_REPORTED_FAILURES = 5;
 
   private static final long FIRST_SEED = Long.getLong("vedette.seed", System.nanoTime());
-  private static final int SEEDS = Integer.getInteger("sim.seeds", 100);
+  private static final int DEFAULT_SEEDS = 100;
   private static final int MAX_STACK_FRAMES = 15;
 
   private SimSeeds() {}
 
   /** Returns {@code -Dsim.seeds=N} consecutive seeds, starting at {@code -Dvedette.seed=N}. */
   public static LongStream all() {
-    return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
+    return all(DEFAULT_SEEDS);
+  }
+
+  public static LongStream all(int defaultCount) {
+    return LongStream.range(FIRST_SEED, FIRST_SEED + Integer.getInteger("sim.seeds", defaultCount));
   }
 
   /** Returns the comma-separated values of a property, or all choices if it is not set. */

@@ -15,8 +15,8 @@ import java.util.TreeMap;
  *   begin ──▶ each shard replies or blocks ──entries, timeout, unblocked──▶ unblock the others ──▶ end
  * </pre>
  *
- * <p>The wait for an outstanding reply is limited to {@link #WAIT_TIMEOUT_MS}. The class does no
- * I/O.
+ * <p>The wait for an outstanding reply is limited to {@link #WAIT_TIMEOUT_MS}, unless it may
+ * deliver entries to a consumer group. The class does no I/O.
  */
 final class MultiShardRead {
   static final long WAIT_TIMEOUT_MS = 200;
@@ -38,6 +38,9 @@ final class MultiShardRead {
      * @return an action that makes the shard reply if it is blocked
      */
     Runnable read(int shard, int[] streams, Part part);
+
+    /** Whether an outstanding reply may hold entries that count as delivered, and can arrive. */
+    boolean mayBeDelivering(Part part);
 
     /** Whether the client's connection is closed. */
     boolean isClientGone();
@@ -214,11 +217,19 @@ final class MultiShardRead {
     if (hurry != null) {
       hurry.run();
     }
-    hurry = world.after(WAIT_TIMEOUT_MS, this::finish);
+    hurry = world.after(WAIT_TIMEOUT_MS, this::onRepliesOverdue);
     List.copyOf(parts).stream()
         .filter(part -> part.isWaiting && !part.isOver)
         .forEach(part -> part.answerNow.run());
     decide();
+  }
+
+  private void onRepliesOverdue() {
+    if (parts.stream().anyMatch(part -> !part.isOver && world.mayBeDelivering(part))) {
+      hurry = world.after(WAIT_TIMEOUT_MS, this::onRepliesOverdue);
+    } else {
+      finish();
+    }
   }
 
   private void finish() {

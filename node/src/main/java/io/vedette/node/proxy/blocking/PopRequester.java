@@ -8,6 +8,7 @@ import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.node.proxy.upstream.ShardError;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.UpstreamWaits;
@@ -16,7 +17,6 @@ import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientUnblocker;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -28,9 +28,6 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
 
   /** What a shard answers before the reply to EXEC. */
   private static final int QUEUED_REPLIES = 2;
-
-  private static final byte[] AGAIN =
-      ("-" + ProxyCommands.AGAIN).getBytes(StandardCharsets.US_ASCII);
 
   private final PopCommand command;
 
@@ -135,7 +132,7 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
     if (bytes[from] == ':' && ReplyBytes.numberOf(bytes, from) > 0) {
       silent.remove(shard);
       look.onOffer((int) ReplyBytes.numberOf(bytes, from) - 1);
-    } else if (bytes[from] != '-' || TransientErrors.isTransient(bytes, from, to, false)) {
+    } else if (bytes[from] != '-' || ShardError.of(bytes, from, to).isRetryable(false)) {
       look.onLost();
     } else if (!look.isOver()) {
       answer(bytes, from, to);
@@ -150,7 +147,7 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
         pop.onEmptyPop();
         return;
       }
-    } else if (TransientErrors.isTransient(bytes, from, to, false)) {
+    } else if (ShardError.of(bytes, from, to).isRetryable(true)) {
       pop.onPopFailed();
       return;
     }
@@ -161,7 +158,7 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
   private void onMove(byte[] bytes, int from, int to) {
     if (bytes[from] == '_' || bytes[from] == '$' && bytes[from + 1] == '-') {
       pop.onEmptyPop();
-    } else if (ReplyBytes.startsWith(AGAIN, bytes, from, to)) {
+    } else if (ShardError.of(bytes, from, to).isRetryable(true)) {
       pop.onPopFailed();
     } else {
       answer(bytes, from, to);

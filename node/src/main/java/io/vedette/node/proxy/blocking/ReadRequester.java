@@ -7,6 +7,7 @@ import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.node.proxy.upstream.ShardError;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.UpstreamWaits;
 import io.vedette.node.proxy.upstream.WaitLocation;
@@ -26,6 +27,8 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
 
   /** By the ids of their waits: those that shards have not answered. */
   private final Map<Long, Part> asked = new HashMap<>();
+
+  private boolean isAnswered;
 
   /**
    * @param isOfGroup whether what is read counts as delivered
@@ -73,12 +76,21 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
     if (ReplyBytes.isNullArray(bytes, from)) {
       of.onEmpty();
     } else if (bytes[from] != '-') {
+      if (isAnswered && isOfGroup) {
+        // The shard has delivered these entries, and only a closed connection reports their loss.
+        session.closeNow();
+      }
       of.onEntries(Arrays.copyOfRange(bytes, from, to));
-    } else if (TransientErrors.isTransient(bytes, from, to, isOfGroup)) {
+    } else if (ShardError.of(bytes, from, to).isRetryable(isOfGroup)) {
       of.markLost();
     } else {
       of.onError(Arrays.copyOfRange(bytes, from, to));
     }
+  }
+
+  @Override
+  public boolean mayBeDelivering(Part part) {
+    return isOfGroup && !isClientGone() && !core.shard(shardOf(part.streams[0])).awaitsMaster();
   }
 
   @Override
@@ -88,6 +100,7 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
 
   @Override
   public void end(End why, List<Part> parts) {
+    isAnswered = true;
     markUnblocked();
     List<Part> full = parts.stream().filter(part -> part.entries != null).toList();
     if (!full.isEmpty()) {

@@ -9,18 +9,16 @@ import io.vedette.store.channel.PubSubFrames;
 import io.vedette.store.channel.SubscriberIndex;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Manages the Pub/Sub subscriptions of an event loop's clients and delivers messages to them.
  *
  * <p>The proxy publishes a message on the shard that owns the channel's slot. However, a client
  * connected directly to a shard can publish to any channel there, and each shard publishes its own
- * keyspace notifications. Channels and patterns are therefore subscribed to on every shard, and
- * shard channels only on their own. A client's subscription is confirmed when all shards involved
- * have confirmed it. The class does no I/O.
+ * keyspace notifications. Scripts publish on the shard that runs them. Every name is therefore
+ * subscribed to on every shard. A subscription is confirmed when all shards have confirmed it, or
+ * the owner for a shard channel. The class does no I/O.
  */
 public final class LoopSubscribers {
   private final ProxyCore core;
@@ -40,9 +38,7 @@ public final class LoopSubscribers {
     PendingSubscription who =
         new PendingSubscription(this, session, place, kind, names, core.nowMs());
     for (ChannelName name : names) {
-      for (SubscriptionConnection upstream : upstreams(kind, name)) {
-        upstream.want(kind, name, who);
-      }
+      upstreams().forEach(upstream -> want(upstream, name, who));
     }
     if (who.isConfirmed()) {
       complete(who);
@@ -55,12 +51,15 @@ public final class LoopSubscribers {
     }
   }
 
-  private List<SubscriptionConnection> upstreams(ChannelKind kind, ChannelName name) {
-    if (kind == ChannelKind.SHARD_CHANNEL) {
-      byte[] bytes = name.bytes();
-      int shard = core.routing().shardOf(bytes, 0, bytes.length);
-      return List.of(core.shard(shard).subscriptions());
-    }
+  private void want(SubscriptionConnection upstream, ChannelName name, PendingSubscription who) {
+    byte[] bytes = name.bytes();
+    boolean isAwaited =
+        who.kind != ChannelKind.SHARD_CHANNEL
+            || core.routing().shardOf(bytes, 0, bytes.length) == upstream.shard().index();
+    upstream.want(who.kind, name, isAwaited ? who : null);
+  }
+
+  private List<SubscriptionConnection> upstreams() {
     List<SubscriptionConnection> all = new ArrayList<>();
     for (int i = 0; i < core.routing().shards(); i++) {
       all.add(core.shard(i).subscriptions());
@@ -126,7 +125,7 @@ public final class LoopSubscribers {
   private boolean dropUnlessWanted(ChannelKind kind, ChannelName name) {
     boolean drops = index.subscribers(kind, name) == 0 && expected.subscribers(kind, name) == 0;
     if (drops) {
-      upstreams(kind, name).forEach(upstream -> upstream.drop(kind, name));
+      upstreams().forEach(upstream -> upstream.drop(kind, name));
     }
     return drops;
   }
@@ -137,7 +136,7 @@ public final class LoopSubscribers {
    */
   private void reportSubscriberCounts(ChannelKind kind, ChannelName name) {
     int count = Math.max(1, index.subscribers(kind, name));
-    upstreams(kind, name).forEach(upstream -> upstream.hearers(kind, name, count));
+    upstreams().forEach(upstream -> upstream.hearers(kind, name, count));
   }
 
   /** The client left, or was reset. */
@@ -156,59 +155,31 @@ public final class LoopSubscribers {
   private void giveUp(PendingSubscription who) {
     waitsNoMore(who);
     for (ChannelName name : who.names) {
-      upstreams(who.kind, name).forEach(upstream -> upstream.forget(who.kind, name, who));
+      upstreams().forEach(upstream -> upstream.forget(who.kind, name, who));
       dropUnlessWanted(who.kind, name);
     }
   }
 
-  /** There may be shards that were not there before, and channels may have another one. */
+  /** Subscribes on shards that are new. */
   void onTopology() {
     List<PendingSubscription> waiting = List.copyOf(unconfirmed);
-    List<Runnable> wishes = new ArrayList<>();
+    List<Runnable> requests = new ArrayList<>();
     for (PendingSubscription who : waiting) {
       for (ChannelName name : who.names) {
-        for (SubscriptionConnection upstream : upstreams(who.kind, name)) {
+        for (SubscriptionConnection upstream : upstreams()) {
           if (!upstream.wants(who.kind, name)) {
-            wishes.add(() -> upstream.want(who.kind, name, who));
+            requests.add(() -> want(upstream, name, who));
           }
         }
       }
     }
-    wishes.forEach(Runnable::run);
+    requests.forEach(Runnable::run);
     for (ChannelKind kind : ChannelKind.values()) {
       for (ChannelName name : index.allNames(kind)) {
-        upstreams(kind, name).forEach(upstream -> upstream.want(kind, name, null));
+        upstreams().forEach(upstream -> upstream.want(kind, name, null));
         reportSubscriberCounts(kind, name);
       }
     }
-    Set<ChannelName> ofShards = new HashSet<>(index.allNames(ChannelKind.SHARD_CHANNEL));
-    for (PendingSubscription who : waiting) {
-      if (who.kind == ChannelKind.SHARD_CHANNEL) {
-        who.names.forEach(name -> stopAwaitingFormerShard(name, who));
-        ofShards.addAll(who.names);
-      }
-    }
-    for (ChannelName name : ofShards) {
-      formerHomes(name).forEach(upstream -> upstream.drop(ChannelKind.SHARD_CHANNEL, name));
-    }
-  }
-
-  private void stopAwaitingFormerShard(ChannelName name, PendingSubscription who) {
-    for (SubscriptionConnection upstream : formerHomes(name)) {
-      if (upstream.forget(who.kind, name, who)) {
-        who.onConfirmed();
-      }
-    }
-  }
-
-  /** Where no message of a shard channel comes from, though it may have before. */
-  private List<SubscriptionConnection> formerHomes(ChannelName name) {
-    List<SubscriptionConnection> others = new ArrayList<>();
-    for (int i = 0; i < core.routing().shards(); i++) {
-      others.add(core.shard(i).subscriptions());
-    }
-    others.removeAll(upstreams(ChannelKind.SHARD_CHANNEL, name));
-    return others;
   }
 
   /** Time passed: who waited too long is refused. Answers whether it wants to be told again. */

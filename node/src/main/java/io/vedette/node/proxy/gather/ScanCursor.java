@@ -26,7 +26,7 @@ final class ScanCursor {
 
   private static final byte[] NOTHING = "*0\r\n".getBytes(StandardCharsets.US_ASCII);
 
-  private static final int SHARD_BITS = 10;
+  private static final int SHARD_BITS = Integer.numberOfTrailingZeros(Topology.MAX_SHARDS);
   private static final long MAX_IN_SHARD = (1L << 63 - SHARD_BITS) - 1;
 
   private ScanCursor() {}

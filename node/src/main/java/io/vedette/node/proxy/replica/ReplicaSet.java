@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.replica;
 
+import io.vedette.node.proxy.upstream.ReconnectBackoff;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.ShardTarget;
 import io.vedette.protocol.reads.ReadFrom;
@@ -22,8 +23,7 @@ final class ReplicaSet {
     private final int protocol;
     private final boolean isNear;
     private ReplicaUpstream connection;
-    private long backoffMs = MIN_BACKOFF_MS;
-    private long reconnectAtMs = Long.MIN_VALUE;
+    private final ReconnectBackoff backoff = new ReconnectBackoff(MIN_BACKOFF_MS, MAX_BACKOFF_MS);
 
     Link(CopyLocation replica, int protocol) {
       this.target = new ShardTarget(shard.name(), replica.endpoint(), layout.epoch(), 0);
@@ -33,11 +33,8 @@ final class ReplicaSet {
 
     void connectIfDue() {
       long nowMs = pool.context().nowMs();
-      if ((connection == null || connection.isClosed()) && nowMs >= reconnectAtMs) {
-        boolean hasFailed = connection != null && !connection.wasReady();
-        backoffMs = hasFailed ? Math.min(2 * backoffMs, MAX_BACKOFF_MS) : MIN_BACKOFF_MS;
-        reconnectAtMs = nowMs + backoffMs;
-        connection = new ReplicaUpstream(pool, shard, target, protocol);
+      if ((connection == null || connection.isClosed()) && backoff.isDue(nowMs)) {
+        connection = new ReplicaUpstream(pool, shard, target, protocol, backoff);
       }
     }
   }

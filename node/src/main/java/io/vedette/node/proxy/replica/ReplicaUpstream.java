@@ -1,12 +1,12 @@
 package io.vedette.node.proxy.replica;
 
+import io.vedette.node.proxy.upstream.ReconnectBackoff;
 import io.vedette.node.proxy.upstream.ReplyBytes;
 import io.vedette.node.proxy.upstream.ReplyCollector;
+import io.vedette.node.proxy.upstream.ShardConnection;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.ShardTarget;
-import io.vedette.node.proxy.upstream.SocketOwner;
-import io.vedette.node.proxy.upstream.UpstreamConnection;
-import io.vedette.node.proxy.upstream.UpstreamSocket;
+import io.vedette.node.proxy.upstream.UpstreamState;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
@@ -19,7 +19,7 @@ import java.util.List;
  * only moves forward while the socket is open, so reads on it are monotonic. After any failure the
  * connection closes for good, and its reads fall back to the master.
  */
-final class ReplicaUpstream implements SocketOwner {
+final class ReplicaUpstream extends ShardConnection {
   /** After this much silence with reads in flight, the replica is not chosen until it replies. */
   private static final long STALL_MS = 200;
 
@@ -34,14 +34,8 @@ final class ReplicaUpstream implements SocketOwner {
 
   private static final long RETRY_DELAY_MS = 1;
 
-  private enum State {
-    CONNECTING,
-    READY,
-    CLOSED
-  }
-
   private final ReplicaPool pool;
-  private final ShardState shard;
+
   private final ShardTarget target;
   private final int protocol;
 
@@ -51,9 +45,10 @@ final class ReplicaUpstream implements SocketOwner {
   private final ReplyCollector offsetReply = (_, bytes, from, _) -> onOffset(bytes, from);
   private final ReplyCollector selectReply = (_, bytes, from, _) -> closeUnless(bytes[from] == '+');
   private final List<ShardReads> awaitingRetry = new ArrayList<>();
-  private final UpstreamSocket socket;
-  private State state = State.CONNECTING;
-  private boolean wasReady;
+
+  /** Whether the replica has accepted this connection for reads. */
+  private boolean isAccepted;
+
   private boolean hasUnflushed;
   private int db;
 
@@ -66,19 +61,20 @@ final class ReplicaUpstream implements SocketOwner {
   private long lastProgressMs;
   private long laggingUntilMs = Long.MIN_VALUE;
 
-  ReplicaUpstream(ReplicaPool pool, ShardState shard, ShardTarget target, int protocol) {
+  /** Connects. The backoff must be due. */
+  ReplicaUpstream(
+      ReplicaPool pool,
+      ShardState shard,
+      ShardTarget target,
+      int protocol,
+      ReconnectBackoff backoff) {
+    super(pool.context(), shard, backoff);
     this.pool = pool;
-    this.shard = shard;
     this.target = target;
     this.protocol = protocol;
-    this.lastProgressMs = pool.context().nowMs();
-    this.socket = pool.context().connect(this);
+    this.lastProgressMs = core.nowMs();
+    handshakeIfDue();
     pool.context().scheduleTick();
-  }
-
-  @Override
-  public ShardState shard() {
-    return shard;
   }
 
   @Override
@@ -97,36 +93,31 @@ final class ReplicaUpstream implements SocketOwner {
   }
 
   boolean isClosed() {
-    return state == State.CLOSED;
-  }
-
-  /** Whether the replica accepted the handshake, even if the connection has closed since. */
-  boolean wasReady() {
-    return wasReady;
+    return state() == UpstreamState.DISCONNECTED;
   }
 
   /** Whether a read that requires this offset is likely to be served. */
   boolean isSuitableFor(long offset) {
-    return state == State.READY
+    return isAccepted
         && (expected.isEmpty() || silentMs() <= STALL_MS)
-        && (offset <= reachedOffset || pool.context().nowMs() >= laggingUntilMs);
+        && (offset <= reachedOffset || core.nowMs() >= laggingUntilMs);
   }
 
   private long silentMs() {
-    return pool.context().nowMs() - lastProgressMs;
+    return core.nowMs() - lastProgressMs;
   }
 
   /** Records that a read has given up waiting for this offset. */
   void onWaitExpired(long offset) {
     if (offset > reachedOffset) {
-      laggingUntilMs = pool.context().nowMs() + LAG_PENALTY_MS;
+      laggingUntilMs = core.nowMs() + LAG_PENALTY_MS;
     }
   }
 
   /** Sends a read that the replica must refuse unless it has reached the offset. */
   void send(ShardReads reader, byte[] request, int inDb, long offset) {
     if (expected.isEmpty()) {
-      lastProgressMs = pool.context().nowMs();
+      lastProgressMs = core.nowMs();
     }
     if (inDb != db) {
       db = inDb;
@@ -143,7 +134,7 @@ final class ReplicaUpstream implements SocketOwner {
   }
 
   private void write(byte[] request, ReplyCollector receiver) {
-    socket.write(request, 0, request.length);
+    socket().write(request, 0, request.length);
     expected.addLast(receiver);
     if (!hasUnflushed) {
       hasUnflushed = true;
@@ -153,8 +144,8 @@ final class ReplicaUpstream implements SocketOwner {
 
   void flush() {
     hasUnflushed = false;
-    if (state != State.CLOSED) {
-      socket.flush();
+    if (!isClosed()) {
+      socket().flush();
     }
   }
 
@@ -173,27 +164,30 @@ final class ReplicaUpstream implements SocketOwner {
   }
 
   @Override
-  public void onReady(UpstreamSocket which) {
-    if (state == State.CONNECTING) {
-      String epoch = Long.toString(target.epoch());
-      write(
-          CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.READER, target.shard(), epoch),
-          offsetReply);
-    }
+  protected void onConnected(boolean isNewSocket) {
+    String epoch = Long.toString(target.epoch());
+    write(
+        CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.READER, target.shard(), epoch),
+        offsetReply);
+  }
+
+  @Override
+  protected void requestFlush() {
+    // Each write schedules its own flush, and the replica set reconnects.
   }
 
   private void onOffset(byte[] bytes, int from) {
     closeUnless(bytes[from] == ':');
-    if (state != State.CLOSED) {
+    if (!isClosed()) {
       reachedOffset = ReplyBytes.numberOf(bytes, from);
-      state = State.READY;
-      wasReady = true;
+      isAccepted = true;
+      backoff.succeeded();
     }
   }
 
   @Override
   public void onProgress() {
-    lastProgressMs = pool.context().nowMs();
+    lastProgressMs = core.nowMs();
   }
 
   @Override
@@ -202,7 +196,7 @@ final class ReplicaUpstream implements SocketOwner {
     if (receiver != null) {
       receiver.onPart(0, bytes, from, to);
     }
-    return receiver != null || state == State.CLOSED;
+    return receiver != null || isClosed();
   }
 
   @Override
@@ -212,27 +206,17 @@ final class ReplicaUpstream implements SocketOwner {
       reader.forward(reply);
       return true;
     }
-    return SocketOwner.super.onReply(reply);
-  }
-
-  @Override
-  public void onConnectFailed(UpstreamSocket which) {
-    close();
-  }
-
-  @Override
-  public void onSocketLost(UpstreamSocket which) {
-    close();
+    return super.onReply(reply);
   }
 
   /** Applies the timeouts; returns whether it needs another tick. */
   boolean tick(boolean isMasterResponsive) {
-    if (state == State.CONNECTING) {
-      closeUnless(silentMs() <= UpstreamConnection.CONNECT_TIMEOUT_MS);
-    } else if (!expected.isEmpty()) {
-      closeUnless(silentMs() <= (isMasterResponsive ? REPLY_TIMEOUT_MS : MAX_SILENCE_MS));
+    checkHandshakeTimeout();
+    if (!expected.isEmpty()) {
+      closeUnless(
+          silentMs() <= (isMasterResponsive || !isAccepted ? REPLY_TIMEOUT_MS : MAX_SILENCE_MS));
     }
-    return state == State.CONNECTING || !expected.isEmpty();
+    return state() == UpstreamState.CONNECTING || !expected.isEmpty();
   }
 
   private void closeUnless(boolean isHealthy) {
@@ -243,11 +227,15 @@ final class ReplicaUpstream implements SocketOwner {
 
   /** Closes the socket and sends all unanswered reads to the master. */
   void close() {
-    if (state == State.CLOSED) {
-      return;
+    if (!isClosed()) {
+      backoff.failed(core.nowMs());
+      closeSocket();
     }
-    state = State.CLOSED;
-    socket.close();
+  }
+
+  @Override
+  protected void onDisconnected(Disconnect cause) {
+    isAccepted = false;
     List<ShardReads> readers = takeAwaitingRetry();
     for (ReplyCollector receiver : expected) {
       if (receiver instanceof ShardReads reader) {

@@ -1,18 +1,14 @@
 package io.vedette.node.proxy.replica;
 
 import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.ReplyBytes;
 import io.vedette.node.proxy.upstream.ReplyCollector;
+import io.vedette.node.proxy.upstream.ShardError;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.reads.ReadSettings;
-import io.vedette.protocol.resp.ProxyCommands;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * One client's reads from the replicas of one shard. Three rules give the client read-your-writes
@@ -33,12 +29,6 @@ public final class ShardReads implements ReplyCollector {
 
   /** After this many pipelined reads have followed a command to the master, the client pauses. */
   static final int MAX_READS_BEHIND_MASTER = 4;
-
-  private static final byte[] BEHIND = errorPrefix(ProxyCommands.BEHIND);
-  private static final List<byte[]> UNAVAILABLE =
-      Stream.of(ProxyCommands.STALE_PROXY, "LOADING", "MASTERDOWN", "BUSY")
-          .map(ShardReads::errorPrefix)
-          .toList();
 
   private record Read(PendingCommand pending, byte[] request) {}
 
@@ -76,10 +66,6 @@ public final class ShardReads implements ReplyCollector {
     this.pool = pool;
     this.shard = shard;
     this.position = isUnused ? new MasterPosition(0, 0) : null;
-  }
-
-  private static byte[] errorPrefix(String code) {
-    return ("-" + code + " ").getBytes(StandardCharsets.US_ASCII);
   }
 
   ShardState shard() {
@@ -197,14 +183,13 @@ public final class ShardReads implements ReplyCollector {
   @Override
   public void onPart(int part, byte[] bytes, int from, int to) {
     repliesOutstanding--;
-    if (bytes[from] == '-') {
-      if (UNAVAILABLE.stream().anyMatch(code -> ReplyBytes.startsWith(code, bytes, from, to))) {
-        connection.close();
-        fallBack();
-        return;
-      }
-      isRefused |= ReplyBytes.startsWith(BEHIND, bytes, from, to);
+    ShardError error = ShardError.of(bytes, from, to);
+    if (error.isUnavailable()) {
+      connection.close();
+      fallBack();
+      return;
     }
+    isRefused |= error == ShardError.BEHIND;
     if (!isRefused) {
       pool.context().answer(takeServed(), bytes, from, to);
     } else if (repliesOutstanding == 0) {

@@ -15,6 +15,10 @@ final class StalenessBound {
 
   static final long MAX_SAMPLE_PERIOD_MS = 500;
   private static final int SAMPLES_PER_LIMIT = 3;
+
+  /** Applies without a configured limit, as long as the master responds. */
+  private static final long DEFAULT_LIMIT_MS = SAMPLES_PER_LIMIT * MAX_SAMPLE_PERIOD_MS;
+
   private static final long MASTER_TIMEOUT_MS = 200;
 
   private record Sample(long offset, long requestedAtMs) {}
@@ -52,8 +56,15 @@ final class StalenessBound {
       MasterPosition.request(pool, shard.upstream(2), requester, 0, this::onSample);
     }
     if (maxStalenessMs == 0) {
-      return previous != null && isMasterResponsive() ? previous.offset() : 0;
+      if (latest == null || !isMasterResponsive() || shard.awaitsMaster()) {
+        return 0;
+      }
+      return offsetWithin(DEFAULT_LIMIT_MS, nowMs);
     }
+    return offsetWithin(maxStalenessMs, nowMs);
+  }
+
+  private long offsetWithin(long maxStalenessMs, long nowMs) {
     // Replicas have most likely reached the older sample, so reads need not wait.
     Sample sample =
         previous != null && nowMs - previous.requestedAtMs() < maxStalenessMs ? previous : latest;

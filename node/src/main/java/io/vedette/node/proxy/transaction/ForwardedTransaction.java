@@ -9,6 +9,7 @@ import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.ReplyBytes;
 import io.vedette.node.proxy.upstream.Requester;
+import io.vedette.node.proxy.upstream.ShardError;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UnconfirmedWrites;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
@@ -209,17 +210,21 @@ final class ForwardedTransaction {
 
   private void onError(byte[] reply, int from, int to) {
     String error = RespArrayBuilder.text(reply, from + 1, to - from - 3);
-    if (error.startsWith(ProxyCommands.REDIRECT + " ")) {
+    ShardError kind = ShardError.of(reply, from, to);
+    if (kind == ShardError.REDIRECT) {
       redirects++;
       submit(
           core.shardNamed(error.substring(ProxyCommands.REDIRECT.length() + 1))
               .orElseGet(this::shardOfFirstKey));
-    } else if (error.startsWith("ERR unknown subcommand")) {
+    } else if (kind == ShardError.UNSUPPORTED) {
       retry(EARLIER_RELEASE);
-    } else if (error.startsWith(ProxyCommands.AGAIN + " ")
-        || error.startsWith("MASTERDOWN ") && core.shardNamed(coordinator.name()).isEmpty()) {
+    } else if (kind == ShardError.REFUSED && core.shardNamed(coordinator.name()).isPresent()) {
+      // The upstream connection has already waited for the shard's master.
+      core.answer(place, reply, from, to);
+      finish();
+    } else if (kind.isRetryable(true)) {
       retry(error);
-    } else if (error.startsWith("UNKNOWN ") && !commands.writes()) {
+    } else if (kind.isRetryable(commands.writes())) {
       retry(
           ProxyCommands.AGAIN
               + " The master of "

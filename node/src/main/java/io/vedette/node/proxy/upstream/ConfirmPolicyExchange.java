@@ -20,7 +20,7 @@ import java.util.Map;
  * as the policies, and takes part in the {@link HandoverCheck}.
  */
 final class ConfirmPolicyExchange {
-  private static final byte[] UNKNOWN = "-ERR unknown ".getBytes(StandardCharsets.US_ASCII);
+
   private static final byte[] POLICIES_PUSH =
       (">2\r\n$7\r\n" + ProxyCommands.CONFIRM_PUSH + "\r\n").getBytes(StandardCharsets.US_ASCII);
 
@@ -78,7 +78,7 @@ final class ConfirmPolicyExchange {
     }
     String query = QUERIES.get(answeredCount++);
     // A plain Redis server knows no VEDETTE command, and earlier releases know only some.
-    if (!isAccepted && !ReplyBytes.startsWith(UNKNOWN, bytes, from, to)) {
+    if (!isAccepted && ShardError.of(bytes, from, to) != ShardError.UNSUPPORTED) {
       return false;
     }
     boolean isText = bytes[from] == '$';
@@ -96,11 +96,7 @@ final class ConfirmPolicyExchange {
 
   /** Handles a push message with policies or settings; returns false for any other message. */
   boolean onPush(byte[] bytes, int from, int to) {
-    HandoverCheck.Report report = HandoverCheck.Report.parse(bytes, from, to);
-    if (report != null) {
-      shard.handovers.onReport(report);
-      return true;
-    }
+
     if (ReplyBytes.startsWith(READ_SETTINGS_PUSH, bytes, from, to)) {
       shard.setReadSettings(
           ReadSettings.parse(ReplyBytes.textOf(bytes, from + READ_SETTINGS_PUSH.length)));

@@ -30,7 +30,6 @@ final class InDoubtCommands {
   private static final int WAITED_DIVISOR = 8;
 
   private static final long NEVER = Long.MAX_VALUE;
-  private static final byte[] TRY_AGAIN = ReplyBytes.ascii("-" + ProxyCommands.AGAIN);
 
   /** What a master knows about the commands of the previous generation. */
   private record Outcomes(boolean isComplete, long evictedNumber, Map<Long, byte[]> replies) {
@@ -164,10 +163,10 @@ final class InDoubtCommands {
     }
     failingSinceMs = Math.min(failingSinceMs, askedAtMs);
     long waitedMs = core.nowMs() - failingSinceMs;
+    ShardError error = ShardError.of(bytes, from, to);
     // After the deadline, one request with NOWAIT still resolves the other commands.
-    boolean hasLastAttempt =
-        awaitsParticipants && ReplyBytes.startsWith(TRY_AGAIN, bytes, from, to);
-    if (hasLastAttempt || waitedMs < RETRY_MS && isTransient(bytes, from, to)) {
+    boolean hasLastAttempt = awaitsParticipants && error == ShardError.TRY_AGAIN;
+    if (hasLastAttempt || waitedMs < RETRY_MS && isTransient(error)) {
       askAgainAtMs = core.nowMs() + Math.clamp(waitedMs / WAITED_DIVISOR, 1, MAX_RETRY_DELAY_MS);
       return () -> {};
     }
@@ -179,12 +178,8 @@ final class InDoubtCommands {
   }
 
   /** With nothing in doubt, clients get {@code -NOREPLICAS} and {@code -BUSY} without delay. */
-  private boolean isTransient(byte[] bytes, int from, int to) {
-    return UpstreamErrors.isUnconfirmed(bytes, from, to)
-        || ReplyBytes.startsWith(TRY_AGAIN, bytes, from, to)
-        || hasAny
-            && (UpstreamErrors.isNoReplicas(bytes, from, to)
-                || UpstreamErrors.isBusy(bytes, from, to));
+  private boolean isTransient(ShardError error) {
+    return error.isRetryable(false) || hasAny && error.isUnavailable();
   }
 
   /** Removes the writes in doubt from the queue and returns the action that fails them. */

@@ -42,13 +42,9 @@ final class MovableWait {
    * @param followsMaster whether that includes the error from a master that has been demoted
    */
   boolean shouldContinue(byte[] bytes, int from, int to, boolean followsMaster) {
-    if (to <= from || bytes[from] != '-') {
-      return false;
-    }
-    return UpstreamErrors.isRefusal(bytes, from, to)
-        || (leaves || followsMaster)
-            && !(ends && endsByError)
-            && UpstreamErrors.isUnblocked(bytes, from, to);
+    ShardError error = ShardError.of(bytes, from, to);
+    return error == ShardError.REFUSED
+        || error == ShardError.UNBLOCKED && (leaves || followsMaster) && !(ends && endsByError);
   }
 
   /** The request for where it waits on. */

@@ -4,7 +4,7 @@ package io.vedette.node.proxy.upstream;
  * Exponential backoff for reconnecting to a shard: the delay doubles with each failure, up to a
  * limit. The caller supplies the time.
  */
-final class ReconnectBackoff {
+public final class ReconnectBackoff {
   static final long FIRST_RETRY_MS = 5;
   static final long LAST_RETRY_MS = 80;
   static final long REFUSED_RETRY_MS = 20;
@@ -15,21 +15,46 @@ final class ReconnectBackoff {
   private static final int WAITED_DIVISOR = 8;
   private static final long NEVER = Long.MIN_VALUE;
 
-  private long delayMs = FIRST_RETRY_MS;
+  private final long minDelayMs;
+  private final long maxDelayMs;
+  private long delayMs;
   private long refusedSinceMs = NEVER;
   private long notBeforeMs = NEVER;
+  private boolean hasSucceeded;
 
-  boolean isDue(long nowMs) {
+  /** Creates the backoff for a connection to a master, for which clients are waiting. */
+  ReconnectBackoff() {
+    this(FIRST_RETRY_MS, LAST_RETRY_MS);
+  }
+
+  public ReconnectBackoff(long minDelayMs, long maxDelayMs) {
+    this.minDelayMs = minDelayMs;
+    this.maxDelayMs = maxDelayMs;
+    this.delayMs = minDelayMs;
+  }
+
+  public boolean isDue(long nowMs) {
     return nowMs >= notBeforeMs;
   }
 
-  /** Connecting failed. */
-  void failed(long nowMs) {
+  /** Records a failed attempt. */
+  public void failed(long nowMs) {
+    hasSucceeded = false;
     notBeforeMs = nowMs + delayMs;
-    delayMs = Math.min(delayMs * 2, LAST_RETRY_MS);
+    delayMs = Math.min(delayMs * 2, maxDelayMs);
   }
 
-  /** The shard is there, but may not execute commands now. */
+  /** Records the loss of a socket. Only one that has done useful work is replaced at once. */
+  void lost(long nowMs) {
+    if (hasSucceeded) {
+      hasSucceeded = false;
+      atOnce();
+    } else {
+      failed(nowMs);
+    }
+  }
+
+  /** Records that the shard is reachable but may not execute commands now. */
   void refused(long nowMs) {
     notBeforeMs = nowMs + REFUSED_RETRY_MS;
   }
@@ -43,13 +68,15 @@ final class ReconnectBackoff {
   boolean stillRefused(long nowMs) {
     refusedSinceMs = refusedSinceMs == NEVER ? nowMs : refusedSinceMs;
     long waitedMs = nowMs - refusedSinceMs;
-    notBeforeMs = nowMs + Math.clamp(waitedMs / WAITED_DIVISOR, FIRST_RETRY_MS, LAST_RETRY_MS);
+    notBeforeMs = nowMs + Math.clamp(waitedMs / WAITED_DIVISOR, minDelayMs, maxDelayMs);
     return waitedMs < WAIT_TIMEOUT_MS;
   }
 
-  void succeeded() {
+  /** Resets the delay. */
+  public void succeeded() {
+    hasSucceeded = true;
     refusedSinceMs = NEVER;
-    delayMs = FIRST_RETRY_MS;
+    delayMs = minDelayMs;
   }
 
   void atOnce() {

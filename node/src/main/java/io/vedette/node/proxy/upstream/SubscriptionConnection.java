@@ -22,17 +22,12 @@ import java.util.Set;
  * <p>The connection uses RESP3, so that messages arrive as push frames and can be distinguished
  * from errors.
  */
-public final class SubscriptionConnection implements SocketOwner {
-  private enum State {
-    DOWN,
-    CONNECTING,
-    READY
-  }
+public final class SubscriptionConnection extends ShardConnection {
 
   private record Key(ChannelKind kind, ChannelName name) {}
 
   /** What is known of a name: it is wanted, or its last confirmations are still to come. */
-  private static final class Wish {
+  private static final class Subscription {
     boolean wanted;
     boolean confirmed;
     int confirmationsToCome;
@@ -44,9 +39,7 @@ public final class SubscriptionConnection implements SocketOwner {
     final List<SubscriptionWaiter> waiting = new ArrayList<>(1);
   }
 
-  private final UpstreamContext core;
-  private final ShardState shard;
-  private final Map<Key, Wish> wishes = new LinkedHashMap<>();
+  private final Map<Key, Subscription> subscriptions = new LinkedHashMap<>();
   private final ReplyBuffer outgoing = new ReplyBuffer();
 
   /** Names whose hearers have changed since the last flush. */
@@ -62,38 +55,20 @@ public final class SubscriptionConnection implements SocketOwner {
   private boolean supportsSubscriberCounts = true;
 
   private final SubscriptionAcks confirmations = new SubscriptionAcks();
-  private final ReconnectBackoff retry = new ReconnectBackoff();
+
   private final SubscriptionHandover handover;
 
   /** Whether the next reply that is not a push frame ends the replay. */
   private boolean awaitsReplay;
 
-  private State state = State.DOWN;
-  private UpstreamSocket socket;
-  private long connectingSinceMs;
-
-  /**
-   * Whether the master has accepted this connection before, and whether the handshake must be
-   * repeated.
-   */
-  private boolean isKnown;
-
-  private boolean mustGreet;
-
-  /** Requests in {@link #outgoing} that will be answered, and refusals since the last greeting. */
+  /** Requests in {@link #outgoing} that will be answered, and refusals since the last handshake. */
   private int unsent;
 
   private int refused;
 
   SubscriptionConnection(UpstreamContext core, ShardState shard) {
-    this.core = core;
-    this.shard = shard;
+    super(core, shard, new ReconnectBackoff());
     this.handover = new SubscriptionHandover(core);
-  }
-
-  @Override
-  public ShardState shard() {
-    return shard;
   }
 
   @Override
@@ -118,63 +93,69 @@ public final class SubscriptionConnection implements SocketOwner {
    * @param who is to be told when the shard has confirmed it; null for nobody
    */
   public void want(ChannelKind kind, ChannelName name, SubscriptionWaiter who) {
-    Wish wish = wishes.computeIfAbsent(new Key(kind, name), key -> new Wish());
-    if (!wish.wanted) {
-      wish.wanted = true;
-      if (isKnown) {
-        subscribe(kind, name, wish);
+    Subscription subscription =
+        subscriptions.computeIfAbsent(new Key(kind, name), key -> new Subscription());
+    if (!subscription.wanted) {
+      subscription.wanted = true;
+      if (state().isEstablished()) {
+        subscribe(kind, name, subscription);
       }
       core.flushSubscriptions();
     }
-    if (who != null && !wish.confirmed) {
+    if (who != null && !subscription.confirmed) {
       who.expectConfirmation();
-      wish.waiting.add(who);
+      subscription.waiting.add(who);
     }
   }
 
   /** Whether a name has been asked for. */
   public boolean wants(ChannelKind kind, ChannelName name) {
-    Wish wish = wishes.get(new Key(kind, name));
-    return wish != null && wish.wanted;
+    Subscription subscription = subscriptions.get(new Key(kind, name));
+    return subscription != null && subscription.wanted;
   }
 
   /** A client does not wait for the confirmation any more; answers whether it did. */
   public boolean forget(ChannelKind kind, ChannelName name, SubscriptionWaiter who) {
-    Wish wish = wishes.get(new Key(kind, name));
-    return wish != null && wish.waiting.remove(who);
+    Subscription subscription = subscriptions.get(new Key(kind, name));
+    return subscription != null && subscription.waiting.remove(who);
   }
 
   /** Ends the subscription to a name: no client has it any more, or waits for it. */
   public void drop(ChannelKind kind, ChannelName name) {
     Key key = new Key(kind, name);
-    Wish wish = wishes.get(key);
-    if (wish == null || !wish.wanted) {
+    Subscription subscription = subscriptions.get(key);
+    if (subscription == null || !subscription.wanted) {
       return;
     }
-    wish.wanted = false;
-    wish.confirmed = false;
-    wish.hearers = 1;
-    if (isKnown) {
+    subscription.wanted = false;
+    subscription.confirmed = false;
+    subscription.hearers = 1;
+    if (state().isEstablished()) {
       unsubscribe(key);
     }
-    if (wish.confirmationsToCome == 0) {
-      wishes.remove(key);
+    if (subscription.confirmationsToCome == 0) {
+      subscriptions.remove(key);
     }
     core.flushSubscriptions();
   }
 
   /** Whether the shard knows all that is wanted, or cannot be told soon. */
   public boolean isSettled() {
-    return state == State.READY
+    return isReceivingReplies()
         ? confirmations.isComplete()
-        : wishes.isEmpty() || state == State.DOWN && !retry.isDue(core.nowMs());
+        : subscriptions.isEmpty()
+            || state() == UpstreamState.DISCONNECTED && !backoff.isDue(core.nowMs());
+  }
+
+  private boolean isReceivingReplies() {
+    return state().isEstablished() && !state().isHandshaking();
   }
 
   /** Does something as soon as that is so of all that is wanted by now. */
   public void onceSettled(Runnable task) {
     if (isSettled()) {
       task.run();
-    } else if (state == State.READY) {
+    } else if (isReceivingReplies()) {
       confirmations.afterAll(task);
     } else {
       confirmations.afterNext(task);
@@ -184,9 +165,9 @@ public final class SubscriptionConnection implements SocketOwner {
   /** So many clients hear a name that is wanted. */
   public void hearers(ChannelKind kind, ChannelName name, int count) {
     Key key = new Key(kind, name);
-    Wish wish = wishes.get(key);
-    if (wish != null && wish.wanted) {
-      wish.hearers = count;
+    Subscription subscription = subscriptions.get(key);
+    if (subscription != null && subscription.wanted) {
+      subscription.hearers = count;
       recounted.add(key);
       core.flushSubscriptions();
     }
@@ -194,22 +175,25 @@ public final class SubscriptionConnection implements SocketOwner {
 
   private void sendSubscriberCounts() {
     for (Key key : recounted) {
-      Wish wish = wishes.get(key);
-      if (supportsSubscriberCounts && wish != null && wish.wanted && wish.told != wish.hearers) {
-        wish.told = wish.hearers;
+      Subscription subscription = subscriptions.get(key);
+      if (supportsSubscriberCounts
+          && subscription != null
+          && subscription.wanted
+          && subscription.told != subscription.hearers) {
+        subscription.told = subscription.hearers;
         countsToCome++;
-        PubSubFrames.hearers(outgoing, key.kind, key.name, wish.hearers);
+        PubSubFrames.hearers(outgoing, key.kind, key.name, subscription.hearers);
       }
     }
     recounted.clear();
   }
 
-  private void subscribe(ChannelKind kind, ChannelName name, Wish wish) {
-    wish.told = 1;
-    if (wish.hearers != 1) {
+  private void subscribe(ChannelKind kind, ChannelName name, Subscription subscription) {
+    subscription.told = 1;
+    if (subscription.hearers != 1) {
       recounted.add(new Key(kind, name));
     }
-    wish.confirmationsToCome++;
+    subscription.confirmationsToCome++;
     unsent++;
     confirmations.ask();
     PubSubFrames.subscribe(outgoing, kind, name);
@@ -223,81 +207,58 @@ public final class SubscriptionConnection implements SocketOwner {
 
   /** Ends a loop iteration: connects if there is a reason to, and sends what has gathered. */
   public void flush() {
-    if (state == State.DOWN && wishes.isEmpty()) {
+    if (state() == UpstreamState.DISCONNECTED && subscriptions.isEmpty()) {
       handover.reset();
       confirmations.end();
-    } else if (state == State.DOWN) {
-      connectIfDue();
+    } else if (state().needsHandshake()) {
+      if (!handover.isDraining() && !awaitsReplies()) {
+        handshakeIfDue();
+      }
       core.scheduleTick();
-    } else if (state == State.READY && mustGreet) {
-      greet();
-    } else if (state == State.READY) {
+    } else if (state() == UpstreamState.READY) {
       sendSubscriberCounts();
       if (!outgoing.isEmpty()) {
-        socket.write(outgoing.bytes(), 0, outgoing.size());
-        socket.flush();
+        socket().write(outgoing.bytes(), 0, outgoing.size());
+        socket().flush();
         outgoing.clear();
         unsent = 0;
       }
     }
   }
 
-  /** Repeats the handshake, but not while an earlier reply could be mistaken for its reply. */
-  private void greet() {
-    long unconfirmed = countsToCome + confirmations.missing() + unsubscribing.size();
-    if (unconfirmed <= refused + unsent && retry.isDue(core.nowMs())) {
-      mustGreet = false;
-      state = State.CONNECTING;
-      connectingSinceMs = core.nowMs();
-      socket.repeatHandshake();
-    }
-    core.scheduleTick();
-  }
-
-  private void connectIfDue() {
-    if (shard.target() != null && !handover.isDraining() && retry.isDue(core.nowMs())) {
-      state = State.CONNECTING;
-      connectingSinceMs = core.nowMs();
-      socket = core.connect(this);
-    }
+  /** Whether a reply is outstanding that could be mistaken for that of a handshake. */
+  private boolean awaitsReplies() {
+    return state().isEstablished()
+        && countsToCome + confirmations.missing() + unsubscribing.size() > refused + unsent;
   }
 
   /** Time passed; answers whether it wants to be told again. */
   boolean tick() {
     handover.tick();
-    if (state == State.CONNECTING
-        && core.nowMs() - connectingSinceMs > UpstreamConnection.CONNECT_TIMEOUT_MS) {
-      UpstreamSocket old = socket;
-      onConnectFailed(old);
-      old.close();
-    }
+    checkHandshakeTimeout();
     flush();
-    return (state != State.READY || mustGreet) && !(wishes.isEmpty() && unsubscribing.isEmpty());
+    return state() != UpstreamState.READY && !(subscriptions.isEmpty() && unsubscribing.isEmpty());
   }
 
   /** Called when the same master is reappointed in a new epoch. */
   void onNewEpoch() {
     if (!handover.isDraining()) {
-      handover.onReappointed(isKnown);
+      handover.onReappointed(state().isEstablished());
     }
-    if (isKnown) {
-      mustGreet = true;
-      retry.succeeded();
-      retry.atOnce();
-      core.flushSubscriptions();
-    } else {
-      reconnect();
+    if (state() == UpstreamState.READY) {
+      transitionTo(UpstreamState.REFUSED);
+    } else if (!state().isEstablished()) {
+      closeSocket();
     }
+    retryAtOnce();
   }
 
   /** Handles the appointment of another master. */
   void onMasterChanged() {
-    UpstreamSocket old = isKnown ? socket : null;
-    if (old != null) {
-      socket = null;
-    }
-    reconnect();
-    if (!wishes.isEmpty()) {
+    UpstreamSocket old = state().isEstablished() ? detach() : null;
+    closeSocket();
+    retryAtOnce();
+    if (!subscriptions.isEmpty()) {
       handover.onMasterChanged(old);
       core.scheduleTick();
     } else if (old != null) {
@@ -305,67 +266,56 @@ public final class SubscriptionConnection implements SocketOwner {
     }
   }
 
-  private void reconnect() {
-    UpstreamSocket old = socket;
-    lose();
-    if (old != null) {
-      old.close();
-    }
-    retry.succeeded();
-    retry.atOnce();
-    core.flushSubscriptions();
-  }
-
   /** The shard is not in the topology any more: there is nothing to confirm. */
   void close() {
     List<SubscriptionWaiter> waiting = new ArrayList<>();
-    wishes.values().forEach(wish -> waiting.addAll(wish.waiting));
-    wishes.clear();
+    subscriptions.values().forEach(subscription -> waiting.addAll(subscription.waiting));
+    subscriptions.clear();
     handover.reset();
-    reconnect();
+    closeSocket();
     waiting.forEach(SubscriptionWaiter::onConfirmed);
   }
 
-  private void lose() {
-    state = State.DOWN;
-    socket = null;
+  @Override
+  protected void onDisconnected(Disconnect cause) {
     outgoing.clear();
     recounted.clear();
     unsubscribing.clear();
     countsToCome = 0;
     supportsSubscriberCounts = true;
     awaitsReplay = false;
-    isKnown = false;
-    mustGreet = false;
+
     unsent = 0;
     refused = 0;
     confirmations.end();
-    wishes.values().removeIf(wish -> !wish.wanted);
-    for (Wish wish : wishes.values()) {
-      wish.confirmed = false;
-      wish.confirmationsToCome = 0;
+    subscriptions.values().removeIf(subscription -> !subscription.wanted);
+    for (Subscription subscription : subscriptions.values()) {
+      subscription.confirmed = false;
+      subscription.confirmationsToCome = 0;
+    }
+    if (cause == Disconnect.LOST && !subscriptions.isEmpty()) {
+      handover.onSocketLost();
     }
   }
 
   @Override
-  public void onReady(UpstreamSocket which) {
-    if (which != socket || state != State.CONNECTING) {
-      which.close();
-      return;
-    }
-    state = State.READY;
-    if (!isKnown) {
-      isKnown = true;
-      wishes.forEach((key, wish) -> subscribe(key.kind, key.name, wish));
+  protected void requestFlush() {
+    core.flushSubscriptions();
+  }
+
+  /** The backoff restarts only at the first confirmation: a shard may reject every SUBSCRIBE. */
+  @Override
+  protected void onConnected(boolean isNewSocket) {
+    if (isNewSocket) {
+      subscriptions.forEach((key, subscription) -> subscribe(key.kind, key.name, subscription));
       requestReplay();
     } else {
-      retry.succeeded();
+      backoff.succeeded();
       if (refused > 0) {
         requestAgain();
       }
     }
     confirmations.onResubscribed();
-    core.flushSubscriptions();
   }
 
   /** Repeats all requests, because a refusal does not say which one it refers to. */
@@ -378,11 +328,11 @@ public final class SubscriptionConnection implements SocketOwner {
     List<Key> dropped = List.copyOf(unsubscribing);
     unsubscribing.clear();
     dropped.stream().filter(key -> !wants(key.kind, key.name)).forEach(this::unsubscribe);
-    wishes.values().removeIf(wish -> !wish.wanted);
-    wishes.forEach(
-        (key, wish) -> {
-          wish.confirmationsToCome = 0;
-          subscribe(key.kind, key.name, wish);
+    subscriptions.values().removeIf(subscription -> !subscription.wanted);
+    subscriptions.forEach(
+        (key, subscription) -> {
+          subscription.confirmationsToCome = 0;
+          subscribe(key.kind, key.name, subscription);
         });
     requestReplay();
   }
@@ -397,39 +347,11 @@ public final class SubscriptionConnection implements SocketOwner {
   }
 
   @Override
-  public void onStillRefused(UpstreamSocket which) {
-    if (which != socket || state != State.CONNECTING) {
-      return;
-    }
-    state = State.READY;
-    mustGreet = true;
-    if (!retry.stillRefused(core.nowMs())) {
-      onSocketLost(which);
-      which.close();
-    }
-    core.scheduleTick();
-  }
-
-  @Override
-  public void onConnectFailed(UpstreamSocket which) {
-    if (which == socket && state == State.CONNECTING) {
-      onSocketLost(which);
-    }
-  }
-
-  @Override
   public void onSocketLost(UpstreamSocket which) {
     if (handover.isDraining(which)) {
       handover.endDrain();
-    } else if (which == socket && socket != null) {
-      boolean wasKnown = isKnown;
-      lose();
-      if (wasKnown && !wishes.isEmpty()) {
-        handover.onSocketLost();
-      }
-      // A shard that refuses to talk to us would be asked for ever without a pause.
-      retry.failed(core.nowMs());
-      core.scheduleTick();
+    } else {
+      super.onSocketLost(which);
     }
   }
 
@@ -453,9 +375,11 @@ public final class SubscriptionConnection implements SocketOwner {
       }
       return true;
     }
-    if (bytes[from] == '-' && UpstreamErrors.isRefusal(bytes, from, to)) {
+    if (ShardError.of(bytes, from, to) == ShardError.REFUSED) {
       refused++;
-      mustGreet = true;
+      if (state() == UpstreamState.READY) {
+        transitionTo(UpstreamState.REFUSED);
+      }
       core.scheduleTick();
       return true;
     }
@@ -485,18 +409,18 @@ public final class SubscriptionConnection implements SocketOwner {
   }
 
   private void onConfirmed(Key key) {
-    Wish wish = wishes.get(key);
-    if (wish == null || --wish.confirmationsToCome > 0) {
+    Subscription subscription = subscriptions.get(key);
+    if (subscription == null || --subscription.confirmationsToCome > 0) {
       return;
     }
-    if (!wish.wanted) {
-      wishes.remove(key);
+    if (!subscription.wanted) {
+      subscriptions.remove(key);
       return;
     }
-    retry.succeeded();
-    wish.confirmed = true;
-    List<SubscriptionWaiter> waiting = List.copyOf(wish.waiting);
-    wish.waiting.clear();
+    backoff.succeeded();
+    subscription.confirmed = true;
+    List<SubscriptionWaiter> waiting = List.copyOf(subscription.waiting);
+    subscription.waiting.clear();
     waiting.forEach(SubscriptionWaiter::onConfirmed);
   }
 }

@@ -6,6 +6,7 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.UndeclaredKeysError;
+import java.util.List;
 
 /**
  * An ordered pipeline of commands from one proxy event loop to the master of one shard. It outlives
@@ -26,18 +27,13 @@ import io.vedette.protocol.resp.UndeclaredKeysError;
  * connection. A method that has answered a command must therefore read the state again before it
  * makes a transition.
  */
-public final class UpstreamConnection implements SocketOwner, WaitLocation {
+public final class UpstreamConnection extends ShardConnection implements WaitLocation {
   /** How long the master may be silent with commands in flight before sending is suspended. */
   static final long STALL_MS = 200;
 
   /** How long a replaced master has to answer the commands in flight. */
   static final long DRAIN_TIMEOUT_MS = 200;
 
-  /** Timeout for connecting and completing the handshake. */
-  public static final long CONNECT_TIMEOUT_MS = 1000;
-
-  private final UpstreamContext core;
-  private final ShardState shard;
   private final int protocol;
 
   /** The write confirmation policy, or null for the default policy of the shard. */
@@ -59,19 +55,6 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
 
   /** The number of commands at the head of {@link #queue} that have been sent. */
   private int sentCount;
-
-  /** Changed only by {@link #transitionTo}. */
-  private UpstreamState state = UpstreamState.DISCONNECTED;
-
-  private long stateSinceMs;
-
-  /** Null exactly when the state is {@link UpstreamState#DISCONNECTED}. */
-  private UpstreamSocket socket;
-
-  /** The master and epoch of the last handshake, or null before the first one. */
-  private ShardTarget handshakeTarget;
-
-  private final ReconnectBackoff retry = new ReconnectBackoff();
 
   /** The database selected on the socket. */
   private int db;
@@ -95,8 +78,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   private boolean hasTrackedKeys;
 
   UpstreamConnection(UpstreamContext core, ShardState shard, int protocol, ConfirmPolicy policy) {
-    this.core = core;
-    this.shard = shard;
+    super(core, shard, new ReconnectBackoff());
     this.protocol = protocol;
     this.policy = policy;
     this.policyExchange = new ConfirmPolicyExchange(shard, policy);
@@ -106,11 +88,6 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     this.bufferQuota = new FailoverBuffer(core.bufferLimit());
     this.misrouted = new MisroutedCommands(core, this);
     this.behindScript = new CommandsBehindScript(core, resendBuffer);
-  }
-
-  @Override
-  public ShardState shard() {
-    return shard;
   }
 
   @Override
@@ -139,26 +116,9 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     return policyExchange.onReply(bytes, from, to);
   }
 
-  /**
-   * Changes the state. It runs no callbacks.
-   *
-   * @throws IllegalStateException if {@link UpstreamState} does not allow the transition
-   */
-  private void transitionTo(UpstreamState next) {
-    if (!state.canTransitionTo(next)) {
-      throw new IllegalStateException(
-          "illegal transition of the connection to " + shard.name() + ": " + state + " -> " + next);
-    }
-    state = next;
-    stateSinceMs = core.nowMs();
-    if (next == UpstreamState.DISCONNECTED) {
-      socket = null;
-    }
-  }
-
   /** Returns whether commands are waiting because no master accepts them. */
   boolean isWaitingForMaster() {
-    return !state.hasValidHandshake() && !behindScript.isBusy() && needsTick();
+    return !state().hasValidHandshake() && !behindScript.isBusy() && needsTick();
   }
 
   /** Returns the number of commands sent and not yet answered, including blocked commands. */
@@ -176,7 +136,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   }
 
   private boolean isParking() {
-    return state != UpstreamState.READY;
+    return state() != UpstreamState.READY;
   }
 
   /**
@@ -252,15 +212,15 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
    */
   public void flush() {
     if (queue.size() == sentCount
-        && (state != UpstreamState.DISCONNECTED || inFlightCommands.isEmpty())) {
+        && (state() != UpstreamState.DISCONNECTED || inFlightCommands.isEmpty())) {
       return;
     }
     if (behindScript.isBusy()) {
       behindScript.rejectUnsent(queue, sentCount);
       recountParking();
-    } else if (state.needsHandshake() && sentCount == 0) {
+    } else if (state().needsHandshake() && sentCount == 0) {
       connectIfDue();
-    } else if (state.hasValidHandshake()) {
+    } else if (state().hasValidHandshake()) {
       if (sentCount == 0) {
         lastProgressMs = core.nowMs();
       }
@@ -289,13 +249,13 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     }
     byte[] numbers = numbering.assign(queue, sentCount, end, db);
     if (numbers != null) {
-      socket.write(numbers, 0, numbers.length);
+      socket().write(numbers, 0, numbers.length);
     }
-    db = UpstreamWriter.write(queue, sentCount, end, db, socket, shard);
+    db = UpstreamWriter.write(queue, sentCount, end, db, socket(), shard);
     queue.get(sentCount).skip += numbers == null ? 0 : 1;
     sentCount = end;
     hasUrgentRequest &= end < queue.size();
-    socket.flush();
+    socket().flush();
     bufferQuota.clear();
   }
 
@@ -306,8 +266,8 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       resendBuffer.store(resume, request, 0, request.length);
       queue.addFirst(resume);
       sentCount = 1;
-      socket.write(request, 0, request.length);
-      socket.flush();
+      socket().write(request, 0, request.length);
+      socket().flush();
     }
   }
 
@@ -333,7 +293,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   long probe() {
     long pauseMs = UpstreamHeartbeat.pauseMs(core.nowMs() - lastUsedMs);
     long silentMs = core.nowMs() - lastProgressMs;
-    if (state.hasValidHandshake() && queue.size() == 0 && silentMs >= pauseMs) {
+    if (state().hasValidHandshake() && queue.size() == 0 && silentMs >= pauseMs) {
       addInternal(Kind.PROBE, UpstreamHeartbeat.PING);
     }
     return pauseMs;
@@ -341,10 +301,10 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
 
   /** Connects ahead of the first command. Returns whether the handshake has been accepted. */
   boolean connect() {
-    if (state.needsHandshake() && queue.size() == 0) {
+    if (state().needsHandshake() && queue.size() == 0) {
       addInternal(Kind.PROBE, UpstreamHeartbeat.PING);
     }
-    return state.hasValidHandshake();
+    return state().hasValidHandshake();
   }
 
   /** Queues a request from the proxy itself. Its reply is discarded. */
@@ -368,7 +328,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
 
   /** Queues a request from the proxy itself, or drops it if there is no valid handshake. */
   public void addInternalIfConnected(byte[] request) {
-    if (state.hasValidHandshake()) {
+    if (state().hasValidHandshake()) {
       addInternal(Kind.PROBE, request);
     }
   }
@@ -389,7 +349,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   }
 
   private void stall() {
-    if (state == UpstreamState.READY) {
+    if (state() == UpstreamState.READY) {
       transitionTo(UpstreamState.STALLED);
       recountParking();
     }
@@ -398,7 +358,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   @Override
   public void onProgress() {
     lastProgressMs = core.nowMs();
-    if (state == UpstreamState.STALLED) {
+    if (state() == UpstreamState.STALLED) {
       transitionTo(UpstreamState.READY);
     }
     if (queue.size() > sentCount) {
@@ -408,19 +368,19 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
 
   @Override
   public boolean onReply(byte[] bytes, int from, int to) {
-    byte type = bytes[from];
-    if (type == '>') {
+    if (bytes[from] == '>') {
       onPush(bytes, from, to);
       return true;
     }
     if (sentCount == 0) {
       return false;
     }
+    ShardError error = ShardError.of(bytes, from, to);
     boolean isUnconfirmed = numbering.takeUnconfirmedMark();
     PendingCommand pending = queue.get(0);
     if (pending.skip > 0) {
       pending.skip--;
-      pending.refused |= type == '-' && UpstreamErrors.isRefusal(bytes, from, to);
+      pending.refused |= error == ShardError.REFUSED;
       return true;
     }
     if (isUnconfirmed && isWorthResolving(pending)) {
@@ -430,21 +390,25 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     queue.removeFirst();
     sentCount--;
     long number = numbering.acknowledge(pending);
-    if (type == '-'
-        && (UpstreamErrors.isRefusal(bytes, from, to)
-            || pending.refused && UpstreamErrors.isExecAbort(bytes, from, to))) {
+    if (error == ShardError.REFUSED || error == ShardError.EXEC_ABORT && pending.refused) {
       onRefused(pending);
-    } else if (type == '-' && UpstreamErrors.isElsewhere(bytes, from, to)) {
+    } else if (error == ShardError.ELSEWHERE) {
       misrouted.onUndeclaredKeys(pending, UndeclaredKeysError.in(bytes, from, to));
       onRefused(pending);
-    } else if (type == '-' && UpstreamErrors.isLocked(bytes, from, to)) {
-      misrouted.locked(pending, UpstreamErrors.lockedKeys(bytes, from, to));
+    } else if (error == ShardError.LOCKED) {
+      misrouted.locked(pending, lockedKeys(bytes, from, to));
       onRefused(pending);
     } else {
       deliver(pending, number, bytes, from, to);
     }
     advanceIfAllAnswered();
     return true;
+  }
+
+  /** Returns the keys in a {@link ShardError#LOCKED} error; none if the whole shard is locked. */
+  private static List<byte[]> lockedKeys(byte[] bytes, int from, int to) {
+    boolean hasKeys = bytes[from + 1 + ProxyCommands.LOCKED.length()] == ' ';
+    return hasKeys ? UndeclaredKeysError.in(bytes, from, to) : List.of();
   }
 
   /** Whether this or the next master may know the outcome of an unconfirmed command. */
@@ -456,11 +420,14 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
 
   private void onPush(byte[] bytes, int from, int to) {
     if (CommandsBehindScript.isBusyPush(bytes, from, to)) {
-      if (state.hasValidHandshake()) {
+      if (state().hasValidHandshake()) {
         transitionTo(UpstreamState.REFUSED);
       }
       core.markDirty(this);
       behindScript.begin(queue, sentCount, bytes, from, to);
+    } else if (HandoverCheck.Report.parse(bytes, from, to) instanceof HandoverCheck.Report report) {
+      shard.handovers.onReport(report);
+      waits.setMasterFenced(!isHandshakeOutdated() || state() == UpstreamState.DRAINING);
     } else if (!core.handleInvalidation(bytes, from, to)
         && !policyExchange.onPush(bytes, from, to)
         && !numbering.onPush(bytes, from, to)) {
@@ -470,16 +437,16 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
 
   private void onRefused(PendingCommand pending) {
     inFlightCommands.refused(pending);
-    if (state != UpstreamState.REFUSED && state != UpstreamState.DRAINING) {
+    if (state() != UpstreamState.REFUSED && state() != UpstreamState.DRAINING) {
       transitionTo(UpstreamState.REFUSED);
     }
   }
 
   /** Continues from REFUSED or DRAINING once no sent command awaits a reply. */
   private void advanceIfAllAnswered() {
-    if (sentCount == 0 && state == UpstreamState.REFUSED) {
+    if (sentCount == 0 && state() == UpstreamState.REFUSED) {
       requeueRefused();
-    } else if (sentCount == 0 && state == UpstreamState.DRAINING) {
+    } else if (sentCount == 0 && state() == UpstreamState.DRAINING) {
       abandonSocket();
     }
   }
@@ -488,7 +455,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   public boolean onReply(PagedBytes reply) {
     PendingCommand pending = sentCount == 0 ? null : queue.get(0);
     if (pending == null || !pending.isPlain()) {
-      return SocketOwner.super.onReply(reply);
+      return super.onReply(reply);
     }
     queue.removeFirst();
     sentCount--;
@@ -523,10 +490,10 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     behindScript.end();
     boolean isMasterHealthy = misrouted.areFromHealthyMaster();
     queue = takeOutMisrouted(inFlightCommands.takeForRetry(queue));
-    if (shard.target().equals(handshakeTarget) && !isMasterHealthy) {
-      retry.refused(core.nowMs());
+    if (!isHandshakeOutdated() && !isMasterHealthy) {
+      backoff.refused(core.nowMs());
     } else {
-      retry.atOnce();
+      backoff.atOnce();
       core.markDirty(this);
     }
     recountParking();
@@ -536,72 +503,18 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   }
 
   @Override
-  public void onStillRefused(UpstreamSocket which) {
-    if (which != socket || !state.isHandshaking()) {
-      return;
-    }
-    if (!retry.stillRefused(core.nowMs())) {
-      onConnectFailed(which);
-      which.close();
-      return;
-    }
-    requireNewHandshake();
-    if (!shard.target().equals(handshakeTarget)) {
-      retry.atOnce();
-      core.markDirty(this);
-    }
-    core.scheduleTick();
-  }
-
-  @Override
-  public void onReady(UpstreamSocket which) {
-    if (which != socket || !state.isHandshaking()) {
-      which.close();
-      return;
-    }
-    if (!shard.target().equals(handshakeTarget)) {
-      requireNewHandshake();
-      retry.atOnce();
-      core.markDirty(this);
-      return;
-    }
-    transitionTo(UpstreamState.READY);
+  protected void onConnected(boolean isNewSocket) {
     db = 0;
-    retry.succeeded();
+    waits.setMasterFenced(false);
+    backoff.succeeded();
     lastProgressMs = core.nowMs();
     inFlightCommands.resolveUnknown();
     core.onUpstreamConnected(this);
+  }
+
+  @Override
+  protected void requestFlush() {
     core.markDirty(this);
-  }
-
-  /** Ends a handshake that did not make the connection ready. The socket stays open. */
-  private void requireNewHandshake() {
-    transitionTo(state.isEstablished() ? UpstreamState.REFUSED : UpstreamState.CONNECT_RETRY);
-  }
-
-  @Override
-  public void onConnectFailed(UpstreamSocket which) {
-    if (which == socket && state.isHandshaking()) {
-      if (state.isEstablished()) {
-        shard.generation++;
-        onDisconnected();
-      } else {
-        transitionTo(UpstreamState.DISCONNECTED);
-      }
-      retry.failed(core.nowMs());
-      core.scheduleTick();
-    }
-  }
-
-  @Override
-  public void onSocketLost(UpstreamSocket which) {
-    if (which == socket && socket != null) {
-      shard.generation++;
-      onDisconnected();
-      retry.atOnce();
-      core.markDirty(this);
-      core.scheduleTick();
-    }
   }
 
   /**
@@ -609,9 +522,10 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
    * handshake after the master has answered or refused the commands in flight.
    */
   void onNewEpoch() {
+    waits.setMasterFenced(false);
     // The master may learn of the epoch after the proxy does, so restart the backoff.
-    retry.succeeded();
-    switch (state) {
+    backoff.succeeded();
+    switch (state()) {
       case DISCONNECTED, CONNECTING -> abandonSocket();
       case READY, STALLED -> {
         transitionTo(UpstreamState.REFUSED);
@@ -619,7 +533,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
         advanceIfAllAnswered();
       }
       case REFUSED, CONNECT_RETRY -> {
-        retry.atOnce();
+        backoff.atOnce();
         core.markDirty(this);
       }
       // onReady detects an outdated handshake, and a draining socket is about to close.
@@ -643,7 +557,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       queue = takeOutMisrouted(queue);
       recountParking();
       misrouted.send();
-    } else if (state.hasValidHandshake()) {
+    } else if (state().hasValidHandshake()) {
       onNewEpoch();
     }
   }
@@ -661,8 +575,8 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   void onMasterChanged() {
     inDoubt.onMasterChanged();
     boolean responsive =
-        state != UpstreamState.STALLED && core.nowMs() - lastProgressMs <= STALL_MS;
-    if (sentCount > 0 && responsive && state != UpstreamState.DRAINING) {
+        state() != UpstreamState.STALLED && core.nowMs() - lastProgressMs <= STALL_MS;
+    if (sentCount > 0 && responsive && state() != UpstreamState.DRAINING) {
       transitionTo(UpstreamState.DRAINING);
       recountParking();
       core.scheduleTick();
@@ -677,27 +591,17 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       close(shardRemovedError);
       return;
     }
-    UpstreamSocket old = socket;
-    if (state != UpstreamState.DISCONNECTED) {
-      onDisconnected();
-    }
-    if (old != null) {
-      old.close();
+    if (state() != UpstreamState.DISCONNECTED) {
+      closeSocket();
     }
     inFlightCommands.resolveUnknown();
-    retry.succeeded();
-    retry.atOnce();
-    core.markDirty(this);
+    retryAtOnce();
     core.scheduleTick();
   }
 
   /** Closes the socket and fails all queued commands with the given error. */
   void close(String error) {
-    UpstreamSocket old = socket;
-    onDisconnected();
-    if (old != null) {
-      old.close();
-    }
+    closeSocket();
     inFlightCommands.resolveUnknown();
     if (inDoubt.hasAny()) {
       afterDoubt(inDoubt.giveUp(queue));
@@ -708,8 +612,12 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     recountParking();
   }
 
-  /** Enters DISCONNECTED and decides for each command whether it is retried or fails. */
-  private void onDisconnected() {
+  /** Decides for each command whether it is retried or fails. */
+  @Override
+  protected void onDisconnected(Disconnect cause) {
+    if (cause == Disconnect.LOST) {
+      shard.generation++;
+    }
     behindScript.end();
     queue = inFlightCommands.decide(queue, sentCount);
     if (waits.requeueResumable(queue)) {
@@ -718,9 +626,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     inDoubt.onSocketLost(queue);
     queue = takeOutMisrouted(queue);
     sentCount = 0;
-    boolean wasEstablished = state.isEstablished();
-    transitionTo(UpstreamState.DISCONNECTED);
-    if (wasEstablished) {
+    if (cause != Disconnect.UNUSED) {
       waits.onConnectionLost();
       if (hasTrackedKeys) {
         hasTrackedKeys = queue.size() > 0 && isExactlyOnce();
@@ -736,12 +642,8 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   /** Applies timeouts and retries the connection. Called while {@link #needsTick} is true. */
   void tick() {
     long timeoutMs = core.bufferLimit().timeoutMs();
-    if (state.isHandshaking() && core.nowMs() - stateSinceMs > CONNECT_TIMEOUT_MS) {
-      UpstreamSocket old = socket;
-      onConnectFailed(old);
-      old.close();
-    }
-    if (state == UpstreamState.DRAINING && core.nowMs() - stateSinceMs >= DRAIN_TIMEOUT_MS) {
+    checkHandshakeTimeout();
+    if (state() == UpstreamState.DRAINING && msInState() >= DRAIN_TIMEOUT_MS) {
       abandonSocket();
     }
     for (PendingCommand expired = takeExpired(); expired != null; expired = takeExpired()) {
@@ -760,7 +662,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   boolean needsTick() {
     return queue.size() > sentCount
         || !inFlightCommands.isEmpty()
-        || state == UpstreamState.DRAINING;
+        || state() == UpstreamState.DRAINING;
   }
 
   private void fail(PendingCommand pending, String error) {
@@ -775,14 +677,8 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   private void connectIfDue() {
     if (shardRemovedError != null) {
       close(shardRemovedError);
-    } else if (shard.target() != null && retry.isDue(core.nowMs())) {
-      handshakeTarget = shard.target();
-      if (state == UpstreamState.DISCONNECTED) {
-        socket = core.connect(this);
-      } else {
-        socket.repeatHandshake();
-      }
-      transitionTo(state.isEstablished() ? UpstreamState.REHANDSHAKING : UpstreamState.CONNECTING);
+    } else {
+      handshakeIfDue();
     }
   }
 

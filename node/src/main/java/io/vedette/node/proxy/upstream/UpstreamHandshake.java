@@ -61,14 +61,6 @@ public final class UpstreamHandshake {
     return introduce(out, target) + line(out, "SELECT", "0");
   }
 
-  /**
-   * Whether a refusal from a master that knows the connection is temporary: the master is about to
-   * be reappointed, has not yet learned that it was, or is busy with a long operation.
-   */
-  public static boolean isTransientRefusal(byte[] bytes, int from, int to) {
-    return UpstreamErrors.isRefusal(bytes, from, to) || UpstreamErrors.isBusy(bytes, from, to);
-  }
-
   private int introduce(ReplyBuffer out, ShardTarget target) {
     return toVedette
         ? line(

@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.upstream;
 
 /**
- * The lifecycle of an {@link UpstreamConnection}. Commands are sent only in {@link #READY}; in
- * every other state they are parked.
+ * The lifecycle of a {@link ShardConnection}. Commands are sent only in {@link #READY}; in every
+ * other state they are parked.
  *
  * <pre>
  * from           to             when
@@ -26,7 +26,7 @@ package io.vedette.node.proxy.upstream;
  * <p>There is no final state. Closing is idempotent, and a closed connection reconnects if it gets
  * another command, unless its shard has been removed.
  */
-enum UpstreamState {
+public enum UpstreamState {
   /** There is no socket. */
   DISCONNECTED,
 

@@ -17,7 +17,8 @@ import java.util.Map;
  *
  * <p>When the socket is lost, the first two return 0 replicas, because their writes can no longer
  * be confirmed. A command that blocks on keys may have removed an element and lost only the reply.
- * With exactly-once writes it returns to the queue, in doubt; otherwise it fails.
+ * With exactly-once writes it returns to the queue, in doubt. After a handover it has removed
+ * nothing and continues. Otherwise it fails.
  */
 public final class UpstreamWaits {
   /** The reply of a wait that no replica is known to have confirmed. */
@@ -38,6 +39,9 @@ public final class UpstreamWaits {
   /** The numbers of those that the master records, by ID. */
   private final Map<Long, Long> numbers = new HashMap<>();
 
+  /** Whether the master has reported a handover, so that it serves no blocked command any more. */
+  private boolean isMasterFenced;
+
   UpstreamWaits(UpstreamContext core, UpstreamConnection upstream, ResendBuffer resendBuffer) {
     this.core = core;
     this.upstream = upstream;
@@ -56,6 +60,10 @@ public final class UpstreamWaits {
         ProxyCommands.UNBLOCK,
         Long.toString(id),
         byError ? ClientUnblocker.ERROR : ClientUnblocker.TIMEOUT);
+  }
+
+  void setMasterFenced(boolean isFenced) {
+    isMasterFenced = isFenced;
   }
 
   int size() {
@@ -153,7 +161,7 @@ public final class UpstreamWaits {
     }
     long id = Decimal.parse(bytes, idFrom, idTo - idFrom);
     int countFrom = idTo + 2;
-    if (UpstreamErrors.isUnconfirmed(bytes, countFrom, to) && numbers.containsKey(id)) {
+    if (ShardError.of(bytes, countFrom, to) == ShardError.UNCONFIRMED && numbers.containsKey(id)) {
       upstream.abandonSocket();
       return;
     }
@@ -163,7 +171,9 @@ public final class UpstreamWaits {
       dropNumber(wait);
       wait.client.onUnblocked(wait);
     }
-    if (forKeys != null && forKeys.shouldContinue(bytes, countFrom, to, upstream.isExactlyOnce())) {
+    if (forKeys != null
+        && forKeys.shouldContinue(
+            bytes, countFrom, to, upstream.isExactlyOnce() || isMasterFenced)) {
       resend(wait, forKeys);
       return;
     }
@@ -209,6 +219,7 @@ public final class UpstreamWaits {
             .filter(
                 wait ->
                     numbers.containsKey(wait.waitId)
+                        || isMasterFenced && wait.mayWaitForKeys()
                         || wait.kind == Kind.BLOCKING_READ && upstream.isExactlyOnce())
             .sorted(Comparator.comparingLong(wait -> -wait.waitId))
             .toList();

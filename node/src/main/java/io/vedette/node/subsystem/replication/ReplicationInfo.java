@@ -4,6 +4,8 @@ import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.stats.ReplicaPosition;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.resp.ReplyBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reports the replication state for INFO and ROLE, in Redis's format. */
@@ -87,12 +89,14 @@ public final class ReplicationInfo {
     out.count("replica_announced", settings.announced ? 1 : 0);
   }
 
-  /** The resync counters of INFO's stats section. */
-  public static void reportResyncs(StatsSink out, Replication replication) {
-    out.count("sync_full", replication.replicas().fullResyncs());
-    out.count("sync_partial_ok", replication.replicas().partialResyncs());
-    out.count("sync_partial_err", replication.replicas().refusedPartialResyncs());
-    out.count("repl_throttled_ms", replication.replicas().throttledMs());
+  /** Returns the resync counters of INFO's stats section since the start of the process. */
+  static Map<String, Long> resyncCounters(Replication replication) {
+    Map<String, Long> counters = new LinkedHashMap<>();
+    counters.put("sync_full", replication.replicas().fullResyncs());
+    counters.put("sync_partial_ok", replication.replicas().partialResyncs());
+    counters.put("sync_partial_err", replication.replicas().refusedPartialResyncs());
+    counters.put("repl_throttled_ms", replication.replicas().throttledMs());
+    return counters;
   }
 
   /** Writes the reply to ROLE. */

@@ -18,6 +18,7 @@ import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -35,6 +36,7 @@ public final class ReplicationSubsystem implements Subsystem {
   private final ReplicationSettings own = new ReplicationSettings();
   private final KeyspaceSnapshots snapshots;
   private final Replication replication;
+  private Map<String, Long> countersAtReset = Map.of();
   private Runnable synced = () -> {};
 
   /**
@@ -52,6 +54,7 @@ public final class ReplicationSubsystem implements Subsystem {
     this.descriptor = descriptor;
     own.listeningPort = descriptor.port();
     follow(copy.settings());
+    copy.commands().after("config|resetstat", this::resetStats);
     this.snapshots =
         new KeyspaceSnapshots(copy.keyspace(), () -> own.compressSnapshots, copy.clock()::wallMs);
     ReplicationStreamExecutor stream =
@@ -175,12 +178,18 @@ public final class ReplicationSubsystem implements Subsystem {
     return replication::afterBatch;
   }
 
+  private void resetStats() {
+    countersAtReset = ReplicationInfo.resyncCounters(replication);
+  }
+
   @Override
   public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.REPLICATION) {
       ReplicationInfo.report(out, replication, copy.clock().monotonicMs());
     } else if (section == InfoSection.STATS) {
-      ReplicationInfo.reportResyncs(out, replication);
+      ReplicationInfo.resyncCounters(replication)
+          .forEach(
+              (name, count) -> out.count(name, count - countersAtReset.getOrDefault(name, 0L)));
     }
   }
 }

@@ -107,6 +107,11 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   }
 
   @Override
+  public boolean ownsSlots() {
+    return moving.shard().filter(shard -> !shard.slots().isEmpty()).isPresent();
+  }
+
+  @Override
   public boolean lacksMemory() {
     return copy.state().lacksMemory();
   }

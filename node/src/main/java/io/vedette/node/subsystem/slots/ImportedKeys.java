@@ -8,9 +8,12 @@ import io.vedette.node.engine.WriteStream;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.CachedScript;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.script.ScriptReplication;
 import io.vedette.store.type.string.StringBytes;
@@ -18,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Applies keys and writes from the source of a slot migration to this shard's keyspace and
@@ -25,6 +29,10 @@ import java.util.List;
  * do not expire by the local clock during these writes. Confined to the shard's thread.
  */
 final class ImportedKeys {
+  /** Bounds the pause of {@link #tryPutBack}. */
+  static final int MAX_SCANNED_KEYS = 100_000;
+
+  private static final byte[] UNLINK = ascii("UNLINK");
   private static final byte[] SET = ascii("SET");
   private static final byte[] PXAT = ascii("PXAT");
 
@@ -106,16 +114,44 @@ final class ImportedKeys {
     }
   }
 
-  /** Libraries of functions that this shard, being new, does not have. */
+  /** Replaces this shard's function libraries. */
   void takeLibraries(Keyspace from) {
+    if (keyspace.libraries().size() > 0) {
+      execute(List.of(ascii("FUNCTION"), ascii("FLUSH")));
+    }
     for (String name : from.libraries().names()) {
-      if (!keyspace.libraries().names().contains(name)) {
-        CommandBatch load = new CommandBatch();
-        List<byte[]> words = new ArrayList<>(List.of(ascii("FUNCTION"), ascii("LOAD")));
-        words.add(from.libraries().source(name));
-        load.addCommand(words);
-        execute(load, 0, 0);
+      execute(List.of(ascii("FUNCTION"), ascii("LOAD"), from.libraries().source(name)));
+    }
+  }
+
+  private void execute(List<byte[]> words) {
+    CommandBatch command = new CommandBatch();
+    command.addCommand(words);
+    execute(command, 0, 0);
+  }
+
+  /**
+   * Undoes {@link #take} for all keys of the slots in the given databases. Returns false, without a
+   * change, if that would take too long.
+   */
+  boolean tryPutBack(SlotSet slots, int[] databases, Keyspace to) {
+    List<Database> affected =
+        Arrays.stream(databases).mapToObj(keyspace::existing).filter(Objects::nonNull).toList();
+    if (affected.stream().mapToLong(Database::size).sum() > MAX_SCANNED_KEYS) {
+      return false;
+    }
+    ExpiryPolicy policy = keyspace.expiryPolicy(ExpiryPolicy.KEEP);
+    for (Database database : affected) {
+      List<byte[]> keys = new ArrayList<>();
+      database.forEach(entry -> keys.add(Entry.copyKey(entry)));
+      keys.removeIf(key -> !slots.contains(Slots.slotOf(key)));
+      for (byte[] key : keys) {
+        Object entry = database.remove(key, 0, key.length);
+        to.database(database.index()).putMoved(entry, key, 0, key.length, Entry.expiresAtMs(entry));
+        stream.appendCommand(database.index(), UNLINK, key);
       }
     }
+    keyspace.expiryPolicy(policy);
+    return true;
   }
 }

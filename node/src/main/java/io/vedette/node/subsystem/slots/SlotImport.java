@@ -23,8 +23,10 @@ import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.script.ScriptReplication;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /**
  * State machine for the target of a slot migration. It copies the slots' keys from the source
@@ -33,8 +35,13 @@ import java.util.function.LongSupplier;
  *
  * <pre>
  * CLEANING --old keys deleted--> LOADING --snapshot--> TAKING --keys copied--> FOLLOWING
+ * FOLLOWING --a database is flushed or swapped--> TAKING
  * any --link lost--> same state, new link         any --full resync needed--> CLEANING
  * </pre>
+ *
+ * <p>Before a database is flushed or swapped, here or on the source, its imported keys return to
+ * the staged keys. The source's command then applies to the staged keys, and a local command to the
+ * shard's own.
  *
  * <p>Once the leader of an epoch has been told that the import is complete, the slots can become
  * this shard's at any moment. The import therefore does not restart until a topology reports the
@@ -70,6 +77,9 @@ final class SlotImport {
 
     /** Has {@link #slice} called soon, behind what clients want. */
     void requestSlice();
+
+    /** Whether clients send this shard their FUNCTION commands. If not, it follows the source's. */
+    boolean ownsSlots();
 
     /** Whether there is no memory for more keys. */
     boolean lacksMemory();
@@ -112,15 +122,16 @@ final class SlotImport {
   private SourcePersistence sourcePersistence = SourcePersistence.UNKNOWN;
 
   /**
-   * What a snapshot brought and is not taken yet; null without one. The stream goes on meanwhile,
-   * or the other master would have to keep all of it: keys that it names are taken before.
+   * The source's keys that are not in this shard's keyspace yet; null before the snapshot. The
+   * stream continues meanwhile, and a key is taken before an entry names it.
    */
-  private Keyspace loaded;
+  private Keyspace staged;
 
   private int takingDatabase;
   private long cursor;
   private long taken;
   private long expected;
+  private boolean hasReportedCopy;
 
   /** No more keys are taken until there is memory for them. */
   private boolean paused;
@@ -181,6 +192,26 @@ final class SlotImport {
   }
 
   /**
+   * Protects the imported keys from a local flush or swap. If it returns false, the caller must
+   * report the command with {@link #onFlushed}.
+   */
+  boolean tryProtect(int[] databases) {
+    boolean isProtected = promisedEpoch == 0 && (staged == null || tryStage(databases));
+    surroundings.requestSlice();
+    return isProtected;
+  }
+
+  private boolean tryStage(int... databases) {
+    if (!keys.tryPutBack(move.slots(), databases, staged)) {
+      return false;
+    }
+    stage = Stage.TAKING;
+    takingDatabase = 0;
+    cursor = 0;
+    return true;
+  }
+
+  /**
    * Whole databases were flushed here, or exchanged. Once the slots are about to change hands that
    * concerns their keys as well: then it counts only if they do not.
    */
@@ -198,7 +229,7 @@ final class SlotImport {
   /** The slots are this shard's, or stay where they were; or this is no master any more. */
   void stop() {
     link++;
-    loaded = null;
+    staged = null;
     // An unfinished cleanup would resume after a promotion, when the shard may own the slots.
     cleaner.stop();
     surroundings.disconnect();
@@ -241,7 +272,7 @@ final class SlotImport {
     link++;
     surroundings.disconnect();
     retryAtMs = NEVER;
-    loaded = null;
+    staged = null;
     isFlushed = false;
     reachedOffset = -1;
     taken = 0;
@@ -313,24 +344,27 @@ final class SlotImport {
     // From now on each key counts as the copy's own when it is taken.
     surroundings.reserveMemory(0);
     isTooLarge = false;
-    loaded = snapshot.data();
-    loaded.expiryPolicy(ExpiryPolicy.KEEP);
+    staged = snapshot.data();
+    staged.expiryPolicy(ExpiryPolicy.KEEP);
     historyId = snapshot.identity().replicationId();
     reachedOffset = snapshot.identity().offsetBytes();
     database = snapshot.identity().database();
-    expected = loaded.size();
+    expected = staged.size();
+    hasReportedCopy = false;
     takingDatabase = 0;
     cursor = 0;
     stage = Stage.TAKING;
     aliveAtMs = nowMs;
-    keys.takeLibraries(loaded);
-    loaded.scripts().all().forEach(keys::takeScript);
+    if (!surroundings.ownsSlots()) {
+      keys.takeLibraries(staged);
+    }
+    staged.scripts().all().forEach(keys::takeScript);
     surroundings.requestSlice();
   }
 
   /** Takes some of the keys that were loaded. */
   void slice() {
-    if (loaded == null) {
+    if (stage != Stage.TAKING || staged == null) {
       return;
     }
     if (surroundings.lacksMemory()) {
@@ -343,8 +377,8 @@ final class SlotImport {
     }
     long untilNs = clockNs.getAsLong() + BackgroundScheduler.SLICE_NS;
     List<byte[]> found = new ArrayList<>(KEYS_AT_ONCE);
-    while (takingDatabase < loaded.databases()) {
-      Database from = loaded.database(takingDatabase);
+    while (takingDatabase < staged.databases()) {
+      Database from = staged.database(takingDatabase);
       cursor = from.scan(cursor, KEYS_AT_ONCE, entry -> found.add(Entry.copyKey(entry)));
       found.forEach(key -> take(from, key));
       found.clear();
@@ -356,15 +390,18 @@ final class SlotImport {
         return;
       }
     }
-    if (loaded.size() > 0) {
+    if (staged.size() > 0) {
       // Keys may change their places while others are taken away.
       takingDatabase = 0;
       surroundings.requestSlice();
       return;
     }
-    loaded = null;
     stage = Stage.FOLLOWING;
-    surroundings.logInfo("Copied " + taken + " keys of slots " + move.slots() + " from " + master);
+    if (!hasReportedCopy) {
+      hasReportedCopy = true;
+      surroundings.logInfo(
+          "Copied " + taken + " keys of slots " + move.slots() + " from " + master);
+    }
   }
 
   private void take(Database from, byte[] key) {
@@ -396,8 +433,7 @@ final class SlotImport {
       return "unsupported command " + DroppedData.quote(batch.copy(command, 0, Integer.MAX_VALUE));
     }
     if (spec.name().equals(SELECT)) {
-      database =
-          (int) Decimal.parse(batch.bytes(), batch.offset(command, 1), batch.length(command, 1));
+      database = number(batch, command, 1);
       return null;
     }
     if (spec.name().equals(REPLCONF)) {
@@ -407,8 +443,7 @@ final class SlotImport {
       return null;
     }
     if (SlotStreamFilter.isWhole(spec)) {
-      // The client that loads a function sends it to every shard.
-      return spec.name().startsWith(FUNCTION) ? null : "a command changed a whole database";
+      return applyWithoutKeys(batch, command, spec);
     }
     CommandBatch ours = stream.filter(batch, command, spec);
     if (ours != null) {
@@ -416,7 +451,7 @@ final class SlotImport {
         return "the source wrote to database " + database + ", which exceeds 'databases' here";
       }
       int its = ours == batch ? command : 0;
-      if (loaded != null) {
+      if (stage == Stage.TAKING) {
         takeKeysOf(ours, its, spec);
       }
       keys.execute(ours, its, database);
@@ -424,13 +459,44 @@ final class SlotImport {
     return null;
   }
 
+  private String applyWithoutKeys(CommandBatch batch, int command, CommandSpec spec) {
+    if (spec.name().startsWith(FUNCTION)) {
+      if (!surroundings.ownsSlots()) {
+        keys.execute(batch, command, 0);
+      }
+      return null;
+    }
+    int[] databases =
+        switch (spec.name()) {
+          case "flushdb" -> new int[] {database};
+          case "swapdb" -> new int[] {number(batch, command, 1), number(batch, command, 2)};
+          default -> IntStream.range(0, staged.databases()).toArray();
+        };
+    if (!Arrays.stream(databases).allMatch(keys::hasDatabase) || !tryStage(databases)) {
+      return "the source has flushed or swapped a database that is large or missing here";
+    }
+    if (spec.name().equals("swapdb")) {
+      staged.swap(databases[0], databases[1]);
+    } else {
+      Arrays.stream(databases).forEach(index -> staged.database(index).clear());
+    }
+    surroundings.requestSlice();
+    return null;
+  }
+
+  private static int number(CommandBatch batch, int command, int argument) {
+    return (int)
+        Decimal.parse(
+            batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
+  }
+
   /** From all databases, as COPY and MOVE write to another one than that of the stream. */
   private void takeKeysOf(CommandBatch batch, int command, CommandSpec spec) {
     for (KeySpec names : spec.keySpecs()) {
       for (int name : names.place().in(batch, command, 0)) {
         byte[] key = batch.copy(command, name, Integer.MAX_VALUE);
-        for (int i = 0; i < loaded.databases(); i++) {
-          take(loaded.database(i), key);
+        for (int i = 0; i < staged.databases(); i++) {
+          take(staged.database(i), key);
         }
       }
     }
@@ -504,7 +570,7 @@ final class SlotImport {
         stage == Stage.FOLLOWING && safe
             ? SlotMoveProgress.Stage.FOLLOWING
             : SlotMoveProgress.Stage.COPYING,
-        taken,
+        Math.min(taken, expected),
         expected,
         reachedOffset,
         paused || isTooLarge ? "not enough memory for more keys; check maxmemory" : diskTrouble);

@@ -111,6 +111,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     this.durability = new ImportDurability(copy, migrationState, replication);
     replication.setExportedSlots(migrationState::leaving);
     control.slots(this);
+    copy.keyspace().setReplacementListener(this::beforeReplacing);
     copy.messages().register(ImportLinkEvent.class, this::on);
   }
 
@@ -124,6 +125,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   private void importSlice() {
     if (arriving != null) {
       arriving.slice();
+      answer();
     }
   }
 
@@ -187,6 +189,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     lookAtData();
     if (arriving != null) {
       arriving.tick(copy.clock().monotonicMs());
+      answer();
     }
     durability.tick(
         arriving != null && arriving.hasAllKeys(),
@@ -199,6 +202,13 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   @Override
   public Runnable afterMessageHook() {
     return durability::replyIfConfirmed;
+  }
+
+  private void beforeReplacing(int[] databases) {
+    lookAtData();
+    if (arriving != null && arriving.tryProtect(databases)) {
+      exchanges++;
+    }
   }
 
   private void lookAtData() {
@@ -290,13 +300,13 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   @Override
   public void onCatchUp(CatchUp wanted) {
-    lookAtData();
     asked = wanted;
     answer();
   }
 
   /** More of the other master's stream is here, which a leader may be waiting for. */
   private void answer() {
+    lookAtData();
     // A pending FLUSHALL that the old owner has already applied would delete the later writes too.
     if (asked == null
         || copy.keyspace().locks().hasWholeShardLock()

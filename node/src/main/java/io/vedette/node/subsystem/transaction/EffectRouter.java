@@ -6,8 +6,9 @@ import io.vedette.node.engine.KeyRestoreEffect;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.RespArrayBuilder;
-import io.vedette.protocol.topology.Shard;
 import io.vedette.store.command.Execution;
+import io.vedette.store.event.EventClass;
+import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.KeyValue;
@@ -30,7 +31,7 @@ import java.util.Set;
  * gets the new values of its keys instead. Moving an element is the exception: it is split into a
  * removal and an insertion.
  */
-final class EffectRouter implements ShippedKeys {
+final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
   /** The commands for which a listed key's placeholder is as good as its value. */
   private static final Set<String> NEED_NO_VALUE = Set.of("del", "unlink", "exists", "type");
 
@@ -203,9 +204,9 @@ final class EffectRouter implements ShippedKeys {
     } else {
       flushed.set(database);
     }
-    for (Shard shard : steps.topology().shards()) {
-      if (!shard.name().equals(context.shard())) {
-        add(shard.name(), true, database, effectOf(x));
+    for (String shard : steps.shardsWithSlots()) {
+      if (!shard.equals(context.shard())) {
+        add(shard, true, database, effectOf(x));
       }
     }
   }
@@ -235,6 +236,21 @@ final class EffectRouter implements ShippedKeys {
     if (steps.isWrite()) {
       add(ownerOf(key), true, key.database(), command);
     }
+  }
+
+  @Override
+  public boolean intercepts(EventClass ofClass, String event, int database, byte[] key) {
+    DatabaseKey name = new DatabaseKey(database, key, 0, key.length);
+    if (!contains(name)) {
+      return false;
+    }
+    // After a read, the owner still has an expired key and reports it when it deletes it.
+    if (steps.isWrite() || ofClass == EventClass.KEY_MISS) {
+      operations
+          .computeIfAbsent(ownerOf(name), _ -> new ArrayList<>())
+          .add(CommitAnnotations.event(event, database, key));
+    }
+    return true;
   }
 
   private void checkMemory(String shard, CommandSpec spec) {

@@ -136,13 +136,14 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
   }
 
   @Override
-  public void beforeReplacingDatabase() {
+  public boolean beforeReplacingDatabase() {
     if (!locks.isEmpty() && stream.isMaster()) {
       throw LOCKED;
     }
     if (!speculation.hasAllShards()) {
       speculation.undo().markIrreversible();
     }
+    return !speculation.hasAllShards();
   }
 
   @Override

@@ -45,6 +45,7 @@ record LocalExecution(
     speculation.beginCoordinated(
         isLocal ? null : router, steps.scriptWriteRefusal(), remote.values().size());
     remote.values().forEach(value -> install(context, speculation, value));
+    context.copy.events().setFilter(isLocal ? null : router);
     if (steps.isSplitGroupRead()) {
       checkGroupRead(context, session, steps, remote);
     }
@@ -68,6 +69,9 @@ record LocalExecution(
     }
     requireMemory(speculation, router, locks);
     List<DatabaseKey> written = speculation.isDoomed() ? speculation.writtenKeys() : List.of();
+    context.copy.events().setFilter(null);
+    Operation time = CommitAnnotations.time(context.copy.keyspace().nowMs());
+    router.operations().values().forEach(operations -> operations.addFirst(time));
     return new LocalExecution(speculation.end(), replies, router.operations(), written);
   }
 

@@ -40,7 +40,7 @@ final class OperationRunner {
   /**
    * Releases a lock and performs the operations, as one entry of the replication stream.
    *
-   * @param latestMs the operations run as of this Unix time, if it has passed
+   * @param latestMs an upper limit for the Unix time at which the operations run
    * @return the reply to each command of the client
    */
   List<byte[]> commit(Lock lock, PeerMessage.Commit commit, long latestMs) {
@@ -55,17 +55,20 @@ final class OperationRunner {
               latestMs,
               () ->
                   Operation.decode(commit.operations())
-                      .forEach(operation -> perform(lock, operation, replies)));
+                      .forEach(operation -> perform(lock, operation, latestMs, replies)));
           recorded.record(commit, replies);
         },
         () -> {});
     return replies;
   }
 
-  private void perform(Lock lock, Operation operation, List<byte[]> replies) {
+  private void perform(Lock lock, Operation operation, long latestMs, List<byte[]> replies) {
     int database =
         operation.database() == Operation.DATABASE_OF_LOCK ? lock.database() : operation.database();
     CommandBatch batch = InternalCommands.parse(operation.commands());
+    if (CommitAnnotations.tryPerform(operation, batch, context.copy, latestMs)) {
+      return;
+    }
     for (int i = 0; i < batch.size(); i++) {
       CommandSpec spec =
           operation.isEffect() ? commands.resolve(batch, i) : commands.resolveNamed(batch, i);

@@ -127,12 +127,10 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     commandsLeft = COMMANDS_PER_MISSING_KEY * maxMissingKeys;
   }
 
-  /** Puts a shipped key in place until the run ends. Subscribers get no event for it. */
+  /** Puts a shipped key in place until the run ends. */
   void install(Database database, DatabaseKey key, Runnable write) {
     undo.save(database, key, KeyUndo.Kind.SHIPPED);
     write.run();
-    messages.drop();
-    messages.hold();
   }
 
   /** Returns the point where the run began. */

@@ -127,7 +127,10 @@ final class TransactionCoordinator {
   private TransactionLocks locks;
   private LocalExecution execution;
 
-  /** Precedes every check of watched keys, so that a key that passed one is live at this time. */
+  /**
+   * The time of a transaction with watched keys. It precedes every check of them, so a key that
+   * passed one is live at this time. Other transactions take the time of their execution.
+   */
   private long attemptStartedAtMs;
 
   private CommitRecord.Current record;

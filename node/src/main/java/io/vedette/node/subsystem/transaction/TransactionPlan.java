@@ -90,7 +90,7 @@ final class TransactionPlan {
       share.isWatched = true;
     }
     if (!steps.queries().isEmpty()) {
-      steps.topology().shards().forEach(shard -> share(shard.name()));
+      steps.shardsWithSlots().forEach(this::share);
     }
     if (steps.needsAllShards() && shares.size() > 1) {
       checkAllShardSteps(self);

@@ -154,9 +154,8 @@ final class TransactionSteps {
     if (ON_ALL_SHARDS.contains(spec.name())) {
       needsAllShards = true;
       hasWriteCommand |= !spec.has(CommandFlag.READONLY);
-      for (Shard shard : topology.shards()) {
-        steps.add(
-            new TransactionStep(command, database, spec, batch, command, List.of(), shard.name()));
+      for (String shard : shardsWithSlots()) {
+        steps.add(new TransactionStep(command, database, spec, batch, command, List.of(), shard));
       }
       return;
     }
@@ -265,6 +264,17 @@ final class TransactionSteps {
   /** Returns the shard that owned a key when the transaction began. */
   String ownerOf(String key) {
     return topology.shardOfSlot(Slots.slotOf(RespArrayBuilder.bytes(key))).orElseThrow().name();
+  }
+
+  /**
+   * Returns the shards that a command over all keys concerns. Any other shard is about to be
+   * removed, or gets the effect in the stream from which it imports its first slots.
+   */
+  List<String> shardsWithSlots() {
+    return topology.shards().stream()
+        .filter(shard -> !shard.slots().isEmpty())
+        .map(Shard::name)
+        .toList();
   }
 
   Topology topology() {

@@ -58,6 +58,12 @@ final class ValueShipping {
     } catch (OutOfMemoryError e) {
       throw new CommandError(CommandPreconditions.OOM);
     }
+    for (DatabaseKey key : whole) {
+      // Eviction must see that the value is in use.
+      if (entry(keyspace, key) instanceof Object entry) {
+        keyspace.noteAccess(entry);
+      }
+    }
     if (payloadBytes(values) > TransactionErrors.MAX_SHIPPED_BYTES) {
       throw new CommandError(TransactionErrors.TOO_LARGE);
     }
@@ -105,11 +111,13 @@ final class ValueShipping {
 
   /**
    * Returns a minimal value of an entry's type. It stands for a listed key or for the destination
-   * of LMOVE or SMOVE, where only existence and type matter. A stream keeps its groups for
+   * of LMOVE or SMOVE, where only existence, type and expiry matter. A stream keeps its groups for
    * XREADGROUP.
    */
   static KeyValue placeholder(DatabaseKey key, Object entry) {
-    return entry == null ? KeyValue.absent(key) : new KeyValue(key, 0, dump(entry));
+    return entry == null
+        ? KeyValue.absent(key)
+        : new KeyValue(key, Math.max(0, Entry.expiresAtMs(entry)), dump(entry));
   }
 
   private static byte[] dump(Object entry) {

@@ -338,4 +338,19 @@ class MultiShardWaitsTest {
     proxy.link(1).reply(":1");
     assertThat(proxy.link(1).received()).isEqualTo("VEDETTE AWAIT 3 LIST foo");
   }
+
+  @Test
+  void aConsumerGetsEntriesWhoseConfirmationIsSlow() {
+    client.send("XREADGROUP GROUP g c BLOCK 100 STREAMS foo bar > >");
+    proxy.accept();
+    proxy.link(0).reply("+OK", "+WAITING");
+    proxy.link(1).reply("+OK", "+WAITING");
+    proxy.advance(150);
+    proxy.link(1).reply("+OK", ">3|$4|wait|:3|*-1");
+    proxy.advance(1_500);
+    assertThat(client.replies()).isEmpty();
+
+    proxy.link(0).reply(">3|$4|wait|:2|*1|*2|$3|bar|*0", "+OK");
+    assertThat(client.replies()).isEqualTo("*1|*2|$3|bar|*0");
+  }
 }

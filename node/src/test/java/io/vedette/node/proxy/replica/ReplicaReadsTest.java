@@ -270,7 +270,7 @@ class ReplicaReadsTest {
     client.send("GET k");
     proxy.client().send("GET x", "GET y");
     assertThat(replica.received())
-        .isEqualTo("VEDETTE AFTER 150, GET k, VEDETTE AFTER 0, GET x, GET y");
+        .isEqualTo("VEDETTE AFTER 150, GET k, VEDETTE AFTER 100, GET x, GET y");
   }
 
   @Test
@@ -402,5 +402,16 @@ class ReplicaReadsTest {
         .restoreInto(successor.session, client.session.info().account());
     successor.send("GET k");
     assertThat(master.received()).isEqualTo("GET k, " + POSITION);
+  }
+
+  @Test
+  void aRareReaderDoesNotRelyOnAnOldOffsetOfTheMaster() {
+    start();
+    readFromReplica();
+    proxy.advance(60_000);
+    master.received();
+    client.send("GET k");
+    assertThat(replica.received()).isEmpty();
+    assertThat(master.received()).contains("GET k");
   }
 }

@@ -291,19 +291,19 @@ class MovedSlotsTest {
   }
 
   @Test
-  void shardChannelsAreHeardWhereTheirMessagesComeFrom() {
+  void aShardChannelHasItsSubscriptionBeforeItsSlotArrives() {
     client.send("SSUBSCRIBE foo");
     proxy.accept();
     ProxyHarness.FakeLink former = proxy.messages(1);
     former.reply(">3|$10|ssubscribe|$3|foo|:1");
     assertThat(client.replies()).isEqualTo("*3|$10|ssubscribe|$3|foo|:1");
     former.received();
+    assertThat(proxy.messages(0).received()).isEqualTo("ssubscribe foo");
     proxy.topology(after);
     former.reply(">3|$8|smessage|$3|foo|$1|1");
     proxy.accept();
     assertThat(proxy.messages(1)).isSameAs(former);
-    assertThat(former.received()).isEqualTo("sunsubscribe foo");
-    assertThat(proxy.messages(0).received()).isEqualTo("ssubscribe foo");
+
     proxy.messages(0).reply(">3|$10|ssubscribe|$3|foo|:1", ">3|$8|smessage|$3|foo|$1|2");
     assertThat(client.replies()).isEqualTo("*3|$8|smessage|$3|foo|$1|1|*3|$8|smessage|$3|foo|$1|2");
   }

@@ -257,11 +257,10 @@ class ProxyPubSubTest {
   }
 
   @Test
-  void asksTheShardOfAShardChannelOnly() {
+  void aShardChannelWaitsOnlyForItsOwnShard() {
     client.send("HELLO 3", "SSUBSCRIBE a");
     proxy.accept();
-    assertThat(proxy.links).hasSize(1);
-    int shard = proxy.links.getFirst().upstream.shard().index();
+    int shard = home("a");
     proxy.messages(shard).reply(">3|$10|ssubscribe|$1|a|:1", ">3|$8|smessage|$1|a|$1|x");
     assertThat(client.replies()).endsWith(">3|$10|ssubscribe|$1|a|:1|>3|$8|smessage|$1|a|$1|x");
   }

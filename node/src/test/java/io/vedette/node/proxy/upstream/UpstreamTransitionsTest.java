@@ -57,10 +57,10 @@ class UpstreamTransitionsTest {
   @Test
   void aRepeatedHandshakeThatTimesOutLosesUnconfirmedWrites() {
     FakeLink link = rehandshakeAfterAWrite();
-    proxy.advance(UpstreamConnection.CONNECT_TIMEOUT_MS / 2);
+    proxy.advance(ShardConnection.CONNECT_TIMEOUT_MS / 2);
     proxy.client().send("GET b");
     assertThat(link.closed).isFalse();
-    proxy.advance(UpstreamConnection.CONNECT_TIMEOUT_MS / 2 + 10);
+    proxy.advance(ShardConnection.CONNECT_TIMEOUT_MS / 2 + 10);
     assertThat(link.closed).isTrue();
     assertThat(hasLostWrites()).isTrue();
   }

@@ -20,6 +20,7 @@ import io.vedette.protocol.topology.SlotMove.Phase;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.store.keyspace.CachedScript;
 import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ class SlotImportTest {
   private final List<String> asked = new ArrayList<>();
   private int link;
   private boolean slicesWait;
+  private boolean ownsSlots = true;
   private boolean areReplicasBehind;
   private SlotImport copying;
 
@@ -64,6 +66,11 @@ class SlotImportTest {
           if (!slicesWait) {
             copying.slice();
           }
+        }
+
+        @Override
+        public boolean ownsSlots() {
+          return ownsSlots;
         }
 
         @Override
@@ -280,5 +287,68 @@ class SlotImportTest {
     rig.shard.keyspace.dropped().reportTo(warnings::add);
     stream(resp("LPUSH", in(0), "x"));
     assertThat(warnings).singleElement().asString().contains("'lpush'", in(0), "WRONGTYPE");
+  }
+
+  @Test
+  void aFlushOnTheSourceDeletesOnlyTheImportedKeysOfItsDatabase() {
+    asked.clear();
+    stream(resp("FLUSHDB") + resp("SET", in(2), "x"));
+
+    assertThat(copying.promise(HISTORY, 100, 7)).isTrue();
+    assertThat(asked).isEmpty();
+    assertThat(keysOf(0)).containsExactlyInAnyOrder(out(0), in(2));
+    assertThat(keysOf(3)).containsExactly(in(1));
+    assertThat(rig.shard.logged(0)).contains("UNLINK").doesNotContain("FLUSHDB");
+  }
+
+  @Test
+  void aSwapOnTheSourceMovesOnlyTheImportedKeys() {
+    stream(resp("SWAPDB", "0", "3"));
+
+    assertThat(copying.hasAllKeys()).isTrue();
+    assertThat(keysOf(0)).containsExactlyInAnyOrder(out(0), in(1));
+    assertThat(keysOf(3)).containsExactly(in(0));
+  }
+
+  @Test
+  void aLocalFlushSparesTheImportedKeys() {
+    slicesWait = true;
+    rig.shard.keyspace.setReplacementListener(copying::tryProtect);
+    client.send("FLUSHALL");
+    assertThat(copying.promise(HISTORY, 100, 7)).isFalse();
+    copying.slice();
+
+    assertThat(copying.promise(HISTORY, 100, 7)).isTrue();
+    assertThat(keysOf(0)).containsExactly(in(0));
+  }
+
+  @Test
+  void aFlushOfALargeDatabaseRestartsTheCopy() {
+    for (int i = 0; i < ImportedKeys.MAX_SCANNED_KEYS; i++) {
+      put(rig.shard.keyspace.database(0), "{" + out(0) + "}" + i, Database.NO_EXPIRY);
+    }
+    stream(resp("FLUSHDB"));
+
+    assertThat(copying.reachedOffset()).isEqualTo(-1);
+  }
+
+  @Test
+  void onlyAShardWithoutSlotsFollowsTheFunctionsOfTheSource() {
+    String source = "#!lua name=lib\nredis.register_function('f', function() return 1 end)";
+    stream(resp("FUNCTION", "LOAD", source));
+    assertThat(rig.shard.keyspace.libraries().names()).isEmpty();
+
+    ownsSlots = false;
+    stream(resp("FUNCTION", "LOAD", source));
+    assertThat(rig.shard.keyspace.libraries().names()).containsExactly("lib");
+  }
+
+  private List<String> keysOf(int database) {
+    List<String> keys = new ArrayList<>();
+    rig.shard
+        .keyspace
+        .database(database)
+        .forEach(entry -> keys.add(new String(Entry.copyKey(entry), ISO_8859_1)));
+    return keys;
   }
 }

@@ -7,6 +7,7 @@ import io.vedette.node.proxy.ProxyHarness;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.event.EventSelection;
 import io.vedette.store.keyspace.EvictionPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.transaction.TransactionRecords;
@@ -382,5 +383,46 @@ class TransactionFaultsTest {
         .startsWith("-ERR the two shards have different topologies");
     assertThat(peer.send("VEDETTE PEER shard-2 HELLO shard-0")).isEqualTo("+OK");
     assertThat(peer.send("VEDETTE PEER shard-2 LAST *9")).startsWith("-ERR malformed");
+  }
+
+  @Test
+  void allShardsDecideExpiryByTheSameTime() {
+    long deadlineMs = shardB.nowMs + 20_000;
+    rig.call(client, "SET a 1 PXAT " + deadlineMs, "SET b 1 PXAT " + deadlineMs);
+    prepareOnShardB("MULTI", "INCR a", "INCR b", "EXEC");
+    shardB.nowMs = deadlineMs;
+
+    assertThat(finish(client)).endsWith("*2|:2|:2");
+  }
+
+  @Test
+  void aMoveDoesNotPushOntoAListThatHasExpired() {
+    long deadlineMs = shardB.nowMs + 1_000;
+    rig.call(client, "RPUSH a job", "RPUSH b old", "PEXPIREAT b " + deadlineMs);
+    prepareOnShardB("LMOVE a b LEFT RIGHT");
+    shardA.nowMs = deadlineMs;
+    shardB.nowMs = deadlineMs;
+
+    assertThat(finish(client)).isEqualTo("$3|job");
+    assertThat(rig.call(client, "LRANGE b 0 -1")).isEqualTo("*1|$3|job");
+  }
+
+  @Test
+  void eventsComeOnceAndFromTheShardOfTheirKey() {
+    rig.call(client, "SET a 1");
+    for (ShardRig shard : rig.shards) {
+      shard.events.select(EventSelection.parse("KAn"));
+      shard.keyspace.keyListener(shard.events);
+    }
+    ShardRig.Connection onA = shardA.connect();
+    ShardRig.Connection onB = shardB.connect();
+    onA.send("SUBSCRIBE __keyspace@0__:b");
+    onB.send("SUBSCRIBE __keyspace@0__:b");
+
+    rig.call(client, "RENAME a b");
+
+    assertThat(onA.take()).isEmpty();
+    String message = "*3 $7 message $16 __keyspace@0__:b ";
+    assertThat(onB.take()).isEqualTo(message + "$3 new " + message + "$9 rename_to");
   }
 }

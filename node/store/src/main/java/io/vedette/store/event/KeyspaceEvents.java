@@ -18,6 +18,11 @@ public final class KeyspaceEvents implements KeyListener {
     void publish(byte[] channel, byte[] payload);
   }
 
+  /** Takes over events that must not be published here. */
+  public interface Filter {
+    boolean intercepts(EventClass ofClass, String event, int database, byte[] key);
+  }
+
   private static final Publisher NOBODY =
       new Publisher() {
         @Override
@@ -34,6 +39,7 @@ public final class KeyspaceEvents implements KeyListener {
   private Publisher publisher;
   private EventSelection selection = EventSelection.NOTHING;
   private int enabledClasses;
+  private Filter filter;
 
   /** Tells the publisher's subscribers what {@link #select} chooses; nothing at first. */
   public KeyspaceEvents(Publisher publisher) {
@@ -56,6 +62,13 @@ public final class KeyspaceEvents implements KeyListener {
     enabledClasses = now.enabledClasses();
   }
 
+  /** Sets the filter, or none for null, and returns the previous one. */
+  public Filter setFilter(Filter next) {
+    Filter previous = filter;
+    filter = next;
+    return previous;
+  }
+
   /** Whether events of the class are told. */
   public boolean wants(EventClass ofClass) {
     return (enabledClasses & ofClass.bit()) != 0;
@@ -64,12 +77,16 @@ public final class KeyspaceEvents implements KeyListener {
   /** Tells an event, if it is wanted. */
   public void emit(
       EventClass ofClass, String event, int database, byte[] bytes, int offset, int length) {
-    if (wants(ofClass) && publisher.hasListeners()) {
-      emit(event, database, Arrays.copyOfRange(bytes, offset, offset + length));
+    if (wants(ofClass) && (filter != null || publisher.hasListeners())) {
+      byte[] key = Arrays.copyOfRange(bytes, offset, offset + length);
+      if (filter == null || !filter.intercepts(ofClass, event, database, key)) {
+        publish(event, database, key);
+      }
     }
   }
 
-  private void emit(String event, int database, byte[] key) {
+  /** Publishes an event regardless of its class. */
+  public void publish(String event, int database, byte[] key) {
     byte[] name = event.getBytes(StandardCharsets.US_ASCII);
     if (selection.keyspace()) {
       publisher.publish(channel("__keyspace@", database, key), name);

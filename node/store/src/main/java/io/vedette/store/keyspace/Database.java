@@ -488,7 +488,7 @@ public final class Database {
 
   /** Removes all keys by dropping the table at once. */
   public void clear() {
-    keyspace.beforeReplacingDatabase();
+    keyspace.beforeReplacing(index);
     empty();
     keyspace.onDatabasesReplaced();
   }

@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * All data of one shard copy: the numbered databases, scripts, function libraries and transaction
@@ -54,6 +56,7 @@ public final class Keyspace {
   private MigratingKeys hidden;
 
   private long exchanges;
+  private Consumer<int[]> replacementListener = _ -> {};
   private boolean notesAccess = true;
   private boolean activeExpiryEnabled = true;
   private BooleanSupplier hidesExpired = () -> false;
@@ -94,7 +97,7 @@ public final class Keyspace {
   }
 
   /** Returns the database with this number, or null if it has never been used. */
-  Database existing(int index) {
+  public Database existing(int index) {
     return databases[index];
   }
 
@@ -258,7 +261,7 @@ public final class Keyspace {
     activeExpiryEnabled = now;
   }
 
-  void noteAccess(Object entry) {
+  public void noteAccess(Object entry) {
     if (notesAccess) {
       Entry.setAccessClock(entry, accessClock.used(Entry.accessClock(entry)));
     }
@@ -339,9 +342,20 @@ public final class Keyspace {
     }
   }
 
-  void beforeReplacingDatabase() {
-    if (guard != null) {
-      guard.beforeReplacingDatabase();
+  /**
+   * Sets the listener that gets the indexes of the databases that a command is about to flush or
+   * swap. It may change keys. It is not called if the command may be rolled back.
+   */
+  public void setReplacementListener(Consumer<int[]> listener) {
+    replacementListener = listener;
+  }
+
+  void beforeReplacing(int... indexes) {
+    KeyGuard ofCommand = guard;
+    if (ofCommand == null || ofCommand.beforeReplacingDatabase()) {
+      guard = null;
+      replacementListener.accept(indexes);
+      guard = ofCommand;
     }
   }
 
@@ -490,7 +504,7 @@ public final class Keyspace {
   /** Exchanges the contents of two databases. */
   public void swap(int first, int second) {
     if (first != second) {
-      beforeReplacingDatabase();
+      beforeReplacing(first, second);
       database(first).swapWith(database(second));
       onDatabasesReplaced();
     }
@@ -498,7 +512,7 @@ public final class Keyspace {
 
   /** Removes all keys of all databases, in a time that does not depend on the number of keys. */
   public void clear() {
-    beforeReplacingDatabase();
+    beforeReplacing(IntStream.range(0, databases.length).toArray());
     for (Database database : databases) {
       if (database != null && database.size() > 0) {
         database.empty();

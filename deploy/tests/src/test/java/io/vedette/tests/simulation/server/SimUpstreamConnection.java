@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation.server;
 
+import io.vedette.node.proxy.upstream.ShardError;
 import io.vedette.node.proxy.upstream.ShardTarget;
 import io.vedette.node.proxy.upstream.SocketOwner;
 import io.vedette.node.proxy.upstream.UpstreamHandshake;
@@ -90,7 +91,7 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
             ? reply[0] != '-'
             : execContext.onSetupReply(reply, 0, reply.length);
     if (!isAccepted
-        && !(isRepeatedHandshake && UpstreamHandshake.isTransientRefusal(reply, 0, reply.length))) {
+        && !(isRepeatedHandshake && ShardError.of(reply, 0, reply.length).isUnavailable())) {
       close();
       return;
     }

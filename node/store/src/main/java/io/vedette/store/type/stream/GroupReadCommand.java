@@ -114,7 +114,9 @@ final class GroupReadCommand {
     int list = reply.beginArray();
     idle.forEach(entry -> claim(found, consumer, effects, entry));
     int entries =
-        isNew ? deliver(found, consumer, effects, idle.size()) : showAgain(found, consumer, from);
+        isNew
+            ? deliver(found, consumer, effects, idle.size())
+            : showAgain(found, consumer, effects, from);
     reply.endArray(list, entries);
     found.storeStream();
     return true;
@@ -161,11 +163,9 @@ final class GroupReadCommand {
     return delivered;
   }
 
-  /**
-   * Shows what the consumer has not acknowledged. That this counts as a delivery is told to no
-   * replica, as in Redis.
-   */
-  private int showAgain(GroupLookup found, StreamConsumer consumer, StreamId from) {
+  /** Returns what the consumer has not acknowledged. Unlike Redis, it replicates the deliveries. */
+  private int showAgain(
+      GroupLookup found, StreamConsumer consumer, GroupEffects effects, StreamId from) {
     StreamGroup group = found.group();
     ReplyBuffer reply = x.reply();
     int shown = 0;
@@ -175,7 +175,8 @@ final class GroupReadCommand {
       StreamCursor entry = found.stream().find(id);
       if (entry != null) {
         entry.reply(reply);
-        group.pending.deliveredAgain(id, x.nowMs());
+        effects.claimed(
+            group, consumer, id, x.nowMs(), group.pending.deliveredAgain(id, x.nowMs()));
       } else {
         reply.array(2);
         id.reply(reply);

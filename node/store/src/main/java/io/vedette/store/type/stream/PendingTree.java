@@ -97,11 +97,11 @@ final class PendingTree {
     return had;
   }
 
-  /** Counts one more delivery of an id, which must be there, to the consumer that has it. */
-  void deliveredAgain(StreamId id, long timeMs) {
+  /** Counts one more delivery of a pending ID to its consumer, and returns the new count. */
+  long deliveredAgain(StreamId id, long timeMs) {
     place(id);
     placeLeaf.words[placeWord + TIME] = timeMs;
-    placeLeaf.words[placeWord + DELIVERIES]++;
+    return ++placeLeaf.words[placeWord + DELIVERIES];
   }
 
   /** Finds the id in a leaf that may be changed, or adds it there. */
