@@ -190,7 +190,9 @@ public final class InternalCommands {
   /** Applies an effect as a replica would: nothing expires and no event is published. */
   public void apply(int database, CommandBatch batch, int command) {
     KeyspaceEvents.Filter filter = events.setFilter((_, _, _, _) -> true);
+    long transactionTimeMs = keyspace.nowMs();
     replayer.executeWithoutExpiry(batch, command, database);
+    keyspace.advanceTo(transactionTimeMs);
     events.setFilter(filter);
   }
 

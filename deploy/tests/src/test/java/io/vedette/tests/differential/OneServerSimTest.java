@@ -45,6 +45,7 @@ class OneServerSimTest {
           "SELECT 5 | MSET a:@ # b:@ # c:@ # | KEYS * | SELECT 6 | KEYS *",
           "SELECT 5 | FLUSHDB | SET after:@ #",
           "SWAPDB 5 6",
+          "XADD feed:a #-1 job # | XADD feed:b #-1 job #",
           "FUNCTION LOAD REPLACE %lua~name=lib\nredis.register_function('f',function()return~#~end)",
           "FCALL f 1 k# | FCALL f 1 j#");
 

@@ -17,13 +17,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A simulated database with the clients of an application: a writer, a subscriber, a worker and a
- * cache.
+ * A simulated database with the clients of an application: a writer, a subscriber, two workers and
+ * a cache.
  */
 final class SimApplication {
   private static final long TIMEOUT_MS = 120_000;
   private static final List<Integer> DATABASES = List.of(0, 1, 2, 3, 5, 6);
   private static final int CACHED_KEYS = 7;
+  private static final String READ_GROUP =
+      "XREADGROUP GROUP g c BLOCK 50 STREAMS feed:a feed:b > >";
   private static final String POP = "BLPOP queue:a queue:b queue:c 0";
 
   final SimCluster cluster;
@@ -32,7 +34,7 @@ final class SimApplication {
 
   private final List<SimByteConnection> listeners = new ArrayList<>();
 
-  /** The messages by channel, and the popped jobs by queue. */
+  /** The messages by channel, and the jobs by list or stream. */
   private final Map<String, List<String>> received = new TreeMap<>();
 
   private final Map<String, RespReply> cache = new TreeMap<>();
@@ -50,6 +52,8 @@ final class SimApplication {
     clients.start();
     cluster.startAll();
     assertThat(cluster.awaitHealthy(TIMEOUT_MS)).isTrue();
+    // A master counts its replicas at its next tick.
+    scheduler.runFor(200);
   }
 
   void connectToMaster() {
@@ -72,6 +76,14 @@ final class SimApplication {
           worker.send(POP);
         });
     worker.send(POP);
+    SimByteConnection consumer =
+        listen(forOthers, "XGROUP CREATE feed:a g 0 MKSTREAM", "XGROUP CREATE feed:b g 0 MKSTREAM");
+    consumer.setListener(
+        streams -> {
+          recordEntries(streams);
+          consumer.send(READ_GROUP);
+        });
+    consumer.send(READ_GROUP);
     cacheReader = listen(forOthers, "HELLO 3", "CLIENT TRACKING ON");
     cacheReader.setListener(this::updateCache);
   }
@@ -90,6 +102,15 @@ final class SimApplication {
         .add(parts.getLast().text());
   }
 
+  private void recordEntries(RespReply streams) {
+    assertThat(streams.isError()).as("XREADGROUP: %s", streams).isFalse();
+    for (RespReply stream : streams.isNull() ? List.<RespReply>of() : streams.items()) {
+      List<String> ids =
+          received.computeIfAbsent(stream.items().getFirst().text(), _ -> new ArrayList<>());
+      stream.items().getLast().items().forEach(entry -> ids.add(entry.items().getFirst().text()));
+    }
+  }
+
   /** Reads the keys that the cache lacks. */
   void fillCache() {
     for (int i = 0; i < CACHED_KEYS; i++) {
@@ -102,7 +123,10 @@ final class SimApplication {
   }
 
   private void updateCache(RespReply reply) {
-    if (reply.type() != '>') {
+    if (reply.isError()) {
+      // A read under confirm-reads times out in a long replica stall.
+      cacheMisses.remove();
+    } else if (reply.type() != '>') {
       cache.put(cacheMisses.remove(), reply);
     } else if (reply.items().getLast().isNull()) {
       cache.clear();

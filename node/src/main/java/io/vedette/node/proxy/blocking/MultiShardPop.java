@@ -141,7 +141,8 @@ final class MultiShardPop {
     /** The shard will not say anything: its master is another one, or has these keys no more. */
     void onLost() {
       if (looks.contains(this)) {
-        awaited = false;
+        // Until the client blocks, these keys keep their priority: they may have elements.
+        awaited &= !waits;
         offered = -1;
         later(
             () -> {

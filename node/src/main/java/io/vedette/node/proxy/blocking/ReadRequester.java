@@ -28,6 +28,9 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
   /** By the ids of their waits: those that shards have not answered. */
   private final Map<Long, Part> asked = new HashMap<>();
 
+  /** Where each part has last blocked, by the ID of its wait. A wait follows its slot. */
+  private final Map<Long, WaitLocation> locations = new HashMap<>();
+
   private boolean isAnswered;
 
   /**
@@ -68,11 +71,12 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
     request.raw(UpstreamWaits.request(ProxyCommands.BLOCK, id));
     command.write(request, streams);
     upstream.add(part, session.preface(), request.bytes(), 0, request.size());
-    return () -> upstream.interruptWait(id, false);
+    return () -> locations.getOrDefault(id, upstream).interruptWait(id, false);
   }
 
   private void onReply(long id, byte[] bytes, int from, int to) {
     Part of = asked.remove(id);
+    locations.remove(id);
     if (ReplyBytes.isNullArray(bytes, from)) {
       of.onEmpty();
     } else if (bytes[from] != '-') {
@@ -95,6 +99,7 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
 
   @Override
   public void onBlocked(PendingCommand wait, WaitLocation at) {
+    locations.put(wait.waitId, at);
     asked.get(wait.waitId).markBlocked();
   }
 

@@ -111,7 +111,7 @@ abstract class VirtualClient implements Requester, WaitLocation {
 
   @Override
   public final void mayWaitAt(WaitLocation at) {
-    throw new IllegalStateException("an internal client does not send the blocking command itself");
+    // A part has followed its slot. It reports its new location when it blocks there.
   }
 
   @Override

@@ -617,6 +617,8 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
   protected void onDisconnected(Disconnect cause) {
     if (cause == Disconnect.LOST) {
       shard.generation++;
+      // Until another master is known, the handover may have been cancelled.
+      waits.setMasterFenced(waits.isMasterFenced() && isHandshakeOutdated());
     }
     behindScript.end();
     queue = inFlightCommands.decide(queue, sentCount);

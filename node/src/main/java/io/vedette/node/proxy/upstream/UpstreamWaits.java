@@ -62,6 +62,10 @@ public final class UpstreamWaits {
         byError ? ClientUnblocker.ERROR : ClientUnblocker.TIMEOUT);
   }
 
+  boolean isMasterFenced() {
+    return isMasterFenced;
+  }
+
   void setMasterFenced(boolean isFenced) {
     isMasterFenced = isFenced;
   }

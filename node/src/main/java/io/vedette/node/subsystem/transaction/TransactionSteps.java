@@ -154,7 +154,12 @@ final class TransactionSteps {
     if (ON_ALL_SHARDS.contains(spec.name())) {
       needsAllShards = true;
       hasWriteCommand |= !spec.has(CommandFlag.READONLY);
-      for (String shard : shardsWithSlots()) {
+      // An import does not follow SCRIPT FLUSH.
+      List<String> shards =
+          spec.name().equals("script|flush")
+              ? topology.shards().stream().map(Shard::name).toList()
+              : shardsWithSlots();
+      for (String shard : shards) {
         steps.add(new TransactionStep(command, database, spec, batch, command, List.of(), shard));
       }
       return;

@@ -130,6 +130,17 @@ class KeyspaceEventsTest {
     assertThat(client.send("SET k v")).isEqualTo("+OK >3 $7 message $18 __keyevent@0__:set $1 k");
   }
 
+  @Test
+  void overwritingAnExpiredKeyReportsItsExpiry() {
+    client.send("SET session old PX 10");
+    select("EA");
+    rig.keyspace.activeExpiryEnabled(false);
+    rig.nowMs += 20;
+    client.send("SET session new");
+
+    assertThat(events()).containsExactly("0 expired session", "0 set session");
+  }
+
   private void select(String letters) {
     EventSelection selection = EventSelection.parse(letters);
     rig.events.select(selection);

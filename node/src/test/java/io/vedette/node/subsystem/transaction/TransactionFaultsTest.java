@@ -425,4 +425,17 @@ class TransactionFaultsTest {
     String message = "*3 $7 message $16 __keyspace@0__:b ";
     assertThat(onB.take()).isEqualTo(message + "$3 new " + message + "$9 rename_to");
   }
+
+  @Test
+  void aShippedValueDoesNotAdvanceTheTimeOfAWatchedKey() {
+    long deadlineMs = shardA.nowMs + 2_000;
+    rig.call(client, "SET a 100 PXAT " + deadlineMs, "SET b x", "WATCH a");
+    rig.call(other, "MULTI", "GET a", "GET b", "EXEC");
+    rig.deaf.add(2);
+    client.send("MULTI", "DECR a", "RENAME b {a}b", "EXEC");
+    rig.runUntil(() -> !shardB.keyspace.locks().isEmpty());
+    shardA.nowMs = deadlineMs;
+
+    assertThat(finish(client)).containsAnyOf("*2|:99|+OK", "*-1");
+  }
 }

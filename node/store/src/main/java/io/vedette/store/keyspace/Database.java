@@ -188,7 +188,7 @@ public final class Database {
     if (segment.expiring == 0 || !isExpired(segment.slots[slot])) {
       return segment.partlyExpiring > 0 && FieldExpiryPolicy.isGone(keyspace, this, segment, slot);
     }
-    if (keyspace.expiryPolicy() == ExpiryPolicy.DELETE && !keyspace.isPinned(segment.slots[slot])) {
+    if (mayExpire(segment.slots[slot])) {
       expire(segment, slot);
     }
     return true;
@@ -205,6 +205,22 @@ public final class Database {
     if (slot >= 0 && Entry.expiresAtMs(segment.slots[slot]) == expiresAtMs) {
       expire(segment, slot);
     }
+  }
+
+  /** Reports the expiry of an entry that is about to be overwritten; returns its slot, or -1. */
+  private int expireIfDue(Segment segment, int slot) {
+    if (slot >= 0
+        && segment.expiring > 0
+        && isExpired(segment.slots[slot])
+        && mayExpire(segment.slots[slot])) {
+      expire(segment, slot);
+      return -1;
+    }
+    return slot;
+  }
+
+  private boolean mayExpire(Object entry) {
+    return keyspace.expiryPolicy() == ExpiryPolicy.DELETE && !keyspace.isPinned(entry);
   }
 
   /** Removes an expired entry and reports it. */
@@ -241,7 +257,7 @@ public final class Database {
     keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
-    int slot = segment.find(hash, key, offset, length);
+    int slot = expireIfDue(segment, segment.find(hash, key, offset, length));
     if (slot < 0) {
       long expiry = absolute(expiresAtMs, null);
       byte[] entry =
@@ -270,7 +286,7 @@ public final class Database {
     keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
-    int slot = segment.find(hash, key, offset, length);
+    int slot = expireIfDue(segment, segment.find(hash, key, offset, length));
     if (slot < 0) {
       long expiry = absolute(expiresAtMs, null);
       put(hash, segment, slot, PackedEntry.ofInteger(key, offset, length, value, expiry));
@@ -302,7 +318,7 @@ public final class Database {
     keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
-    int slot = segment.find(hash, key, offset, length);
+    int slot = expireIfDue(segment, segment.find(hash, key, offset, length));
     long expiry = absolute(expiresAtMs, slot < 0 ? null : segment.slots[slot]);
     Object entry = Entry.of(key, offset, length, value, expiry);
     put(hash, segment, slot, entry);
