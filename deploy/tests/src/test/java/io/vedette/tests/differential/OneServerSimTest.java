@@ -80,17 +80,15 @@ class OneServerSimTest {
 
   private static SimApplication newCluster(Scheduler scheduler, String directives) {
     String policy = scheduler.pick(SimSeeds.choices("sim.policies", List.of("no", "majority")));
-    SimApplication cluster =
-        new SimApplication(
-            scheduler, scheduler.random().nextInt(1, 4), directives + " confirm-writes " + policy);
-    cluster.connectToProxies();
-    return cluster;
+    return new SimApplication(
+        scheduler, scheduler.random().nextInt(1, 4), directives + " confirm-writes " + policy);
   }
 
   /** Writes more hashes than fit, and updates one field of those that still exist. */
   private static void runCache(Scheduler scheduler, List<String> log) {
     SimApplication cache =
         newCluster(scheduler, "maxmemory 3mb maxmemory-policy allkeys-lru repl-backlog-size 64kb");
+    cache.connectWriterToProxy();
     String update =
         "EVAL return~redis.call('exists',KEYS[1])==1~and~redis.call('hincrby',KEYS[1],'hits',1) 1 ";
     String body = "x".repeat(20_000);
@@ -133,6 +131,7 @@ class OneServerSimTest {
       expected = new SimApplication(scheduler, 1, "appendonly no");
       expected.connectToMaster();
       actual = newCluster(scheduler, "appendonly yes");
+      actual.connectToProxies();
       List<CommandMix> chosen = new ArrayList<>(scheduler.pick(DifferentialIT.mixes(), 2));
       chosen.add(new CommandTableMix());
       List<byte[]> keys = new ArrayList<>(CommandTableMix.keys());

@@ -61,6 +61,10 @@ final class SimApplication {
     connect(master, master);
   }
 
+  void connectWriterToProxy() {
+    writer = new SimByteConnection(clients, cluster.proxies().getFirst().address());
+  }
+
   void connectToProxies() {
     connect(cluster.proxies().getFirst().address(), cluster.proxies().getLast().address());
   }

@@ -94,7 +94,7 @@ public final class CacheInvalidation implements ChangeListener {
 
   /** The client tracks from now on, as the tracker says. */
   void startTracking(Tracker tracker) {
-    if (trackers.add(tracker)) {
+    if (trackers.add(tracker) && trackers.size() == 1) {
       keyspace.addChangeListener(this);
     }
     if (!tracker.isProxied()) {

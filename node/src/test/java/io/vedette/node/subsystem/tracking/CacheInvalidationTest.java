@@ -128,4 +128,12 @@ class CacheInvalidationTest {
     rig.tracking.report(told);
     return told.stats.get("tracking_total_keys");
   }
+
+  @Test
+  void aFlushIsReportedOnceHoweverOftenTrackingWasTurnedOn() {
+    writer.send("CLIENT TRACKING ON");
+    reads("CLIENT TRACKING ON", "CLIENT TRACKING OFF", "CLIENT TRACKING ON");
+
+    assertThat(heardAfter("FLUSHDB")).isEqualTo(">2 $10 invalidate _");
+  }
 }

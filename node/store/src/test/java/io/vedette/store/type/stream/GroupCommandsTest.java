@@ -48,7 +48,7 @@ class GroupCommandsTest {
     assertThat(client.effects()).isEmpty();
     assertThat(client.run("XREADGROUP GROUP g c STREAMS s 0"))
         .isEqualTo("*1 *2 $1 s *1 *2 $3 2-0 *2 $1 n $1 2");
-    assertThat(client.effects()).isEmpty();
+    assertThat(client.effects()).isEqualTo(claim(2, "c", NOW, 2, 2));
     assertThat(client.run("XPENDING s g - + 9")).isEqualTo("*1 *4 $3 2-0 $1 c :0 :2");
     client.run("XDEL s 2-0");
     assertThat(client.run("XREADGROUP GROUP g c STREAMS s 0"))
