@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.blocking;
 
+import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.upstream.PendingCommand;
@@ -72,7 +73,18 @@ public final class MultiShardWaits {
     if (!(misrouted.client instanceof ProxySession session)) {
       return false;
     }
-    Consumer<PendingCommand> waiting = waiting(session, batch, command, spec);
+    Consumer<PendingCommand> waiting;
+    try {
+      if (StreamRead.is(spec)
+          && !StreamRead.parse(batch, command, spec, core.wallMicros() / 1000).blocks()) {
+        byte[] request = core.request(batch, command).toByteArray();
+        return core.across()
+            .takeOver(misrouted, new CrossShardCommands(request, spec.isWrite()), from);
+      }
+      waiting = waiting(session, batch, command, spec);
+    } catch (CommandError e) {
+      waiting = place -> core.fail(place, e.getMessage());
+    }
     from.release(misrouted);
     waiting.accept(misrouted);
     return true;

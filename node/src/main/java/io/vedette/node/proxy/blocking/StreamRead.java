@@ -43,6 +43,10 @@ record StreamRead(byte[][] words, ReadOptions options) {
     return new StreamRead(words, ReadOptions.of(arguments, spec.isWrite()));
   }
 
+  boolean blocks() {
+    return options.timeoutWord() > 0;
+  }
+
   byte[] key(int stream) {
     return words[options.firstKey() + stream];
   }

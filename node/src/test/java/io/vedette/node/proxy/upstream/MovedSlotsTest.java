@@ -123,6 +123,31 @@ class MovedSlotsTest {
     assertThat(proxy.link(0).received()).contains("RENAME").doesNotContain("GET foo");
   }
 
+  @Test
+  void aStreamReadWithoutBlockBecomesATransaction() {
+    refuseAfterMove("XREAD STREAMS foo " + near("foo") + " 0 0");
+
+    assertThat(proxy.link(0).received()).startsWith("VEDETTE TRANSACT").contains("XREAD");
+  }
+
+  @Test
+  void aMalformedBlockingCommandGetsItsErrorAfterItsKeysWereSeparated() {
+    refuseAfterMove("BLPOP foo " + near("foo") + " never");
+
+    assertThat(client.replies()).startsWith("-ERR timeout is not a float");
+  }
+
+  private void refuseAfterMove(String blockingCommand) {
+    connect();
+    client.send(blockingCommand);
+    proxy.link(1).received();
+    proxy.topology(after);
+    proxy.link(1).reply(STALE, STALE);
+    proxy.accept();
+    proxy.advance(10);
+    proxy.accept();
+  }
+
   /** A part of a command that was spread before may have to be cut again. */
   @Test
   void partsAreCutAgain() {
