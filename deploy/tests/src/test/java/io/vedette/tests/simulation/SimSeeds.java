@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation;
 
+import io.vedette.tests.process.Seed;
 import io.vedette.tests.simulation.workload.SimViolation;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 public final class SimSeeds {
   public static final int MAX_REPORTED_FAILURES = 5;
 
-  private static final long FIRST_SEED = Long.getLong("vedette.seed", System.nanoTime());
+  private static final long FIRST_SEED = Seed.choose();
   private static final int DEFAULT_SEEDS = 100;
   private static final int MAX_STACK_FRAMES = 15;
 

@@ -39,8 +39,8 @@ final class MultiShardRead {
      */
     Runnable read(int shard, int[] streams, Part part);
 
-    /** Whether an outstanding reply may hold entries that count as delivered, and can arrive. */
-    boolean mayBeDelivering(Part part);
+    /** Whether a late reply may hold entries that count as delivered to the client. */
+    boolean needsAllReplies();
 
     /** Whether the client's connection is closed. */
     boolean isClientGone();
@@ -225,7 +225,7 @@ final class MultiShardRead {
   }
 
   private void onRepliesOverdue() {
-    if (parts.stream().anyMatch(part -> !part.isOver && world.mayBeDelivering(part))) {
+    if (world.needsAllReplies()) {
       hurry = world.after(WAIT_TIMEOUT_MS, this::onRepliesOverdue);
     } else {
       finish();

@@ -31,8 +31,6 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
   /** Where each part has last blocked, by the ID of its wait. A wait follows its slot. */
   private final Map<Long, WaitLocation> locations = new HashMap<>();
 
-  private boolean isAnswered;
-
   /**
    * @param isOfGroup whether what is read counts as delivered
    */
@@ -80,10 +78,7 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
     if (ReplyBytes.isNullArray(bytes, from)) {
       of.onEmpty();
     } else if (bytes[from] != '-') {
-      if (isAnswered && isOfGroup) {
-        // The shard has delivered these entries, and only a closed connection reports their loss.
-        session.closeNow();
-      }
+
       of.onEntries(Arrays.copyOfRange(bytes, from, to));
     } else if (ShardError.of(bytes, from, to).isRetryable(isOfGroup)) {
       of.markLost();
@@ -93,8 +88,8 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
   }
 
   @Override
-  public boolean mayBeDelivering(Part part) {
-    return isOfGroup && !isClientGone() && !core.shard(shardOf(part.streams[0])).awaitsMaster();
+  public boolean needsAllReplies() {
+    return isOfGroup && !isClientGone();
   }
 
   @Override
@@ -105,7 +100,7 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
 
   @Override
   public void end(End why, List<Part> parts) {
-    isAnswered = true;
+
     markUnblocked();
     List<Part> full = parts.stream().filter(part -> part.entries != null).toList();
     if (!full.isEmpty()) {

@@ -211,6 +211,8 @@ final class ForwardedTransaction {
   private void onError(byte[] reply, int from, int to) {
     String error = RespArrayBuilder.text(reply, from + 1, to - from - 3);
     ShardError kind = ShardError.of(reply, from, to);
+    boolean hasWaitedForMaster =
+        kind == ShardError.REFUSED && core.shardNamed(coordinator.name()).isPresent();
     if (kind == ShardError.REDIRECT) {
       redirects++;
       submit(
@@ -218,13 +220,9 @@ final class ForwardedTransaction {
               .orElseGet(this::shardOfFirstKey));
     } else if (kind == ShardError.UNSUPPORTED) {
       retry(EARLIER_RELEASE);
-    } else if (kind == ShardError.REFUSED && core.shardNamed(coordinator.name()).isPresent()) {
-      // The upstream connection has already waited for the shard's master.
-      core.answer(place, reply, from, to);
-      finish();
-    } else if (kind.isRetryable(true)) {
+    } else if (kind.isRetryable(true) && !hasWaitedForMaster) {
       retry(error);
-    } else if (kind.isRetryable(commands.writes())) {
+    } else if (kind.isRetryable(commands.writes()) && !hasWaitedForMaster) {
       retry(
           ProxyCommands.AGAIN
               + " The master of "

@@ -114,10 +114,12 @@ public final class SubscriptionConnection extends ShardConnection {
     return subscription != null && subscription.wanted;
   }
 
-  /** A client does not wait for the confirmation any more; answers whether it did. */
-  public boolean forget(ChannelKind kind, ChannelName name, SubscriptionWaiter who) {
+  /** A client does not wait for the confirmation any more. */
+  public void forget(ChannelKind kind, ChannelName name, SubscriptionWaiter who) {
     Subscription subscription = subscriptions.get(new Key(kind, name));
-    return subscription != null && subscription.waiting.remove(who);
+    if (subscription != null) {
+      subscription.waiting.remove(who);
+    }
   }
 
   /** Ends the subscription to a name: no client has it any more, or waits for it. */

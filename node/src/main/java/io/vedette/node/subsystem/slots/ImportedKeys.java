@@ -124,7 +124,7 @@ final class ImportedKeys {
     }
   }
 
-  private void execute(List<byte[]> words) {
+  void execute(List<byte[]> words) {
     CommandBatch command = new CommandBatch();
     command.addCommand(words);
     execute(command, 0, 0);

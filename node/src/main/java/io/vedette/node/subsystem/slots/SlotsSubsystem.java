@@ -24,7 +24,6 @@ import io.vedette.node.subsystem.replication.MasterLink;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.SourcePersistence;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
@@ -256,12 +255,9 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   /** The shard is gone: it had no key any more, and one of that name later shall have none. */
   private void rest() {
     if (replication.isMaster()) {
-      CommandBatch last = new CommandBatch();
-      last.addCommand(List.of(ascii("FLUSHALL")));
-      last.addCommand(List.of(ascii("FUNCTION"), ascii("FLUSH")));
       ImportedKeys keys = new ImportedKeys(copy, replication);
-      keys.execute(last, 0, 0);
-      keys.execute(last, 1, 0);
+      keys.execute(List.of(ascii("FLUSHALL")));
+      keys.execute(List.of(ascii("FUNCTION"), ascii("FLUSH")));
     }
     replication.cutLink();
     copy.clients().disconnectAll(own.redirectsClients());

@@ -111,14 +111,7 @@ class MovedSlotsTest {
 
   @Test
   void aCommandThatBecomesATransactionIsNotOvertaken() {
-    connect();
-    client.send("RENAME foo " + near("foo"), "GET foo");
-    proxy.link(1).received();
-    proxy.topology(after);
-    proxy.link(1).reply(STALE, STALE);
-    proxy.accept();
-    proxy.advance(10);
-    proxy.accept();
+    refuseAfterMove("RENAME foo " + near("foo"), "GET foo");
 
     assertThat(proxy.link(0).received()).contains("RENAME").doesNotContain("GET foo");
   }
@@ -137,9 +130,10 @@ class MovedSlotsTest {
     assertThat(client.replies()).startsWith("-ERR timeout is not a float");
   }
 
-  private void refuseAfterMove(String blockingCommand) {
+  /** Refuses two requests: two commands, or a blocking command and its preface. */
+  private void refuseAfterMove(String... commands) {
     connect();
-    client.send(blockingCommand);
+    client.send(commands);
     proxy.link(1).received();
     proxy.topology(after);
     proxy.link(1).reply(STALE, STALE);

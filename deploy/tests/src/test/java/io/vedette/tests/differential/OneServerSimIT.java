@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Checks that a simulated cluster behaves like one server during {@link PlannedOperations}. */
 @ExtendWith(QuietServerLogs.class)
 @Timeout(value = 2, unit = TimeUnit.HOURS)
-class OneServerSimTest {
+class OneServerSimIT {
   private static final int DEFAULT_SEEDS = 25;
   private static final int RANDOM_COMMANDS = 12;
   private static final int CACHED_HASHES = 400;
@@ -56,7 +58,7 @@ class OneServerSimTest {
 
   @Test
   void underEvictionAKeyIsWholeOrGone() {
-    runSeeds(OneServerSimTest::runCache);
+    runSeeds(OneServerSimIT::runCache);
   }
 
   private static void runSeeds(BiConsumer<Scheduler, List<String>> simulation) {
@@ -69,7 +71,7 @@ class OneServerSimTest {
       } catch (RuntimeException | AssertionError e) {
         String cause = e instanceof AssertionError ? e.getMessage() : SimSeeds.describe(e);
         String failure = "at " + scheduler.nowMs() + " ms: " + cause;
-        failures.add(SimSeeds.report("OneServerSimTest", seed, failure, log, List.of()));
+        failures.add(SimSeeds.report("OneServerSimIT", seed, failure, log, List.of()));
       }
       if (failures.size() == SimSeeds.MAX_REPORTED_FAILURES) {
         break;
@@ -92,20 +94,24 @@ class OneServerSimTest {
     String update =
         "EVAL return~redis.call('exists',KEYS[1])==1~and~redis.call('hincrby',KEYS[1],'hits',1) 1 ";
     String body = "x".repeat(20_000);
+    IntConsumer write =
+        page -> {
+          String key = "page:" + page;
+          Stream.of(
+                  "MULTI",
+                  "HSET " + key + " hits 0 body " + body,
+                  "EXPIRE " + key + " 9999",
+                  "EXEC")
+              .forEach(cache.writer::send);
+          cache.writer.send(update + "page:" + scheduler.random().nextInt(CACHED_HASHES));
+          assertThat(cache.writer.await(5)).noneMatch(RespReply::isError);
+        };
+    IntStream.range(0, CACHED_HASHES).forEach(write);
     new PlannedOperations(cache, log)
-        .runWith(
-            () -> {
-              String key = "page:" + scheduler.random().nextInt(CACHED_HASHES);
-              Stream.of(
-                      "MULTI",
-                      "HSET " + key + " hits 0 body " + body,
-                      "EXPIRE " + key + " 9999",
-                      "EXEC")
-                  .forEach(cache.writer::send);
-              cache.writer.send(update + "page:" + scheduler.random().nextInt(CACHED_HASHES));
-              assertThat(cache.writer.await(5)).noneMatch(RespReply::isError);
-            });
-    for (RespReply key : cache.writer.call("KEYS *").items()) {
+        .runWith(() -> write.accept(scheduler.random().nextInt(CACHED_HASHES)));
+    List<RespReply> keys = cache.writer.call("KEYS *").items();
+    assertThat(keys).as("keys left by eviction").hasSizeBetween(1, CACHED_HASHES - 1);
+    for (RespReply key : keys) {
       Stream.of("MULTI", "HLEN " + key.text(), "PERSIST " + key.text(), "EXEC")
           .forEach(cache.writer::send);
       assertThat(cache.writer.await(4).getLast())
