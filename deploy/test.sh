@@ -8,7 +8,7 @@ max_retried_classes=5
 missing_test_tools() {
   local tool tools=(redis-server:redis-server redis-cli:redis-tools redis-benchmark:redis-tools redis-check-aof:redis-tools)
   [ "$1" = quick ] || tools+=(redis-sentinel:redis-sentinel ip:iproute2 iptables:iptables strace:strace mkfs.xfs:xfsprogs
-    sidekiq:ruby-sidekiq node:nodejs npm:npm)
+    haproxy:haproxy sidekiq:ruby-sidekiq node:nodejs npm:npm)
   for tool in "${tools[@]}"; do
     PATH=$PATH:/usr/sbin:/sbin type -P "${tool%%:*}" >/dev/null || printf '%s\n' "${tool##*:}"
   done
@@ -30,16 +30,16 @@ install_test_tools() {
   [ ${#missing[@]} = 0 ] || say "not installed: ${missing[*]}. Tests that need them are skipped, or fail if CI=true."
 }
 
-# SeaweedFS is the S3 server for the backup tests. Debian does not package it, so it comes from conda-forge.
-install_s3_server() {
-  local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/vedette-seaweedfs
-  [ ! -x "$prefix/bin/weed" ] && ! type -P weed >/dev/null || return 0
+# NAME PACKAGE PROGRAM: installs a program that Debian does not package from conda-forge.
+install_from_conda_forge() {
+  local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/vedette-$1
+  [ ! -x "$prefix/bin/$3" ] && ! type -P "$3" >/dev/null || return 0
   if [ "${VEDETTE_INSTALL:-}" = never ]; then
-    say "not installed: seaweedfs. The S3 tests are skipped."
+    say "not installed: $1. Tests that need it are skipped."
   elif ! type -P micromamba >/dev/null; then
-    say "micromamba is not on the PATH, so SeaweedFS cannot be installed. The S3 tests are skipped."
-  elif ! micromamba create -q -y -p "$prefix" -c conda-forge seaweedfs >&2; then
-    say "could not install SeaweedFS. The S3 tests are skipped, or fail if CI=true."
+    say "micromamba is not on the PATH, so $1 cannot be installed. Tests that need it are skipped."
+  elif ! micromamba create -q -y -p "$prefix" -c conda-forge "$2" >&2; then
+    say "could not install $1. Tests that need it are skipped, or fail if CI=true."
   fi
 }
 
@@ -58,7 +58,10 @@ run_tests() {
   esac
   need_maven
   install_test_tools $suite
-  [ $suite = quick ] || install_s3_server
+  if [ $suite = full ]; then
+    install_from_conda_forge seaweedfs seaweedfs weed
+    install_from_conda_forge helm kubernetes-helm helm
+  fi
   cd "$home" || exit 1
   mkdir -p "$target"
   exec 9>"$build_lock"

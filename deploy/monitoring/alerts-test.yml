@@ -2,6 +2,18 @@
 rule_files: [alerts.yml]
 evaluation_interval: 10s
 tests:
+  - interval: 1m
+    input_series:
+      - {series: 'vedette_tls_certificate_days_left{job="vedette", instance="old"}', values: '12x5'}
+      - {series: 'vedette_tls_certificate_days_left{job="vedette", instance="new"}', values: '800x5'}
+    alert_rule_test:
+      - alertname: VedetteCertificateExpires
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: vedette, instance: old}
+            exp_annotations:
+              summary: 'The TLS certificate or CA of old has 12 days left'
+              description: 'Clients and replicas cannot connect after it expires. See "Renewing certificates" in docs/SECURITY.md.'
   - interval: 10s
     input_series:
       - {series: 'up{job="vedette", instance="a"}', values: '1x12 0x12'}

@@ -123,6 +123,12 @@ groups:
         annotations:
           summary: 'The archive has a new gap'
           description: 'Times within the gap cannot be restored. Check the destination, and consider a larger repl-backlog-size.'
+      - alert: VedetteCertificateExpires
+        expr: vedette_tls_certificate_days_left < 30
+        labels: {severity: warning}
+        annotations:
+          summary: 'The TLS certificate or CA of {{ $labels.instance }} has {{ $value | printf "%.0f" }} days left'
+          description: 'Clients and replicas cannot connect after it expires. See "Renewing certificates" in docs/SECURITY.md.'
       - alert: VedetteMastersChange
         expr: sum(increase(vedette_sentinel_failovers_led_total[10m])) > 3
         labels: {severity: warning}

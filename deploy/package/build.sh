@@ -27,7 +27,7 @@ build_package() {
   copy_jars "$directory/lib" "$arch"
   cp "$home/deploy/package/vedette" "$directory/bin/"
   cp "$home/deploy/package/launch.sh" "$directory/lib/"
-  cp -r "$home/deploy/package"/{config,systemd,image,kubernetes} "$home/deploy/monitoring" "$directory/share/"
+  cp -r "$home/deploy/package"/{config,systemd,haproxy,image,kubernetes} "$home/deploy/monitoring" "$directory/share/"
   # The chart links to the alert rules.
   mkdir "$directory/share/helm" && cp -rL "$home/deploy/package/helm/vedette" "$directory/share/helm/"
   cp -r "$home/README.md" "$home/docs" "$home/deploy/package/legal" "$directory/"

@@ -1,6 +1,6 @@
 # Three nodes, each with an embedded proxy, and three sentinels. Clients can use any port from 6379 to 6381.
 #
-#   echo "CONTROL_SECRET=$(openssl rand -hex 32)" >.env
+#   printf 'CONTROL_SECRET=%s\nPASSWORD=%s\n' "$(openssl rand -hex 32)" "$(openssl rand -hex 24)" >.env
 #   podman compose up          (or docker compose up)
 x-process: &process
   image: vedette
@@ -11,27 +11,31 @@ x-process: &process
   stop_grace_period: 2m
   environment:
     VEDETTE_CONTROL_SECRET: ${CONTROL_SECRET:?must be set to a random string of at least 32 characters}
+    VEDETTE_PASSWORD: ${PASSWORD:?must be set to the password for clients}
 
 services:
   node-1:
     <<: *process
     hostname: node-1
     command: [node, --config, /etc/vedette/node.conf, --name, node-1, --announce-host, node-1, --bind, "*",
-              --protected-mode, "no", --proxy-port, "6379", --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
+              --include, /dev/shm/vedette-password.conf, --proxy-port, "6379", --proxy-protected-mode, "yes",
+              --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     ports: ["6379:6379"]
     volumes: ["node-1:/var/lib/vedette"]
   node-2:
     <<: *process
     hostname: node-2
     command: [node, --config, /etc/vedette/node.conf, --name, node-2, --announce-host, node-2, --bind, "*",
-              --protected-mode, "no", --proxy-port, "6379", --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
+              --include, /dev/shm/vedette-password.conf, --proxy-port, "6379", --proxy-protected-mode, "yes",
+              --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     ports: ["6380:6379"]
     volumes: ["node-2:/var/lib/vedette"]
   node-3:
     <<: *process
     hostname: node-3
     command: [node, --config, /etc/vedette/node.conf, --name, node-3, --announce-host, node-3, --bind, "*",
-              --protected-mode, "no", --proxy-port, "6379", --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
+              --include, /dev/shm/vedette-password.conf, --proxy-port, "6379", --proxy-protected-mode, "yes",
+              --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     ports: ["6381:6379"]
     volumes: ["node-3:/var/lib/vedette"]
   sentinel-1:

@@ -1,6 +1,7 @@
 # A cluster with one shard, replicated on three hosts. The Helm chart in share/helm offers more options.
 #
-#   kubectl create secret generic vedette --from-literal=control-secret="$(openssl rand -hex 32)"
+#   kubectl create secret generic vedette --from-literal=control-secret="$(openssl rand -hex 32)" \
+#     --from-literal=password="$(openssl rand -hex 24)"
 #   kubectl apply -k share/kubernetes
 #
 # Clients connect to the service `vedette` on port 6379. Sentinel clients use vedette-sentinels:26379.

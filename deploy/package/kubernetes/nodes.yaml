@@ -48,8 +48,10 @@ spec:
             - $(POD).vedette-nodes.$(NAMESPACE).svc
             - --bind
             - "*"
-            - --protected-mode
-            - "no"
+            - --include
+            - /dev/shm/vedette-password.conf
+            - --proxy-protected-mode
+            - "yes"
             - --maxmemory
             - 512mb
             - --proxy-port
@@ -68,6 +70,8 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: VEDETTE_CONTROL_SECRET
               valueFrom: {secretKeyRef: {name: vedette, key: control-secret}}
+            - name: VEDETTE_PASSWORD
+              valueFrom: {secretKeyRef: {name: vedette, key: password}}
           ports:
             - {name: redis, containerPort: 6379}
             - {name: copies, containerPort: 7000}

@@ -2,7 +2,7 @@
 
 # Shards of the new database. To change the number later, run `vedette reshard`; `helm upgrade` refuses another value.
 shards: 1
-# Replicas per shard of the new database, fewer than nodes.count. To change the number later, use CONFIG SET replicas.
+# Replicas per shard, fewer than nodes.count.
 replicas: 2
 
 image:
@@ -33,7 +33,7 @@ tls:
   # A Secret with tls.crt, tls.key and ca.crt, as cert-manager creates it.
   existingSecret: ""
 
-# The Service for ordinary clients. It leads to the proxy of any ready node.
+# The Service for ordinary clients. It leads to any ready proxy.
 service:
   type: ClusterIP
   port: 6379
@@ -76,10 +76,32 @@ nodes:
   priorityClassName: ""
   podAnnotations: {}
 
+# Proxies in pods of their own, whose clients stay connected while nodes restart.
+proxies:
+  # 0: the Service leads to the proxies in the nodes' pods.
+  count: 0
+  config: {}
+  resources:
+    requests: {cpu: 250m, memory: 512Mi}
+    limits: {memory: 512Mi}
+  terminationGracePeriodSeconds: 30
+  disruptionBudget:
+    enabled: true
+    maxUnavailable: 1
+  # `required` needs one spare host, because an update starts a new pod before it stops an old one.
+  antiAffinity: preferred
+  topologyKey: kubernetes.io/hostname
+  nodeSelector: {}
+  tolerations: []
+  priorityClassName: ""
+  podAnnotations: {}
+
 # A majority of the sentinels decides each failover.
 sentinels:
-  # 1, 3, 5 or 7. Cannot be changed after the installation.
+  # 1, 3, 5 or 7.
   count: 3
+  # Only for `helm template`: `count` and `replicas` as they were at the installation, once one of them has changed.
+  installedWith: {}
   config: {}
   # The name of a Secret whose keys become environment variables, such as AWS_ACCESS_KEY_ID for backups to S3.
   envSecret: ""

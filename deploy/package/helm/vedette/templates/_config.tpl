@@ -46,6 +46,15 @@ save ""
 {{- include "vedette.directives" .Values.nodes.config }}
 {{ end }}
 
+{{- define "vedette.proxy.conf" -}}
+{{ include "vedette.commonConfig" . }}
+dir /var/lib/vedette/proxy
+control-port 7300
+{{ ternary "tls-port" "port" .Values.tls.enabled }} 6379
+protected-mode {{ ternary "yes" "no" .Values.auth.enabled }}
+{{- include "vedette.directives" .Values.proxies.config }}
+{{ end }}
+
 {{- define "vedette.sentinel.conf" -}}
 {{ include "vedette.commonConfig" . }}
 dir /var/lib/vedette/sentinel

@@ -40,8 +40,8 @@
 {{- range list "tls-cert-file" "tls-key-file" "tls-ca-cert-file" "tls-replication" }}
 {{- $_ := set $replacements . "tls.existingSecret" }}
 {{- end }}
-{{- range $role := list "nodes" "sentinels" }}
-{{- range $directive, $_ := (get $.Values $role).config }}
+{{- range $role := list "nodes" "sentinels" "proxies" }}
+{{- range $directive, $_ := (get $.Values $role | default dict).config }}
 {{- if hasKey $replacements $directive }}
 {{- fail (printf "%s.config.%s is set by the chart: use the value %s" $role $directive (get $replacements $directive)) }}
 {{- else if has $directive $managed }}
@@ -62,14 +62,14 @@
 {{- if and $shards (ne (int $shards) (int $.Values.shards)) }}
 {{- fail (printf "shards applies only to a new database: keep shards=%s, and run: kubectl exec -n %s %s-sentinels-0 -- vedette reshard --shards %d --config /etc/vedette/sentinel.conf" $shards $.Release.Namespace $name (int $.Values.shards)) }}
 {{- end }}
-{{- /* During a rollout, sentinels with different values would add and remove the same copies in turn. */}}
-{{- $initial := get . "vedette.io/replicas" }}
-{{- if and $initial (ne (int $initial) $replicas) }}
-{{- fail (printf "replicas applies only to a new database: keep replicas=%s, and send CONFIG SET replicas %d to the service %s" $initial $replicas $name) }}
 {{- end }}
-{{- $voters := get . "vedette.io/sentinels" }}
-{{- if and $voters (ne (int $voters) $sentinels) }}
-{{- fail (printf "the sentinels of an existing database cannot change, because two different majorities could form: keep sentinels.count=%s" $voters) }}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-sentinels" $name) }}
+{{- $running := int .spec.replicas }}
+{{- if and (ne $running $sentinels) (not (dig "metadata" "annotations" "vedette.io/sentinels-can-change" "" .)) }}
+{{- fail (printf "the installed release has a fixed set of sentinels: upgrade with sentinels.count=%d first, and change the count afterwards" $running) }}
+{{- end }}
+{{- if lt $sentinels $running }}
+{{- fail (printf "the rolling update would lose the majority while the removed sentinels still vote: first run kubectl scale and vedette leave, as Upgrades in docs/KUBERNETES.md describes, or keep sentinels.count=%d" $running) }}
 {{- end }}
 {{- end }}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-nodes" $name) }}

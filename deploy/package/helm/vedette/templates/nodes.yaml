@@ -1,4 +1,4 @@
-{{ include "vedette.statefulSet" (dict "root" . "role" "node" "announce" "announce-host" "ports" (dict "redis" 6379 "control" 7100)) }}
+{{ include "vedette.workload" (dict "root" . "role" "node" "announce" "announce-host" "ports" (dict "redis" 6379 "control" 7100)) }}
 ---
 # The endpoint for ordinary clients.
 apiVersion: v1
@@ -13,6 +13,6 @@ spec:
   type: {{ .Values.service.type }}
   selector:
     {{- include "vedette.selector" . | nindent 4 }}
-    app.kubernetes.io/component: node
+    app.kubernetes.io/component: {{ ternary "proxy" "node" (gt (int (.Values.proxies | default dict).count) 0) }}
   ports:
     - {name: redis, port: {{ int .Values.service.port }}, targetPort: redis}

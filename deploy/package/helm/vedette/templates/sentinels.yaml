@@ -1,1 +1,1 @@
-{{ include "vedette.statefulSet" (dict "root" . "role" "sentinel" "announce" "announce-ip" "ports" (dict "sentinel" 26379 "control" 7200)) }}
+{{ include "vedette.workload" (dict "root" . "role" "sentinel" "announce" "announce-ip" "ports" (dict "sentinel" 26379 "control" 7200)) }}

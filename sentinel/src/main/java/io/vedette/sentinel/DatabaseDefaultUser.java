@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Determines the database's user {@code default}, whose password and permissions protect a sentinel
- * that has no password of its own. Thread-safe.
+ * Determines the database's user {@code default}, whose password and permissions protect a sentinel, unless it has a {@linkplain SentinelPassword password of its own}. Thread-safe.
  *
  * <p>The first of these sources applies:
  *
@@ -35,7 +35,9 @@ import java.util.function.Consumer;
 final class DatabaseDefaultUser {
   private static final User UNKNOWN = parse("off nopass");
 
-  private final User ofAuthPass;
+  private static final String SENTINEL_REPLY = "sentinel";
+
+private final User ofAuthPass;
   private final LwwStore store;
 
   /** The reports by control address, oldest first. */
@@ -60,15 +62,19 @@ final class DatabaseDefaultUser {
     }
   }
 
+  
+
   /**
    * Follows changes of the user, and asks every node and proxy that connects. Call this before the
    * control port opens.
    */
-  void follow(ControlTransport control, List<Endpoint> otherSentinels) {
+  void follow(ControlTransport control, List<Endpoint> sentinels) {
     control.users().subscribe(this::onUsersChanged);
+ // Without a reply, a sentinel that does not know this one would take it for an old node.
+ control.queries().answer(ConfiguredDefaultUser.SUBJECT, _ -> CompletableFuture.completedFuture(SENTINEL_REPLY));
     control.setConnectionListener(
         peer -> {
-          if (!otherSentinels.contains(peer) && !peer.equals(control.control())) {
+          if (!sentinels.contains(peer)) {
             ask(control, peer, false);
           }
         });
@@ -81,7 +87,7 @@ final class DatabaseDefaultUser {
         .whenComplete(
             (reply, failure) -> {
               if (failure == null) {
-                onReport(peer, ConfiguredDefaultUser.parse(reply), control.openPeers());
+                if (!reply.equals(SENTINEL_REPLY)) { onReport(peer, ConfiguredDefaultUser.parse(reply), control.openPeers()); }
               } else if (!(failure instanceof TimeoutException)) {
                 onPeerWithoutReport();
               } else if (control.openPeers().contains(peer)) {
@@ -99,6 +105,16 @@ final class DatabaseDefaultUser {
   synchronized void subscribe(Consumer<User> listener) {
     listeners.add(listener);
     listener.accept(current());
+  }
+
+  /** Calls the listener with the user as changed at run time, while the password is shared. */
+  void subscribeIfShared(SentinelPassword password, Consumer<User> listener) {
+    subscribe(
+        _ -> {
+          reports.values().forEach(report -> password.compareWith(parse(report.rules())));
+          changed.ifPresent(password::compareWith);
+          changed.filter(_ -> password.isShared()).ifPresent(listener);
+        });
   }
 
   synchronized void onUsersChanged(Map<String, String> rules) {

@@ -15,6 +15,7 @@ import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.message.Vote;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.api.FailoverResult;
@@ -80,6 +81,7 @@ public final class SentinelCore {
   private final WriteAhead writeAhead = new WriteAhead();
   private Optional<Leader> leader = Optional.empty();
   private boolean diskStalled;
+private boolean isRemoved;
 
   /**
    * @param recovered the state recovered from the journal
@@ -146,7 +148,7 @@ public final class SentinelCore {
   }
 
   private void onTopologyUpdate(TopologyUpdate update, long nowMs) {
-    if (config.sentinels().contains(update.from())
+    if (monitor.sentinels().isTrusted(update.from())
         || reconciler.topologyRecovery().onOffered(update.topology())) {
       learn(update.topology(), Optional.of(update.from()), nowMs);
     }
@@ -349,7 +351,9 @@ public final class SentinelCore {
     return writeAhead.isStalled() ? Optional.of(VoteRejection.DISK_STALLED) : Optional.empty();
   }
 
-  private List<Effect> act(long nowMs) {
+  private List<Effect> act(long nowMs) { if (isRemoved) {
+// Another heartbeat would ask the others to add this sentinel again.
+return effects(nowMs); }
     monitor.evaluateHealth(tilt.isActive(), nowMs, out);
     reportDiskStall(nowMs);
     if (unfit().isPresent()) {
@@ -394,8 +398,8 @@ public final class SentinelCore {
     }
     spread(!plan.isEmpty(), nowMs);
     Object circumstances = reconciler.circumstances(plan, nowMs);
-    election.consider(
-        !plan.isEmpty(), plan.shardsToFailOver(), reconciler.isAsked(), circumstances, nowMs, out);
+    boolean isNeeded = !plan.isEmpty() && monitor.electorate().isMember();
+election.consider( isNeeded, plan.shardsToFailOver(), reconciler.isAsked(), circumstances, nowMs, out);
     if (election.leading().isEmpty()) {
       endLeadership();
     } else {
@@ -429,8 +433,7 @@ public final class SentinelCore {
     while (committed.isPresent()) {
       publisher.sendToAll(committed.get(), nowMs, out);
       learn(committed.get(), Optional.empty(), nowMs);
-      now = reconciler.assess(nowMs);
-      committed = leading.advance(now, nowMs, out);
+      now = reconciler.assess(nowMs); committed = isRemoved ? Optional.empty() : leading.advance(now, nowMs, out);
     }
     if (leading.hasFailed() || leading.isIdle(now)) {
       endLeadership();
@@ -464,5 +467,10 @@ public final class SentinelCore {
     monitor.follow(topology, nowMs, out);
     monitor.members().follow(topology, nowMs);
     out.persist(event);
+    SentinelGroup group = topology.sentinels();
+    if (before.sentinels().contains(config.control()) && !group.isNone() && !group.contains(config.control())) {
+      isRemoved = true;
+      out.add(new Effect.Stop());
+    }
   }
 }

@@ -35,7 +35,9 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
   private final Transport transport;
   private final byte[] greeting;
   private final LivenessConnection.Listener listener;
-  private final SentinelPort port;
+  private final Consumer<Topology> topologies;
+private final Runnable shutdown;
+private final SentinelPort port;
   private final Consumer<SentinelEvent> events;
   private final CompletableFuture<LedgerState> recovery;
   private final Map<Endpoint, LivenessConnection> livenessConnections = new HashMap<>();
@@ -51,8 +53,7 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
       EventLoop loop,
       Transport transport,
       byte[] greeting,
-      LivenessConnection.Listener listener,
-      SentinelPort port,
+      LivenessConnection.Listener listener, Consumer<Topology> topologies, Runnable shutdown, SentinelPort port,
       Consumer<SentinelEvent> events,
       CompletableFuture<LedgerState> recovery) {
     this.wire = wire;
@@ -61,7 +62,7 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
     this.transport = transport;
     this.greeting = greeting;
     this.listener = listener;
-    this.port = port;
+    this.topologies = topologies; this.shutdown = shutdown; this.port = port;
     this.events = events;
     this.recovery = recovery;
   }
@@ -85,7 +86,8 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
       case Effect.OpenLivenessConnection(Endpoint copy) ->
           livenessConnections.computeIfAbsent(copy, this::openLivenessConnection);
       case Effect.CloseLivenessConnection(Endpoint copy) -> closeLivenessConnection(copy);
-      case Effect.Publish(Topology topology) -> logTopology(topology);
+      case Effect.Publish(Topology topology) -> { logTopology(topology); topologies.accept(topology); }
+ case Effect.Stop _ -> { LOG.info("Stopping, because this sentinel was removed from the database. It joins again if it is restarted"); shutdown.run(); }
       case Effect.Emit(SentinelEvent event) -> {
         LOG.info("{}", event);
         port.publish(event.name(), event.payload());

@@ -17,8 +17,9 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.http.WebRoutes;
-import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.api.ApiIdentity;
 import io.vedette.sentinel.api.SentinelPort;
 import io.vedette.sentinel.api.SizeSettings;
@@ -30,7 +31,6 @@ import io.vedette.sentinel.metrics.EventCount;
 import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -49,8 +49,9 @@ final class SentinelGuardian {
   private final Transport transport;
   private final CompletableFuture<LedgerState> ready;
   private final ControlTransport wire;
-  private final WebRoutes routes;
-  private final Optional<DatabaseDefaultUser> defaultUser;
+  private final SentinelDirectory sentinels;
+private final WebRoutes routes;
+  private final DefaultUserSource defaultUser;
 
   private SentinelGuardian(
       SentinelSettings settings,
@@ -58,15 +59,15 @@ final class SentinelGuardian {
       EventLoop loop,
       Transport transport,
       CompletableFuture<LedgerState> ready,
-      ControlTransport wire,
+      ControlTransport wire, SentinelDirectory sentinels,
       WebRoutes routes,
-      Optional<DatabaseDefaultUser> defaultUser) {
+      DefaultUserSource defaultUser) {
     this.settings = settings;
     this.config = config;
     this.loop = loop;
     this.transport = transport;
     this.ready = ready;
-    this.wire = wire;
+    this.wire = wire; this.sentinels = sentinels;
     this.routes = routes;
     this.defaultUser = defaultUser;
   }
@@ -77,7 +78,6 @@ final class SentinelGuardian {
    * @param ready completed when the process is serving, or with the reason why it cannot start
    * @param wire the transport to the other processes
    * @param routes the routes of the HTTP port
-   * @param defaultUser empty if the sentinel has a password of its own
    */
   static Behavior<Void> create(
       SentinelSettings settings,
@@ -85,11 +85,11 @@ final class SentinelGuardian {
       EventLoop loop,
       Transport transport,
       CompletableFuture<LedgerState> ready,
-      ControlTransport wire,
+      ControlTransport wire, SentinelDirectory sentinels,
       WebRoutes routes,
-      Optional<DatabaseDefaultUser> defaultUser) {
+      DefaultUserSource defaultUser) {
     SentinelGuardian guardian =
-        new SentinelGuardian(settings, config, loop, transport, ready, wire, routes, defaultUser);
+        new SentinelGuardian(settings, config, loop, transport, ready, wire, sentinels, routes, defaultUser);
     return Behaviors.setup(
         context -> {
           ActorSystem<?> system = context.getSystem();
@@ -124,8 +124,7 @@ final class SentinelGuardian {
 
   private SentinelActor.World world(
       ActorSystem<?> system, ActorRef<SentinelActor.Command> sentinel) {
-    List<Endpoint> sentinels =
-        settings.get(SentinelSettings.SENTINELS).stream().map(Endpoint::parse).toList();
+    
     MembershipAdapter membership =
         MembershipAdapter.join(
             system,
@@ -149,7 +148,7 @@ final class SentinelGuardian {
             SentinelGuardian::monotonicMs,
             System::currentTimeMillis);
     port.replicateUsers(wire.users());
-    defaultUser.ifPresent(user -> user.subscribe(port::setDatabaseDefaultUser));
+    defaultUser.connect(port);
     port.admitMembers(wire::isMember);
     EventCount events = new EventCount();
     FailoverHistory trail = new FailoverHistory(config.database());
@@ -163,7 +162,8 @@ final class SentinelGuardian {
     new SizeSettings(control).answer(wire.queries());
     SentinelDashboard.register(routes, control, config, trail, wire.queries());
     CompletableFuture<LedgerState> recovery = new CompletableFuture<>();
-    recovery.whenComplete(
+    recovery.thenAccept(state -> followGroup(state.committed()));
+recovery.whenComplete(
         (state, failure) -> {
           wire.settings().subscribe(texts -> sentinel.tell(new SentinelActor.Settings(texts)));
           backups.start(() -> SentinelRoutes.look(control, views -> views));
@@ -175,13 +175,18 @@ final class SentinelGuardian {
         loop,
         transport,
         SentinelEffectsAdapter.greeting(authPass, config.id()),
-        control,
-        port,
-        event -> {
+        control, this::followGroup, control::shutdown, port, event -> {
           events.add(event.name());
           trail.add(event, System.currentTimeMillis());
         },
         recovery);
+  }
+
+  /** Until a sentinel votes, it exchanges users and settings only with its configured contacts. */
+  private void followGroup(Topology topology) {
+    if (topology.sentinels().contains(config.control())) {
+      sentinels.follow(topology);
+    }
   }
 
   private ApiIdentity identity() {

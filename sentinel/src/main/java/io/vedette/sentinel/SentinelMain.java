@@ -12,9 +12,11 @@ import io.vedette.control.BootstrapAdapter;
 import io.vedette.control.ControlPlane;
 import io.vedette.control.DataDirectoryLock;
 import io.vedette.control.LoopDispatchers;
+import io.vedette.control.SharedConfiguration;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.LwwStore;
 import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.http.WebHealth;
 import io.vedette.http.WebRoutes;
 import io.vedette.http.WebUsers;
@@ -122,30 +124,30 @@ public final class SentinelMain {
     EventLoopGroup loops = transport.newEventLoops(1, "api");
     CompletableFuture<LedgerState> ready = new CompletableFuture<>();
     ControlTransport wire = ControlTransport.create(config.control(), incarnation, peerAuth);
-    Optional<DatabaseDefaultUser> defaultUser = databaseDefaultUser(settings, directory.path());
-    defaultUser.ifPresent(user -> user.follow(wire, config.peers()));
-    wire.listen(settings.get(SentinelSettings.BIND));
-    wire.users().join(config.peers(), LwwStore.in(directory.path().resolve("users")));
-    wire.settings().join(config.peers(), LwwStore.in(directory.path().resolve("settings")));
+    DefaultUserSource defaultUser = DefaultUserSource.of(settings, directory.path());
+    SentinelDirectory sentinels = new SentinelDirectory(config.sentinels());
+defaultUser.database().follow(wire, config.sentinels());
+    SharedConfiguration.registerQuery(wire.queries(), config.control().host(), settings.file());
+wire.listen(settings.get(SentinelSettings.BIND));
+    wire.users().join(() -> wire.recipients(sentinels), LwwStore.in(directory.path().resolve("users")));
+    wire.settings().join(() -> wire.recipients(sentinels), LwwStore.in(directory.path().resolve("settings")));
     WebUsers users = WebUsers.withPassword(settings.get(LoginDirectives.REQUIREPASS));
     wire.users()
         .subscribe(
             rules -> {
-              // As at the API the sentinel's own password is nobody else's.
+              // DefaultUserSource supplies the user default.
               Map<String, String> others = new HashMap<>(rules);
               others.remove(User.DEFAULT);
               users.applyRemoteChanges(others);
             });
-    defaultUser.ifPresent(
-        source ->
-            source.subscribe(user -> users.applyRemoteChanges(Map.of(User.DEFAULT, user.rules()))));
+    defaultUser.connect(users);
     EventLoop api = loops.next();
     WebRoutes routes =
         new WebRoutes().get(WebHealth.PATH, WebRoutes.Audience.ALL, WebHealth.of(List.of(api)));
     settings.openHttpPort(users, routes);
     ActorSystem<Void> system =
         createSystem(
-            settings, config, ready, api, transport, directory.path(), wire, routes, defaultUser);
+            settings, config, ready, api, transport, directory.path(), wire, sentinels, routes, defaultUser);
     try {
       LedgerState state = ready.join();
       LoggerFactory.getLogger("Sentinel")
@@ -167,15 +169,7 @@ public final class SentinelMain {
     return system;
   }
 
-  /** Returns empty if the sentinel has a password of its own. */
-  private static Optional<DatabaseDefaultUser> databaseDefaultUser(
-      SentinelSettings settings, Path dir) {
-    if (!settings.get(LoginDirectives.REQUIREPASS).isEmpty()) {
-      return Optional.empty();
-    }
-    LwwStore store = LwwStore.in(dir.resolve("default-user"));
-    return Optional.of(new DatabaseDefaultUser(settings.get(SentinelSettings.AUTH_PASS), store));
-  }
+  
 
   private static ActorSystem<Void> createSystem(
       SentinelSettings settings,
@@ -183,14 +177,13 @@ public final class SentinelMain {
       CompletableFuture<LedgerState> ready,
       EventLoop loop,
       Transport transport,
-      Path dir,
-      ControlTransport wire,
+      Path dir, ControlTransport wire, SentinelDirectory sentinels,
       WebRoutes routes,
-      Optional<DatabaseDefaultUser> defaultUser) {
+      DefaultUserSource defaultUser) {
     LoopDispatchers dispatchers = new LoopDispatchers(List.of(wire.thread()));
     return ActorSystem.create(
         SentinelGuardian.create(
-            settings, config, loop, transport, ready, wire, routes, defaultUser),
+            settings, config, loop, transport, ready, wire, sentinels, routes, defaultUser),
         ControlPlane.SYSTEM_NAME,
         BootstrapAdapter.setup(
                 ControlPlane.config(

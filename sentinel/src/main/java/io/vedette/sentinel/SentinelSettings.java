@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -101,7 +102,9 @@ public final class SentinelSettings {
 
   private final ConfigSet values = new ConfigSet(DIRECTIVES);
 
-  private SentinelSettings() {}
+  private final Optional<Path> file;
+
+private SentinelSettings(Optional<Path> file) { this.file = file; }
 
   /**
    * Reads {@code FILE [--directive value]...}.
@@ -109,8 +112,7 @@ public final class SentinelSettings {
    * @throws ConfigException with file, line and reason
    */
   static SentinelSettings parse(List<String> arguments) throws ConfigException, IOException {
-    SentinelSettings settings = new SentinelSettings();
-    settings.values.load(CommandLine.parse(arguments).read(System.in));
+    CommandLine line = CommandLine.parse(arguments); SentinelSettings settings = new SentinelSettings(line.file()); settings.values.load(line.read(System.in));
     for (Directive<?> needed : List.of(NAME, CONTROL_PORT, SENTINELS, DIR)) {
       if (settings.values.isDefault(needed)) {
         throw new ConfigException("the required directive '" + needed.name() + "' is missing");
@@ -157,7 +159,9 @@ public final class SentinelSettings {
         .prepareTls();
   }
 
-  Path dir() {
+  Optional<Path> file() { return file; }
+
+Path dir() {
     return Path.of(get(DIR));
   }
 

@@ -107,4 +107,27 @@ class DatabaseDefaultUserTest {
   private static String rules(String password) {
     return Users.withPassword(password).defaultUser().user().rules();
   }
+
+@Test
+  void aSentinelWithTheDatabasePasswordFollowsItsRotationEvenAfterARestart() {
+    DatabaseDefaultUser user = new DatabaseDefaultUser("", LwwStore.NONE);
+    user.subscribeIfShared(new SentinelPassword("old", store), now -> current = now);
+    user.onReport(A, proxy("old"), BOTH);
+    assertThat(current).isNull();
+    user.onUsersChanged(Map.of(User.DEFAULT, rules("new")));
+    assertPassword("new");
+
+    assertThat(new SentinelPassword("old", store).isShared()).isTrue();
+    assertThat(new SentinelPassword("own", store).isShared()).isFalse();
+  }
+
+  @Test
+  void aSentinelKeepsAPasswordOfItsOwn() {
+    DatabaseDefaultUser user = new DatabaseDefaultUser("", LwwStore.NONE);
+    user.subscribeIfShared(new SentinelPassword("own", store), now -> current = now);
+    user.onReport(A, proxy("old"), BOTH);
+    user.onReport(B, node(""), BOTH);
+    user.onUsersChanged(Map.of(User.DEFAULT, rules("new")));
+    assertThat(current).isNull();
+  }
 }

@@ -16,10 +16,12 @@ import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.Heartbeat;
+import io.vedette.control.message.Notices;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.subsystem.control.CopyControlMessage;
 import io.vedette.node.subsystem.control.EndpointDirectory;
@@ -108,7 +110,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   }
 
   private final NodeIdentity identity;
-  private final List<Endpoint> sentinels;
+  private final SentinelDirectory sentinels;
   private final Supplier<Set<Endpoint>> connectedPeers;
   private final HeartbeatResponders outbox;
   private final CopyStarter starter;
@@ -141,7 +143,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       NodeIdentity identity,
-      List<Endpoint> sentinels,
+      SentinelDirectory sentinels,
       Supplier<Set<Endpoint>> connectedPeers,
       HeartbeatResponders outbox,
       CopyStarter starter,
@@ -156,7 +158,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
     this.topologyListener = topologyListener;
     this.timers = timers;
     this.identity = identity;
-    this.sentinels = List.copyOf(sentinels);
+    this.sentinels = sentinels;
     this.connectedPeers = connectedPeers;
     this.outbox = outbox;
     this.starter = starter;
@@ -167,7 +169,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
 
   static Behavior<Command> create(
       NodeIdentity identity,
-      List<Endpoint> sentinels,
+      SentinelDirectory sentinels,
       Supplier<Set<Endpoint>> connectedPeers,
       HeartbeatResponders outbox,
       CopyStarter starter,
@@ -204,9 +206,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
         handOver =
             new ShutdownHandover(
                 identity.name(),
-                identity.control(),
-                sentinels,
-                asked.timeoutMs(),
+                identity.control(), sentinels.voters(), asked.timeoutMs(),
                 ShardClock.SYSTEM.monotonicMs());
         timers.startTimerWithFixedDelay(Tick.LEAVE, Duration.ZERO, ASK_TO_LEAVE_EVERY);
       }
@@ -303,7 +303,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
     boolean isFirst = topology.isNone();
     topology = update.topology();
     newest = update;
-    directory.onTopology(topology);
+    sentinels.follow(topology); directory.onTopology(topology);
     topologyListener.accept(topology);
     startOrTell(update, isFirst);
     announce();
@@ -395,7 +395,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
     }
     loggedAddressWarning = warning;
     Announce announce = announcement();
-    sentinels.forEach(sentinel -> outbox.send(sentinel, announce));
+    sentinels.recipients(identity.control(), connectedPeers.get()).forEach(sentinel -> outbox.send(sentinel, announce));
   }
 
   private Announce announcement() {
@@ -413,7 +413,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
         .withCapacity(capacity.bytes(ShardClock.SYSTEM.monotonicMs()))
         .withClientAddress(directory.ownAddress())
         .withZone(identity.zone())
-        .withStored(stored.stamp());
+        .withStored(stored.stamp()).withNotices(Notices.ofProcess(List.of()));
   }
 
   private String announcedTrouble() {

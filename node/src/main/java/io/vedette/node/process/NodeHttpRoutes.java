@@ -2,6 +2,7 @@ package io.vedette.node.process;
 
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.PeerQueries;
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.http.WebDirectives;
 import io.vedette.http.WebHealth;
 import io.vedette.http.WebPort;
@@ -18,7 +19,6 @@ import io.vedette.node.proxy.ProxyPort;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.acl.AccessDirectives;
 import io.vedette.node.subsystem.control.NodeIdentity;
-import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.transport.tls.Tls;
@@ -116,7 +116,7 @@ public final class NodeHttpRoutes {
   /** Makes this process a node: adds the dashboard, and the readiness conditions of a cluster. */
   void join(
       NodeIdentity node,
-      List<Endpoint> sentinels,
+      SentinelDirectory sentinels,
       ControlTransport control,
       Optional<ProxyPort> proxy) {
     Supplier<List<String>> reachability = control.checkReachability(sentinels);

@@ -23,6 +23,7 @@ import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.JoinQuery;
 import io.vedette.control.wire.LwwStore;
 import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.engine.ShardActor;
@@ -103,7 +104,7 @@ public final class NodeProcess {
         DataDirectoryLock.claim(
             Path.of(config.get(NodeDirectives.DIR)),
             "node " + identity.name() + " of database " + identity.database());
-    List<Endpoint> sentinels =
+    SentinelDirectory sentinels =
         new SentinelDiscovery(
                 new JoinQuery(identity.control(), peerAuthentication),
                 Optional.of(directory.path()))
@@ -115,7 +116,7 @@ public final class NodeProcess {
         .registerQuery(controlTransport.queries());
     controlTransport.listen(config.get(NodeDirectives.BIND));
     SharedConfiguration.registerQuery(controlTransport.queries(), identity.host(), line.file());
-    controlTransport.users().join(sentinels, LwwStore.in(directory.path().resolve("users")));
+    controlTransport.users().join(() -> controlTransport.recipients(sentinels), LwwStore.in(directory.path().resolve("users")));
     followDatabase(
         config, controlTransport, sentinels, LwwStore.in(directory.path().resolve("settings")));
     proxy.ifPresent(open -> open.port().join(controlTransport));
@@ -177,11 +178,11 @@ public final class NodeProcess {
   private static void followDatabase(
       ConfigSet config,
       ControlTransport controlTransport,
-      List<Endpoint> sentinels,
+      SentinelDirectory sentinels,
       LwwStore kept) {
     DatabaseSettings settings = new DatabaseSettings(config, LoggerFactory.getLogger("Node")::warn);
     CompletableFuture<Void> known = new CompletableFuture<>();
-    controlTransport.settings().join(sentinels, kept);
+    controlTransport.settings().join(() -> controlTransport.recipients(sentinels), kept);
     controlTransport
         .settings()
         .subscribe(
@@ -280,7 +281,7 @@ public final class NodeProcess {
 
   private static Behavior<Void> guardian(
       NodeIdentity identity,
-      List<Endpoint> sentinels,
+      SentinelDirectory sentinels,
       StoredTopology stored,
       ShardCopyLauncher.Host host,
       Optional<NodeProxy> proxy,
@@ -317,7 +318,7 @@ public final class NodeProcess {
                             new CopyMembership(
                                 shard.name(),
                                 identity,
-                                sentinels.size(),
+                                sentinels.voters().size(),
                                 outbox,
                                 (peer, message) -> controlTransport.send(Role.NODE, peer, message),
                                 controlTransport.users(),

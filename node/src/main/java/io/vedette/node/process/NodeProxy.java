@@ -2,6 +2,7 @@ package io.vedette.node.process;
 
 import io.vedette.auth.login.LoginDirectives;
 import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.node.proxy.ProxyConfig;
 import io.vedette.node.proxy.ProxyDirectives;
 import io.vedette.node.proxy.ProxyGuardian;
@@ -10,7 +11,6 @@ import io.vedette.node.subsystem.client.ClientDirectives;
 import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.node.subsystem.keyspace.ValueDirectives;
 import io.vedette.node.subsystem.replication.ReplicationDirectives;
-import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.transport.CpuList;
 import java.io.IOException;
@@ -45,7 +45,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
           "tcp-backlog",
           "server_cpulist",
           "proxy-coalesce-requests-us",
-          "proxy-park-*");
+          "proxy-protected-mode", "proxy-park-*");
 
   /**
    * Opens the port if one is configured.
@@ -53,7 +53,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
    * @throws IOException if it cannot be bound
    */
   static Optional<NodeProxy> open(
-      ConfigSet config, NodeIdentity node, List<Endpoint> sentinels, PeerAuthentication admission)
+      ConfigSet config, NodeIdentity node, SentinelDirectory sentinels, PeerAuthentication admission)
       throws IOException {
     int port = config.get(NodeDirectives.PROXY_PORT);
     if (port == 0) {
@@ -68,7 +68,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
             port,
             node.control(),
             sentinels,
-            config.get(LoginDirectives.REQUIREPASS),
+            config.get(LoginDirectives.REQUIREPASS), config.get(NodeDirectives.PROXY_PROTECTED_MODE),
             () -> admission.loginPassword(config.get(ReplicationDirectives.MASTERAUTH)),
             admission::isMember,
             config.get(ValueDirectives.DATABASES),

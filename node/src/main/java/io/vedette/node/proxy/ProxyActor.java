@@ -7,15 +7,21 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.vedette.auth.acl.User;
+import io.vedette.auth.acl.Users;
 import io.vedette.control.ControlPlane;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.process.Watchdog;
+import io.vedette.transport.BindAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -44,11 +50,13 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
 
   private final ProxyConfig config;
   private final ProxyPort port;
-  private final long incarnation;
+  private final boolean acceptsRemoteClients;
+private final long incarnation;
   private final ControlTransport wire;
   private final TimerScheduler<Command> timers;
 
   private Topology topology = Topology.none();
+private List<String> warnings = List.of();
 
   private ProxyActor(
       ActorContext<Command> context,
@@ -60,7 +68,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
     super(context);
     this.timers = timers;
     this.config = config;
-    this.port = port;
+    this.port = port; this.acceptsRemoteClients = !config.isProtected() && !BindAddress.areLoopback(config.bind());
     this.incarnation = incarnation;
     this.wire = wire;
     timers.startTimerWithFixedDelay(Tick.ANNOUNCE, Duration.ZERO, ANNOUNCE_EVERY_AT_START);
@@ -110,7 +118,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
     }
     // In this order, the old version is still announced after a failure, and the update is resent.
     port.onTopology(published);
-    topology = published;
+    topology = published; config.sentinels().follow(published);
     getContext()
         .getLog()
         .info(
@@ -123,7 +131,25 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
     return topology.isNone() && !wire.users().hasCompared();
   }
 
-  private void announce() {
+  private void updateWarnings() {
+    List<String> now = new ArrayList<>();
+    if (acceptsRemoteClients && !isLoginRequired()) {
+      now.add("accepts clients from other machines without a password; set 'requirepass'");
+    }
+    if (config.sentinels().isLostAtRestart()) {
+      now.add("would find no sentinel after a restart; update 'sentinels' in its configuration, or set 'dir'");
+    }
+    now.stream().filter(it -> !warnings.contains(it)).forEach(it -> getContext().getLog().warn("{} {}", config.name(), it));
+    warnings = now;
+  }
+
+  private boolean isLoginRequired() {
+    String rules = wire.users().texts().get(User.DEFAULT);
+    User user = (rules == null ? Users.withPassword(config.requirePass()).defaultUser() : Users.with(User.DEFAULT, rules)).user();
+    return !user.enabled() || !user.needsNoPassword();
+  }
+
+  private void announce() { if (!topology.isNone()) { updateWarnings(); }
     Announce announce =
         new Announce(
                 config.control(),
@@ -136,7 +162,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
                 ProcessHandle.current().pid(),
                 topology.version())
             .withTrouble(Watchdog.ofProcess().trouble())
-            .withZone(config.zone());
-    config.sentinels().forEach(sentinel -> wire.send(Role.SENTINEL, sentinel, announce));
+            .withZone(config.zone()).withNotices(Notices.ofProcess(warnings));
+    wire.recipients(config.sentinels()).forEach(sentinel -> wire.send(Role.SENTINEL, sentinel, announce));
   }
 }

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy;
 
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.transport.CpuList;
 import java.util.List;
@@ -16,8 +17,9 @@ import java.util.function.Supplier;
  * @param host the address at which clients and other processes reach this proxy
  * @param port the RESP port for clients; 0 lets the operating system choose
  * @param control the control address of this process
- * @param sentinels the control addresses of all sentinels
+ * @param sentinels shared with the node, if the proxy is embedded in one
  * @param requirePass the password for clients; empty for none
+ * @param isProtected whether remote clients are rejected while no password is required
  * @param masterAuth the password that the proxy sends to the shards; empty for none
  * @param members tests whether a password is that of another process of the cluster
  * @param databases the number of databases that SELECT accepts; the same as on the shards
@@ -40,8 +42,8 @@ public record ProxyConfig(
     String host,
     int port,
     Endpoint control,
-    List<Endpoint> sentinels,
-    String requirePass,
+    SentinelDirectory sentinels,
+    String requirePass, boolean isProtected,
     Supplier<String> masterAuth,
     Predicate<byte[]> members,
     int databases,
@@ -61,7 +63,7 @@ public record ProxyConfig(
     Objects.requireNonNull(database, "database");
     Objects.requireNonNull(control, "control");
     bind = List.copyOf(bind);
-    sentinels = List.copyOf(sentinels);
+    
     if (eventLoops < 1 || databases < 1 || parkTimeoutMs < 1 || parkMaxBytes < 0) {
       throw new IllegalArgumentException("a proxy configuration value is out of range");
     }

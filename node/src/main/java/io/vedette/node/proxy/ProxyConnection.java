@@ -11,6 +11,7 @@ import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.vedette.auth.acl.Account;
+import io.vedette.auth.login.ClientAddress;
 import io.vedette.node.proxy.client.ClientOutput;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyClientInfo;
@@ -43,6 +44,10 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   private static final Logger LOG = LoggerFactory.getLogger(ProxyConnection.class);
   private static final byte[] TOO_MANY =
       "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] DENIED =
+      ("-DENIED This proxy is running in protected mode and the default user has no password, so it"
+              + " accepts connections only from the loopback interface. Set a password with"
+              + " 'requirepass', or turn protected mode off in the proxy's configuration.\r\n").getBytes(StandardCharsets.US_ASCII);
   private static final int INITIAL_OUT_BYTES = 512;
 
   /** A client that has sent nothing for this long is considered idle. */
@@ -94,9 +99,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   public void channelActive(ChannelHandlerContext context) {
     channel = context.channel();
     ClientRegistry registry = loop.registry();
-    if (!registry.tryEnter()) {
-      loop.processInfo().rejected().increment();
-      append(TOO_MANY, 0, TOO_MANY.length);
+    boolean isDenied =
+        handoffSnapshot == null && loop.processInfo().config().isProtected() && !loop.users().isLoginRequired() && !ClientAddress.isLoopback(text(channel.remoteAddress()));
+    if (isDenied || !registry.tryEnter()) { loop.processInfo().rejected().increment(); byte[] refusal = isDenied ? DENIED : TOO_MANY; append(refusal, 0, refusal.length);
       closeAfterOutput();
       return;
     }
@@ -128,8 +133,10 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
     }
   }
 
-  void closeIfForbidden() {
-    if (session != null && session.info().isForbidden()) {
+  /**
+   * @param isLoginOutdated whether the client may have logged in against outdated users
+   */
+  void closeIfForbidden(boolean isLoginOutdated) { if (session != null && (session.info().isForbidden() || (isLoginOutdated && handoffSnapshot == null))) {
       channel.close();
     }
   }

@@ -5,6 +5,7 @@ import io.vedette.control.SentinelDiscovery;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.JoinQuery;
 import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.http.WebDirectives;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.CommandLine;
@@ -41,10 +42,14 @@ public final class ProxyDirectives {
       Directive.integer("control-port", 0, 0, 65_535).immutable();
   static final Directive<List<String>> SENTINELS = Directive.texts("sentinels").immutable();
 
-  /** Where it remembers the sentinels that others told it; empty: nowhere. */
+  /** The directory in which the proxy remembers the sentinels; empty for none. */
   static final Directive<String> DIR = Directive.text("dir", "").immutable();
 
   static final Directive<String> PASSWORD = LoginDirectives.REQUIREPASS.immutable();
+  
+  /** Off by default, because proxies of earlier releases had no protected mode. */
+  static final Directive<Boolean> PROTECTED_MODE = Directive.yesNo("protected-mode", false).immutable();
+
   static final Directive<String> MASTER_AUTH = Directive.password("masterauth").immutable();
   static final Directive<Integer> DATABASES =
       Directive.integer("databases", 16, 1, 65_536).immutable();
@@ -91,8 +96,7 @@ public final class ProxyDirectives {
           ControlDirectives.JOIN,
           ControlDirectives.ZONE,
           DIR,
-          PASSWORD,
-          MASTER_AUTH,
+          PASSWORD, PROTECTED_MODE, MASTER_AUTH,
           DATABASES,
           LoginDirectives.MAXCLIENTS,
           TIMEOUT,
@@ -146,7 +150,7 @@ public final class ProxyDirectives {
         values.get(DIR).isEmpty()
             ? Optional.empty()
             : Optional.of(Files.createDirectories(Path.of(values.get(DIR))));
-    List<Endpoint> sentinels =
+    SentinelDirectory sentinels =
         new SentinelDiscovery(new JoinQuery(control, peerAuthentication), directory)
             .sentinels(values, SENTINELS);
     try {
@@ -158,7 +162,7 @@ public final class ProxyDirectives {
           values.get(PORT) == 0 ? values.get(TlsDirectives.PORT) : values.get(PORT),
           control,
           sentinels,
-          values.get(PASSWORD),
+          values.get(PASSWORD), values.get(PROTECTED_MODE),
           () -> peerAuthentication.loginPassword(values.get(MASTER_AUTH)),
           peerAuthentication::isMember,
           values.get(DATABASES),

@@ -176,8 +176,8 @@ public final class ProxyGuardian {
             config.control(), new SecureRandom().nextLong(), peerAuthentication);
     String rules = Users.withPassword(config.requirePass()).defaultUser().user().rules();
     new ConfiguredDefaultUser(true, rules).registerQuery(wire.queries());
-    wire.users().join(config.sentinels(), LwwStore.NONE);
-    wire.settings().join(config.sentinels(), LwwStore.NONE);
+    wire.users().join(() -> wire.recipients(config.sentinels()), LwwStore.NONE);
+    wire.settings().join(() -> wire.recipients(config.sentinels()), LwwStore.NONE);
     port.join(wire);
     wire.users().subscribe(users::applyRemoteChanges);
     return wire;

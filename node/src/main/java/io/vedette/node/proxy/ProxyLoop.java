@@ -3,6 +3,7 @@ package io.vedette.node.proxy;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
+import io.vedette.auth.acl.User;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.SentinelClient;
 import io.vedette.control.wire.SettingsReplication;
@@ -78,6 +79,7 @@ final class ProxyLoop implements ProxyCore.Shell {
   private long idleCheckedMs;
   private boolean flushScheduled;
   private boolean tickScheduled;
+private boolean hasTopology;
 
   ProxyLoop(
       Transport transport,
@@ -136,9 +138,11 @@ final class ProxyLoop implements ProxyCore.Shell {
     settingsReplication.subscribe(
         loop,
         rules -> {
+          User before = users.users().defaultUser().user();
           if (users.applyChanges(rules)) {
-            List.copyOf(clients).forEach(ProxyConnection::closeIfForbidden);
-          }
+            // A starting proxy has only the password of its file, which may be retired.
+            boolean isLoginOutdated = !hasTopology && !before.rules().equals(users.users().defaultUser().user().rules());
+            List.copyOf(clients).forEach(client -> client.closeIfForbidden(isLoginOutdated)); }
         });
   }
 
@@ -163,7 +167,7 @@ final class ProxyLoop implements ProxyCore.Shell {
     loop.execute(
         () -> {
           updateClock();
-          core.onTopology(topology);
+          hasTopology = true; core.onTopology(topology);
         });
   }
 

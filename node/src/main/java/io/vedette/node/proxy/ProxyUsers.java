@@ -67,7 +67,9 @@ final class ProxyUsers {
     return shared.applyRemoteChanges(rules);
   }
 
-  /** A client that has said nothing yet. */
+  boolean isLoginRequired() { return authenticator.isRequired(); }
+
+/** A client that has said nothing yet. */
   void onConnected(ProxyClientInfo client) {
     authenticator.onConnected(client);
   }

@@ -10,6 +10,7 @@ import io.vedette.control.message.Announce;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.wire.LwwStore;
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
@@ -101,8 +102,7 @@ class NodeActorTest {
     NodeIdentity identity = new NodeIdentity(CONTROL, "db", "node-0", 1, "127.0.0.1", 7000, "");
     return kit.spawn(
         NodeActor.create(
-            identity,
-            List.of(SENTINEL),
+            identity, new SentinelDirectory(List.of(SENTINEL)),
             () -> Set.of(SENTINEL),
             new HeartbeatResponders((_, message) -> sent.getRef().tell(message)),
             (context, shard, index, role) -> {

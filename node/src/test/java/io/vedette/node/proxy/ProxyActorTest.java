@@ -29,7 +29,7 @@ class ProxyActorTest {
         ProxyPort port = ProxyPorts.open(0, 1);
         ControlTransport wire = ControlTransport.open(control, config.bind(), 1, peers);
         ControlTransport _ = ControlTransport.open(sentinel, config.bind(), 2, peers)) {
-      wire.users().join(List.of(sentinel), LwwStore.NONE);
+      wire.users().join(() -> List.of(sentinel), LwwStore.NONE);
       ActorRef<ProxyActor.Command> actor = kit.spawn(ProxyActor.create(config, port, 1, wire));
       assertThat(port.readinessProblems()).isNotEmpty();
       actor.tell(new ProxyActor.TopologyReceived(null));

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy;
 
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.node.proxy.client.ClientOutput;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.CommandErrors;
@@ -87,9 +88,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
             List.of("127.0.0.1"),
             "127.0.0.1",
             0,
-            control,
-            List.of(),
-            password,
+            control, new SentinelDirectory(List.of()), password, false,
             () -> "",
             given -> new String(given, StandardCharsets.UTF_8).equals(MEMBER),
             16,

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy;
 
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -65,9 +66,7 @@ public final class ProxyPorts {
         List.of("127.0.0.1"),
         "127.0.0.1",
         port,
-        control,
-        List.of(),
-        password,
+        control, new SentinelDirectory(List.of()), password, false,
         () -> "secret",
         _ -> false,
         16,

@@ -10,6 +10,7 @@ import io.vedette.control.JoinPlan.Answer;
 import io.vedette.control.JoinPlan.Step;
 import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.process.CpuTimes;
 import java.io.IOException;
@@ -54,7 +55,7 @@ public final class MembershipAdapter {
 
   private final ControlTransport wire;
   private final MemberAttributes self;
-  private final List<Endpoint> sentinels;
+  private final SentinelDirectory directory;
   private final ScheduledExecutorService thread =
       new ScheduledThreadPoolExecutor(
           1,
@@ -67,16 +68,17 @@ public final class MembershipAdapter {
   private volatile Optional<MemberSystemAdapter> system = Optional.empty();
 
   // Confined to the membership thread.
-  private JoinPlan plan;
+  private List<Endpoint> sentinels = List.of();
+private JoinPlan plan;
   private boolean isStarted;
   private boolean wasMember;
   private long queriedMs;
 
   private MembershipAdapter(
-      ControlTransport wire, MemberAttributes self, List<Endpoint> sentinels) {
+      ControlTransport wire, MemberAttributes self, SentinelDirectory directory) {
     this.wire = wire;
     this.self = self;
-    this.sentinels = List.copyOf(sentinels);
+    this.directory = directory;
   }
 
   /**
@@ -84,20 +86,18 @@ public final class MembershipAdapter {
    *
    * @param process the actor system of the process
    * @param zone the value of {@code availability-zone}
-   * @param sentinels the control addresses of all sentinels, in the same order in every process
    */
   public static MembershipAdapter join(
       ActorSystem<?> process,
       ControlTransport wire,
       String name,
       List<Role> roles,
-      String zone,
-      List<Endpoint> sentinels) {
+      String zone, SentinelDirectory sentinels) {
     MemberAttributes self =
         new MemberAttributes(name, roles, zone, Optional.of(wire.incarnation()));
     MembershipAdapter membership = new MembershipAdapter(wire, self, sentinels);
-    String addresses = sentinels.stream().map(Endpoint::toString).collect(Collectors.joining(" "));
-    wire.queries().answer(SentinelDiscovery.SUBJECT, _ -> completedFuture(addresses));
+    
+    wire.queries().answer(SentinelDiscovery.SUBJECT, _ -> completedFuture(sentinels.votersText()));
     wire.queries()
         .answer(membership.subject(), query -> completedFuture(membership.answer(query).wireText));
     wire.queries()
@@ -169,11 +169,8 @@ public final class MembershipAdapter {
       if (system.filter(MemberSystemAdapter::isTerminated).isPresent()) {
         stopToRejoin();
       }
-      if (system.isEmpty()) {
-        system =
-            Optional.of(MemberSystemAdapter.start(wire, self, event -> subscriber.accept(event)));
-        plan = new JoinPlan(wire.control(), sentinels, nowMs());
-      }
+      if (system.isEmpty() || !sentinels.equals(directory.voters())) { sentinels = directory.voters(); plan = new JoinPlan(wire.control(), sentinels, nowMs()); }
+ if (system.isEmpty()) { system = Optional.of(MemberSystemAdapter.start(wire, self, event -> subscriber.accept(event))); }
       MemberSystemAdapter member = system.get();
       boolean isSettled = wasMember && !plan.isDenied() && member.isSettled(sentinels);
       if (isSettled && nowMs() - queriedMs < SETTLED_QUERY_INTERVAL_MS) {
@@ -287,9 +284,7 @@ public final class MembershipAdapter {
         self.toClusterRoles().stream()
             .map(attribute -> URLEncoder.encode(attribute, UTF_8))
             .collect(Collectors.joining(" ", prefix, LEAVES));
-    return CompletableFuture.allOf(
-            sentinels.stream()
-                .filter(wire.openPeers()::contains)
+    return CompletableFuture.allOf( directory.voters().stream().filter(wire.openPeers()::contains)
                 .map(sentinel -> query(sentinel, query))
                 .toArray(CompletableFuture[]::new))
         .orTimeout(LEAVE_TIMEOUT_MS, TimeUnit.MILLISECONDS)

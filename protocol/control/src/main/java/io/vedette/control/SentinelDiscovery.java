@@ -2,6 +2,8 @@ package io.vedette.control;
 
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.JoinQuery;
+import io.vedette.control.wire.LwwStore;
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
@@ -46,6 +48,7 @@ public final class SentinelDiscovery {
 
   private final JoinQuery query;
   private final Optional<Path> file;
+private final LwwStore voters;
 
   /**
    * @param directory where the process keeps what it has to remember; empty: it has none
@@ -53,6 +56,7 @@ public final class SentinelDiscovery {
   public SentinelDiscovery(JoinQuery query, Optional<Path> directory) {
     this.query = query;
     this.file = directory.map(path -> path.resolve(FILE));
+this.voters = directory.map(path -> LwwStore.in(path.resolve("voting-sentinels"))).orElse(LwwStore.NONE);
   }
 
   /**
@@ -64,7 +68,7 @@ public final class SentinelDiscovery {
       throws ConfigException {
     if (config.get(sentinels).isEmpty() && config.get(ControlDirectives.JOIN).isEmpty()) {
       throw new ConfigException(
-          "either 'sentinels' (the control addresses of all sentinels) or 'join' (a host"
+          "either 'sentinels' (the control addresses of the sentinels) or 'join' (a host"
               + " that runs a cluster member) is required");
     }
     parse(config.get(sentinels), sentinels.name());
@@ -72,16 +76,14 @@ public final class SentinelDiscovery {
   }
 
   /**
-   * The control addresses of all sentinels: as configured, or as members know them.
+   * Returns the sentinels, starting from the configured ones or those that a member reports.
    *
    * @throws IOException if nobody tells; the message names the cause for the operator
    */
-  public List<Endpoint> sentinels(ConfigSet config, Directive<List<String>> sentinels)
+  public SentinelDirectory sentinels(ConfigSet config, Directive<List<String>> sentinels)
       throws ConfigException, IOException {
-    return config.get(sentinels).isEmpty()
-        ? find(members(config.get(ControlDirectives.JOIN)))
-        : parse(config.get(sentinels), sentinels.name());
-  }
+    return new SentinelDirectory(config.get(sentinels).isEmpty() ? find(members(config.get(ControlDirectives.JOIN)))
+        : parse(config.get(sentinels), sentinels.name()), voters); }
 
   private static List<Endpoint> parse(List<String> addresses, String directive)
       throws ConfigException {

@@ -18,13 +18,14 @@ import java.util.Set;
  * @param handovers how often slots have changed owner. After the first change, a copy rejects keys
  *     that it does not own, whichever client sends them
  * @param databaseId tells this database from others of the same name; or {@link #NO_ID}
+ * @param sentinels the voting sentinels; or {@link SentinelGroup#NONE}
  */
 public record Topology(
     TopologyVersion version,
     List<Shard> shards,
     List<SlotMove> moves,
     int handovers,
-    long databaseId) {
+    long databaseId, SentinelGroup sentinels) {
   /** The number of shards that the proxy's SCAN cursor can address. */
   public static final int MAX_SHARDS = 1024;
 
@@ -67,7 +68,7 @@ public record Topology(
   /** Creates a topology without a database ID. */
   public Topology(
       TopologyVersion version, List<Shard> shards, List<SlotMove> moves, int handovers) {
-    this(version, shards, moves, handovers, NO_ID);
+    this(version, shards, moves, handovers, NO_ID, SentinelGroup.NONE);
   }
 
   /** Creates a topology in which no slot is migrating or has ever changed owner. */
@@ -169,11 +170,15 @@ public record Topology(
 
   /** Returns this topology with a different list of shards. */
   public Topology withShards(List<Shard> now) {
-    return new Topology(version, now, moves, handovers, databaseId);
+    return new Topology(version, now, moves, handovers, databaseId, sentinels);
   }
 
   public Topology withDatabaseId(long id) {
-    return new Topology(version, shards, moves, handovers, id);
+    return new Topology(version, shards, moves, handovers, id, sentinels);
+  }
+
+  public Topology withSentinels(SentinelGroup group) {
+    return new Topology(version, shards, moves, handovers, databaseId, group);
   }
 
   public TopologyStamp stamp() {
@@ -182,10 +187,10 @@ public record Topology(
 
   /** Returns this topology with a different list of slot migrations. */
   public Topology with(List<SlotMove> otherMoves) {
-    return new Topology(version, shards, otherMoves, handovers, databaseId);
+    return new Topology(version, shards, otherMoves, handovers, databaseId, sentinels);
   }
 
   public Topology at(TopologyVersion newVersion) {
-    return new Topology(newVersion, shards, moves, handovers, databaseId);
+    return new Topology(newVersion, shards, moves, handovers, databaseId, sentinels);
   }
 }

@@ -120,4 +120,18 @@ public record BindAddress(String host, boolean optional) {
   private boolean isWildcard() {
     return host.equals(ANY_IPV4) || host.equals(ANY_IPV6);
   }
+
+  /** Returns whether only clients on this machine can connect to these addresses. */
+  public static boolean areLoopback(List<String> bind) {
+    try {
+      for (BindAddress address : parse(bind)) {
+        if (!InetAddress.getByName(address.host()).isLoopbackAddress()) {
+          return false;
+        }
+      }
+      return true;
+    } catch (IOException e) {
+      return false; // Binding fails too, with a clearer error.
+    }
+  }
 }

@@ -25,8 +25,7 @@ final class SentinelHelp {
             + " return those of a proxy.",
         "IS-MASTER-DOWN-BY-ADDR <ip> <port> <current-epoch> <runid>",
         "    Check whether this sentinel considers the master down. Does not cast a vote.",
-        "LEAVE <node>",
-        "    Move a node's shard copies to other nodes, then stop the node.",
+        "LEAVE <node> | <sentinel>", "    Move a node's shard copies to other nodes, or take a sentinel's vote away. Then stop the process.",
         "MASTER <master-name>",
         "    Show the state and info of the specified master.",
         "MASTERS",
@@ -36,7 +35,7 @@ final class SentinelHelp {
         "PENDING-SCRIPTS",
         "    Accepted for compatibility. Always returns an empty list.",
         "RECOVER PROMOTE <shard> <node> [<lost-node> ...] | FORGET <node> [<node> ...]"
-            + " | TOPOLOGY | ACKNOWLEDGE",
+            + " | TOPOLOGY | SENTINELS | ACKNOWLEDGE",
         "    Take a step that can lose data. Use 'vedette recover', which shows the choices.",
         "REPLICAS <master-name>",
         "    Show a list of replicas for this master and their state. Given the database"

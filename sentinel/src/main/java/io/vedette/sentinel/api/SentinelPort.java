@@ -188,6 +188,11 @@ public final class SentinelPort implements AutoCloseable {
     loop.execute(() -> context.users().defaultUserGuard().setDatabaseUser(user));
   }
 
+  /** Replaces the password from the configuration with the database's user {@code default}. */
+  public void replaceDefaultUser(User user) {
+    loop.execute(() -> { if (context.users().replaceDefaultUser(user)) { context.closeForbidden(); } });
+  }
+
   /** Lets other processes of the cluster in, by passwords of their own. */
   public void admitMembers(Predicate<byte[]> members) {
     loop.execute(() -> context.users().authenticator().admitMembers(members));

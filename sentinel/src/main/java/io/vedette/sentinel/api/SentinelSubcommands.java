@@ -1,11 +1,13 @@
 package io.vedette.sentinel.api;
 
+import io.vedette.control.message.Role;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.placement.Resharding;
+import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.ArrayList;
 import java.util.List;
@@ -200,13 +202,14 @@ final class SentinelSubcommands {
                       names.get(0), names.get(1), Set.copyOf(names.subList(2, names.size())));
           case "forget" -> names.isEmpty() ? null : new RecoveryRequest.Forget(Set.copyOf(names));
           case "topology" -> names.isEmpty() ? new RecoveryRequest.AdoptTopology() : null;
-          case "acknowledge" -> names.isEmpty() ? new RecoveryRequest.Acknowledge() : null;
+          case "sentinels" -> names.isEmpty() ? new RecoveryRequest.ForceSentinels() : null;
+case "acknowledge" -> names.isEmpty() ? new RecoveryRequest.Acknowledge() : null;
           default -> null;
         };
     if (request == null) {
       out.error(
           "ERR SENTINEL RECOVER takes PROMOTE <shard> <node> [<lost-node> ...],"
-              + " FORGET <node> [<node> ...], TOPOLOGY or ACKNOWLEDGE");
+              + " FORGET <node> [<node> ...], TOPOLOGY, SENTINELS or ACKNOWLEDGE");
       return;
     }
     context.control().recover(request, deferReply(session));
@@ -218,18 +221,31 @@ final class SentinelSubcommands {
     return refusal -> session.wire.answer(reply(refusal.map(reason -> "-" + reason).orElse("+OK")));
   }
 
-  /** The node's copies go to others; then its process ends. */
   private void leave(SentinelSession session, String[] args, ReplyBuffer out) {
-    session.defer();
-    context
-        .control()
-        .planRemoval(
-            args[2],
+    String name = args[2];
+    Consumer<Optional<String>> reply = deferReply(session);
+    context.control().query(
+            views -> isSentinel(name, views),
+            isSentinel -> {
+              if (isSentinel) {
+                context.control().recover(new RecoveryRequest.RemoveSentinel(name), reply);
+              } else {
+                removeNode(name, reply);
+              }
+            });
+  }
+
+  /** A name that a node has too means the node. The sentinel's control address is unambiguous. */
+  private static boolean isSentinel(String name, SentinelViews views) {
+    List<Role> roles = views.processes().stream().filter(it -> it.name().equals(name)).map(ProcessView::role).toList();
+    boolean isVoter = views.group().voters().stream().anyMatch(it -> it.name().equals(name) || it.control().toString().equals(name));
+    return (isVoter || roles.contains(Role.SENTINEL)) && !roles.contains(Role.NODE) && views.topology().shardsOn(name).isEmpty();
+  }
+
+  private void removeNode(String node, Consumer<Optional<String>> reply) { context.control().planRemoval(node,
             leaving -> {
               context.control().broadcastSetting(LeavingNodes.SETTING, leaving.toString());
-              session.wire.answer(reply("+OK"));
-            },
-            reason -> session.wire.answer(reply("-" + reason)));
+              reply.accept(Optional.empty()); }, reason -> reply.accept(Optional.of(reason)));
   }
 
   private void spread(SentinelSession session, String[] args, ReplyBuffer out) {
@@ -339,6 +355,6 @@ final class SentinelSubcommands {
   private void topology(SentinelSession session, String[] args, ReplyBuffer ignored) {
     Map<Endpoint, Long> silent = context.control().silentPeers();
     long nowMs = context.clockMs().getAsLong();
-    view(session, (views, out) -> new TopologyReply(silent, nowMs, out).write(views));
+    view(session, (views, out) -> new TopologyReply(silent, context.identity().control(),  nowMs, out).write(views));
   }
 }

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The ACL users of the Sentinel API. They are the database's users, except for {@code default},
- * which is local to each sentinel and has the password from its configuration. Without such a
+ * which has the password from the sentinel's configuration until the database replaces it. Without such a
  * password, {@link DefaultUserGuard} restricts it.
  */
 final class SentinelUsers {
@@ -72,6 +72,11 @@ final class SentinelUsers {
   /** Users were changed here. */
   void publishChanges() {
     shared.publishChanges();
+  }
+
+  /** Replaces the local user {@code default} with the database's; returns whether it differed. */
+  boolean replaceDefaultUser(User user) {
+    return shared.applyRemoteChanges(Map.of(User.DEFAULT, user.rules()));
   }
 
   /** Takes over changes that were made anywhere; says whether there were any. */

@@ -1,13 +1,16 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.Notices;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.KnownMember;
+import io.vedette.sentinel.view.GroupReport;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.RecoveryReport;
@@ -23,16 +26,14 @@ import java.util.Optional;
  * and the known processes.
  *
  * <p>The reply is a map of {@code epoch}, {@code revision}, {@code shards}, {@code processes},
- * {@code moves}, {@code disk}, {@code members}, {@code zones}, {@code zone-warnings} and {@code
- * recovery}. {@code disk} is {@code ok} or the reason why this sentinel cannot vote. Maps are flat
+ * {@code moves}, {@code disk}, {@code members}, {@code zones}, {@code zone-warnings}, {@code recovery} and {@code sentinels}. {@code disk} is {@code ok} or the reason why this sentinel cannot vote. Maps are flat
  * arrays in RESP2.
  *
  * <ul>
  *   <li>A shard has {@code name slots epoch master replicas bytes commands-per-second}. The last
  *       two are -1 until the master reports them. Each copy is a map of {@code node ip port control
  *       voter}.
- *   <li>A process has {@code role name pid ip port control alive silent-ms release membership
- *       membership-ms zone}. {@code alive} means that this sentinel receives its messages, and
+ *   <li>A process has {@code role name pid ip port control alive silent-ms release membership membership-ms zone warnings certificate-days}. {@code alive} means that this sentinel receives its messages, and
  *       {@code silent-ms} is how long it has not answered this sentinel. {@code membership} is its
  *       {@linkplain io.vedette.control.MemberState membership state}, and {@code membership-ms}
  *       tells how long it has had that state.
@@ -43,18 +44,20 @@ import java.util.Optional;
  *   <li>{@code recovery} has {@code problems data-losses blocked offered-topology silent-nodes};
  *       see {@link RecoveryReport}. A blocked shard has {@code name has-master copies}, and each of
  *       its copies {@code node state voter data-epoch offset}. The last two are -1 if unknown.
+ *   <li>{@code sentinels} has {@code voters has-majority problems warnings}; see {@link GroupReport}. A voter has {@code name control}.
  * </ul>
  */
 final class TopologyReply {
   private final Map<Endpoint, Long> silentPeers;
-  private final long nowMs;
+  private final Endpoint self;
+private final long nowMs;
   private final ReplyBuffer out;
 
   /**
    * @param silentPeers control addresses that do not answer, and for how long
    * @param nowMs the sentinel's monotonic clock
    */
-  TopologyReply(Map<Endpoint, Long> silentPeers, long nowMs, ReplyBuffer out) {
+  TopologyReply(Map<Endpoint, Long> silentPeers, Endpoint self, long nowMs, ReplyBuffer out) { this.self = self;
     this.silentPeers = silentPeers;
     this.nowMs = nowMs;
     this.out = out;
@@ -62,7 +65,7 @@ final class TopologyReply {
 
   void write(SentinelViews views) {
     Topology topology = views.topology();
-    out.map(10);
+    out.map(11);
     field("epoch", topology.version().epoch());
     field("revision", topology.version().revision());
     out.bulk("shards");
@@ -85,6 +88,22 @@ final class TopologyReply {
     list("zone-warnings", zones.warnings());
     out.bulk("recovery");
     recovery(views.recovery());
+    out.bulk("sentinels");
+    group(views.group());
+  }
+
+  private void group(GroupReport report) {
+    out.map(4);
+    out.bulk("voters");
+    out.array(report.voters().size());
+    for (SentinelGroup.Member voter : report.voters()) {
+      out.map(2);
+      field("name", voter.name());
+      field("control", voter.control().toString());
+    }
+    field("has-majority", report.hasMajority() ? 1 : 0);
+    list("problems", report.problems());
+    list("warnings", report.warnings());
   }
 
   private void recovery(RecoveryReport report) {
@@ -157,7 +176,8 @@ final class TopologyReply {
   }
 
   private void process(ProcessView process) {
-    out.map(12);
+    Notices notices = process.control().equals(self) ? Notices.ofProcess(List.of()) : process.notices();
+out.map(14);
     field("role", process.role().name().toLowerCase(Locale.ROOT));
     field("name", process.name());
     field("pid", process.pid());
@@ -168,6 +188,9 @@ final class TopologyReply {
     field("silent-ms", silentPeers.getOrDefault(process.control(), 0L));
     membership(process.member());
     field("zone", process.zone());
+    list("warnings", notices.warnings());
+    out.bulk("certificate-days");
+    notices.certificateDays().ifPresentOrElse(out::integer, out::nullBulk);
   }
 
   private void member(KnownMember member) {

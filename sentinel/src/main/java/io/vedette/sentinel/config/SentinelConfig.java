@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A sentinel's settings. Apart from the identity and the zone, they must be the same on all
- * sentinels of a database.
+ * The configuration of one sentinel. See {@link AgreedSetting} for the values that the sentinels
+ * share.
  *
  * @param name {@code sentinel-1}, ...
  * @param database name of the database
@@ -15,7 +15,8 @@ import java.util.Objects;
  * @param pid operating system process id
  * @param control this sentinel's control address
  * @param api address of its Sentinel API
- * @param sentinels control addresses of all sentinels, including this one
+ * @param sentinels control addresses of the first contacts, including this sentinel. They are the
+ *     voters until a topology names others
  * @param quorum sentinels that must consider a master down before a failover, at least 1;
  *     appointing a new master always needs a majority as well
  * @param nodes nodes that must announce themselves before the initial placement

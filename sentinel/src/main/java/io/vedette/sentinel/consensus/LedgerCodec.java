@@ -99,12 +99,9 @@ public final class LedgerCodec {
       Topology committed = TopologyCodec.readTopology(in);
       accepted = TopologyCodec.readZones(in, accepted);
       committed = TopologyCodec.readZones(in, committed);
-      LedgerState state =
-          new LedgerState(
-              votedEpoch,
-              votedFor,
-              TopologyCodec.readVoters(in, accepted),
-              TopologyCodec.readVoters(in, committed));
+      accepted = TopologyCodec.readVoters(in, accepted);
+      committed = TopologyCodec.readVoters(in, committed);
+      LedgerState state = new LedgerState( votedEpoch, votedFor, TopologyCodec.readSentinels(in, accepted), TopologyCodec.readSentinels(in, committed));
       in.expectEnd();
       return state;
     } catch (IllegalArgumentException e) {
@@ -120,6 +117,7 @@ public final class LedgerCodec {
     }
     if (hasVoters) {
       Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeVoters(out, topology));
+Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeSentinels(out, topology));
     }
   }
 

@@ -45,6 +45,9 @@ public sealed interface Effect {
   /** Removes the process at this control address, known to be dead, from the cluster membership. */
   record DownMember(Endpoint control) implements Effect {}
 
-  /** Asks the process at this control address to join the cluster membership without delay. */
+  /** Stops the process, because this sentinel was removed from the voters. */
+ record Stop() implements Effect {}
+
+/** Asks the process at this control address to join the cluster membership without delay. */
   record InviteMember(Endpoint control) implements Effect {}
 }

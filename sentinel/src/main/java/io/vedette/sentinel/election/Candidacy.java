@@ -3,6 +3,7 @@ package io.vedette.sentinel.election;
 import io.vedette.control.message.RequestVote;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -31,9 +32,9 @@ public final class Candidacy {
    * @param request the vote request to send to the other sentinels
    * @param timeoutMs how long to wait for their votes
    */
-  Candidacy(RequestVote request, int majority, long timeoutMs, long nowMs) {
+  Candidacy(RequestVote request, List<Endpoint> voters, long timeoutMs, long nowMs) {
     this.request = request;
-    this.tally = new VoteTally(majority);
+    this.tally = new VoteTally(voters);
     this.timeoutMs = timeoutMs;
     this.askedMs = nowMs;
   }

@@ -261,7 +261,7 @@ public final class Election {
         new Candidate(
             new Candidacy(
                 new RequestVote(config.control(), epoch, accepted, shards),
-                config.majority(),
+                monitor.electorate().voters(),
                 patient(CANDIDACY_MS) + random.nextInt(patient(RETRY_MS)),
                 nowMs));
     transitionTo(candidate);
@@ -276,11 +276,7 @@ public final class Election {
   }
 
   private void ask(Candidate candidate, Outbox out) {
-    for (Endpoint peer : config.peers()) {
-      if (!candidate.candidacy().tally().has(peer)) {
-        out.toSentinel(peer, candidate.candidacy().request());
-      }
-    }
+    for (Endpoint peer : candidate.candidacy().tally().missing(config.control())) { out.toSentinel(peer, candidate.candidacy().request()); }
   }
 
   private int patient(int durationMs) {
@@ -339,7 +335,7 @@ public final class Election {
   }
 
   private Optional<VoteRejection> rejection(RequestVote request, long nowMs) {
-    if (!config.sentinels().contains(request.from())) {
+    if (!monitor.sentinels().isKnown(request.from())) {
       return Optional.of(VoteRejection.STRANGER);
     }
     // A candidate without a topology is checked when it proposes the one that it has recovered.
@@ -377,7 +373,7 @@ public final class Election {
     if (state instanceof Candidate candidate
         && vote.asked() == candidate.epoch()
         && candidate.epoch() == ledger.epoch()
-        && config.sentinels().contains(vote.from())) {
+        ) {
       if (vote.granted()) {
         candidate.candidacy().tally().grant(vote.from());
         winWithMajority(nowMs, out);

@@ -2,26 +2,23 @@ package io.vedette.sentinel.election;
 
 import io.vedette.protocol.topology.Endpoint;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
-/** Counts votes toward a majority, at most one per sentinel. */
+/** Counts votes toward a majority of the voters. Other sentinels do not count. */
 public final class VoteTally {
-  private final int majority;
+  private final List<Endpoint> voters;
   private final Set<Endpoint> granted = new HashSet<>();
 
-  public VoteTally(int majority) {
-    this.majority = majority;
-  }
+  public VoteTally(List<Endpoint> voters) { this.voters = voters; }
 
   public void grant(Endpoint sentinel) {
-    granted.add(sentinel);
-  }
+    if (voters.contains(sentinel)) { granted.add(sentinel); } }
 
-  public boolean has(Endpoint sentinel) {
-    return granted.contains(sentinel);
-  }
+  /** Returns the voters other than {@code self} that have not granted their vote yet. */
+ public List<Endpoint> missing(Endpoint self) { return voters.stream().filter(it -> !it.equals(self) && !granted.contains(it)).toList(); }
 
   public boolean isMajority() {
-    return granted.size() >= majority;
+    return 2 * granted.size() > voters.size();
   }
 }

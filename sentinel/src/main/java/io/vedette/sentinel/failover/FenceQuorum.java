@@ -4,6 +4,7 @@ import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
@@ -96,7 +97,7 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
   }
 
   boolean isUncleanElectionDue(long nowMs) {
-    return config.uncleanElectionAfterMs() > 0 && isDownFor(config.uncleanElectionAfterMs(), nowMs);
+    return uncleanElectionAfterMs() > 0 && isDownFor(uncleanElectionAfterMs(), nowMs);
   }
 
   boolean isOverdue(long nowMs) {
@@ -111,4 +112,8 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
   Stream<CopyFailureDetector> copies() {
     return shard.copies().stream().flatMap(it -> monitor.copy(shard.name(), it.node()).stream());
   }
+
+  private int uncleanElectionAfterMs() {
+ return monitor.desiredState().get(AgreedSetting.UNCLEAN_ELECTION_AFTER_MS);
+ }
 }

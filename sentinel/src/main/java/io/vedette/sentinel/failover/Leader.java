@@ -6,6 +6,7 @@ import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
@@ -108,7 +109,7 @@ public final class Leader {
         || plan.reappointments().stream().anyMatch(this::isStartable)
         || plan.reshaping()
         || plan.ready().stream().anyMatch(move -> isStartable(move, ledger.committed()))
-        || !plan.updates().isEmpty();
+        || !plan.updates().isEmpty() || plan.sentinels().isPresent();
   }
 
   private boolean isStartable(Shard shard) {
@@ -245,8 +246,12 @@ public final class Leader {
 
     next = reconciler.reshardRequests().next(next, epoch, nowMs);
     released.addAll(ReshardRequests.gone(base, next));
-    return next.equals(base)
-        ? Optional.empty()
+    // As in Raft, a leader commits in its own epoch before it changes the voters. Otherwise two
+    // leaders could start from the same group and commit with majorities that do not overlap.
+    if (plan.sentinels().isPresent() && base.version().epoch() == epoch) {
+      next = next.withSentinels(plan.sentinels().get());
+    }
+    return next.equals(base) && plan.sentinels().isEmpty() ? Optional.empty()
         : propose(identify(next, nowMs), released, nowMs, out);
   }
 
@@ -334,7 +339,7 @@ public final class Leader {
     // The incarnation is a random number.
     return monitor.isUpgradeInProgress(nowMs)
         ? created
-        : created.withDatabaseId(config.incarnation() | 1);
+        : created.withDatabaseId(config.incarnation() | 1).withSentinels(reconciler.groupChanges().current(nowMs));
   }
 
   private Optional<Topology> propose(
@@ -343,9 +348,8 @@ public final class Leader {
       return Optional.empty();
     }
     revision++;
-    TopologyProposal next =
-        new TopologyProposal(
-            config, topology.at(new TopologyVersion(epoch, revision)), released, nowMs);
+    SentinelGroup group = monitor.electorate().forced().orElse(topology.sentinels());
+ TopologyProposal next = new TopologyProposal( config, topology.withSentinels(group).at(new TopologyVersion(epoch, revision)), monitor.electorate().votersOf(group), released, nowMs);
     out.persist(ledger.accept(next.topology()));
     next.send(nowMs, out);
     proposal = Optional.of(next);

@@ -1,8 +1,10 @@
 package io.vedette.sentinel.failover;
 
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The work that currently needs a leader.
@@ -18,6 +20,7 @@ import java.util.List;
  *     io.vedette.sentinel.placement.Resharding}
  * @param ready slot migrations that are ready for the ownership transfer
  * @param updates changes of shards that keep their masters
+ * @param sentinels the next sentinel group, if it is to change
  */
 public record LeaderPlan(
     List<Shard> failovers,
@@ -28,7 +31,7 @@ public record LeaderPlan(
     boolean adoption,
     boolean reshaping,
     List<SlotMove> ready,
-    List<Update> updates) {
+    List<Update> updates, Optional<SentinelGroup> sentinels) {
   /** A change that is valid only while the shard is as it was when the change was planned. */
   public record Update(Shard before, Shard after) {}
 
@@ -36,9 +39,7 @@ public record LeaderPlan(
 
   static LeaderPlan withoutShards(boolean placement, boolean adoption) {
     return new LeaderPlan(
-        List.of(), List.of(), List.of(), List.of(), placement, adoption, false, List.of(),
-        List.of());
-  }
+        List.of(), List.of(), List.of(), List.of(), placement, adoption, false, List.of(), List.of(), Optional.empty()); }
 
   public boolean isEmpty() {
     return equals(EMPTY);

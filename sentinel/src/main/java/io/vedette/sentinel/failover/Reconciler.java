@@ -3,6 +3,7 @@ package io.vedette.sentinel.failover;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Retention;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -50,12 +51,14 @@ public final class Reconciler {
   private final GrayFailures grayFailures;
   private final TopologyRecovery topologyRecovery;
   private final RecoveryRequests recoveryRequests;
+private final GroupChanges groupChanges;
 
   private Optional<CopyPlacement.HandOver> placementHandover = Optional.empty();
 
   private long uncommittedSinceMs = -1;
   private List<LeaderPlan.Update> updates = List.of();
-  private Topology placedIn;
+  private Optional<SentinelGroup> nextGroup = Optional.empty();
+private Topology placedIn;
   private long placedAtMs;
 
   public Reconciler(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
@@ -64,17 +67,19 @@ public final class Reconciler {
     this.monitor = monitor;
     this.resharding = new Resharding(monitor);
     this.reshardRequests = new ReshardRequests(resharding);
-    this.copyPlacement = new CopyPlacement(config, monitor);
+    this.copyPlacement = new CopyPlacement( monitor);
     this.grayFailures = new GrayFailures(monitor);
-    this.topologyRecovery = new TopologyRecovery(config, ledger, monitor.members(), nowMs);
-    this.recoveryRequests = new RecoveryRequests(ledger, monitor, topologyRecovery);
+    this.topologyRecovery = new TopologyRecovery(config, ledger, monitor, nowMs); this.groupChanges = new GroupChanges(config, ledger, monitor, nowMs);
+    this.recoveryRequests = new RecoveryRequests(ledger, monitor, topologyRecovery, groupChanges);
   }
 
   public TopologyRecovery topologyRecovery() {
     return topologyRecovery;
   }
 
-  public RecoveryRequests recoveryRequests() {
+  public GroupChanges groupChanges() { return groupChanges; }
+
+public RecoveryRequests recoveryRequests() {
     return recoveryRequests;
   }
 
@@ -88,11 +93,11 @@ public final class Reconciler {
     return copyPlacement;
   }
 
-  /** Returns whether a handover, promotion or resharding has been requested from this sentinel. */
+  /** Returns whether an operator or a node has requested a change from this sentinel. */
   public boolean isAsked() {
     return !handovers.isEmpty()
         || reshardRequests.isRequested()
-        || recoveryRequests.hasPromotions();
+        || recoveryRequests.hasPromotions() || groupChanges.isRequested();
   }
 
   /** What is asked for, and can be done, about shards and their slots. */
@@ -136,7 +141,7 @@ public final class Reconciler {
     Topology committed = ledger.committed();
     boolean adoption = isUnfinished(nowMs);
     handovers.values().removeIf(request -> nowMs >= request.untilMs());
-    recoveryRequests.expire(committed, nowMs);
+    recoveryRequests.expire(committed, nowMs); groupChanges.expire(nowMs);
     if (topologyRecovery.isBehind()) {
       boolean isRecovered = topologyRecovery.recovered(nowMs).isPresent();
       if (isRecovered) {
@@ -175,8 +180,7 @@ public final class Reconciler {
         false,
         adoption,
         reshardRequests.isDue(committed, nowMs),
-        reshardRequests.ready(committed, nowMs),
-        updates);
+        reshardRequests.ready(committed, nowMs), updates, monitor.electorate().forced().or(() -> nextGroup));
   }
 
   /** No client waits for these changes, so they are not planned at every tick. */
@@ -197,7 +201,7 @@ public final class Reconciler {
         updates.add(new LeaderPlan.Update(before, after));
       }
     }
-    placedIn = committed;
+    nextGroup = groupChanges.next(nowMs); placedIn = committed;
     placedAtMs = nowMs;
   }
 

@@ -2,7 +2,7 @@ package io.vedette.sentinel.failover;
 
 import java.util.Set;
 
-/** An operator's command to a cluster that cannot heal itself. */
+/** An operator's command for a change that the sentinels never make by themselves. */
 public sealed interface RecoveryRequest {
   /**
    * Makes this copy the master of a shard that has none.
@@ -24,6 +24,12 @@ public sealed interface RecoveryRequest {
 
   /** Adopts the newest topology that the running nodes have. */
   record AdoptTopology() implements RecoveryRequest {}
+
+  /** Removes the voting sentinel with this name or control address. */
+  record RemoveSentinel(String sentinel) implements RecoveryRequest {}
+
+  /** Makes the running sentinels the only voters, because the majority is lost for good. */
+  record ForceSentinels() implements RecoveryRequest {}
 
   /** Clears the reports of data loss. */
   record Acknowledge() implements RecoveryRequest {}

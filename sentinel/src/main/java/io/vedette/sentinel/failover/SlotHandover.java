@@ -171,7 +171,7 @@ final class SlotHandover {
             .map(m -> m.since().equals(move.since()) ? m.in(SlotMove.Phase.CLEANING) : m)
             .toList(),
         next.handovers() + 1,
-        next.databaseId());
+        next.databaseId(), next.sentinels());
   }
 
   private boolean isUnchanged(Topology base) {

@@ -107,7 +107,7 @@ public final class TopologyAcceptor {
   }
 
   private Optional<VoteRejection> rejection(Propose proposal) {
-    if (!config.sentinels().contains(proposal.from())) {
+    if (!monitor.sentinels().isKnown(proposal.from())) {
       return Optional.of(VoteRejection.STRANGER);
     }
     TopologyStamp stamp = proposal.topology().stamp();

@@ -8,7 +8,7 @@ import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.election.VoteTally;
 import java.util.List;
 
-/** A proposed topology, which is resent until a majority accepts it. */
+/** A proposed topology, which is resent until a majority of its own voters accepts it. */
 final class TopologyProposal {
   private static final int RESEND_MS = 20;
 
@@ -19,12 +19,12 @@ final class TopologyProposal {
   private final VoteTally accepted;
   private long sentMs;
 
-  TopologyProposal(SentinelConfig config, Topology topology, List<String> released, long nowMs) {
+  TopologyProposal(SentinelConfig config, Topology topology, List<Endpoint> voters, List<String> released, long nowMs) {
     this.config = config;
     this.topology = topology;
     this.released = List.copyOf(released);
     this.sinceMs = nowMs;
-    this.accepted = new VoteTally(config.majority());
+    this.accepted = new VoteTally(voters);
   }
 
   Topology topology() {
@@ -33,11 +33,7 @@ final class TopologyProposal {
 
   void send(long nowMs, Outbox out) {
     sentMs = nowMs;
-    for (Endpoint peer : config.peers()) {
-      if (!accepted.has(peer)) {
-        out.toSentinel(peer, new Propose(config.control(), topology, released));
-      }
-    }
+    for (Endpoint peer : accepted.missing(config.control())) { out.toSentinel(peer, new Propose(config.control(), topology, released)); }
   }
 
   void tick(long nowMs, Outbox out) {
@@ -47,9 +43,7 @@ final class TopologyProposal {
   }
 
   void grant(Endpoint sentinel) {
-    if (config.sentinels().contains(sentinel)) {
-      accepted.grant(sentinel);
-    }
+    accepted.grant(sentinel);
   }
 
   boolean isAccepted() {

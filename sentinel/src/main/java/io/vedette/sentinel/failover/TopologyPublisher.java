@@ -3,6 +3,7 @@ package io.vedette.sentinel.failover;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
@@ -46,7 +47,7 @@ public final class TopologyPublisher {
         out.toProxy(proxy.announce().from(), update);
       }
     }
-    config.peers().forEach(peer -> out.toSentinel(peer, update));
+    monitor.sentinels().recipients(nowMs).forEach(peer -> out.toSentinel(peer, update));
   }
 
   /** By everybody: the events that clients follow. */
@@ -55,7 +56,7 @@ public final class TopologyPublisher {
     for (Shard shard : after.shards()) {
       Optional<Shard> former = before.shard(shard.name());
       if (former.isEmpty()) {
-        out.emit("+monitor", MemberNames.master(shard) + " quorum " + config.quorum());
+        out.emit("+monitor", MemberNames.master(shard) + " quorum " + monitor.electorate().quorum());
         emitReplicas(shard, out);
         emitSentinels(shard, out);
       } else if (!former.get().masterCopy().hasSameAddress(shard.masterCopy())) {
@@ -69,6 +70,16 @@ public final class TopologyPublisher {
       }
     }
     emitMoves(before, after, out);
+    if (!before.sentinels().isNone()) {
+      emitMissing("+sentinel-voter", after.sentinels(), before.sentinels(), out);
+      emitMissing("-sentinel-voter", before.sentinels(), after.sentinels(), out);
+    }
+  }
+
+  private static void emitMissing(String event, SentinelGroup of, SentinelGroup in, Outbox out) {
+    of.members().stream()
+        .filter(member -> !in.contains(member.control()))
+        .forEach(member -> out.emit(event, member.name() + " " + member.control()));
   }
 
   private static void emitChanges(Shard former, Shard shard, Outbox out) {

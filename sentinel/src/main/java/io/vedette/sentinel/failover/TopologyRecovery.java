@@ -7,8 +7,10 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyStamp;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.consensus.Electorate;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Outbox;
+import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -27,7 +29,7 @@ public final class TopologyRecovery {
    * The epochs that are skipped. Lost votes and proposals that no node has seen lie far below, so a
    * sentinel that returns with them cannot override the recovered topology.
    */
-  private static final long SKIPPED_EPOCHS = 1_000_000;
+  static final long SKIPPED_EPOCHS = 1_000_000;
 
   /** Time for the other sentinels to supply the topology, which needs no election. */
   private static final int PEERS_FIRST_MS = 2_000;
@@ -37,15 +39,16 @@ public final class TopologyRecovery {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final Members members;
+private final Electorate electorate;
   private final long startMs;
   private Topology offered = Topology.none();
   private boolean isForced;
   private long nextRequestMs = Long.MIN_VALUE;
 
-  TopologyRecovery(SentinelConfig config, VoteLedger ledger, Members members, long nowMs) {
+  TopologyRecovery(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
     this.config = config;
     this.ledger = ledger;
-    this.members = members;
+    this.members = monitor.members(); this.electorate = monitor.electorate();
     this.startMs = nowMs;
   }
 
@@ -72,7 +75,7 @@ public final class TopologyRecovery {
     }
     if (topology.version().isNewerThan(offered.version())) {
       offered = topology;
-      isForced = false;
+      isForced = false; electorate.onOffered(topology.sentinels());
     }
     return false;
   }

@@ -38,7 +38,7 @@ public final class SentinelMetrics {
 
   /** Keeps the zone metrics present, as zeros, in a cluster without zones. */
   private static final ZoneReport.Zone NO_ZONE =
-      new ZoneReport.Zone("", List.of(), List.of(), false);
+      new ZoneReport.Zone("", List.of(), List.of(), List.of(), false);
 
   private final MetricSet out = new MetricSet();
 

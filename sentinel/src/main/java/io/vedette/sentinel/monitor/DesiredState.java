@@ -2,45 +2,47 @@ package io.vedette.sentinel.monitor;
 
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.consensus.VoteLedger;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /**
- * The replica count and the leaving nodes according to the database's runtime settings. The
- * sentinel's configuration applies until these settings are changed.
+ * The state that the database settings require. A replica count that was set at run time overrides
+ * the one that the sentinels have agreed on.
  */
 public final class DesiredState {
   private final SentinelConfig config;
-  private int replicas;
+  private final VoteLedger ledger;
+private OptionalInt replicas = OptionalInt.empty();
   private LeavingNodes leaving = LeavingNodes.NONE;
 
-  DesiredState(SentinelConfig config) {
-    this.config = config;
-    this.replicas = config.replicas();
-  }
+  DesiredState(SentinelConfig config, VoteLedger ledger) { this.config = config; this.ledger = ledger; }
 
-  /**
-   * These settings hold.
-   *
-   * @param settings the values by their names
-   */
+  /** Applies the settings that were changed at run time, by directive. */
   public void applySettings(Map<String, String> settings) {
-    replicas = number(settings.getOrDefault(DatabaseSize.REPLICAS, ""), config.replicas());
+    replicas = number(settings.getOrDefault(DatabaseSize.REPLICAS, ""));
     leaving = LeavingNodes.parse(settings.getOrDefault(LeavingNodes.SETTING, ""));
   }
 
-  private static int number(String text, int otherwise) {
+  private static OptionalInt number(String text) {
     try {
       int number = Integer.parseInt(text);
-      return number < 0 || number > DatabaseSize.MAX_REPLICAS ? otherwise : number;
+      return number < 0 || number > DatabaseSize.MAX_REPLICAS ? OptionalInt.empty() : OptionalInt.of(number);
     } catch (NumberFormatException e) {
-      return otherwise;
+      return OptionalInt.empty();
     }
   }
 
-  /** That each shard shall have. */
+  /** Returns the number of replicas that each shard should have. */
   public int replicas() {
-    return replicas;
+    return get(AgreedSetting.REPLICAS);
+  }
+
+  public int get(AgreedSetting setting) {
+    int agreed = setting.in(ledger.committed().sentinels(), config);
+    return setting == AgreedSetting.REPLICAS ? replicas.orElse(agreed) : agreed;
   }
 
   /** Nodes that are to be rid of their copies. */

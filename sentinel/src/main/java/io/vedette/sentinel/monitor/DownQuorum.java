@@ -1,6 +1,7 @@
 package io.vedette.sentinel.monitor;
 
 import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.consensus.Electorate;
 import io.vedette.sentinel.effect.Outbox;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,12 +15,10 @@ import java.util.Map;
 public final class DownQuorum {
   private record Verdict(long epoch, long sinceMs) {}
 
-  private final int quorum;
+  private final Electorate electorate;
   private final Map<String, Verdict> verdicts = new HashMap<>();
 
-  DownQuorum(int quorum) {
-    this.quorum = quorum;
-  }
+  DownQuorum(Electorate electorate) { this.electorate = electorate; }
 
   /** Returns how many sentinels, including this one, consider the master down. */
   static int agreeing(Shard shard, boolean ownVote, Collection<PeerObservation> peers, long nowMs) {
@@ -33,11 +32,11 @@ public final class DownQuorum {
   void assess(
       Shard shard, boolean ownVote, Collection<PeerObservation> peers, long nowMs, Outbox out) {
     int agreeing = ownVote ? agreeing(shard, true, peers, nowMs) : 0;
-    boolean down = ownVote && agreeing >= quorum;
+    boolean down = ownVote && agreeing >= electorate.quorum();
     boolean was = isDown(shard);
     if (down && !was) {
       verdicts.put(shard.name(), new Verdict(shard.epoch(), nowMs));
-      out.emit("+odown", MemberNames.master(shard) + " #quorum " + agreeing + "/" + quorum);
+      out.emit("+odown", MemberNames.master(shard) + " #quorum " + agreeing + "/" + electorate.quorum());
     } else if (!down && was) {
       verdicts.remove(shard.name());
       out.emit("-odown", MemberNames.master(shard));

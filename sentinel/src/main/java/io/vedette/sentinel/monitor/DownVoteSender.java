@@ -2,8 +2,8 @@ package io.vedette.sentinel.monitor;
 
 import io.vedette.control.message.DownVote;
 import io.vedette.control.message.DownVotes;
-import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Outbox;
@@ -43,8 +43,7 @@ final class DownVoteSender {
 
   void send(
       Collection<Map<String, CopyFailureDetector>> copies,
-      Collection<Endpoint> peers,
-      long nowMs,
+      SentinelPeers peers, boolean asksToJoin, long nowMs,
       Outbox out) {
     List<DownVote> down = down(copies);
     if (nowMs < dueMs && down.equals(sent)) {
@@ -67,9 +66,7 @@ final class DownVoteSender {
             ledger.state().votedFor(),
             ledger.state().votedEpoch(),
             down,
-            Optional.of(config.zone()),
-            true);
-    peers.forEach(peer -> out.toSentinel(peer, votes));
+            Optional.of(config.zone()), true, Optional.of(new DownVotes.Standing(ledger.committed().databaseId(), asksToJoin, AgreedSetting.allOf(config)))); peers.recipients(nowMs).forEach(peer -> out.toSentinel(peer, votes));
   }
 
   private List<DownVote> down(Collection<Map<String, CopyFailureDetector>> copies) {

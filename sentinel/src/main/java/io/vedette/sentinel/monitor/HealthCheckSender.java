@@ -4,6 +4,7 @@ import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -135,6 +136,11 @@ final class HealthCheckSender {
     if (copy.report().isEmpty()
         || !shard.isMaster(copy.copy().node(), copy.report().get().incarnation())
         || !leaseGrants.mayGrant(shard, ledger.committed().version().epoch(), nowMs)) {
+      return false;
+    }
+    // A master that knows no group would count the grant of a sentinel that has no vote.
+    SentinelGroup group = ledger.committed().sentinels();
+    if (!group.isNone() && !group.contains(config.control()) && !group.isKnownAt(copy.report().get().known())) {
       return false;
     }
     Optional<Shard> accepted = ledger.accepted().shard(shard.name());

@@ -14,6 +14,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.consensus.Electorate;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.Outbox;
@@ -35,6 +36,7 @@ import java.util.stream.Collectors;
  */
 public final class HealthMonitor {
   private static final int TELL_AGAIN_MS = 100;
+private static final int MIN_GRANTING_MS = 1_000;
 
   /** The topology version last sent to an outdated node, and when it was sent. */
   private record Told(TopologyVersion version, long atMs) {}
@@ -45,7 +47,8 @@ public final class HealthMonitor {
   private final LeaseGrants leaseGrants;
   private final AwakeClock awake;
   private final Members members = new Members();
-  private final Map<Endpoint, PeerObservation> peers = new LinkedHashMap<>();
+  private final Electorate electorate;
+private final SentinelPeers peers;
   private final Map<String, Map<String, CopyFailureDetector>> copies = new HashMap<>();
   private final DownQuorum detector;
   private final DownVoteSender downVoteSender;
@@ -57,6 +60,9 @@ public final class HealthMonitor {
   private Map<Endpoint, List<CopyFailureDetector>> copiesByEndpoint = Map.of();
   private Map<String, Integer> copiesByNode = Map.of();
 
+  /** When this sentinel was last unable to grant a lease to every master. */
+  private long notGrantingMs;
+
   public HealthMonitor(
       SentinelConfig config, VoteLedger ledger, LeaseGrants leaseGrants, long nowMs) {
     this.config = config;
@@ -64,12 +70,11 @@ public final class HealthMonitor {
     this.leaseGrants = leaseGrants;
     this.awake = new AwakeClock(nowMs);
     this.advertisedProxy = new AdvertisedProxy(config.database());
-    this.detector = new DownQuorum(config.quorum());
+    this.electorate = new Electorate(config, ledger); this.peers = new SentinelPeers(config, ledger, electorate); this.notGrantingMs = nowMs; this.detector = new DownQuorum(electorate);
     this.downVoteSender = new DownVoteSender(config, ledger);
     this.checks = new HealthCheckSender(config, ledger, leaseGrants, downVoteSender);
     this.statusSender = new ClusterStatusSender(config.control(), members, copies.values());
-    this.desiredState = new DesiredState(config);
-    config.peers().forEach(peer -> peers.put(peer, new PeerObservation(peer)));
+    this.desiredState = new DesiredState(config, ledger);
   }
 
   public Members members() {
@@ -95,8 +100,25 @@ public final class HealthMonitor {
     return advertisedProxy.member(members);
   }
 
-  public Collection<PeerObservation> peers() {
-    return peers.values();
+  /** Returns the other voting sentinels. */
+  public Collection<PeerObservation> peers() { return peers.voters(); }
+
+  public SentinelPeers sentinels() { return peers; }
+
+  public Electorate electorate() { return electorate; }
+
+  /** Returns the shards whose master may count its lease among an earlier group of sentinels. */
+  public List<Shard> shardsBehindGroup() {
+    Topology topology = ledger.committed();
+    return topology.shards().stream()
+        .filter(shard -> !isMasterDead(shard))
+        .filter(
+            shard ->
+                copy(shard.name(), shard.master())
+                    .flatMap(CopyFailureDetector::report)
+                    .filter(report -> topology.sentinels().isKnownAt(report.known()))
+                    .isEmpty())
+        .toList();
   }
 
   public DownQuorum downQuorum() {
@@ -126,8 +148,7 @@ public final class HealthMonitor {
    * sentinel counts, because it may return and lead an election.
    */
   public boolean isUpgradeInProgress(long nowMs) {
-    return peers.values().stream()
-            .anyMatch(peer -> peer.last().filter(last -> !last.knowsVoters()).isPresent())
+    return peers().stream().anyMatch(peer -> peer.last().filter(last -> !last.knowsVoters()).isPresent())
         || members.nodes().stream()
             .anyMatch(node -> node.isFresh(nowMs) && node.announce().stored().isEmpty());
   }
@@ -150,7 +171,7 @@ public final class HealthMonitor {
       statusSender.onAnnounce(announce, nowMs, out);
     }
     members.onAnnounce(announce, nowMs);
-    if (isOutdated(announce.known()) || members.isForeign(announce)) {
+    if ((isOutdated(announce.known()) || members.isForeign(announce)) && electorate.isMember()) {
       TopologyUpdate update = new TopologyUpdate(config.control(), ledger.committed());
       if (announce.role() == Role.PROXY) {
         out.toProxy(announce.from(), update);
@@ -166,7 +187,8 @@ public final class HealthMonitor {
   private void sendTopology(Endpoint node, long nowMs, Outbox out) {
     Told before = told.get(node);
     TopologyVersion now = ledger.committed().version();
-    if (before == null || !before.version.equals(now) || nowMs - before.atMs >= TELL_AGAIN_MS) {
+    boolean isDue = before == null || !before.version.equals(now) || nowMs - before.atMs >= TELL_AGAIN_MS;
+if (isDue && electorate.isMember()) {
       told.put(node, new Told(now, nowMs));
       out.toNode(node, new TopologyUpdate(config.control(), ledger.committed()));
     }
@@ -225,19 +247,12 @@ public final class HealthMonitor {
   }
 
   public void onDownVotes(DownVotes news, long nowMs, Outbox out) {
-    PeerObservation peer = peers.get(news.from());
-    if (peer == null || !news.database().equals(config.database())) {
+    PeerObservation peer = peers.of(news).orElse(null); if (peer == null) {
       return;
     }
     boolean first = peer.last().isEmpty();
     peer.onDownVotes(news, awake.at(nowMs), nowMs);
-    if (first) {
-      for (Shard shard : ledger.committed().shards()) {
-        out.emit("+sentinel", MemberNames.sentinel(shard, news));
-      }
-      downVoteSender.sendSoon();
-    }
-    if (isOutdated(news.committed())) {
+    if (first) { for (Shard shard : ledger.committed().shards()) { out.emit("+sentinel", MemberNames.sentinel(shard, news)); } downVoteSender.sendSoon(); } if (isOutdated(news.committed()) && peers.isKnown(news.from())) {
       out.toSentinel(news.from(), new TopologyUpdate(config.control(), ledger.committed()));
     }
   }
@@ -360,12 +375,23 @@ public final class HealthMonitor {
         }
         boolean own =
             copy(shard.name(), shard.master()).map(CopyFailureDetector::isDown).orElse(false);
-        detector.assess(shard, own, peers.values(), nowMs, out);
+        detector.assess(shard, own, peers(), nowMs, out);
       }
       judgePeers(out);
       downDeadMembers(out);
     }
-    downVoteSender.send(copies.values(), peers.keySet(), nowMs, out);
+    downVoteSender.send(copies.values(), peers, asksToJoin(nowMs), nowMs, out); }
+
+  /** A new voter raises the majority, so the masters must have its grants before it joins. */
+  private boolean asksToJoin(long nowMs) {
+    if (electorate.isMember()
+        || ledger.committed().isNone()
+        || !shardsBehindGroup().isEmpty()
+        || ledger.committed().shards().stream()
+            .anyMatch(it -> !isMasterDead(it) && liveReport(it, it.master()).isEmpty())) {
+      notGrantingMs = nowMs;
+    }
+    return nowMs - notGrantingMs >= MIN_GRANTING_MS;
   }
 
   private boolean looksDown(Shard shard, CopyFailureDetector copy) {
@@ -383,7 +409,7 @@ public final class HealthMonitor {
   }
 
   private void judgePeers(Outbox out) {
-    for (PeerObservation peer : peers.values()) {
+    for (PeerObservation peer : peers()) {
       if (peer.judge(config.downAfterMs(), awake.ms())) {
         for (Shard shard : ledger.committed().shards()) {
           out.emit(

@@ -6,7 +6,7 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.Voters;
-import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ public final class CopyPlacement {
   /** How long after a rebalance request new nodes may receive copies without the usual delay. */
   private static final int ASKED_MS = 60_000;
 
-  private final SentinelConfig config;
+  
   private final HealthMonitor monitor;
 
   /** The nodes at the last evaluation, and since when they and all copies have been healthy. */
@@ -56,8 +56,8 @@ public final class CopyPlacement {
 
   private long askedUntilMs = Long.MIN_VALUE;
 
-  public CopyPlacement(SentinelConfig config, HealthMonitor monitor) {
-    this.config = config;
+  public CopyPlacement(HealthMonitor monitor) {
+    
     this.monitor = monitor;
   }
 
@@ -109,7 +109,7 @@ public final class CopyPlacement {
     Evaluation(Topology topology, long nowMs) {
       this.topology = topology;
       this.nowMs = nowMs;
-      this.copies = new CopyStates(config, monitor, nowMs);
+      this.copies = new CopyStates( monitor, nowMs);
       this.nodes =
           monitor.members().availableNodes(nowMs).stream()
               .filter(node -> !monitor.isLeaving(node.name()))
@@ -233,7 +233,7 @@ public final class CopyPlacement {
 
     /** Waits for a period of stability, so that a short-lived node receives no copies. */
     private Optional<Shard> spreading() {
-      boolean isDue = nowMs - stableSinceMs >= config.spreadAfterMs();
+      boolean isDue = nowMs - stableSinceMs >= spreadAfterMs();
       Optional<Shard> step =
           isDue || isSpreading || nowMs < askedUntilMs ? uneven() : Optional.empty();
       isSpreading = step.isPresent();
@@ -242,7 +242,7 @@ public final class CopyPlacement {
 
     /** Adds a copy in a better place. Does nothing while slots migrate or rebalancing is off. */
     private Optional<Shard> uneven() {
-      if (config.spreadAfterMs() == 0 || !topology.moves().isEmpty()) {
+      if (spreadAfterMs() == 0 || !topology.moves().isEmpty()) {
         return Optional.empty();
       }
       List<Announce> targets =
@@ -253,4 +253,8 @@ public final class CopyPlacement {
       return spread.nextMove(targets).map(move -> move.shard().withCopy(move.to()));
     }
   }
+
+  private int spreadAfterMs() {
+ return monitor.desiredState().get(AgreedSetting.SPREAD_AFTER_MS);
+ }
 }

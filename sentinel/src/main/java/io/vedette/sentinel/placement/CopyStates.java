@@ -2,13 +2,13 @@ package io.vedette.sentinel.placement;
 
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import java.util.List;
 
 /** Answers what placement needs to know about each shard copy, as of one moment. */
-record CopyStates(SentinelConfig config, HealthMonitor monitor, long nowMs) {
+record CopyStates( HealthMonitor monitor, long nowMs) {
   /** Returns whether the copy is neither lost nor on a node that an operator is removing. */
   boolean isStaying(Shard shard, String node) {
     return !isAskedToLeave(node) && !isLost(shard, node);
@@ -21,10 +21,10 @@ record CopyStates(SentinelConfig config, HealthMonitor monitor, long nowMs) {
   }
 
   private boolean isLost(Shard shard, String node) {
-    return config.replaceAfterMs() > 0
+    return replaceAfterMs() > 0
         && monitor
             .copy(shard.name(), node)
-            .filter(seen -> seen.isDown() && nowMs - seen.downSinceMs() >= config.replaceAfterMs())
+            .filter(seen -> seen.isDown() && nowMs - seen.downSinceMs() >= replaceAfterMs())
             .isPresent();
   }
 
@@ -55,4 +55,8 @@ record CopyStates(SentinelConfig config, HealthMonitor monitor, long nowMs) {
   int wanted() {
     return monitor.desiredState().replicas() + 1;
   }
+
+  private int replaceAfterMs() {
+ return monitor.desiredState().get(AgreedSetting.REPLACE_AFTER_MS);
+ }
 }

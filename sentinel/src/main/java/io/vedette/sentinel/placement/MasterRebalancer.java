@@ -4,6 +4,7 @@ import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.monitor.HealthMonitor;
@@ -24,7 +25,7 @@ public final class MasterRebalancer {
   /** What a handover may upset is well again after this time, or something else is wrong. */
   private static final int SETTLE_MS = 10_000;
 
-  private final SentinelConfig config;
+  
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
   private final StabilityCheck stable;
@@ -39,12 +40,12 @@ public final class MasterRebalancer {
 
   public MasterRebalancer(
       SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
-    this.config = config;
+    
     this.ledger = ledger;
     this.monitor = monitor;
     this.stable = new StabilityCheck(config, monitor);
     this.lookedMs = nowMs;
-    this.dueMs = nowMs + config.spreadAfterMs();
+    this.dueMs = nowMs + spreadAfterMs();
   }
 
   /**
@@ -53,7 +54,7 @@ public final class MasterRebalancer {
    * @param isBusy whether a leader has anything to do
    */
   public Optional<Move> consider(boolean isBusy, long nowMs) {
-    if (config.spreadAfterMs() == 0
+    if (spreadAfterMs() == 0
         || !stable.isFirst()
         || nowMs - lookedMs < StabilityCheck.LOOK_MS) {
       return Optional.empty();
@@ -64,7 +65,7 @@ public final class MasterRebalancer {
     if (move.isPresent()) {
       settle(topology, isWell, nowMs);
     } else if (!isWell || !topology.equals(known)) {
-      dueMs = nowMs + config.spreadAfterMs();
+      dueMs = nowMs + spreadAfterMs();
     }
     known = topology;
     if (!isWell || nowMs < dueMs) {
@@ -84,7 +85,7 @@ public final class MasterRebalancer {
                   .shard(move.get().shard().name())
                   .filter(shard -> shard.master().equals(move.get().to().node()))
                   .isPresent();
-      dueMs = nowMs + (isDone ? Math.min(NEXT_MS, config.spreadAfterMs()) : config.spreadAfterMs());
+      dueMs = nowMs + (isDone ? Math.min(NEXT_MS, spreadAfterMs()) : spreadAfterMs());
       move = Optional.empty();
     } else {
       dueMs = nowMs + StabilityCheck.LOOK_MS;
@@ -100,4 +101,8 @@ public final class MasterRebalancer {
     int next = stable.report(shard, replica).map(HealthReport::priority).orElse(0);
     return next != 0 && (next <= present || present == 0);
   }
+
+  private int spreadAfterMs() {
+ return monitor.desiredState().get(AgreedSetting.SPREAD_AFTER_MS);
+ }
 }

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.placement;
 
 import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.monitor.HealthMonitor;
@@ -14,7 +15,7 @@ import io.vedette.sentinel.monitor.HealthMonitor;
  * any master, and the first migration would make masters reject such commands.
  */
 public final class SlotRebalancer {
-  private final SentinelConfig config;
+  
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
   private final StabilityCheck stable;
@@ -24,12 +25,12 @@ public final class SlotRebalancer {
 
   public SlotRebalancer(
       SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
-    this.config = config;
+    
     this.ledger = ledger;
     this.monitor = monitor;
     this.stable = new StabilityCheck(config, monitor);
     this.lookedMs = nowMs;
-    this.dueMs = nowMs + config.balanceAfterMs();
+    this.dueMs = nowMs + balanceAfterMs();
   }
 
   /**
@@ -39,7 +40,7 @@ public final class SlotRebalancer {
    */
   public boolean isDue(boolean isBusy, long nowMs) {
     Topology topology = ledger.committed();
-    if (config.balanceAfterMs() == 0
+    if (balanceAfterMs() == 0
         || !topology.hasMoved()
         || nowMs - lookedMs < StabilityCheck.LOOK_MS
         || !stable.isFirst()) {
@@ -52,8 +53,12 @@ public final class SlotRebalancer {
     known = topology;
     boolean isDue = lasts && nowMs >= dueMs;
     if (!lasts || isDue) {
-      dueMs = nowMs + config.balanceAfterMs();
+      dueMs = nowMs + balanceAfterMs();
     }
     return isDue;
   }
+
+  private int balanceAfterMs() {
+ return monitor.desiredState().get(AgreedSetting.BALANCE_AFTER_MS);
+ }
 }

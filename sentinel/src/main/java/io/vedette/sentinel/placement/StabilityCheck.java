@@ -39,7 +39,7 @@ final class StabilityCheck {
 
   /** While all sentinels hear each other, all agree that it is the first of them who acts. */
   boolean isFirst() {
-    return config.sentinels().stream()
+    return monitor.electorate().voters().stream()
         .min(Comparator.<Endpoint>naturalOrder())
         .filter(config.control()::equals)
         .isPresent();

@@ -2,6 +2,7 @@ package io.vedette.sentinel.view;
 
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.DownVotes;
+import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.protocol.topology.Endpoint;
@@ -10,6 +11,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.consensus.Electorate;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.failover.FailoverState;
 import io.vedette.sentinel.failover.FailoverStateMachine;
@@ -63,7 +65,7 @@ public final class CoreViews implements SentinelViews {
     this.resyncTracker = resyncTracker;
     this.reconciler = reconciler;
     this.nowMs = nowMs;
-    this.maps = new StateMaps(config, nowMs);
+    this.maps = new StateMaps(config, monitor.electorate().quorum(), nowMs);
   }
 
   @Override
@@ -232,9 +234,7 @@ public final class CoreViews implements SentinelViews {
     if (!isKnown(name)) {
       return Optional.empty();
     }
-    long usable = 1 + monitor.peers().stream().filter(peer -> peer.isFresh(nowMs)).count();
-    boolean quorum = usable >= config.quorum();
-    boolean majority = usable >= config.majority();
+    Electorate electorate = monitor.electorate(); long usable = electorate.voters().stream().filter(it -> monitor.sentinels().isRunning(it, nowMs)).count(); boolean quorum = usable >= electorate.quorum(); boolean majority = usable >= electorate.majority();
     if (quorum && majority) {
       return Optional.of(
           "OK " + usable + " usable Sentinels. Quorum and failover authorization can be reached");
@@ -386,13 +386,17 @@ public final class CoreViews implements SentinelViews {
         topology(),
         processes(),
         (shard, copy) -> !hasData(look(shard, copy.node())),
-        Math.max(config.quorum(), config.majority()));
+        Math.max(monitor.electorate().quorum(), monitor.electorate().majority()));
   }
 
   @Override
   public RecoveryReport recovery() {
     return new RecoveryDiagnosis(config, monitor, nowMs)
-        .report(topology(), reconciler.topologyRecovery());
+        .report(topology(), reconciler.topologyRecovery()); }
+
+  @Override
+  public GroupReport group() {
+    return GroupReport.of(config, monitor, reconciler.groupChanges().isStarting(nowMs), nowMs);
   }
 
   private static boolean hasData(CopyView copy) {
@@ -414,8 +418,7 @@ public final class CoreViews implements SentinelViews {
         api,
         up,
         "",
-        monitor.members().membership(control),
-        zone);
+        monitor.members().membership(control), zone, Notices.NONE);
   }
 
   private ProcessView describe(Member member) {
@@ -429,6 +432,6 @@ public final class CoreViews implements SentinelViews {
         member.isFresh(nowMs),
         announce.trouble(),
         monitor.members().membership(member),
-        announce.zone());
+        announce.zone(), announce.notices());
   }
 }

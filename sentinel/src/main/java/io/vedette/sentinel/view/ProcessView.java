@@ -1,5 +1,6 @@
 package io.vedette.sentinel.view;
 
+import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.monitor.KnownMember;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param trouble its reported reason for not serving; empty if there is none
  * @param member its membership; empty until it has joined
  * @param zone its {@code availability-zone}; empty if not set
+ * @param notices none for a sentinel, which reports its own
  */
 public record ProcessView(
     Role role,
@@ -23,4 +25,4 @@ public record ProcessView(
     boolean alive,
     String trouble,
     Optional<KnownMember> member,
-    String zone) {}
+    String zone, Notices notices) {}

@@ -73,6 +73,9 @@ public interface SentinelViews {
   /** What keeps the cluster from healing itself, and the data that it has lost. */
   RecoveryReport recovery();
 
-  /** The current and former members, including those that send this sentinel no heartbeats. */
+  /** The voting sentinels, and what is wrong with them. */
+GroupReport group();
+
+/** The current and former members, including those that send this sentinel no heartbeats. */
   List<KnownMember> members();
 }

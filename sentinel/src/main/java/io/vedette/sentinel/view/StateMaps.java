@@ -24,9 +24,10 @@ final class StateMaps {
   private static final String NO_RUN_ID = "";
 
   private final SentinelConfig config;
-  private final long nowMs;
+  private final int quorum;
+private final long nowMs;
 
-  StateMaps(SentinelConfig config, long nowMs) {
+  StateMaps(SentinelConfig config, int quorum, long nowMs) { this.quorum = quorum;
     this.config = config;
     this.nowMs = nowMs;
   }
@@ -57,7 +58,7 @@ final class StateMaps {
     map.put("config-epoch", Long.toString(shard.epoch()));
     map.put("num-slaves", Integer.toString(shard.copies().size() - 1));
     map.put("num-other-sentinels", Integer.toString(otherSentinels));
-    map.put("quorum", Integer.toString(config.quorum()));
+    map.put("quorum", Integer.toString(quorum));
     map.put("failover-timeout", Integer.toString(config.failoverTimeoutMs()));
     map.put("parallel-syncs", Integer.toString(Math.max(1, shard.copies().size() - 1)));
     return map;
@@ -92,7 +93,7 @@ final class StateMaps {
     map.put("config-epoch", "0");
     map.put("num-slaves", Integer.toString(responders));
     map.put("num-other-sentinels", Integer.toString(otherSentinels));
-    map.put("quorum", Integer.toString(config.quorum()));
+    map.put("quorum", Integer.toString(quorum));
     map.put("failover-timeout", Integer.toString(config.failoverTimeoutMs()));
     map.put("parallel-syncs", "1");
     return map;

@@ -23,7 +23,7 @@ public record ViewSnapshot(
     List<MoveView> moves,
     List<ProcessView> processes,
     ZoneReport zones,
-    RecoveryReport recovery,
+    RecoveryReport recovery, GroupReport group,
     List<KnownMember> members)
     implements SentinelViews {
 
@@ -61,7 +61,7 @@ public record ViewSnapshot(
         live.moves(),
         live.processes(),
         live.zones(),
-        live.recovery(),
+        live.recovery(), live.group(),
         live.members());
   }
 

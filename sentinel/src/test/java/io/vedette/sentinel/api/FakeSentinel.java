@@ -3,6 +3,7 @@ package io.vedette.sentinel.api;
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.control.MemberAttributes;
 import io.vedette.control.MemberState;
+import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -15,6 +16,7 @@ import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.view.CopyView;
+import io.vedette.sentinel.view.GroupReport;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.RecoveryReport;
@@ -70,7 +72,10 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
-  public RecoveryReport recovery() {
+  public GroupReport group() { return new GroupReport(List.of(), true, List.of(), List.of()); }
+
+@Override
+public RecoveryReport recovery() {
     return RecoveryReport.NONE;
   }
 
@@ -247,14 +252,13 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
             master,
             true,
             "",
-            Optional.of(members().getFirst()),
-            "a"));
+            Optional.of(members().getFirst()), "a", Notices.NONE));
   }
 
   @Override
   public ZoneReport zones() {
     return new ZoneReport(
-        List.of(new ZoneReport.Zone("a", List.of("node-1"), List.of("shard-0"), false)), List.of());
+        List.of(new ZoneReport.Zone("a", List.of("node-1"), List.of("shard-0"), List.of(), false)), List.of());
   }
 
   @Override

@@ -32,8 +32,7 @@ class PeerObservationTest {
           Optional.empty(),
           0,
           List.of(new DownVote("shard-0", "node-1", 1, false)),
-          Optional.of(""),
-          true);
+          Optional.of(""), true, Optional.empty());
 
   private final PeerObservation peer = new PeerObservation(ANY);
 

@@ -2,6 +2,7 @@ package io.vedette.sentinel.sim;
 
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.failover.RecoveryRequest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -46,6 +47,10 @@ final class Chaos {
     HEAL_DISKS,
     /** The copies of a node are at work on long commands. */
     BUSY_NODE,
+    /** One or two sentinels start, each with an arbitrary part of the others as its contacts. */
+    ADD_SENTINELS,
+    /** Every sentinel is asked to remove an arbitrary one. */
+    REMOVE_SENTINELS,
     /** See {@link StaleTail}. */
     STALE_TAIL,
     /** The database gets another number of shards. */
@@ -70,7 +75,9 @@ final class Chaos {
           Fault.SLOW_NETWORK,
           Fault.HANDOVER);
 
-  private final Cluster cluster;
+  private static final int MAX_SENTINELS = 7;
+
+private final Cluster cluster;
   private final List<Fault> faults;
 
   Chaos(Cluster cluster, List<Fault> faults) {
@@ -175,6 +182,21 @@ final class Chaos {
         SimSentinel sentinel = any(cluster.sentinels.values());
         if (sentinel.isUp() && !sentinel.isPaused()) {
           sentinel.core.cancelReshard(sentinel.clockMs());
+        }
+      }
+      case ADD_SENTINELS -> {
+        for (int i = world.random.nextInt(2); i < 2 && cluster.sentinels.size() < MAX_SENTINELS; i++) {
+          Endpoint sure = any(cluster.sentinels.keySet());
+          List<Endpoint> contacts = cluster.sentinels.keySet().stream().filter(it -> it.equals(sure) || world.random.nextBoolean()).toList();
+          cluster.addSentinel("sentinel-" + (cluster.sentinels.size() + 1), contacts, 2).start();
+        }
+      }
+      case REMOVE_SENTINELS -> {
+        for (SimSentinel sentinel : cluster.sentinels.values()) {
+          if (sentinel.isUp() && !sentinel.isPaused()) {
+            String address = any(cluster.sentinels.keySet()).toString();
+            sentinel.core.requestRecovery(new RecoveryRequest.RemoveSentinel(address), sentinel.clockMs());
+          }
         }
       }
       case FORGETFUL_MASTERS -> cluster.forgetting = 0.1;

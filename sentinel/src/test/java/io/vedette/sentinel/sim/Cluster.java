@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A simulated database, with clients that write to any copy that accepts writes. */
 final class Cluster {
@@ -34,7 +35,13 @@ final class Cluster {
   final Map<Endpoint, SimNode> nodes = new LinkedHashMap<>();
   final SafetyInvariants invariants;
   final SimMembership membership;
-  final int quorum;
+  
+/** The control addresses in the configuration of the first sentinels, and of the nodes. */
+final List<Endpoint> contacts;
+
+/** The fewest sentinels that may start a failover. */
+int quorum;
+
   final int shards;
 
   /** Whether nodes have disks: then acknowledged means synced by a majority. */
@@ -61,6 +68,7 @@ final class Cluster {
   Runnable onPromise = () -> {};
 
   private long number;
+private int lastSentinelPort;
 
   Cluster(long seed, int sentinelCount, int nodeCount, int shards, int replicas) {
     this(seed, sentinelCount, nodeCount, shards, replicas, false, 60_000);
@@ -116,7 +124,8 @@ final class Cluster {
     this.invariants = new SafetyInvariants(this);
     List<Endpoint> controls =
         IntStream.rangeClosed(1, sentinelCount).mapToObj(i -> new Endpoint("s", i)).toList();
-    for (int i = 0; i < sentinelCount; i++) {
+    contacts = controls; lastSentinelPort = sentinelCount;
+for (int i = 0; i < sentinelCount; i++) {
       SentinelConfig config =
           new SentinelConfig(
               "sentinel-" + (i + 1),
@@ -155,6 +164,29 @@ final class Cluster {
         sentinel.later(1 + world.random.nextInt(50), () -> sentinel.core.onSettings(settings));
       }
     }
+  }
+
+  /** Adds a sentinel that is not started yet. Its configuration lists the contacts and itself. */
+  SimSentinel addSentinel(String name, List<Endpoint> firstContacts, int replicas) {
+    Endpoint control = new Endpoint("s", ++lastSentinelPort);
+    List<Endpoint> listed = Stream.concat(firstContacts.stream(), Stream.of(control)).toList();
+    SimSentinel added = new SimSentinel(this, configure(name, control, listed, replicas));
+    sentinels.put(control, added);
+    return added;
+  }
+
+  SentinelConfig configure(String name, Endpoint control, List<Endpoint> listed, int replicas) {
+    return new SentinelConfig(name, DATABASE, String.format(Locale.ROOT, "%040d", control.port()), control.port(), control.port(), control,
+        new Endpoint("s", 26_378 + control.port()), listed, listed.size() / 2 + 1, nodes.size(), shards, replicas, DOWN_AFTER_MS, 5_000, 60_000, REPLACE_AFTER_MS, 0, 0, "");
+  }
+
+  /** Stops a sentinel for good. */
+  void retire(SimSentinel sentinel) {
+    if (sentinel.isUp()) {
+      sentinel.crash();
+    }
+    sentinels.remove(sentinel.control);
+    world.processes.remove(sentinel.control);
   }
 
   /** One more, which is not started yet. */

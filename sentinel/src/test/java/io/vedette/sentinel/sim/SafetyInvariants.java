@@ -17,8 +17,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The safety properties that must hold at every step of every simulation run. */
 final class SafetyInvariants {
@@ -32,7 +35,7 @@ final class SafetyInvariants {
   private final Map<Ballot, Endpoint> votes = new HashMap<>();
   private final Map<Endpoint, Long> epochs = new HashMap<>();
   private final Map<TopologyVersion, Topology> proposals = new HashMap<>();
-  private final Map<TopologyVersion, Topology> committed = new HashMap<>();
+  private final NavigableMap<TopologyVersion, Topology> committed = new TreeMap<>();
   private final Map<Endpoint, Map<String, Long>> downSaid = new HashMap<>();
   private final Map<String, Set<Long>> acknowledged = new LinkedHashMap<>();
   private final Map<String, Long> executed = new HashMap<>();
@@ -107,6 +110,11 @@ final class SafetyInvariants {
     assertThat(votes.putIfAbsent(new Ballot(voter.control, epoch), candidate))
         .as("vote of %s in epoch %d", voter.control, epoch)
         .isIn(null, candidate);
+  }
+
+  /** Returns the voters of each committed topology that has been sent, oldest first. */
+  List<List<Endpoint>> groups() {
+    return committed.values().stream().filter(it -> !it.isNone()).map(it -> it.sentinels().voters()).toList();
   }
 
   /** Forgets what a sentinel has promised, because its directory was replaced. */

@@ -95,7 +95,7 @@ final class SimCopy {
   SimCopy(SimNode node, String shardName, Files files) {
     this.node = node;
     this.shardName = shardName;
-    this.lease = new Lease(node.cluster.sentinels.size());
+    this.lease = new Lease(node.cluster.contacts.size());
     this.dataEpoch = files.dataEpoch();
     this.promised = files.dataEpoch();
     this.log = files.log();
@@ -146,8 +146,7 @@ final class SimCopy {
   }
 
   void obey(Shard news, Topology topology) {
-    obey(news);
-    slots.obey(topology);
+    lease.follow(topology.sentinels()); obey(news); slots.obey(topology);
   }
 
   private void obey(Shard news) {

@@ -15,15 +15,18 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A model node: announces itself, obeys topologies, forgets in a crash what it had not synced to a
@@ -46,6 +49,7 @@ final class SimNode extends Process {
   Topology stored = Topology.none();
 
   String zone = "";
+boolean missesTopologies;
 
   /** Whether about half of its processes do not understand heartbeats. */
   boolean mixesReleases;
@@ -64,13 +68,14 @@ final class SimNode extends Process {
   private final SuspendAwareClock leaseClock = new SuspendAwareClock(this::clockMs, world::nowMs);
   private final Map<String, HeartbeatResponder> responders = new HashMap<>();
   private final Deque<Runnable> queue = new ArrayDeque<>();
-  private boolean busy;
+  private final SentinelDirectory sentinels;
+private boolean busy;
 
   SimNode(Cluster cluster, String name, Endpoint control, int portBase) {
     super(cluster.world, control, 1 + (cluster.world.random.nextDouble() - 0.5) * 0.04);
     this.cluster = cluster;
     this.name = name;
-    this.portBase = portBase;
+    this.portBase = portBase; this.sentinels = new SentinelDirectory(cluster.contacts);
   }
 
   /** By which its copies' leases go. Who sleeps looks at no clock: this is what it will see. */
@@ -134,7 +139,9 @@ final class SimNode extends Process {
   }
 
   private void announce() {
-    cluster.sentinels.keySet().forEach(sentinel -> toSentinel(sentinel, announcement()));
+    Set<Endpoint> connected = new HashSet<>(cluster.sentinels.keySet());
+    connected.removeIf(it -> !cluster.sentinels.get(it).isUp() || !world.isReachable(control, it));
+    sentinels.recipients(control, connected).forEach(sentinel -> toSentinel(sentinel, announcement()));
   }
 
   private Announce announcement() {
@@ -184,9 +191,7 @@ final class SimNode extends Process {
       case TopologyUpdate(Endpoint from, Topology topology) -> {
         if (topology.isNone() || stored.stamp().supersedes(topology.stamp())) {
           send(from, new TopologyUpdate(control, stored));
-        } else {
-          obey(topology);
-        }
+        } else if (!missesTopologies) { obey(topology); }
       }
       case Heartbeat heartbeat -> {
         heartbeats++;
@@ -237,7 +242,7 @@ final class SimNode extends Process {
       return;
     }
     known = topology;
-    stored = topology;
+    stored = topology; sentinels.follow(topology);
     copies.keySet().removeIf(shard -> isGone(shard, topology));
     disk.keySet().removeIf(shard -> isGone(shard, topology));
     for (Shard shard : topology.shardsOn(name)) {

@@ -29,7 +29,9 @@ final class SimSentinel extends Process {
   /** A disk that takes nothing. */
   static final int NEVER = Integer.MAX_VALUE;
 
-  private final SentinelConfig config;
+  /** Read at each start. */
+SentinelConfig config;
+
   private final Cluster cluster;
   private LedgerState disk = LedgerState.EMPTY;
   private final Set<Endpoint> livenessConnections = new HashSet<>();
@@ -156,7 +158,8 @@ final class SimSentinel extends Process {
       }
       case Effect.DownMember(var member) -> cluster.membership.downIfDead(member);
       case Effect.InviteMember(var member) -> cluster.membership.invited.add(member);
-      case Effect.Publish _, Effect.Explain _ -> {}
+      case Effect.Stop _ -> later(1 + world.random.nextInt(300), this::crash);
+case Effect.Publish _, Effect.Explain _ -> {}
     }
   }
 

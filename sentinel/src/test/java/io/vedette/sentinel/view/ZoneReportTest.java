@@ -2,6 +2,7 @@ package io.vedette.sentinel.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -35,8 +36,7 @@ class ZoneReportTest {
               ANY,
               isUp,
               "",
-              Optional.empty(),
-              zone(letter)));
+              Optional.empty(), zone(letter), Notices.NONE));
     }
     Shard shard = new Shard("shard-0", SlotSet.even(0, 1), 1, "n0", 1, copies);
     return ZoneReport.of(
@@ -54,7 +54,7 @@ class ZoneReportTest {
   @Test
   void spreadAndUnlabeledClustersHaveNoWarnings() {
     assertThat(warnings("abc", "abc")).isEmpty();
-    assertThat(warnings("aabc", "aabbc")).isEmpty();
+    assertThat(warnings("aabbc", "aabbc")).isEmpty();
     assertThat(warnings("---", "---")).isEmpty();
   }
 
@@ -65,7 +65,11 @@ class ZoneReportTest {
   }
 
   @Test
-  void processesThatAreDownDoNotCount() {
+  void twoOfFourCopiesInOneZoneAreReported() {
+    assertThat(warnings("aabc", "abc")).singleElement().asString().contains("zone a would stop confirmed", "shard-0");
+  }
+
+  @Test void processesThatAreDownDoNotCount() {
     assertThat(warnings("Abc", "abc")).hasSize(2).noneMatch(text -> text.contains("zone a"));
     assertThat(warnings("abc", "Abc")).hasSize(2).allMatch(text -> text.contains("quorum"));
   }

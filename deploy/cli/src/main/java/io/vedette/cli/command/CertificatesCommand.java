@@ -1,6 +1,7 @@
 package io.vedette.cli.command;
 
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.certificate.AuthorityFiles;
 import io.vedette.cluster.certificate.CertificateDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,7 +9,9 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -23,11 +26,13 @@ import picocli.CommandLine.Spec;
       "Create a certificate authority (CA) and TLS certificates for hosts.",
       "Each host gets a directory with its certificate, its private key, the cluster"
           + " secret, and a configuration file to include.",
-      "If the output directory already contains a CA, that CA signs the new certificates."
+      "If the output directory already contains a CA, that CA signs the new certificates. A renewed directory lacks the cluster secret, so that the host keeps its own."
     },
     mixinStandardHelpOptions = true)
 final class CertificatesCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+  private static final int MAX_DAYS = 1_000_000;
+
+@Spec private CommandSpec spec;
 
   @Parameters(
       index = "0",
@@ -56,26 +61,35 @@ final class CertificatesCommand implements Callable<Integer> {
 
   @Option(
       names = "--installed",
-      paramLabel = "DIR",
-      defaultValue = "/etc/vedette",
-      description =
-          "Directory where the files will be installed on each host (default:"
-              + " ${DEFAULT-VALUE}).")
+      paramLabel = "DIR", description = "Directory where the files will be installed on each host (default: /etc/vedette).")
   private Path installed;
+
+  @Option(names = "--renew", description = "Renew the certificates of all hosts and clients in DIR.")
+  private boolean renewsAll;
+
+  @Option(names = "--rotate-ca", paramLabel = "start|switch|finish", description = "Take one step of replacing the CA, and renew all certificates. Copy the directories to all hosts and clients before the next step.")
+  private String rotationStep;
 
   @Override
   public Integer call() {
-    if (hosts.isEmpty() && clients.isEmpty()) {
-      throw new ParameterException(spec.commandLine(), "Specify a HOST or --client NAME");
+    if (hosts.isEmpty() && clients.isEmpty() && !renewsAll && rotationStep == null) {
+      throw new ParameterException(spec.commandLine(), "Specify a HOST, --client NAME, --renew or --rotate-ca");
+    }
+    if (days < 1 || days > MAX_DAYS) {
+      throw new ParameterException(spec.commandLine(), "--days must be 1 to " + MAX_DAYS);
     }
     try {
       CertificateDirectories output =
-          new CertificateDirectories(directory, installed, Duration.ofDays(days));
-      for (Path made : output.make(hosts)) {
-        System.out.println(made + ": copy its contents to " + installed + " on that host");
+          new CertificateDirectories(directory, Optional.ofNullable(installed), Duration.ofDays(days), System.out::println);
+      if (rotationStep != null) {
+        output.rotateAuthority(step());
       }
+      if (renewsAll || rotationStep != null) {
+        output.renewAll();
+      }
+      output.make(hosts);
       for (String client : clients) {
-        System.out.println(output.makeClient(client) + ": give its contents to that client");
+        output.makeClient(client);
       }
       System.out.println(
           "keep "
@@ -85,5 +99,10 @@ final class CertificatesCommand implements Callable<Integer> {
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw new ClusterException("cannot create certificates in " + directory + ": " + e, e);
     }
+  }
+
+private AuthorityFiles.RotationStep step() {
+    return Stream.of(AuthorityFiles.RotationStep.values()).filter(step -> step.name().equalsIgnoreCase(rotationStep)).findAny()
+        .orElseThrow(() -> new ParameterException(spec.commandLine(), "--rotate-ca must be start, switch or finish"));
   }
 }

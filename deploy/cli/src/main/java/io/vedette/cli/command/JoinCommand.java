@@ -6,7 +6,10 @@ import io.vedette.cli.hosts.HostStart;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.option.ClusterDirectory;
+import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.GroupView;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -22,7 +25,7 @@ import picocli.CommandLine.Parameters;
           + " an existing host, starts both processes, and waits until they are ready.",
       "The configuration directory must contain control.secret and, if the cluster uses"
           + " TLS, the files from 'vedette certificates'.",
-      "Without MEMBER, adds a node to the local cluster started by 'up'."
+      "Without MEMBER, adds a node or sentinel to the local cluster started by 'up'."
     },
     mixinStandardHelpOptions = true)
 final class JoinCommand implements Callable<Integer> {
@@ -66,8 +69,10 @@ final class JoinCommand implements Callable<Integer> {
       description = "Database name of the cluster (default: ${DEFAULT-VALUE}).")
   private String database;
 
-  @Option(
-      names = "--no-start",
+  @Option(names = "--sentinel", description = "Add a voting sentinel instead of a node and a proxy.")
+  private boolean isSentinel;
+
+  @Option( names = "--no-start",
       description = "Write the configuration files, but do not start the processes.")
   private boolean noStart;
 
@@ -88,15 +93,16 @@ final class JoinCommand implements Callable<Integer> {
       throw new ClusterException(
           "--host, --zone, --no-start and --no-wait require a MEMBER argument");
     }
-    ClusterStateFile state =
-        ClusterDirectory.cluster(dir).addNode(Timeout.whileProgressing(), JoinCommand::tell);
+    LocalCluster cluster = ClusterDirectory.cluster(dir);
+    Timeout timeout = Timeout.whileProgressing();
+    ClusterStateFile state = isSentinel ? cluster.addSentinel(timeout, JoinCommand::tell) : cluster.addNode(timeout, JoinCommand::tell);
     System.out.println(
-        state.processes().getLast().member().name() + " joined; the cluster is ready");
+        state.processes().getLast().member().name() + " joined; the cluster is ready"); if (isSentinel) { System.out.println(describe(ClusterView.look(state.inventory()).group())); }
     return 0;
   }
 
   private int joinHost(Path directory) {
-    HostJoin join = new HostJoin(directory, database);
+    HostJoin join = new HostJoin(directory, database, isSentinel);
     Joined joined = join.write(member, Optional.ofNullable(host), zone);
     String names = String.join(" and ", joined.names());
     System.out.println("configured host " + joined.host() + " with " + names + " in " + directory);
@@ -106,9 +112,13 @@ final class JoinCommand implements Callable<Integer> {
     HostStart start = new HostStart(join, directory, JoinCommand::tell);
     start.start();
     if (!noWait) {
-      start.await(joined);
-      System.out.println("ready");
+      ClusterView view = start.await(joined); if (isSentinel) { System.out.println(describe(view.group())); } System.out.println("ready");
     }
     return 0;
+  }
+
+static String describe(GroupView group) {
+    int count = group.voters().size();
+    return "voting sentinels: " + count + ", of which " + (count - 1) / 2 + " can fail" + (count % 2 == 0 ? "; an odd number is better" : "");
   }
 }

@@ -1,8 +1,12 @@
 package io.vedette.cli.command;
 
+import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.option.ClusterSelection;
+import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.GroupView;
 import io.vedette.cluster.view.NodeLeave;
+import io.vedette.cluster.view.SentinelGroupClient;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -11,15 +15,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code leave} command: permanently removes a running or lost node. */
+/** The {@code leave} command: permanently removes a running or lost node or sentinel. */
 @Command(
     name = "leave",
     description =
-        "Remove a node without downtime: move its shard copies to other nodes, then stop"
-            + " it. If the node is down, its copies are replaced immediately.",
+        {"Remove a node or a sentinel without downtime, then stop it.", "A node's shard copies move to other nodes. If it is down, they are replaced immediately."},
     mixinStandardHelpOptions = true)
 final class LeaveCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "NODE", description = "Node name, as shown by 'status'.")
+  @Parameters(paramLabel = "NAME", description = "Name as shown by 'status', or the control address of a sentinel.")
   private String node;
 
   @Option(
@@ -46,7 +49,12 @@ final class LeaveCommand implements Callable<Integer> {
         timeoutSeconds == null
             ? Timeout.whileProgressing()
             : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
-    NodeLeave leave = new NodeLeave(cluster.inventory(), timeout, System.out::println);
+    ClusterInventory inventory = cluster.inventory();
+    SentinelGroupClient sentinels = new SentinelGroupClient(inventory, timeout, System.out::println);
+    if (sentinels.isSentinel(node)) {
+      return removeSentinel(sentinels);
+    }
+    NodeLeave leave = new NodeLeave(inventory, timeout, System.out::println);
     if (cancels) {
       leave.cancel(node);
       return 0;
@@ -62,6 +70,18 @@ final class LeaveCommand implements Callable<Integer> {
           node,
           (System.nanoTime() - startNs) / 1e9);
     }
+    return 0;
+  }
+
+private int removeSentinel(SentinelGroupClient sentinels) {
+    if (cancels || returnsAtOnce) {
+      throw new ClusterException("--cancel and --no-wait apply only to nodes; a sentinel is removed in one step");
+    }
+    String name = sentinels.group().voters().stream().filter(it -> it.control().equals(node)).map(GroupView.Voter::name).findAny().orElse(node);
+    sentinels.remove(node);
+    cluster.local().ifPresent(local -> local.removeSentinel(name));
+    System.out.println(node + " left the cluster" + (cluster.local().isPresent() ? "" : "; disable its service, because it joins again when it is started"));
+    System.out.println(JoinCommand.describe(sentinels.group()));
     return 0;
   }
 }

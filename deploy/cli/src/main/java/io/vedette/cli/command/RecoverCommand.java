@@ -1,7 +1,9 @@
 package io.vedette.cli.command;
 
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.RecoveryClient;
+import io.vedette.cluster.view.SentinelGroupClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -40,8 +42,10 @@ final class RecoverCommand implements Callable<Integer> {
       description = "Only clear the reports of data loss that 'status' shows.")
   private boolean acknowledges;
 
-  @Option(
-      names = "--timeout",
+  @Option(names = "--forget-sentinels", description = "Make the running sentinels the only voters, because a majority of the sentinels is lost for good.")
+  private boolean forgetsSentinels;
+
+  @Option( names = "--timeout",
       paramLabel = "SECONDS",
       description = "Timeout of each step in seconds (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 120;
@@ -57,7 +61,8 @@ final class RecoverCommand implements Callable<Integer> {
     if (acknowledges) {
       return acknowledge(client, survey.recovery().dataLosses());
     }
-    RecoveryPlan plan = new RecoveryPlan(survey, choices);
+    if (forgetsSentinels) { return forgetSentinels(); }
+RecoveryPlan plan = new RecoveryPlan(survey, choices);
     System.out.println(plan.text());
     if (plan.steps().isEmpty()) {
       System.out.println(plan.isBlocked() ? "Nothing was changed." : "Nothing needs recovery.");
@@ -75,6 +80,24 @@ final class RecoverCommand implements Callable<Integer> {
     }
     System.out.println("Run 'vedette status' to see what is still missing.");
     return plan.isBlocked() ? NOT_RECOVERED : 0;
+  }
+
+  private int forgetSentinels() throws IOException {
+    SentinelGroupClient sentinels = new SentinelGroupClient(cluster.inventory(), Timeout.atMost(Duration.ofSeconds(timeoutSeconds)), System.out::println);
+    if (sentinels.group().hasMajority()) {
+      System.out.println("A majority of the sentinels is running. Remove the others with 'vedette leave'.");
+      return 0;
+    }
+    System.out.println(
+        "This makes the running sentinels the only voters. If the others are only cut off, or start"
+            + " again with their directories, a shard can get two masters and lose writes.");
+    if (!isConfirmed && !askForConfirmation()) {
+      System.out.println("Nothing was changed. To proceed without this question, use --yes.");
+      return NOT_RECOVERED;
+    }
+    sentinels.forgetStopped();
+    System.out.println(JoinCommand.describe(sentinels.group()));
+    return 0;
   }
 
   private static int acknowledge(RecoveryClient client, List<String> losses) {

@@ -46,7 +46,7 @@ final class RecoveryPlan {
     if (!survey.hasQuorum()) {
       block(
           "Too few sentinels are running to change anything. Start the others at their addresses."
-              + " One whose directory is lost can start with an empty one.");
+              + " One whose directory is lost can start with an empty one. If their addresses are gone for good, run 'vedette recover --forget-sentinels'.");
     } else if (!survey.hasTopology()) {
       planTopology(recovery);
     } else {

@@ -10,6 +10,7 @@ import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ClusterView.ProxyView;
 import io.vedette.cluster.view.ClusterView.SentinelView;
 import io.vedette.cluster.view.CopyInfo;
+import io.vedette.cluster.view.GroupView;
 import io.vedette.cluster.view.MemberView;
 import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Formats a cluster's status as a text table or as JSON. */
 final class StatusReport {
@@ -39,7 +41,7 @@ final class StatusReport {
         view.inventory().processes().stream().map(one -> processJson(one, view)).toList());
     root.put("zones", view.zones().stream().map(StatusReport::zoneJson).toList());
     root.put("zoneWarnings", view.zoneWarnings());
-    root.put("dataLosses", view.recovery().dataLosses());
+    root.put("warnings", view.warnings()); root.put("votingSentinels", view.group().voters().stream().map(GroupView.Voter::control).toList()); root.put("dataLosses", view.recovery().dataLosses());
     root.put("backups", backups(view).json());
     root.put("ready", view.missing().isEmpty());
     root.put("missing", view.missing());
@@ -106,7 +108,7 @@ final class StatusReport {
     json.put("release", member.release());
     json.put("membership", member.state());
     json.put("membershipMs", member.forMs());
-    json.put("zone", view.zoneOf(process.name()).map(ZoneView::name).orElse(member.zone()));
+    json.put("zone", view.zoneOf(process.name()).map(ZoneView::name).orElse(member.zone())); json.put("certificateDaysLeft", view.notices().certificateDays().get(process.name()));
     return json;
   }
 
@@ -131,7 +133,7 @@ final class StatusReport {
           .append(sentinel.reachable() ? "  epoch " + sentinel.epoch() : "  not responding")
           .append('\n');
     }
-    BackupStatus backups = backups(view);
+    view.notices().firstExpiry().ifPresent(text -> out.append("tls        ").append(text).append('\n')); BackupStatus backups = backups(view);
     if (backups.isEnabled()) {
       out.append("backups    ").append(backups.summary()).append('\n');
       out.append(backups.error().isEmpty() ? "" : "           failing: " + backups.error() + "\n");
@@ -143,7 +145,7 @@ final class StatusReport {
     if (!view.zones().isEmpty()) {
       out.append('\n').append(zones(view));
     }
-    view.zoneWarnings().forEach(line -> out.append("warning: ").append(line).append('\n'));
+    Stream.concat(view.zoneWarnings().stream(), view.warnings().stream()).forEach(line -> out.append("warning: ").append(line).append('\n'));
     List<String> losses = view.recovery().dataLosses();
     losses.forEach(line -> out.append("data loss: ").append(line).append('\n'));
     out.append(losses.isEmpty() ? "" : "To clear this, run 'vedette recover --acknowledge'.\n");

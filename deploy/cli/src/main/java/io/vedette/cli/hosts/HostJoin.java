@@ -27,11 +27,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Adds this machine to a running cluster, given the address of any member. The new node and proxy
- * are configured like those of the existing hosts. Blocking.
+ * Adds this machine to a running cluster, given the address of any member. The new processes are configured like those of the existing hosts. Blocking.
  */
 public final class HostJoin {
-  private static final List<String> ROLES = List.of("node", "proxy");
+  private static final String SENTINEL = "sentinel";
   private static final String CLOSED = "closed.conf";
   private static final String KEY = "host.key";
   private static final String EXAMPLES = "share/config";
@@ -40,24 +39,26 @@ public final class HostJoin {
   /**
    * What was written.
    *
-   * @param names of the node and the proxy
+   * @param names of the new processes
    * @param sentinels where the Sentinel API is
    */
   public record Joined(String host, List<String> names, List<Address> sentinels) {}
 
   private final Path directory;
   private final String database;
+private final List<String> roles;
 
   /**
    * @param directory with the shared secret, and a certificate if the others have one
-   */
-  public HostJoin(Path directory, String database) {
+* @param isSentinel whether to add a sentinel instead of a node and a proxy
+*/
+  public HostJoin(Path directory, String database, boolean isSentinel) { this.roles = isSentinel ? List.of(SENTINEL) : List.of("node", "proxy");
     this.directory = directory.toAbsolutePath().normalize();
     this.database = database;
   }
 
   /**
-   * Asks the member, and writes both configurations.
+   * Asks the member, and writes the configuration files.
    *
    * @param member HOST, or HOST:PORT of its control port
    * @param said by which the others reach this machine; empty: the address from which it reaches
@@ -66,7 +67,7 @@ public final class HostJoin {
    */
   public Joined write(String member, Optional<String> said, String zone) {
     try {
-      for (String role : ROLES) {
+      for (String role : roles) {
         requireUnused(file(role), Launcher.checkout().resolve(EXAMPLES));
       }
       List<Endpoint> members = SentinelDiscovery.members(List.of(member));
@@ -79,7 +80,7 @@ public final class HostJoin {
       List<Endpoint> sentinels = new SentinelDiscovery(inquiry, Optional.empty()).find(members);
       List<ProcessDescriptor> processes =
           ProcessDescriptor.parse(first(inquiry, sentinels, ProcessDescriptor.SUBJECT));
-      return write(inquiry, host, zone, processes);
+      return write(inquiry, host, zone, processes, sentinels);
     } catch (ConfigException | IOException e) {
       throw new ClusterException(e.getMessage(), e);
     }
@@ -117,12 +118,10 @@ public final class HostJoin {
   }
 
   private Joined write(
-      JoinQuery inquiry, String host, String zone, List<ProcessDescriptor> processes)
-      throws IOException {
-    int number = freeNumber(processes);
+      JoinQuery inquiry, String host, String zone, List<ProcessDescriptor> processes, List<Endpoint> sentinels) throws IOException { int number = freeNumber(processes, roles);
     List<String> names = new ArrayList<>();
     List<List<String>> configurations = new ArrayList<>();
-    for (String role : ROLES) {
+    for (String role : roles) {
       List<Endpoint> alike =
           processes.stream()
               .filter(one -> one.role().equals(role) && one.isAlive())
@@ -139,16 +138,14 @@ public final class HostJoin {
                   SharedConfiguration.parse(first(inquiry, alike, SharedConfiguration.SUBJECT)),
                   host,
                   directory,
-                  name,
-                  zone)
-              .lines());
+                  name, zone).lines(sentinels));
     }
     if (Files.exists(directory.resolve(KEY)) && !Files.exists(directory.resolve(CLOSED))) {
       own(directory.resolve(CLOSED), CertificateDirectories.configuration(directory));
     }
-    for (int i = 0; i < ROLES.size(); i++) {
+    for (int i = 0; i < roles.size(); i++) {
       requireFiles(configurations.get(i));
-      own(file(ROLES.get(i)), configurations.get(i));
+      own(file(roles.get(i)), configurations.get(i));
     }
     return new Joined(
         host,
@@ -159,7 +156,9 @@ public final class HostJoin {
             .toList());
   }
 
-  /** The configuration of a process of this host. */
+  List<String> roles() { return roles; }
+
+/** The configuration of a process of this host. */
   public Path file(String role) {
     return directory.resolve(role + ".conf");
   }
@@ -204,10 +203,10 @@ public final class HostJoin {
    * Returns the highest number in use plus one. The number of a dead process stays reserved for its
    * replacement.
    */
-  static int freeNumber(List<ProcessDescriptor> processes) {
+  static int freeNumber(List<ProcessDescriptor> processes, List<String> roles) {
     int last = 0;
     for (ProcessDescriptor process : processes) {
-      String number = process.name().replaceFirst("^(node|proxy)-(\\d{1,8})$", "$2");
+      String number = process.name().replaceFirst("^(" + String.join("|", roles) + ")-(\\d{1,8})$", "$2");
       if (!number.equals(process.name())) {
         last = Math.max(last, Integer.parseInt(number));
       }

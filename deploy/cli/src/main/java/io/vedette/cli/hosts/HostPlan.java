@@ -138,6 +138,10 @@ public record HostPlan(
             + " proxy.");
     lines.addAll(common("proxy", host, "announce-host", PROXY_PORT, HTTP_PORT + 1));
     lines.addAll(port(PROXY_PORT));
+    lines.add("# Reject clients on other machines if the password is ever removed.");
+    lines.add("protected-mode yes");
+    lines.add("# The proxy remembers the voting sentinels here.");
+    lines.add("dir " + quoted(of(data, host).resolve("proxy")));
     return lines;
   }
 
@@ -154,7 +158,7 @@ public record HostPlan(
     lines.add("nodes " + hosts.size());
     lines.add("shards " + shards);
     lines.add(
-        "# Replicas per shard. If you raise this, new copies are created on available nodes.");
+        "# Replicas per shard. The value in the files of a majority of the sentinels applies.");
     lines.add("replicas " + replicas());
     return lines;
   }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Starts the processes of a host that has joined, and waits until they serve. Blocking. */
 public final class HostStart {
@@ -48,16 +49,15 @@ public final class HostStart {
   /** As services where the package has made these, else in the background. */
   public void start() {
     if (directory.equals(SERVICES) && Files.isDirectory(SYSTEMD)) {
-      ExternalProgram.Output output =
-          ExternalProgram.run(
-              List.of("systemctl", "enable", "--now", "vedette-node", "vedette-proxy"), START);
+      List<String> services = host.roles().stream().map("vedette-"::concat).toList();
+      ExternalProgram.Output output = ExternalProgram.run(Stream.concat(Stream.of("systemctl", "enable", "--now"), services.stream()).toList(), START);
       if (output.status() != 0) {
         throw new ClusterException("cannot start the services: " + output.text().strip());
       }
-      progress.accept("started the services vedette-node and vedette-proxy");
+      progress.accept("started " + String.join(" and ", services));
       return;
     }
-    for (String role : List.of("node", "proxy")) {
+    for (String role : host.roles()) {
       Path log = directory.resolve(role + ".log");
       ProcessId id =
           Launcher.ofCheckout().start(log, List.of(role, "--config", host.file(role).toString()));
@@ -66,9 +66,10 @@ public final class HostStart {
     }
   }
 
-  /** Returns when the cluster has all that it is to have, copies on this host among it. */
-  public void await(Joined joined) {
-    ClientAccess access = MemberConfiguration.read(host.file("node")).access();
+  /**
+   * Returns when a new sentinel votes, or when the cluster is ready and a new node has its copies.
+   */ public ClusterView await(Joined joined) {
+    ClientAccess access = MemberConfiguration.read(host.file(host.roles().getFirst())).access();
     String told = "";
     long toldNs = System.nanoTime();
     while (true) {
@@ -82,11 +83,9 @@ public final class HostStart {
         }
       }
       ClusterView view = ClusterView.look(ClusterInventory.of(joined.sentinels(), access));
-      String missing = missing(view, joined.names());
-      if (missing.isEmpty()) {
-        CopyRebalanceClient.complete(view.inventory(), progress);
-        return;
-      }
+      boolean isSentinel = host.roles().contains("sentinel");
+      String missing = isSentinel ? missingVote(view, joined.names().getFirst()) : missing(view, joined.names());
+      if (missing.isEmpty()) { if (!isSentinel) { CopyRebalanceClient.complete(view.inventory(), progress); } return view; }
       if (!missing.equals(told)) {
         progress.accept(missing);
         told = missing;
@@ -102,6 +101,12 @@ public final class HostStart {
       }
       PollSleep.ms(POLL_MS);
     }
+  }
+
+  /** Does not wait for the whole cluster, because the sentinel may replace one that is down. */
+  private static String missingVote(ClusterView view, String name) {
+    if (view.group().contains(name)) { return ""; }
+    return view.group().problems().stream().findFirst().orElse("no sentinel has received a heartbeat from " + name + " yet");
   }
 
   private static String missing(ClusterView view, List<String> names) {

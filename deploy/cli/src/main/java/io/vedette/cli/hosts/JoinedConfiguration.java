@@ -2,11 +2,13 @@ package io.vedette.cli.hosts;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.control.SharedConfiguration;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.ConfigTokenizer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * The configuration of a process on a joining host: a copy from an existing process of the same
@@ -25,16 +27,23 @@ record JoinedConfiguration(
   /** Directives that only the operator can adapt to the new host. They are commented out. */
   private static final String EXTERNAL_ADDRESS = "cluster-announce-";
 
-  List<String> lines() {
-    List<String> lines = new ArrayList<>();
-    boolean isAnnounced = HostNames.isAddress(host);
+  /**
+   * @param voters the control addresses of the voting sentinels
+   */
+  List<String> lines(List<Endpoint> voters) { List<String> lines = new ArrayList<>(); boolean isAnnounced = HostNames.isAddress(host);
+    List<Endpoint> sentinels = new ArrayList<>(voters);
+    if (isSentinel()) {
+      Endpoint self = new Endpoint(host, Integer.parseInt(theirValue("control-port").getFirst()));
+      if (!sentinels.contains(self)) { sentinels.add(self); }
+    }
     for (String line : theirs.lines()) {
       List<String> words = ConfigTokenizer.split(line).orElse(List.of());
       String directive = words.isEmpty() ? "" : words.getFirst().toLowerCase(Locale.ROOT);
       switch (directive) {
         case "name" -> lines.add("name " + name);
-        case "announce-host" -> {
-          lines.add("announce-host " + host);
+        case "sentinels" -> lines.add("sentinels " + sentinels.stream().map(Endpoint::toString).collect(Collectors.joining(" ")));
+        case "quorum" -> lines.add("quorum " + quorum(Integer.parseInt(words.getLast()), sentinels.size()));
+        case "announce-host", "announce-ip" -> { lines.add(directive + " " + host);
           isAnnounced = true;
         }
         case "availability-zone" -> {
@@ -47,13 +56,28 @@ record JoinedConfiguration(
         default -> lines.add(directive.startsWith(EXTERNAL_ADDRESS) ? "# " + line : moved(line));
       }
     }
-    if (!isAnnounced) {
-      lines.add("announce-host " + host);
+    if (!isAnnounced) { lines.add((isSentinel() ? "announce-ip " : "announce-host ") + host);
     }
     if (!zone.isEmpty()) {
       lines.add(HostPlan.zoneLine(zone));
     }
     return lines;
+  }
+
+  private boolean isSentinel() { return name.startsWith("sentinel-"); }
+
+  /** A quorum that is the majority of the listed sentinels stays the majority. */
+  private int quorum(int theirQuorum, int sentinels) {
+    return theirQuorum == theirValue("sentinels").size() / 2 + 1 ? sentinels / 2 + 1 : Math.min(theirQuorum, sentinels);
+  }
+
+  private List<String> theirValue(String directive) {
+    return theirs.lines().stream()
+        .flatMap(line -> ConfigTokenizer.split(line).stream())
+        .filter(words -> words.size() > 1 && words.getFirst().equalsIgnoreCase(directive))
+        .map(words -> words.subList(1, words.size()))
+        .reduce((_, last) -> last)
+        .orElseThrow(() -> new ClusterException("cannot copy the configuration of " + theirs.host() + ": its file does not set '" + directive + "'"));
   }
 
   private String bind(List<String> words) {

@@ -16,13 +16,16 @@ import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A private certificate authority (CA) that signs the certificates of one cluster. Keys use the
@@ -31,6 +34,9 @@ import java.util.List;
 final class CertificateAuthority {
   /** A certificate and its key, in the form in which OpenSSL keeps them. */
   record Signed(String certificate, String key) {}
+
+  /** A CA outlasts its certificates, so that a renewal rarely changes the file that clients have. */
+  private static final Duration EXTRA_VALIDITY = Duration.ofDays(3_650);
 
   private static final String NAME = "Vedette cluster authority";
   private static final String ECDSA_WITH_SHA256 = "1.2.840.10045.4.3.2";
@@ -46,27 +52,41 @@ final class CertificateAuthority {
   private final Instant from = Instant.now().minus(CLOCKS_DIFFER);
   private final Duration validity;
   private final KeyPair keys;
+private final byte[] name;
 
-  private CertificateAuthority(KeyPair keys, Duration validity) {
+private CertificateAuthority(KeyPair keys, byte[] name, Duration validity) { this.name = name;
     this.keys = keys;
     this.validity = validity;
   }
 
   /** With a new key. */
   static CertificateAuthority create(Duration validity) throws GeneralSecurityException {
-    return new CertificateAuthority(newKeys(), validity);
+    KeyPair keys = newKeys();
+    // Some clients keep only one of two trusted CAs that have the same name.
+    String suffix = HexFormat.of().formatHex(id(keys.getPublic()), 0, 4);
+    return new CertificateAuthority(keys, distinguished(NAME + " " + suffix), validity);
   }
 
-  /** The one that was created before, by what {@link #own} gave. */
-  static CertificateAuthority of(Signed own, Duration validity) throws GeneralSecurityException {
-    PublicKey known =
-        CertificateFactory.getInstance("X.509")
-            .generateCertificate(
-                new ByteArrayInputStream(own.certificate.getBytes(StandardCharsets.US_ASCII)))
-            .getPublicKey();
+  /** Returns the CA that has this certificate; empty if the key belongs to another one. */
+  static Optional<CertificateAuthority> of(Signed own, Duration validity) throws GeneralSecurityException {
+    X509Certificate certificate = parse(own.certificate);
     byte[] key = Base64.getMimeDecoder().decode(own.key.replaceAll("-----[A-Z ]+-----", ""));
     PrivateKey signing = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key));
-    return new CertificateAuthority(new KeyPair(known, signing), validity);
+    CertificateAuthority authority =
+        new CertificateAuthority(new KeyPair(certificate.getPublicKey(), signing), certificate.getSubjectX500Principal().getEncoded(), validity);
+    Signature check = Signature.getInstance("SHA256withECDSA");
+    check.initVerify(certificate.getPublicKey());
+    check.update(authority.name);
+    return check.verify(authority.signature(authority.name)) ? Optional.of(authority) : Optional.empty();
+  }
+
+  static X509Certificate parse(String pem) throws GeneralSecurityException {
+    return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
+  }
+
+  /** Returns when the certificates that this CA signs now expire. */
+  Instant issuedUntil() {
+    return from.plus(validity);
   }
 
   private static KeyPair newKeys() throws GeneralSecurityException {
@@ -78,7 +98,7 @@ final class CertificateAuthority {
   /** Its own certificate, which everybody may have; and its key, which signs others. */
   Signed own() throws GeneralSecurityException {
     byte[] isAuthority = extension("2.5.29.19", true, Der.sequence(Der.yes()));
-    return signed(NAME, keys, List.of(isAuthority, extension("2.5.29.15", true, MAY_SIGN)));
+    return signed(name, keys, validity.plus(EXTRA_VALIDITY), List.of(isAuthority, extension("2.5.29.15", true, MAY_SIGN)));
   }
 
   /**
@@ -100,7 +120,7 @@ final class CertificateAuthority {
           addresses.stream().map(CertificateAuthority::alternative).toArray(byte[][]::new);
       extensions.add(extension("2.5.29.17", false, Der.sequence(names)));
     }
-    return signed(subject, newKeys(), extensions);
+    return signed(distinguished(subject), newKeys(), validity, extensions);
   }
 
   private static byte[] alternative(String address) {
@@ -114,7 +134,7 @@ final class CertificateAuthority {
     return Der.of(0x82, address.getBytes(StandardCharsets.US_ASCII));
   }
 
-  private Signed signed(String subject, KeyPair pair, List<byte[]> own)
+  private Signed signed(byte[] subject, KeyPair pair, Duration lifetime, List<byte[]> own)
       throws GeneralSecurityException {
     List<byte[]> extensions = new ArrayList<>(own);
     extensions.add(extension("2.5.29.14", false, Der.octets(id(pair.getPublic()))));
@@ -125,9 +145,7 @@ final class CertificateAuthority {
             Der.of(0xA0, Der.number(BigInteger.TWO)),
             Der.number(new BigInteger(SERIAL_BITS, random).add(BigInteger.ONE)),
             algorithm,
-            distinguished(NAME),
-            Der.sequence(Der.time(from), Der.time(from.plus(validity))),
-            distinguished(subject),
+            name, Der.sequence(Der.time(from), Der.time(from.plus(lifetime))), subject,
             pair.getPublic().getEncoded(),
             Der.of(0xA3, Der.sequence(extensions.toArray(byte[][]::new))));
     byte[] certificate = Der.sequence(content, algorithm, Der.bits(0, signature(content)));

@@ -1,88 +1,135 @@
 package io.vedette.cluster.certificate;
 
+import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PrivateFile;
-import io.vedette.cluster.certificate.CertificateAuthority.Signed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * Writes a directory with a CA and one subdirectory per host. Each subdirectory has the
- * certificate, key, shared secret and configuration that restrict the host's connections to the
- * cluster.
+ * Writes a directory with a CA and one subdirectory per host or client. A host's first subdirectory
+ * has its certificate, key, configuration and the cluster secret.
  *
- * @param installed the path of a host's subdirectory once it is installed on that host
+ * <p>A renewed subdirectory lacks the secret. The hosts may have rotated it, and copying the
+ * subdirectory to them would restore the retired one.
+ *
+ * @param installed the path of a host's subdirectory once it is installed on that host; empty to
+ *     keep that of an earlier run
+ * @param notice receives messages for the operator
  */
-public record CertificateDirectories(Path directory, Path installed, Duration validity) {
-  private static final String AUTHORITY = "ca.crt";
-  private static final String AUTHORITY_KEY = "ca.key";
+public record CertificateDirectories(Path directory, Optional<Path> installed, Duration validity, Consumer<String> notice) {
+  private static final Path DEFAULT_INSTALLED = Path.of("/etc/vedette");
   private static final String SECRET = "control.secret";
-  private static final String CERTIFICATE = "host.crt";
+  private static final String SECRET_DIRECTIVE = "control-secret-file ";
+private static final String CERTIFICATE = "host.crt";
   private static final String KEY = "host.key";
   private static final String CONFIGURATION = "closed.conf";
 
+  public CertificateDirectories(Path directory, Path installed, Duration validity) {
+    this(directory, Optional.of(installed), validity, _ -> {});
+  }
+
   /**
-   * Creates a directory for each host, after creating the CA if there is none yet.
+   * Creates or renews a directory for each host, after creating the CA if there is none yet.
    *
    * @param hosts one entry per host: a comma-separated list of its names or addresses
-   * @return the host directories
    */
-  public List<Path> make(List<String> hosts) throws IOException, GeneralSecurityException {
+  public void make(List<String> hosts) throws IOException, GeneralSecurityException {
     CertificateAuthority authority = authority();
     if (!Files.exists(directory.resolve(SECRET))) {
       PrivateFile.writeSecret(directory.resolve(SECRET));
     }
-    List<Path> made = new ArrayList<>();
     for (String host : hosts) {
-      Path own = issue(authority, host);
-      PrivateFile.write(own.resolve(SECRET), Files.readAllLines(directory.resolve(SECRET)));
-      Files.write(own.resolve(CONFIGURATION), configuration(installed));
-      made.add(own);
+      List<String> names = List.of(host.split(","));
+      makeHost(authority, directory.resolve(names.getFirst()), names);
     }
-    return made;
+  }
+
+  private void makeHost(CertificateAuthority authority, Path own, List<String> names) throws IOException, GeneralSecurityException {
+    Path configuration = own.resolve(CONFIGURATION);
+    boolean isRenewal = Files.exists(configuration);
+    issue(authority, own, names);
+    if (!isRenewal || installed.isPresent()) {
+      Files.write(configuration, configuration(installed.orElse(DEFAULT_INSTALLED)));
+    }
+    Path secret = own.resolve(SECRET);
+    if (!isRenewal) {
+      PrivateFile.write(secret, Files.readAllLines(directory.resolve(SECRET)));
+    } else if (!isInUse(secret, configuration)) {
+      Files.deleteIfExists(secret);
+    }
+    notice.accept(
+        own + ": copy its contents to " + installed.map(path -> path + " on ").orElse(isRenewal ? "" : DEFAULT_INSTALLED + " on ") + "that host"
+            + (Files.exists(secret) ? "" : ", which keeps its " + SECRET));
+  }
+
+  /** Returns whether the directory is installed where it was created. */
+  private static boolean isInUse(Path secret, Path configuration) throws IOException {
+    Path configured = Path.of(Files.readAllLines(configuration).stream().filter(line -> line.startsWith(SECRET_DIRECTIVE)).map(line -> line.substring(SECRET_DIRECTIVE.length())).findAny().orElse(""));
+    return Files.exists(secret) && Files.exists(configured) && Files.isSameFile(configured, secret);
   }
 
   /** Creates a directory for a client. It lacks the shared secret, which grants full access. */
   public Path makeClient(String name) throws IOException, GeneralSecurityException {
-    Path own = issue(authority(), name);
+    List<String> names = List.of(name.split(","));
+    return makeClient(authority(), directory.resolve(names.getFirst()), names);
+  }
+
+  private Path makeClient(CertificateAuthority authority, Path own, List<String> names) throws IOException, GeneralSecurityException {
+    issue(authority, own, names);
     // Earlier releases wrote these for clients too.
     Files.deleteIfExists(own.resolve(SECRET));
     Files.deleteIfExists(own.resolve(CONFIGURATION));
+    notice.accept(own + ": give its contents to that client");
     return own;
   }
 
-  private Path issue(CertificateAuthority authority, String names)
-      throws IOException, GeneralSecurityException {
-    List<String> addresses = List.of(names.split(","));
-    Path own = Files.createDirectories(directory.resolve(addresses.getFirst()));
-    Signed signed = authority.sign(addresses.getFirst(), addresses);
+  /** Takes one step of a CA rotation. {@link #renewAll} then passes it on. */
+  public void rotateAuthority(AuthorityFiles.RotationStep step) throws IOException, GeneralSecurityException {
+    new AuthorityFiles(directory, validity).rotate(step);
+  }
+
+  /** Renews the certificate of every host and client, for the names that it has. */
+  public void renewAll() throws IOException, GeneralSecurityException {
+    List<Path> all;
+    try (Stream<Path> files = Files.list(directory)) {
+      all = files.filter(own -> Files.exists(own.resolve(CERTIFICATE))).sorted().toList();
+    }
+    if (all.isEmpty()) {
+      throw new ClusterException(directory + " contains no certificates to renew");
+    }
+    CertificateAuthority authority = authority();
+    for (Path own : all) {
+      List<String> names =
+          CertificateAuthority.parse(Files.readString(own.resolve(CERTIFICATE))).getSubjectAlternativeNames().stream().map(name -> name.get(1).toString()).toList();
+      if (Files.exists(own.resolve(CONFIGURATION))) {
+        makeHost(authority, own, names);
+      } else {
+        makeClient(authority, own, names);
+      }
+    }
+  }
+
+  private void issue(CertificateAuthority authority, Path own, List<String> names) throws IOException, GeneralSecurityException {
+    Files.createDirectories(own);
+    Files.writeString(own.resolve(AuthorityFiles.CERTIFICATES), Files.readString(directory.resolve(AuthorityFiles.CERTIFICATES)));
+    CertificateAuthority.Signed signed = authority.sign(names.getFirst(), names);
     Files.writeString(own.resolve(CERTIFICATE), signed.certificate());
     PrivateFile.write(own.resolve(KEY), signed.key().lines().toList());
-    Files.writeString(own.resolve(AUTHORITY), Files.readString(directory.resolve(AUTHORITY)));
-    return own;
   }
 
   private CertificateAuthority authority() throws IOException, GeneralSecurityException {
-    Files.createDirectories(directory);
-    Path certificate = directory.resolve(AUTHORITY);
-    Path key = directory.resolve(AUTHORITY_KEY);
-    if (Files.exists(key)) {
-      return CertificateAuthority.of(
-          new Signed(Files.readString(certificate), Files.readString(key)), validity);
-    }
-    CertificateAuthority authority = CertificateAuthority.create(validity);
-    Signed own = authority.own();
-    PrivateFile.write(key, own.key().lines().toList());
-    Files.writeString(certificate, own.certificate());
-    return authority;
+    return new AuthorityFiles(directory, validity).open(notice);
   }
 
   /**
-   * What {@code closed.conf} says.
+   * Returns the lines of {@code closed.conf}.
    *
    * @param installed where the host has its files
    */
@@ -90,10 +137,10 @@ public record CertificateDirectories(Path directory, Path installed, Duration va
     return List.of(
         "# Include this file in the configuration of every node, proxy and sentinel on"
             + " this host.",
-        "control-secret-file " + installed.resolve(SECRET),
+        SECRET_DIRECTIVE + installed.resolve(SECRET),
         "tls-cert-file " + installed.resolve(CERTIFICATE),
         "tls-key-file " + installed.resolve(KEY),
-        "tls-ca-cert-file " + installed.resolve(AUTHORITY),
+        "tls-ca-cert-file " + installed.resolve(AuthorityFiles.CERTIFICATES),
         "tls-replication yes");
   }
 }

@@ -44,12 +44,11 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     Map<String, ClusterMember> last = former.map(PreviousCluster::members).orElse(Map.of());
     List<ClusterMember> members = new ArrayList<>();
     int sentinelPort = firstSentinelPort;
-    for (int i = 1; i <= options.sentinels(); i++) {
-      ClusterMember before = last.get("sentinel-" + i);
+    for (String name : names(ProcessRole.SENTINEL, options.sentinels(), last)) { ClusterMember before = last.get(name);
       sentinelPort = ports.near(before == null ? sentinelPort : before.port());
-      members.add(member(ports, ProcessRole.SENTINEL, "sentinel-" + i, sentinelPort, before));
+      members.add(member(ports, ProcessRole.SENTINEL, name, sentinelPort, before));
     }
-    for (String name : nodeNames(options.nodes(), last)) {
+    for (String name : names(ProcessRole.NODE, options.nodes(), last)) {
       ClusterMember before = last.get(name);
       int port = before == null ? 0 : before.port();
       int copies = Math.max(options.shards(), COPIES_OF_A_NODE);
@@ -64,18 +63,16 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     return new ClusterLayout(placed, List.copyOf(members));
   }
 
-  /** Nodes may have left, and others joined. */
-  private static List<String> nodeNames(int count, Map<String, ClusterMember> last) {
+  /** Keeps the previous names, because processes may have left and others joined. */ private static List<String> names(ProcessRole role, int count, Map<String, ClusterMember> last) {
     List<String> before =
         last.values().stream()
-            .filter(member -> member.role() == ProcessRole.NODE)
-            .map(ClusterMember::name)
+            .filter(member -> member.role() == role).map(ClusterMember::name)
             .sorted(
                 Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
             .toList();
     return before.size() == count
         ? before
-        : IntStream.rangeClosed(1, count).mapToObj(i -> "node-" + i).toList();
+        : IntStream.rangeClosed(1, count).mapToObj(i -> role.command() + "-" + i).toList();
   }
 
   private static ClusterMember member(
@@ -134,18 +131,13 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
         lines.add("replicas " + options.replicas());
         options.password().ifPresent(password -> lines.add("auth-pass " + quoted(password)));
       }
-      case PROXY ->
-          options
-              .password()
-              .ifPresent(
-                  password -> {
-                    lines.add("requirepass " + quoted(password));
-                    lines.add("masterauth " + quoted(password));
-                  });
-    }
+      case PROXY -> {
+        lines.add("protected-mode yes");
+        options.password().ifPresent(password -> { lines.add("requirepass " + quoted(password)); lines.add("masterauth " + quoted(password)); });
+      } }
     for (Setting setting : options.settings()) {
       if (setting.concerns(member.role()) || options.isClosed() && setting.isOfTls()) {
-        lines.add(setting.directive() + " " + value(setting.value()));
+        lines.add(setting.directive() + " " + value(setting));
       }
     }
     return lines;
@@ -169,10 +161,9 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
         .collect(Collectors.joining(" "));
   }
 
-  /** A value as the user wrote it: one with blanks is several arguments, as in redis.conf. */
-  private static String value(String value) {
-    return value.isEmpty() ? "\"\"" : value;
-  }
+  /** A value with blanks is several arguments, as in redis.conf. The password is always one. */
+  private static String value(Setting setting) {
+    return setting.value().isEmpty() || setting.directive().equals("requirepass") ? quoted(setting.value()) : setting.value(); }
 
   private static String quoted(String text) {
     boolean plain = text.chars().allMatch(c -> c > ' ' && c < 127 && "\"'\\#".indexOf(c) < 0);

@@ -80,8 +80,8 @@ public record ClusterOptions(
       if (equals <= 0) {
         throw new ClusterException("--set expects DIRECTIVE=VALUE, got '" + text + "'");
       }
-      return new Setting(
-          text.substring(0, equals).strip().toLowerCase(Locale.ROOT), text.substring(equals + 1));
+      require(text.lines().count() == 1, "--set takes a value of one line");
+return new Setting( text.substring(0, equals).strip().toLowerCase(Locale.ROOT), text.substring(equals + 1));
     }
 
     /** Whether it says how connections are encrypted; the layout chooses ports. */

@@ -138,28 +138,50 @@ public final class LocalCluster {
   public ClusterStateFile addNode(Timeout timeout, Consumer<String> progress) {
     return alone(
         () -> {
-          ClusterStateFile state = require();
-          try (PortReservations claims = new PortReservations()) {
-            ClusterMember node = new NodeAddition(dir, state).write(FreePorts.search(claims));
-            state = restart(state.withAdded(node), node);
-            progress.accept("started " + node.name() + "; log: " + node.logFile(dir));
-            awaitReady(state, timeout, progress);
-            CopyRebalanceClient.complete(state.inventory(), progress);
-            return state;
-          }
+          ClusterStateFile state = add(ProcessRole.NODE, timeout, progress);
+          CopyRebalanceClient.complete(state.inventory(), progress);
+          return state;
         });
   }
 
-  /** Removes a node that has left the database and exited, so that it is not started again. */
-  public void remove(String node) {
+  /** Adds a sentinel to a running cluster, and waits until it votes. */
+  public ClusterStateFile addSentinel(Timeout timeout, Consumer<String> progress) {
+    return alone(() -> add(ProcessRole.SENTINEL, timeout, progress));
+  }
+
+  private ClusterStateFile add(ProcessRole role, Timeout timeout, Consumer<String> progress) throws IOException {
+    ClusterStateFile state = require();
+    Optional<Running> stopped = state.processes().stream().filter(it -> !it.id().isAlive()).findFirst();
+    if (stopped.isPresent() && role == ProcessRole.SENTINEL) {
+      throw new ClusterException(stopped.get().member().name() + " has exited; first restart it with 'vedette up', or remove it with 'vedette leave'");
+    }
+    try (PortReservations claims = new PortReservations()) {
+      ClusterMember added = new MemberAddition(dir, state).write(role, FreePorts.search(claims));
+      state = restart(state.withAdded(added), added);
+      progress.accept("started " + added.name() + "; log: " + added.logFile(dir));
+      awaitReady(state, timeout, progress);
+      return state;
+    }
+  }
+
+  /** Stops a sentinel that has lost its vote, and deletes its files. */
+  public void removeSentinel(String name) {
+    ClusterShutdown.forced(dir, ClusterShutdown.GRACE).stop(ClusterProcesses.of(dir).stream().filter(it -> it.name().equals(name)).toList());
+    List<ClusterMember> removed = require().named(List.of(name));
+    remove(name);
+    alone(() -> { Directories.delete(removed.getFirst().dataDir(dir)); return null; });
+  }
+
+  /** Removes a process that has left the database and exited, so that it is not started again. */
+  public void remove(String name) {
     alone(
         () -> {
           ClusterStateFile state = require();
-          ClusterStateFile without = state.without(node);
+          ClusterStateFile without = state.without(name);
           if (!without.equals(state)) {
-            new SentinelFiles(dir, without).nodes(without.members(ProcessRole.NODE).size());
+            new MemberFiles(dir, without).update();
             without.save();
-            Files.deleteIfExists(dir.resolve("config").resolve(node + ".conf"));
+            Files.deleteIfExists(dir.resolve("config").resolve(name + ".conf"));
           }
           return without;
         });
@@ -263,7 +285,7 @@ public final class LocalCluster {
               options.sentinels(),
               options.nodes(),
               dir.resolve("log")));
-      awaitReady(state, timeout, progress);
+new ReadinessCheck(dir, state, progress).awaitAfterFullRestart(timeout);
       return state;
     } catch (RuntimeException e) {
       stopAfter(e, progress);

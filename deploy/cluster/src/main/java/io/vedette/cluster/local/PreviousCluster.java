@@ -89,24 +89,22 @@ public record PreviousCluster(
     Map<String, ClusterMember> members = new HashMap<>();
     configurations.forEach(
         (name, directives) -> member(name, directives).ifPresent(one -> members.put(name, one)));
-    long sentinels =
-        members.values().stream().filter(one -> one.role() == ProcessRole.SENTINEL).count();
-    if (sentinels == 0) {
+    List<String> sentinels = members.values().stream().filter(one -> one.role() == ProcessRole.SENTINEL).map(ClusterMember::name).sorted().toList(); if (sentinels.isEmpty()) {
       return Optional.empty();
     }
-    Map<String, String> told = configurations.get("sentinel-1");
+    Map<String, String> told = configurations.get(sentinels.getFirst());
     try {
       Shape shape =
           new Shape(
               Integer.parseInt(told.get("nodes")),
               Integer.parseInt(told.get("shards")),
               Integer.parseInt(told.get("replicas")),
-              (int) sentinels);
+              sentinels.size());
       return Optional.of(
           new PreviousCluster(shape, members, hasData, LocalZones.count(configurations.values())));
     } catch (NullPointerException | NumberFormatException e) {
       throw new ClusterException(
-          "config/sentinel-1.conf lacks valid nodes, shards and replicas directives", e);
+          "config/" + sentinels.getFirst() + ".conf lacks valid nodes, shards and replicas directives", e);
     }
   }
 

@@ -2,11 +2,14 @@ package io.vedette.cluster.local;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProgressDetector;
 import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.GroupView;
+import io.vedette.cluster.view.SentinelGroupClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -38,11 +41,30 @@ final class ReadinessCheck {
     this.progress = progress;
   }
 
-  /** Returns when it is ready; fails when a process has ended, or the patience. */
+  /** Returns when the cluster is ready. Fails if a process has exited, or at the timeout. */
   void await(Timeout timeout) {
-    while (true) {
-      state.processes().forEach(this::requireAlive);
-      List<String> missing = ClusterView.look(state.inventory()).missing();
+    await(timeout, _ -> {});
+  }
+
+  /**
+   * Like {@link #await}, but first replaces voting sentinels whose ports have changed. No process
+   * of an earlier start is running, so they cannot return.
+   */
+  void awaitAfterFullRestart(Timeout timeout) {
+    await(
+        timeout,
+        view -> {
+          List<String> voters = view.group().voters().stream().map(GroupView.Voter::control).toList();
+          long kept = state.members(ProcessRole.SENTINEL).stream().filter(it -> voters.contains(it.member().controlAddress().toString())).count();
+          boolean areAllHeard = view.gaps().isEmpty() && view.sentinels().stream().allMatch(ClusterView.SentinelView::reachable);
+          if (!view.group().hasMajority() && 2 * kept <= voters.size() && areAllHeard) {
+            progress.accept("the sentinels have new ports; recording them");
+            new SentinelGroupClient(state.inventory(), timeout, progress).forgetStopped();
+          }
+        });
+  }
+
+  private void await(Timeout timeout, Consumer<ClusterView> repair) { while (true) { state.processes().forEach(this::requireAlive); ClusterView view = ClusterView.look(state.inventory()); repair.accept(view); List<String> missing = view.missing();
       if (missing.isEmpty()) {
         return;
       }

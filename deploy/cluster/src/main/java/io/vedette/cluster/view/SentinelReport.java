@@ -33,15 +33,17 @@ record SentinelReport(
     Address from,
     boolean isThere,
     String refusal,
-    long epoch,
-    List<Reply> shards,
+    long epoch, long revision, List<Reply> shards,
     List<Reply> processes,
     List<Reply> members,
     List<ZoneView> zones,
     List<String> zoneWarnings,
-    RecoveryView recovery,
+    RecoveryView recovery, GroupView group,
     Map<String, Reply> settings) {
-  private static final int TIMEOUT_MS = 2000;
+  /** Orders reports from the oldest topology to the newest. */
+static final Comparator<SentinelReport> AGE = Comparator.comparingLong(SentinelReport::epoch).thenComparingLong(SentinelReport::revision);
+
+private static final int TIMEOUT_MS = 2000;
 
   /** Asks it; one that does not answer is an answer too. */
   static SentinelReport ask(Address sentinel, ClientAccess access) {
@@ -60,7 +62,7 @@ record SentinelReport(
           sentinel,
           true,
           "",
-          told.get("epoch") instanceof Reply.Number(long value) ? value : 0,
+          told.get("epoch") instanceof Reply.Number(long value) ? value : 0, told.get("revision") instanceof Reply.Number(long value) ? value : 0,
           told.getOrDefault("shards", new Reply.Nil()).items(),
           told.getOrDefault("processes", new Reply.Nil()).items(),
           told.getOrDefault("members", new Reply.Nil()).items(),
@@ -68,7 +70,7 @@ record SentinelReport(
           told.getOrDefault("zone-warnings", new Reply.Nil()).items().stream()
               .map(Reply::text)
               .toList(),
-          RecoveryView.of(told.get("recovery")),
+          RecoveryView.of(told.get("recovery")), GroupView.of(told.get("sentinels")),
           client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas").fields());
     } catch (IOException e) {
       return silent(sentinel, !ConnectionFailure.isSilence(e), String.valueOf(e.getMessage()));
@@ -79,14 +81,13 @@ record SentinelReport(
     return new SentinelReport(
         sentinel,
         isThere,
-        refusal,
-        0,
+        refusal, 0, 0,
         List.of(),
         List.of(),
         List.of(),
         List.of(),
         List.of(),
-        RecoveryView.NONE,
+        RecoveryView.NONE, GroupView.NONE,
         Map.of());
   }
 
@@ -94,7 +95,7 @@ record SentinelReport(
   static Optional<SentinelReport> newest(List<SentinelReport> reports) {
     return reports.stream()
         .filter(SentinelReport::isReachable)
-        .max(Comparator.comparingLong(SentinelReport::epoch));
+        .max(AGE);
   }
 
   boolean isReachable() {

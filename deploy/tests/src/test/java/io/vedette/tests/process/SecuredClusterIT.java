@@ -12,9 +12,12 @@ import io.vedette.backup.storage.DirectoryStorage;
 import io.vedette.cli.command.VedetteCommand;
 import io.vedette.client.Address;
 import io.vedette.client.Await;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.ClientAccess.Login;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.Directories;
+import io.vedette.cluster.PrivateFile;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.drill.Drill;
@@ -28,6 +31,7 @@ import java.io.InputStream;
 import java.math.BigInteger;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -170,20 +174,56 @@ class SecuredClusterIT {
 
   @Test
   @Order(2)
-  void certificatesAreRenewedWhileAllRun() throws Exception {
+  void everyCredentialIsRotatedUnderLoad() throws Exception {
+    SteadyWriter writer = SteadyWriter.start(() -> RespClient.connect(cluster.proxy(), TIMEOUT_MS, access("first")), "steady", 5_000_000);
+    writer.awaitMore(1);
     BigInteger before = shownAt(cluster.masterOf(0).port());
-    certify("host,127.0.0.1");
+    certify("--renew", "--days", "20");
     for (ClusterMember member : members()) {
       assertThat(shownAt(member.port())).as("%s", member).isNotEqualTo(before);
     }
+    await().atMost(WAIT_TIMEOUT).untilAsserted(() -> assertThat(cluster.view().notices().certificateDays()).hasSize(members().size()).allSatisfy((_, days) -> assertThat(days).isEqualTo(19)));
+    assertThat(cluster.view().warnings()).singleElement().asString().startsWith("renew the TLS");
+
+    Path secretFile = cluster.cluster().dir().resolve("config/control.secret");
+    String retired = Files.readString(secretFile).strip();
+    String secret = "s".repeat(40);
+    SSLSocketFactory retiredClient = client;
+    rotate("start", secretFile, List.of(retired, secret), ">second");
+    rotate("switch", secretFile, List.of(secret, retired), "<first");
+    rotate("finish", secretFile, List.of(secret), "on");
+    
+
+    try (RespClient reader = RespClient.connect(cluster.proxy(), TIMEOUT_MS, access("second"))) {
+      writer.stopAndVerify(reader);
+    }
+    assertThatThrownBy(() -> RespClient.connect(cluster.proxy(), TIMEOUT_MS, new ClientAccess(List.of(new Login("", "second")), Optional.of(retiredClient)))).isInstanceOf(IOException.class);
+  }
+
+  private static ClientAccess access(String password) {
+    return new ClientAccess(List.of(new Login("", password)), Optional.of(client));
+  }
+
+  /** Takes one step of each rotation. The handover then makes the processes connect again. */
+  private static void rotate(String step, Path secretFile, List<String> secrets, String passwordRule) throws IOException {
+    certify("--rotate-ca", step);
+    client = sockets(true);
+    PrivateFile.write(secretFile, secrets);
+    try (RespClient proxy = RespClient.connect(cluster.proxy(), TIMEOUT_MS, cluster.state().access())) {
+      proxy.require("ACL", "SETUSER", "default", passwordRule);
+    }
+    Address master = cluster.masterOf(0);
+    try (RespClient sentinel = RespClient.connect(cluster.sentinels().getFirst(), TIMEOUT_MS, cluster.state().access())) {
+      await().atMost(WAIT_TIMEOUT).until(() -> sentinel.call("SENTINEL", "FAILOVER", "shard-0").is("OK"));
+    }
+    await().atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(master));
+    cluster.awaitReady();
   }
 
   @Test
   @Order(3)
   void aMasterIsReplacedAfterThePasswordWasChanged() {
-    try (Jedis proxy = connect(cluster.proxy(), "first")) {
-      proxy.aclSetUser("default", "resetpass", ">second");
-    }
+    
     assertThat(Await.until(WAIT_TIMEOUT, () -> cluster.view().missing().isEmpty())).isTrue();
     DrillReport report =
         new Drill(

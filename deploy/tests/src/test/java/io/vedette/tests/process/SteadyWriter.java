@@ -11,11 +11,12 @@ import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 
 /** Writes one new key after another on a thread of its own, and remembers what was acknowledged. */
 final class SteadyWriter {
-  private final Address at;
+  private final Callable<RespClient> connector;
   private final String name;
   private final long intervalNanos;
   private final Thread thread = new Thread(this::run, "steady-writer");
@@ -26,8 +27,7 @@ final class SteadyWriter {
   private volatile boolean stopped;
   private long longestNanos;
 
-  private SteadyWriter(Address at, String name, long intervalNanos) {
-    this.at = at;
+  private SteadyWriter(Callable<RespClient> connector, String name, long intervalNanos) { this.connector = connector;
     this.name = name;
     this.intervalNanos = intervalNanos;
   }
@@ -42,7 +42,9 @@ final class SteadyWriter {
    * @param intervalNanos least time from one write to the next
    */
   static SteadyWriter start(Address at, String name, long intervalNanos) {
-    SteadyWriter writer = new SteadyWriter(at, name, intervalNanos);
+    return start(() -> RespClient.connect(at, TIMEOUT_MS), name, intervalNanos); }
+
+static SteadyWriter start(Callable<RespClient> connector, String name, long intervalNanos) { SteadyWriter writer = new SteadyWriter(connector, name, intervalNanos);
     writer.thread.start();
     return writer;
   }
@@ -65,6 +67,20 @@ final class SteadyWriter {
     assertThat(thread.isAlive()).isFalse();
   }
 
+  /** Stops the writer, and checks that it saw no error and that the database has all its keys. */
+  void stopAndVerify(RespClient reader) throws IOException, InterruptedException {
+    awaitMore(10);
+    stop();
+    assertThat(errors).isEmpty();
+    for (String key : acknowledged) {
+      reader.send("GET", key);
+    }
+    reader.flush();
+    for (String key : acknowledged) {
+      assertThat(reader.read().text()).isEqualTo(key);
+    }
+  }
+
   /** Keys that were acknowledged; each has its own name as value. */
   List<String> acknowledged() {
     return acknowledged;
@@ -80,7 +96,7 @@ final class SteadyWriter {
   }
 
   private void run() {
-    try (RespClient client = RespClient.connect(at, TIMEOUT_MS)) {
+    try (RespClient client = connector.call()) {
       while (!stopped) {
         String key = name + ":" + acknowledged.size();
         long started = System.nanoTime();
@@ -98,7 +114,7 @@ final class SteadyWriter {
           LockSupport.parkNanos(left);
         }
       }
-    } catch (IOException e) {
+    } catch (Exception e) {
       errors.add(e.toString());
     }
   }

@@ -150,6 +150,7 @@ public final class CopyRoleController {
       return false;
     }
     known = topology.version();
+lease.follow(topology.sentinels());
     knownShard = topology.shard(shardName);
     Shard shard = knownShard.orElse(null);
     slots = shard == null || topology.shards().size() == 1 ? null : shard.slots();

@@ -28,7 +28,8 @@ public final class PasswordHash {
     }
   }
 
-  static PasswordHash of(String password) {
+  /** Hashes a password that has one char per byte. */
+public static PasswordHash of(String password) {
     byte[] data = password.getBytes(StandardCharsets.ISO_8859_1);
     return of(data, 0, data.length);
   }

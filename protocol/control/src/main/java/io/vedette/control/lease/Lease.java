@@ -1,8 +1,10 @@
 package io.vedette.control.lease;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SentinelGroup;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -16,7 +18,7 @@ import java.util.Map;
  * nearly the same rate; {@link #DRIFT_PERCENT} is the margin for drift.
  *
  * <p>Replacing a master requires a majority of sentinels, none of which has an unexpired promise.
- * Any two majorities overlap, so two masters never hold the lease at the same time.
+ * Any two majorities overlap, so two masters never hold the lease at the same time. That also holds while the sentinels change, because a master is never more than one change behind.
  *
  * <p>{@link #isHeld} is a single comparison, cheap enough to call for every command. Not
  * thread-safe.
@@ -35,20 +37,33 @@ public final class Lease {
 
   private static final long NEVER = Long.MIN_VALUE;
 
-  private final int majority;
+  private int majority;
+
+/** The sentinels whose grants count; empty if the topology does not name them. */
+private List<Endpoint> voters = List.of();
+
   private final Map<Endpoint, Grant> grants = new HashMap<>();
   private long epoch = -1;
   private long untilMs = NEVER;
   private long admissionMarginMs;
 
   /**
-   * @param sentinels the total number of sentinels, reachable or not; at least 1
+   * @param sentinels the number of configured sentinels, which applies until {@link #follow}
    */
   public Lease(int sentinels) {
     if (sentinels < 1) {
       throw new IllegalArgumentException(sentinels + " sentinels given; at least 1 is required");
     }
     majority = sentinels / 2 + 1;
+  }
+
+  /** Counts only the grants of this group's members from now on, including earlier grants. */
+  public void follow(SentinelGroup group) {
+    if (!group.isNone()) {
+      voters = group.voters();
+      majority = voters.size() / 2 + 1;
+      untilMs = majorityUntilMs();
+    }
   }
 
   /**
@@ -108,8 +123,7 @@ public final class Lease {
   /** Returns the time at which the number of unexpired grants drops below a majority. */
   private long majorityUntilMs() {
     long[] ends =
-        grants.values().stream()
-            .filter(grant -> grant.epoch == epoch)
+        grants.entrySet().stream().filter(it -> voters.isEmpty() || voters.contains(it.getKey())).map(Map.Entry::getValue).filter(grant -> grant.epoch == epoch)
             .mapToLong(Grant::untilMs)
             .toArray();
     if (epoch < 0 || ends.length < majority) {

@@ -43,7 +43,7 @@ public record Announce(
     long capacityBytes,
     Optional<AnnouncedAddress> clientAddress,
     String zone,
-    Optional<TopologyStamp> stored)
+    Optional<TopologyStamp> stored, Notices notices)
     implements ToSentinel {
 
   /** Creates the heartbeat of a healthy process, with defaults for the optional fields. */
@@ -72,7 +72,7 @@ public record Announce(
         0,
         Optional.empty(),
         "",
-        Optional.empty());
+        Optional.empty(), Notices.NONE);
   }
 
   public Announce withLeaving(boolean now) {
@@ -99,6 +99,10 @@ public record Announce(
     return with(leaving, trouble, capacityBytes, clientAddress, zone, Optional.of(stamp));
   }
 
+  public Announce withNotices(Notices newNotices) {
+    return new Announce(from, database, role, name, incarnation, host, port, pid, known, leaving, trouble, capacityBytes, clientAddress, zone, stored, newNotices);
+  }
+
   private Announce with(
       boolean nowLeaving,
       String newTrouble,
@@ -121,6 +125,6 @@ public record Announce(
         bytes,
         address,
         newZone,
-        newStored);
+        newStored, notices);
   }
 }

@@ -3,6 +3,7 @@ package io.vedette.control.message;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param zone the sender's {@code availability-zone}, which may be the empty string; absent if the
  *     sender's release does not know zones
  * @param knowsVoters false if the sender's release would drop the voters from a topology
+ * @param standing absent if the sender's release has a fixed set of sentinels
  */
 public record DownVotes(
     Endpoint from,
@@ -34,8 +36,16 @@ public record DownVotes(
     long votedEpoch,
     List<DownVote> down,
     Optional<String> zone,
-    boolean knowsVoters)
-    implements ToSentinel {
+    boolean knowsVoters, Optional<Standing> standing) implements ToSentinel {
+  /**
+   * What the other sentinels need to know to change their group.
+   *
+   * @param databaseId that of the sender's committed topology
+   * @param asksToJoin whether the sender is not a voter, and is ready to become one
+   * @param settings the database-wide values of the sender's configuration, by directive
+   */
+  public record Standing(long databaseId, boolean asksToJoin, Map<String, Integer> settings) {}
+
   public DownVotes {
     down = List.copyOf(down);
   }

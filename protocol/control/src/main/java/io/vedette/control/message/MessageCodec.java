@@ -161,6 +161,11 @@ public final class MessageCodec {
     if (m.zone().isPresent()) {
       out.writeString(m.zone().get());
       out.writeBoolean(m.knowsVoters());
+      if (m.standing().isPresent()) {
+        out.writeFixedLong(m.standing().get().databaseId());
+        out.writeBoolean(m.standing().get().asksToJoin());
+        TopologyCodec.writeSettings(out, m.standing().get().settings());
+      }
     }
   }
 
@@ -220,8 +225,8 @@ public final class MessageCodec {
         votedEpoch,
         down,
         in.hasMore() ? Optional.of(in.readString()) : Optional.empty(),
-        in.hasMore() && in.readBoolean());
-  }
+        in.hasMore() && in.readBoolean(),
+        in.hasMore() ? Optional.of(new DownVotes.Standing(in.readFixedLong(), in.readBoolean(), TopologyCodec.readSettings(in))) : Optional.empty()); }
 
   static void writeOptional(WireWriter out, Optional<Endpoint> endpoint) {
     out.writeBoolean(endpoint.isPresent());

@@ -3,6 +3,7 @@ package io.vedette.control.message;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Retention;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotRange;
@@ -17,6 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Encodes and decodes topologies for control messages and journal records. */
 public final class TopologyCodec {
@@ -116,10 +118,9 @@ public final class TopologyCodec {
     return topology.withShards(shards);
   }
 
-  /** Returns whether {@link #writeVoters} would append anything but the defaults. */
+  /** Returns whether the topology has any field after the zones that is not at its default. */
   public static boolean hasVoters(Topology topology) {
-    return topology.databaseId() != Topology.NO_ID
-        || topology.shards().stream()
+    return topology.databaseId() != Topology.NO_ID || !topology.sentinels().isNone() || topology.shards().stream()
             .anyMatch(
                 shard ->
                     !shard.voters().equals(Voters.of(shard.copies()))
@@ -174,14 +175,55 @@ public final class TopologyCodec {
     return topology.withShards(shards).withDatabaseId(databaseId);
   }
 
+  /** Appends the sentinel group, which must follow the voters. */
+  public static void writeSentinels(WireWriter out, Topology topology) {
+    SentinelGroup group = topology.sentinels();
+    out.writeList(
+        group.members(),
+        (o, member) -> {
+          write(o, member.control());
+          o.writeString(member.name());
+        });
+    write(out, group.changedAfter());
+    writeSettings(out, group.settings());
+  }
+
+  /** Returns the topology with the group that {@link #writeSentinels} appended, if any. */
+  public static Topology readSentinels(WireReader in, Topology topology) {
+    if (!in.hasMore()) {
+      return topology;
+    }
+    return topology.withSentinels(
+        new SentinelGroup(
+            in.readList(i -> new SentinelGroup.Member(readEndpoint(i), i.readString())),
+            readVersion(in),
+            readSettings(in)));
+  }
+
+  static void writeSettings(WireWriter out, Map<String, Integer> settings) {
+    out.writeList(
+        List.copyOf(settings.entrySet()),
+        (o, setting) -> {
+          o.writeString(setting.getKey());
+          o.writeLong(setting.getValue());
+        });
+  }
+
+  static Map<String, Integer> readSettings(WireReader in) {
+    Map<String, Integer> settings = new TreeMap<>();
+    in.readList(i -> Map.entry(i.readString(), i.readInt()))
+        .forEach(setting -> settings.put(setting.getKey(), setting.getValue()));
+    return settings;
+  }
+
   /** Appends all fields that were added after the first release. */
   public static void writeAdditions(WireWriter out, Topology topology) {
     writeZones(out, topology);
     writeVoters(out, topology);
-  }
+ writeSentinels(out, topology); }
 
   public static Topology readAdditions(WireReader in, Topology topology) {
-    return readVoters(in, readZones(in, topology));
+    return readSentinels(in, readVoters(in, readZones(in, topology)));
   }
 
   private static void writeShard(WireWriter out, Shard shard) {

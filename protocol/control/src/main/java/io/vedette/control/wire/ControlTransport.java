@@ -310,7 +310,10 @@ public final class ControlTransport implements AutoCloseable {
     connectionListener = listener;
   }
 
-  /** Returns the peers to which a connection was open at the last tick. */
+  /** See {@link SentinelDirectory#recipients}. */
+ public List<Endpoint> recipients(SentinelDirectory sentinels) { return sentinels.recipients(control(), openPeers()); }
+
+ /** Returns the peers to which a connection was open at the last tick. */
   public Set<Endpoint> openPeers() {
     return peers.open();
   }
@@ -318,11 +321,9 @@ public final class ControlTransport implements AutoCloseable {
   /**
    * Starts the {@link ReachabilityCheck} of this process. Call it at most once.
    *
-   * @param sentinels the control addresses of all sentinels
    * @return supplies the reasons why the check has not passed yet, on any thread
    */
-  public Supplier<List<String>> checkReachability(List<Endpoint> sentinels) {
-    ReachabilityPoller poller = new ReachabilityPoller(self.control(), sentinels, queries);
+  public Supplier<List<String>> checkReachability(SentinelDirectory sentinels) { ReachabilityPoller poller = new ReachabilityPoller(self.control(), sentinels::voters, queries);
     reachability = Optional.of(poller);
     return poller::problems;
   }

@@ -5,7 +5,6 @@ import io.vedette.control.wire.MemberSecrets.Secret;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.transport.BindAddress;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
@@ -64,7 +63,7 @@ public final class PeerAuthentication {
     if (openness == Openness.NO) {
       throw new ConfigException("'control-open no' requires a secret. " + HOW_TO_CLOSE);
     }
-    if (openness != Openness.YES && !isLoopback(bind)) {
+    if (openness != Openness.YES && !BindAddress.areLoopback(bind.subList(0, 1))) {
       LOG.warn(
           "The control port on {} is reachable from other machines without"
               + " authentication, so anyone who can connect to it can change the topology. {}."
@@ -82,13 +81,7 @@ public final class PeerAuthentication {
     return this;
   }
 
-  private static boolean isLoopback(List<String> bind) {
-    try {
-      return InetAddress.getByName(BindAddress.parse(bind.getFirst()).host()).isLoopbackAddress();
-    } catch (IOException e) {
-      return false; // Binding fails too, with a clearer error.
-    }
-  }
+  
 
   /** Returns whether peers without the secret are admitted. */
   boolean isOpen() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -38,14 +39,14 @@ final class ReachabilityCheck {
   private record Report(List<Endpoint> running, long receivedMs) {}
 
   private final Endpoint self;
-  private final List<Endpoint> sentinels;
+  private final Supplier<List<Endpoint>> voters;
   private final long startedMs;
   private final Map<Endpoint, Report> reports = new HashMap<>();
   private final Set<Endpoint> replied = new HashSet<>();
 
-  ReachabilityCheck(Endpoint self, List<Endpoint> sentinels, long nowMs) {
+  ReachabilityCheck(Endpoint self, Supplier<List<Endpoint>> voters, long nowMs) {
     this.self = self;
-    this.sentinels = List.copyOf(sentinels);
+    this.voters = voters;
     this.startedMs = nowMs;
   }
 
@@ -60,7 +61,7 @@ final class ReachabilityCheck {
    * @param reply empty if the peer runs an earlier release; all sentinels then count as running
    */
   void onReply(Endpoint peer, Optional<String> reply, long nowMs) {
-    replied.add(peer);
+    replied.add(peer); List<Endpoint> sentinels = voters.get();
     if (sentinels.contains(peer)) {
       List<Endpoint> running =
           reply.map(text -> text.lines().map(Endpoint::parse).toList()).orElse(sentinels);
@@ -70,7 +71,7 @@ final class ReachabilityCheck {
 
   /** Returns the sentinels, whose reports must stay current, and the peers that owe a reply. */
   Set<Endpoint> peersToPoll(long nowMs) {
-    Set<Endpoint> peers = new LinkedHashSet<>(sentinels);
+    Set<Endpoint> peers = new LinkedHashSet<>(voters.get());
     peers.addAll(unconfirmedPeers(nowMs));
     peers.remove(self);
     return peers;
@@ -87,7 +88,7 @@ final class ReachabilityCheck {
 
   /** Returns why the process is not ready; empty if the check has passed. */
   List<String> problems(long nowMs) {
-    List<String> problems = new ArrayList<>();
+    List<String> problems = new ArrayList<>(); List<Endpoint> sentinels = voters.get();
     int connected = currentReports(nowMs).size() + (sentinels.contains(self) ? 1 : 0);
     if (connected <= sentinels.size() / 2) {
       problems.add(

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +20,7 @@ final class ReachabilityPoller {
   private final PeerQueries queries;
   private volatile List<String> problems;
 
-  ReachabilityPoller(Endpoint self, List<Endpoint> sentinels, PeerQueries queries) {
+  ReachabilityPoller(Endpoint self, Supplier<List<Endpoint>> sentinels, PeerQueries queries) {
     this.check = new ReachabilityCheck(self, sentinels, nowMs());
     this.queries = queries;
     this.problems = check.problems(nowMs());

@@ -11,17 +11,17 @@ import java.util.function.Function;
  */
 public final class SentinelClient {
   private final PeerQueries queries;
-  private final List<Endpoint> sentinels;
+  private final SentinelDirectory directory;
   private volatile int preferred;
 
-  public SentinelClient(PeerQueries queries, List<Endpoint> sentinels) {
+  public SentinelClient(PeerQueries queries, SentinelDirectory directory) {
     this.queries = queries;
-    this.sentinels = List.copyOf(sentinels);
+    this.directory = directory;
   }
 
   /** See {@link PeerQueries#ask}; fails when none of them answers. */
   public CompletableFuture<String> ask(String subject, String text) {
-    int first = preferred;
+    List<Endpoint> sentinels = directory.voters(); int first = preferred;
     Function<Integer, CompletableFuture<String>> asking =
         i -> {
           int which = (first + i) % sentinels.size();

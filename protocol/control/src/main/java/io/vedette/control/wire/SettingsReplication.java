@@ -55,7 +55,7 @@ public final class SettingsReplication {
 
   private final AtomicLong submittedUpdates = new AtomicLong();
   private long appliedUpdates;
-  private List<Endpoint> sentinels = List.of();
+  private Supplier<List<Endpoint>> sentinels = List::of;
   private LwwStore store = LwwStore.NONE;
   private volatile boolean hasCompared;
   private volatile Map<String, String> texts = Map.of();
@@ -81,13 +81,13 @@ public final class SettingsReplication {
   /**
    * Loads the stored entries and starts to replicate. Thread-safe.
    *
-   * @param otherSentinels all sentinels except this process
+   * @param otherSentinels supplies the sentinels, without this process
    */
-  public void join(List<Endpoint> otherSentinels, LwwStore localStore) {
+  public void join(Supplier<List<Endpoint>> otherSentinels, LwwStore localStore) {
     List<String> stored = localStore.load();
     thread.execute(
         () -> {
-          sentinels = List.copyOf(otherSentinels);
+          sentinels = otherSentinels;
           store = localStore;
           // A peer may have sent entries since the control port was opened.
           boolean hasUnsavedEntries = !texts.isEmpty();
@@ -184,7 +184,7 @@ public final class SettingsReplication {
   /** Sends only the digest to the sentinels, which reply with their entries if they differ. */
   void requestEntries() {
     byte[] digest = frame(true, List.of());
-    sentinels.forEach(sentinel -> sender.accept(sentinel, digest));
+    sentinels.get().forEach(sentinel -> sender.accept(sentinel, digest));
   }
 
   void onFrame(Endpoint from, WireReader in) {
@@ -194,7 +194,7 @@ public final class SettingsReplication {
     boolean retriesUntilAcknowledged = in.hasMore() && in.readBoolean();
     if (retriesUntilAcknowledged) {
       polledSentinels.remove(from);
-    } else if (sentinels.contains(from)) {
+    } else if (sentinels.get().contains(from)) {
       polledSentinels.add(from);
     }
     boolean isChanged = entries.mergeLines(lines);
@@ -233,7 +233,7 @@ public final class SettingsReplication {
   }
 
   private Set<Endpoint> peers() {
-    Set<Endpoint> peers = new LinkedHashSet<>(sentinels);
+    Set<Endpoint> peers = new LinkedHashSet<>(sentinels.get());
     peers.addAll(dependents.get());
     return peers;
   }

@@ -3,6 +3,11 @@ package io.vedette.control.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SentinelGroup;
+import io.vedette.protocol.topology.TopologyVersion;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LeaseTest {
@@ -79,5 +84,19 @@ class LeaseTest {
     lease.onGrant(S2, 7, 10_000, 1_000, 110);
     lease.onGrant(S3, 7, -1, 1_000, 110);
     assertThat(lease.isHeld(111)).isFalse();
+  }
+
+@Test
+  void onlyTheGrantsOfTheGroupCount() {
+    List<SentinelGroup.Member> all = IntStream.rangeClosed(1, 3).mapToObj(i -> new SentinelGroup.Member(new Endpoint("s", i), "")).toList();
+    lease.follow(new SentinelGroup(all.subList(0, 1), TopologyVersion.NONE, Map.of()));
+    lease.appoint(1);
+    lease.onGrant(all.get(1).control(), 1, 0, 1_000, 0);
+    lease.onGrant(all.get(2).control(), 1, 0, 1_000, 0);
+    assertThat(lease.isHeld(1)).isFalse();
+    lease.follow(new SentinelGroup(all, TopologyVersion.NONE, Map.of()));
+    assertThat(lease.isHeld(1)).isTrue();
+    lease.follow(new SentinelGroup(all.subList(0, 2), TopologyVersion.NONE, Map.of()));
+    assertThat(lease.isHeld(1)).isFalse();
   }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 
@@ -31,7 +32,7 @@ final class Samples {
         new Announce(
                 from,
                 "vedette",
-                random.nextBoolean() ? Role.NODE : Role.PROXY,
+                Role.NODE,
                 text(),
                 random.nextLong(),
                 "::1",
@@ -39,8 +40,9 @@ final class Samples {
                 random.nextInt(1 << 22),
                 version())
             .withZone(text())
-            .withStored(new TopologyStamp(random.nextLong(), version())),
-        new HealthCheck(from, text(), number(), number(), -1, 1_000),
+            .withStored(new TopologyStamp(random.nextLong(), version())).withNotices(new Notices(List.of(), OptionalLong.of(-3))),
+new Announce(from, "vedette", Role.PROXY, text(), 1, "::1", port(), 1, version()).withNotices(new Notices(List.of(text()), OptionalLong.empty())),
+new HealthCheck(from, text(), number(), number(), -1, 1_000),
         report(from),
         new Heartbeat(
             from,
@@ -78,8 +80,7 @@ final class Samples {
             random.nextBoolean() ? Optional.of(endpoint()) : Optional.empty(),
             number(),
             List.of(new DownVote(text(), text(), number(), random.nextBoolean())),
-            Optional.of(text()),
-            true),
+            Optional.of(text()), true, Optional.of(new DownVotes.Standing(random.nextLong(), random.nextBoolean(), Map.of(text(), 2)))),
         new RequestVote(from, number(), version(), List.of(text(), text())),
         new Vote(from, number(), random.nextBoolean(), number()),
         new Propose(from, withVoters(topology()), List.of(text())),

@@ -46,7 +46,7 @@ class ControlTransportTest {
 
   private ControlTransport start(Endpoint address, List<Endpoint> sentinels) throws Exception {
     ControlTransport transport = ControlTransport.open(address, BIND, ++incarnation, noSecret());
-    transport.users().join(sentinels, LwwStore.NONE);
+    transport.users().join(() -> sentinels, LwwStore.NONE);
     return transport;
   }
 

@@ -15,8 +15,8 @@ class ReachabilityCheckTest {
   private static final Endpoint PROXY = new Endpoint("fd00::1", 16379);
   private static final List<Endpoint> SENTINELS = List.of(S0, S1, S2);
 
-  private final ReachabilityCheck sentinel = new ReachabilityCheck(S2, SENTINELS, 0);
-  private final ReachabilityCheck node = new ReachabilityCheck(NODE, SENTINELS, 0);
+  private final ReachabilityCheck sentinel = new ReachabilityCheck(S2, () -> SENTINELS, 0);
+  private final ReachabilityCheck node = new ReachabilityCheck(NODE, () -> SENTINELS, 0);
 
   private static Optional<String> running(Endpoint... peers) {
     return Optional.of(ReachabilityCheck.encodeReply(List.of(peers)));
@@ -48,7 +48,7 @@ class ReachabilityCheckTest {
 
   @Test
   void aSingleSentinelIsReadyAlone() {
-    assertThat(new ReachabilityCheck(S0, List.of(S0), 0).problems(0)).isEmpty();
+    assertThat(new ReachabilityCheck(S0, () -> List.of(S0), 0).problems(0)).isEmpty();
   }
 
   @Test

@@ -71,7 +71,7 @@ class SettingsReplicationTest {
             Runnable::run,
             (to, bytes) -> network.add(new Frame(self, to.port(), bytes)),
             () -> self < SENTINELS ? others(self, PROCESSES, isolated) : List.of());
-    processes[self].join(others(self, SENTINELS, Set.of()), stores[self]);
+    processes[self].join(() -> others(self, SENTINELS, Set.of()), stores[self]);
   }
 
   private static List<Endpoint> others(int self, int count, Set<Integer> excluded) {

@@ -2,11 +2,10 @@ package io.vedette.http.dashboard;
 
 import io.vedette.control.wire.PeerQueries;
 import io.vedette.control.wire.SentinelClient;
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.http.WebResponse;
 import io.vedette.protocol.topology.DatabaseSize;
-import io.vedette.protocol.topology.Endpoint;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -33,7 +32,7 @@ public final class DashboardQueries implements DashboardSource {
   /**
    * Returns the dashboard source for a process that is not a sentinel; it queries the sentinels.
    */
-  public static DashboardSource to(List<Endpoint> sentinels, PeerQueries queries) {
+  public static DashboardSource to(SentinelDirectory sentinels, PeerQueries queries) {
     return new DashboardQueries(new SentinelClient(queries, sentinels));
   }
 

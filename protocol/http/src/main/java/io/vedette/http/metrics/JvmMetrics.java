@@ -1,13 +1,14 @@
 package io.vedette.http.metrics;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.vedette.transport.tls.Tls;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.lang.management.RuntimeMXBean;
 
-/** Reports the JVM metrics of this process under their conventional Prometheus names. */
+/** Reports the metrics that every process has. Those of the JVM have their conventional names. */
 public final class JvmMetrics {
   private static final double NANOS = 1e9;
   private static final double MILLIS = 1e3;
@@ -46,6 +47,7 @@ public final class JvmMetrics {
     out.gauge(
         "jvm_threads_current", "Threads", ManagementFactory.getThreadMXBean().getThreadCount());
     process(out);
+    Tls.ofProcess().certificateDaysLeft().ifPresent(days -> out.gauge("vedette_tls_certificate_days_left", "Days until the TLS certificate of the process, or the CA that signed it, expires", days));
     return out;
   }
 

@@ -13,8 +13,10 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.InvalidValueException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -104,6 +106,11 @@ public final class Tls {
   /** {@code tls-port}; 0: none. */
   public int port() {
     return contexts == null ? 0 : config.get(TlsDirectives.PORT);
+  }
+
+  /** Returns the days until a certificate or its CA expires; empty if the process uses no TLS. */
+  public OptionalDouble certificateDaysLeft() {
+    return contexts == null ? OptionalDouble.empty() : OptionalDouble.of(fresh().expiry().daysLeft(Instant.now()));
   }
 
   private TlsContexts fresh() {

@@ -35,7 +35,7 @@ record TlsContexts(
     SslContext server,
     SslContext client,
     Supplier<SSLSocketFactory> clientSockets,
-    FileFingerprints files) {
+    CertificateExpiry expiry, FileFingerprints files) {
   /** Sessions are not kept longer where {@code tls-session-caching no} wants none. */
   private static final int SHORTEST_SECONDS = 1;
 
@@ -82,7 +82,8 @@ record TlsContexts(
 
   private static final class Loading {
     private final ConfigSet config;
-    private FileFingerprints files = FileFingerprints.NONE;
+    private final List<X509Certificate[]> chains = new ArrayList<>();
+private FileFingerprints files = FileFingerprints.NONE;
 
     Loading(ConfigSet config) {
       this.config = config;
@@ -115,7 +116,7 @@ record TlsContexts(
                   });
       return dials
           ? withClient(server.build(), chain, key, authorities, ciphers)
-          : new TlsContexts(server.build(), null, null, files);
+          : new TlsContexts(server.build(), null, null, CertificateExpiry.of(chains, authorities), files);
     }
 
     private TlsContexts withClient(
@@ -135,10 +136,9 @@ record TlsContexts(
               // name.
               .endpointIdentificationAlgorithm(null)
               .build();
-      return new TlsContexts(server, client, new ClientSockets(shown, proof, authorities), files);
-    }
+      return new TlsContexts(server, client, new ClientSockets(shown, proof, authorities), CertificateExpiry.of(chains, authorities), files); }
 
-    private Ciphers ciphers() {
+private Ciphers ciphers() {
       return Ciphers.of(
           config.get(TlsDirectives.PROTOCOLS),
           config.get(TlsDirectives.CIPHERS),
@@ -177,7 +177,7 @@ record TlsContexts(
 
     private X509Certificate[] chain(Directive<String> directive)
         throws IOException, GeneralSecurityException {
-      return PemFile.certificates(file(directive)).toArray(X509Certificate[]::new);
+      chains.add(PemFile.certificates(file(directive)).toArray(X509Certificate[]::new)); return chains.getLast();
     }
 
     private PrivateKey key(

@@ -4,6 +4,7 @@ import io.vedette.control.message.Announce;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.proxy.ProxyAccess;
 import io.vedette.node.proxy.ProxyConfig;
@@ -78,9 +79,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
             List.of(host()),
             host(),
             PORT,
-            controlAddress(),
-            layout.sentinels(),
-            "",
+            controlAddress(), new SentinelDirectory(layout.sentinels()), "", false,
             () -> "",
             _ -> false,
             16,

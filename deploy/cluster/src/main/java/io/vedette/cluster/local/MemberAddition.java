@@ -13,34 +13,32 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Adds the configuration for one more node to a local cluster: a copy of the last node's, with its
- * own name, ports and zone. Also updates the node count in the sentinels' files, which the next
- * {@code up} reads.
+ * Writes the configuration for one more node or sentinel of a local cluster: a copy of the last
+ * one's, with its own name, ports and zone.
  */
-record NodeAddition(Path dir, ClusterStateFile state) {
-  ClusterMember write(FreePorts ports) throws IOException {
+record MemberAddition(Path dir, ClusterStateFile state) {
+  ClusterMember write(ProcessRole role, FreePorts ports) throws IOException {
     ClusterMember last =
-        state.members(ProcessRole.NODE).stream()
+        state.members(role).stream()
             .map(ClusterStateFile.Running::member)
-            .max(Comparator.comparingInt(NodeAddition::number))
-            .orElseThrow(
-                () ->
-                    new ClusterException("the cluster has no node to copy the configuration from"));
+            .max(Comparator.comparingInt(MemberAddition::number))
+            .orElseThrow(() -> new ClusterException("the cluster has no " + role.command() + " to copy the configuration from"));
     ClusterMember added =
         new ClusterMember(
-            ProcessRole.NODE,
-            "node-" + (number(last) + 1),
-            ports.block(Math.max(state.shards(), ClusterLayout.COPIES_OF_A_NODE)),
+            role,
+            role.command() + "-" + (number(last) + 1),
+            role == ProcessRole.NODE ? ports.block(Math.max(state.shards(), ClusterLayout.COPIES_OF_A_NODE)) : ports.near(last.port()),
             ports.block(1),
             ports.block(1));
     Files.createDirectories(added.dataDir(dir));
     int zones = PreviousCluster.in(dir).map(PreviousCluster::zones).orElse(0);
     List<String> lines = new ArrayList<>();
     for (String line : Files.readAllLines(last.configFile(dir))) {
+      String directive = line.split(" ", 2)[0];
       lines.add(
-          switch (line.split(" ", 2)[0]) {
+          switch (directive) {
             case "name" -> "name " + added.name();
-            case "port-base" -> "port-base " + added.port();
+            case "port-base", "port", "tls-port" -> line.equals(directive + " " + last.port()) ? directive + " " + added.port() : line;
             case "control-port" -> "control-port " + added.controlPort();
             case "http-port" -> "http-port " + added.httpPort();
             case "dir" -> line.replace(last.dataDir(dir).toString(), added.dataDir(dir).toString());
@@ -49,11 +47,11 @@ record NodeAddition(Path dir, ClusterStateFile state) {
           });
     }
     PrivateFile.write(added.configFile(dir), lines);
-    new SentinelFiles(dir, state).nodes(state.members(ProcessRole.NODE).size() + 1);
+    new MemberFiles(dir, state.withAdded(added)).update();
     return added;
   }
 
-  private static int number(ClusterMember node) {
-    return Integer.parseInt(node.name().substring("node-".length()));
+  private static int number(ClusterMember member) {
+    return Integer.parseInt(member.name().substring(member.name().indexOf('-') + 1));
   }
 }

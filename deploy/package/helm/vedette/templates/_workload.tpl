@@ -1,19 +1,21 @@
 {{/*
-The StatefulSet and disruption budget of one role. Takes a dictionary with:
+The pods and the disruption budget of one role. Proxies have no state, so they are a Deployment. Takes a dictionary with:
   root       the chart's context
-  role       node or sentinel
-  announce   the directive that sets the process's DNS name
+  role       node, sentinel or proxy
+  announce   the directive that sets the process's address
   ports      container ports by name
 */}}
-{{- define "vedette.statefulSet" -}}
+{{- define "vedette.workload" -}}
 {{- $values := .root.Values }}
-{{- $own := get $values (printf "%ss" .role) }}
-{{- $name := printf "%s-%ss" (include "vedette.name" .root) .role }}
+{{- $isProxy := eq .role "proxy" }}
+{{- $plural := ternary "proxies" (printf "%ss" .role) $isProxy }}
+{{- $own := get $values $plural }}
+{{- $name := printf "%s-%s" (include "vedette.name" .root) $plural }}
 {{- $selector := printf "%s\napp.kubernetes.io/component: %s" (include "vedette.selector" .root) .role }}
 {{- $config := include (printf "vedette.%s.conf" .role) .root }}
 {{- $scheme := ternary "HTTPS" "HTTP" $values.tls.enabled }}
 {{- $hasZones := ($values.zones | default dict).enabled }}
-{{- $isPersistent := or (eq .role "sentinel") $own.persistence.enabled -}}
+{{- $isPersistent := or (eq .role "sentinel") (dig "persistence" "enabled" false $own) -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -21,6 +23,7 @@ metadata:
   labels: {{- include "vedette.labels" .root | nindent 4 }}
 data:
   {{ .role }}.conf: | {{- $config | trim | nindent 4 }}
+{{- if not $isProxy }}
 ---
 # Gives each pod a DNS name. Pods must resolve each other before they can become ready.
 apiVersion: v1
@@ -36,20 +39,26 @@ spec:
     {{- range $port, $number := .ports }}
     - {name: {{ $port }}, port: {{ $number }}}
     {{- end }}
+{{- end }}
 ---
 apiVersion: apps/v1
-kind: StatefulSet
+kind: {{ ternary "Deployment" "StatefulSet" $isProxy }}
 metadata:
   name: {{ $name }}
   labels: {{- include "vedette.labels" .root | nindent 4 }}
   annotations:
     # For the checks of the next upgrade.
     vedette.io/tls: {{ $values.tls.enabled | quote }}
+    vedette.io/sentinels-can-change: "true"
 spec:
-  serviceName: {{ $name }}
   replicas: {{ int $own.count }}
+  {{- if $isProxy }}
+  strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
+  {{- else }}
+  serviceName: {{ $name }}
   # The pods need each other to become ready. Updates still replace one pod at a time.
   podManagementPolicy: Parallel
+  {{- end }}
   minReadySeconds: {{ int $values.minReadySeconds }}
   selector:
     matchLabels: {{- $selector | nindent 6 }}
@@ -106,7 +115,7 @@ spec:
             - --name
             - $(POD)
             - --{{ .announce }}
-            - $(POD).{{ $name }}.{{ .root.Release.Namespace }}.svc
+            - {{ ternary "$(POD_IP)" (printf "$(POD).%s.%s.svc" $name .root.Release.Namespace) $isProxy }}
             {{- if $hasZones }}
             - --availability-zone
             - $(ZONE)
@@ -118,6 +127,10 @@ spec:
             {{- end }}
             - name: POD
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            {{- if $isProxy }}
+            - name: POD_IP
+              valueFrom: {fieldRef: {fieldPath: status.podIP}}
+            {{- end }}
             - name: VEDETTE_CONTROL_SECRET
               valueFrom:
                 secretKeyRef:
@@ -154,7 +167,7 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 4
             failureThreshold: 3
-          {{- if eq .role "node" }}
+          {{- if ne .role "sentinel" }}
           lifecycle:
             preStop:
               # Gives the Service time to stop routing new connections to this pod.
@@ -191,12 +204,15 @@ spec:
     - metadata:
         name: data
         {{- if eq .role "sentinel" }}
-        # The volume fixes these values, even across a reinstallation. The API server refuses to change a claim
-        # template, which also protects users of `helm template`, where the chart cannot look anything up.
+        # The API server refuses to change a claim template, so it keeps the values of the installation. That also
+        # protects `shards` for users of `helm template`, where the chart cannot look anything up.
+        {{- $claims := lookup "apps/v1" "StatefulSet" .root.Release.Namespace $name | dig "spec" "volumeClaimTemplates" (list dict) }}
+        {{- $installed := first $claims | dig "metadata" "annotations" dict }}
+        {{- $initial := $own.installedWith | default dict }}
         annotations:
           vedette.io/shards: {{ int $values.shards | quote }}
-          vedette.io/replicas: {{ int $values.replicas | quote }}
-          vedette.io/sentinels: {{ int $own.count | quote }}
+          vedette.io/replicas: {{ dig "vedette.io/replicas" (dig "replicas" $values.replicas $initial) $installed | int | quote }}
+          vedette.io/sentinels: {{ dig "vedette.io/sentinels" (dig "count" $own.count $initial) $installed | int | quote }}
         {{- end }}
       spec:
         accessModes: [ReadWriteOnce]

@@ -1,0 +1,113 @@
+package io.vedette.cluster.view;
+
+import io.vedette.client.Address;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Parallel;
+import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Timeout;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Changes the voting sentinels, and waits for the result. Blocking. */
+public final class SentinelGroupClient {
+  private static final int POLL_MS = 100;
+  private static final int TIMEOUT_MS = 2_000;
+
+  /** Shorter than the ten seconds after which a sentinel drops a request. */
+  private static final int REPEAT_MS = 2_000;
+
+  /** A sentinel can refuse for so long only because the previous change is still spreading. */
+  private static final int SETTLE_MS = 4_000;
+
+  private final ClusterInventory inventory;
+  private final Timeout timeout;
+  private final Consumer<String> progress;
+
+  public SentinelGroupClient(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
+    this.inventory = inventory;
+    this.timeout = timeout;
+    this.progress = progress;
+  }
+
+  /** Returns whether {@code leave} means a sentinel by this name or control address. */
+  public boolean isSentinel(String name) {
+    boolean isNode = inventory.members(ProcessRole.NODE).stream().anyMatch(it -> it.name().equals(name));
+    return !isNode
+        && (inventory.members(ProcessRole.SENTINEL).stream().anyMatch(it -> it.name().equals(name))
+            || reports().stream().anyMatch(report -> report.group().contains(name)));
+  }
+
+  /** Returns the voters according to the sentinel with the newest topology. */
+  public GroupView group() {
+    return SentinelReport.newest(reports()).map(SentinelReport::group).orElse(GroupView.NONE);
+  }
+
+  /** Takes a sentinel's vote away. It then stops by itself. */
+  public void remove(String sentinel) {
+    GroupView before = group();
+    if (before.voters().isEmpty()) {
+      throw new ClusterException("no sentinel responds, or the sentinels run a release that cannot remove one");
+    }
+    if (!before.contains(sentinel)) {
+      throw new ClusterException(sentinel + " is not a voting sentinel; to remove it, stop its process");
+    }
+    request(report -> !report.group().contains(sentinel), "LEAVE", sentinel);
+  }
+
+  /** Makes the running sentinels the only voters. */
+  public void forgetStopped() {
+    request(report -> report.group().hasMajority(), "RECOVER", "SENTINELS");
+  }
+
+  /** Asks the sentinels in turn, because a leader needs the newest topology. */
+  private void request(Predicate<SentinelReport> isDone, String subcommand, String argument) {
+    long startMs = nowMs();
+    long sentMs = startMs - REPEAT_MS;
+    int turn = 0;
+    List<SentinelReport> reports = reports();
+    
+    SentinelReport first = SentinelReport.newest(reports).orElseThrow(() -> new ClusterException("no sentinel responds"));
+    for (; ; reports = reports()) {
+      if (reports.stream().anyMatch(it -> SentinelReport.AGE.compare(it, first) > 0 && isDone.test(it))) {
+        return;
+      }
+      long waitedMs = nowMs() - startMs;
+      if (timeout.isOver(waitedMs, waitedMs) || reports.isEmpty()) {
+        throw new ClusterException("the voting sentinels have not changed; run 'vedette status' for details");
+      }
+      if (nowMs() - sentMs >= REPEAT_MS) {
+        sentMs = nowMs();
+        String refusal = send(reports.get(turn++ % reports.size()).from(), subcommand, argument);
+        if (refusal.startsWith("ERR ") && waitedMs >= SETTLE_MS || refusal.startsWith("NO")) {
+          throw new ClusterException(refusal.substring(refusal.indexOf(' ') + 1));
+        }
+        if (turn > 1) {
+          progress.accept("waiting (" + waitedMs / 1000 + " s)");
+        }
+      }
+      PollSleep.ms(POLL_MS);
+    }
+  }
+
+  /** Returns the error reply; empty if there is none, or no reply. */
+  private String send(Address sentinel, String subcommand, String argument) {
+    try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, inventory.access())) {
+      return client.call("SENTINEL", subcommand, argument) instanceof Reply.Failure(String message) ? message : "";
+    } catch (IOException _) {
+      return "";
+    }
+  }
+
+  private List<SentinelReport> reports() {
+    return Parallel.each(inventory.sentinels(), it -> SentinelReport.ask(it, inventory.access())).stream().filter(SentinelReport::isReachable).toList();
+  }
+
+  private static long nowMs() {
+    return System.nanoTime() / 1_000_000;
+  }
+}

@@ -1,0 +1,34 @@
+package io.vedette.control.message;
+
+import io.vedette.transport.tls.Tls;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * What the operator should know about a process that is working.
+ *
+ * @param warnings sentences that follow the name of the process
+ * @param certificateDays whole days until its TLS certificate or CA expires; empty without TLS
+ */
+public record Notices(List<String> warnings, OptionalLong certificateDays) {
+  public static final Notices NONE = new Notices(List.of(), OptionalLong.empty());
+
+  public Notices {
+    warnings = List.copyOf(warnings);
+  }
+
+  /** Returns the notices of this process. */
+  public static Notices ofProcess(List<String> warnings) {
+    return new Notices(warnings, Tls.ofProcess().certificateDaysLeft().stream().mapToLong(days -> (long) Math.floor(days)).findAny());
+  }
+
+  void write(WireWriter out) {
+    out.writeList(warnings, WireWriter::writeString);
+    out.writeBoolean(certificateDays.isPresent());
+    certificateDays.ifPresent(out::writeFixedLong);
+  }
+
+  static Notices read(WireReader in) {
+    return new Notices(in.readList(WireReader::readString), in.readBoolean() ? OptionalLong.of(in.readFixedLong()) : OptionalLong.empty());
+  }
+}

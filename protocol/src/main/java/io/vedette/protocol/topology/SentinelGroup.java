@@ -1,0 +1,63 @@
+package io.vedette.protocol.topology;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The sentinels that vote, and the settings that they have agreed on. The group is part of the
+ * topology, so a majority of the sentinels decides each change of it.
+ *
+ * @param members in the order in which they joined
+ * @param changedAfter the last topology that had other voters
+ * @param settings the database-wide values of the sentinels' configuration files, by directive
+ */
+public record SentinelGroup(
+    List<Member> members, TopologyVersion changedAfter, Map<String, Integer> settings) {
+  /** The group in a topology of an earlier release, in which the configuration files apply. */
+  public static final SentinelGroup NONE =
+      new SentinelGroup(List.of(), TopologyVersion.NONE, Map.of());
+
+  /**
+   * A voter, which its control address identifies.
+   *
+   * @param name empty until the sentinel has run
+   */
+  public record Member(Endpoint control, String name) {
+    @Override
+    public String toString() {
+      return name.isEmpty() ? control.toString() : name + " (" + control + ")";
+    }
+  }
+
+  public SentinelGroup {
+    members = List.copyOf(members);
+    settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+  }
+
+  public boolean isNone() {
+    return members.isEmpty();
+  }
+
+  /** Returns the control addresses of the members. */
+  public List<Endpoint> voters() {
+    return members.stream().map(Member::control).toList();
+  }
+
+  public boolean contains(Endpoint control) {
+    return members.stream().anyMatch(member -> member.control.equals(control));
+  }
+
+  /** Returns the members that have this name or control address. */
+  public List<Member> find(String nameOrAddress) {
+    return members.stream()
+        .filter(it -> it.name.equals(nameOrAddress) || it.control.toString().equals(nameOrAddress))
+        .toList();
+  }
+
+  /** Returns whether a process that has this committed topology knows these voters. */
+  public boolean isKnownAt(TopologyVersion known) {
+    return known.isNewerThan(changedAfter);
+  }
+}

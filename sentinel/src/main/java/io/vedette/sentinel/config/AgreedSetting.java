@@ -1,0 +1,48 @@
+package io.vedette.sentinel.config;
+
+import io.vedette.protocol.topology.SentinelGroup;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToIntFunction;
+
+/**
+ * The sentinel directives that have one value for the whole database: the value in the files of a
+ * majority of the voters. The topology records it, so it holds while some of them are down.
+ */
+public enum AgreedSetting {
+  REPLICAS("replicas", SentinelConfig::replicas),
+  SPREAD_AFTER_MS("spread-after-milliseconds", SentinelConfig::spreadAfterMs),
+  REPLACE_AFTER_MS("replace-after-milliseconds", SentinelConfig::replaceAfterMs),
+  BALANCE_AFTER_MS("balance-after-milliseconds", SentinelConfig::balanceAfterMs),
+  UNCLEAN_ELECTION_AFTER_MS("unclean-election-after-milliseconds", SentinelConfig::uncleanElectionAfterMs),
+  /** Only compared. A sentinel's lease promises depend on the value that it started with. */
+  DOWN_AFTER_MS("down-after-milliseconds", SentinelConfig::downAfterMs),
+  /** Only compared, because it limits a sentinel's own work. */
+  FAILOVER_TIMEOUT_MS("failover-timeout", SentinelConfig::failoverTimeoutMs);
+
+  private final String directive;
+  private final ToIntFunction<SentinelConfig> configured;
+
+  AgreedSetting(String directive, ToIntFunction<SentinelConfig> configured) {
+    this.directive = directive;
+    this.configured = configured;
+  }
+
+  public String directive() {
+    return directive;
+  }
+
+  /** Returns the group's value, or the configured one if the group has none. */
+  public int in(SentinelGroup group, SentinelConfig config) {
+    return group.settings().getOrDefault(directive, configured.applyAsInt(config));
+  }
+
+  /** Returns the values of one configuration, by directive. */
+  public static Map<String, Integer> allOf(SentinelConfig config) {
+    Map<String, Integer> all = new TreeMap<>();
+    for (AgreedSetting setting : values()) {
+      all.put(setting.directive, setting.configured.applyAsInt(config));
+    }
+    return all;
+  }
+}

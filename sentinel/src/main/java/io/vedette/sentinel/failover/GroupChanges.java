@@ -1,0 +1,215 @@
+package io.vedette.sentinel.failover;
+
+import io.vedette.control.message.DownVotes;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SentinelGroup;
+import io.vedette.protocol.topology.SentinelGroup.Member;
+import io.vedette.sentinel.config.AgreedSetting;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.consensus.Electorate;
+import io.vedette.sentinel.consensus.VoteLedger;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.placement.CopyPlacement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Plans the next change of the {@link SentinelGroup}. A change adds or removes one voter, so the
+ * majorities before and after it overlap.
+ *
+ * <ul>
+ *   <li>A sentinel that asks to join is added. If a silent voter has its name, that voter is removed
+ *       first, because the sentinel has moved or replaces it.
+ *   <li>A voter is removed on an operator's request.
+ *   <li>A majority of the new group must be running.
+ *   <li>Every master must know the current group. Otherwise it could hold a lease from a majority
+ *       that does not overlap with the next one.
+ * </ul>
+ */
+public final class GroupChanges {
+  /** Every process that runs has sent several heartbeats by then. */
+  private static final int STARTUP_MS = 3_000;
+
+  private static final int REQUEST_MS = 10_000;
+
+  private final SentinelConfig config;
+  private final VoteLedger ledger;
+  private final HealthMonitor monitor;
+  private final long startMs;
+  private Optional<Member> leaving = Optional.empty();
+  private long requestedMs;
+
+  GroupChanges(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
+    this.config = config;
+    this.ledger = ledger;
+    this.monitor = monitor;
+    this.startMs = nowMs;
+  }
+
+  /** Returns whether a running sentinel may not have been heard yet. */
+  public boolean isStarting(long nowMs) {
+    return nowMs - startMs < STARTUP_MS;
+  }
+
+  boolean isRequested() {
+    return leaving.isPresent() || monitor.electorate().forced().isPresent();
+  }
+
+  /** Returns the error reply; empty if the request is accepted. */
+  Optional<String> requestRemoval(String nameOrAddress, long nowMs) {
+    if (monitor.isUpgradeInProgress(nowMs)) {
+      return Optional.of(CopyPlacement.UPGRADE_IN_PROGRESS);
+    }
+    SentinelGroup group = current(nowMs);
+    List<Member> found = group.find(nameOrAddress);
+    if (found.size() != 1) {
+      return Optional.of("ERR " + nameOrAddress + " is not exactly one of the voting sentinels " + group.members());
+    }
+    if (group.members().size() == 1) {
+      return Optional.of("ERR " + nameOrAddress + " is the only voting sentinel: add another one first");
+    }
+    Optional<String> obstacle = obstacle(without(group, found.getFirst()), nowMs);
+    if (obstacle.isPresent()) {
+      return Optional.of((isStarting(nowMs) ? "TRYAGAIN" : "ERR") + " cannot remove " + nameOrAddress + ": " + obstacle.get());
+    }
+    leaving = Optional.of(found.getFirst());
+    requestedMs = nowMs;
+    return Optional.empty();
+  }
+
+  /**
+   * Makes the running sentinels the only voters, without the consent of the others. That is safe
+   * only if the others have stopped for good.
+   *
+   * @return the error reply; empty if the request is accepted
+   */
+  Optional<String> force(long nowMs) {
+    Electorate electorate = monitor.electorate();
+    if (electorate.group().isNone()) {
+      return Optional.of("ERR no topology names the voting sentinels yet: list the remaining ones in 'sentinels', and restart them");
+    }
+    if (isStarting(nowMs)) {
+      return Optional.of("TRYAGAIN this sentinel has only just started");
+    }
+    if (electorate.forced().isEmpty() && monitor.sentinels().isMajorityRunning(electorate.voters(), nowMs)) {
+      return Optional.of("ERR a majority of the voting sentinels is running: use SENTINEL LEAVE to remove the others");
+    }
+    List<Member> running = new ArrayList<>(List.of(new Member(config.control(), config.name())));
+    monitor.sentinels().running(nowMs).forEach(it -> running.add(new Member(it.from(), it.name())));
+    running.sort(Comparator.comparing(Member::control));
+    electorate.force(new SentinelGroup(running, ledger.committed().version(), electorate.group().settings()));
+    // A lost sentinel that returns must not be able to override the result with its own epochs.
+    ledger.observe(ledger.epoch() + TopologyRecovery.SKIPPED_EPOCHS);
+    requestedMs = nowMs;
+    return Optional.empty();
+  }
+
+  /** Drops the requests that are done or have expired. */
+  void expire(long nowMs) {
+    SentinelGroup group = ledger.committed().sentinels();
+    boolean isExpired = nowMs - requestedMs >= REQUEST_MS;
+    leaving = leaving.filter(it -> !isExpired && (group.isNone() || group.contains(it.control())));
+    if (isExpired || monitor.electorate().forced().filter(group::equals).isPresent()) {
+      monitor.electorate().force(SentinelGroup.NONE);
+    }
+  }
+
+  /** Returns the group that should follow the committed one; empty if none. */
+  Optional<SentinelGroup> next(long nowMs) {
+    if (monitor.isUpgradeInProgress(nowMs)) { return Optional.empty(); }
+    SentinelGroup committed = ledger.committed().sentinels();
+    SentinelGroup group = current(nowMs);
+    if (committed.isNone()) {
+      // A silent sentinel may run an earlier release, so only a change is worth that risk.
+      List<DownVotes> running = monitor.sentinels().running(nowMs);
+      boolean isDue =
+          leaving.isPresent()
+              || running.stream().anyMatch(peer -> !group.contains(peer.from()))
+              || running.size() == group.members().size() - 1;
+      return isDue && !isStarting(nowMs) ? Optional.of(group) : Optional.empty();
+    }
+    if (!group.equals(committed)) {
+      return Optional.of(group);
+    }
+    Stream<SentinelGroup> admissions =
+        monitor.sentinels().running(nowMs).stream()
+            .filter(peer -> !group.contains(peer.from()) && !isStarting(nowMs))
+            .filter(peer -> peer.standing().filter(DownVotes.Standing::asksToJoin).isPresent())
+            .flatMap(peer -> admit(group, peer, nowMs).stream());
+    return Stream.concat(leaving.stream().map(member -> without(group, member)), admissions)
+        .filter(next -> obstacle(next, nowMs).isEmpty())
+        .findFirst();
+  }
+
+  private Optional<SentinelGroup> admit(SentinelGroup group, DownVotes peer, long nowMs) {
+    List<Member> namesakes = group.find(peer.name());
+    if (namesakes.isEmpty()) {
+      List<Member> members = new ArrayList<>(group.members());
+      members.add(new Member(peer.from(), peer.name()));
+      return Optional.of(changed(group, members));
+    }
+    return monitor.sentinels().isRunning(namesakes.getFirst().control(), nowMs)
+        ? Optional.empty()
+        : Optional.of(without(group, namesakes.getFirst()));
+  }
+
+  private SentinelGroup without(SentinelGroup group, Member member) {
+    return changed(group, group.members().stream().filter(it -> !it.control().equals(member.control())).toList());
+  }
+
+  private SentinelGroup changed(SentinelGroup group, List<Member> members) {
+    return new SentinelGroup(members, ledger.committed().version(), group.settings());
+  }
+
+  /** Returns why the voters cannot change to these now; empty if they can. */
+  private Optional<String> obstacle(SentinelGroup next, long nowMs) {
+    if (!monitor.sentinels().isMajorityRunning(monitor.electorate().voters(), nowMs)) {
+      return Optional.of("no majority of the voting sentinels is running");
+    }
+    if (!monitor.sentinels().isMajorityRunning(next.voters(), nowMs)) {
+      return Optional.of("no majority of the remaining sentinels is running");
+    }
+    return monitor.shardsBehindGroup().stream()
+        .findFirst()
+        .map(shard -> "the master of " + shard.name() + " has not confirmed the previous change");
+  }
+
+  /** Returns the committed voters, with the names and settings that they report now. */
+  SentinelGroup current(long nowMs) {
+    SentinelGroup committed = ledger.committed().sentinels();
+    Map<Endpoint, String> names = new LinkedHashMap<>();
+    monitor.electorate().votersOf(committed).forEach(voter -> names.put(voter, ""));
+    committed.members().forEach(member -> names.put(member.control(), member.name()));
+    List<Map<String, Integer>> files = new ArrayList<>();
+    if (names.replace(config.control(), config.name()) != null) {
+      files.add(AgreedSetting.allOf(config));
+    }
+    for (DownVotes peer : monitor.sentinels().running(nowMs)) {
+      if (names.replace(peer.from(), peer.name()) != null) {
+        peer.standing().ifPresent(standing -> files.add(standing.settings()));
+      }
+    }
+    Map<String, Integer> settings = new TreeMap<>(AgreedSetting.allOf(config));
+    settings.putAll(committed.settings());
+    files.stream()
+        .flatMap(file -> file.entrySet().stream())
+        .collect(Collectors.groupingBy(setting -> setting, Collectors.counting()))
+        .forEach(
+            (setting, count) -> {
+              if (2 * count > names.size()) {
+                settings.put(setting.getKey(), setting.getValue());
+              }
+            });
+    return new SentinelGroup(
+        names.entrySet().stream().map(it -> new Member(it.getKey(), it.getValue())).toList(),
+        committed.isNone() ? ledger.committed().version() : committed.changedAfter(),
+        settings);
+  }
+}

@@ -1,0 +1,109 @@
+package io.vedette.sentinel.monitor;
+
+import io.vedette.control.message.DownVotes;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SentinelGroup;
+import io.vedette.protocol.topology.TopologyStamp;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.consensus.Electorate;
+import io.vedette.sentinel.consensus.VoteLedger;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The other sentinels: the voters, and those that run without a vote. */
+public final class SentinelPeers {
+  private final SentinelConfig config;
+  private final VoteLedger ledger;
+  private final Electorate electorate;
+  private final Map<Endpoint, PeerObservation> observed = new LinkedHashMap<>();
+
+  /** The group for which {@link #voters} was computed; null before the first call. */
+  private SentinelGroup group;
+
+  private List<PeerObservation> voters = List.of();
+
+  SentinelPeers(SentinelConfig config, VoteLedger ledger, Electorate electorate) {
+    this.config = config;
+    this.ledger = ledger;
+    this.electorate = electorate;
+  }
+
+  /** Returns the other voters, whether or not they have been heard. */
+  public List<PeerObservation> voters() {
+    if (group != electorate.group()) {
+      group = electorate.group();
+      voters =
+          electorate.voters().stream()
+              .filter(voter -> !voter.equals(config.control()))
+              .map(voter -> observed.computeIfAbsent(voter, PeerObservation::new))
+              .toList();
+    }
+    return voters;
+  }
+
+  /** Returns the last message of each other sentinel that is running, with or without a vote. */
+  public List<DownVotes> running(long nowMs) {
+    return observed.values().stream()
+        .filter(peer -> peer.isFresh(nowMs))
+        .flatMap(peer -> peer.last().stream())
+        .toList();
+  }
+
+  /** Returns whether this is the local sentinel, or one that has been heard recently. */
+  public boolean isRunning(Endpoint sentinel, long nowMs) {
+    return sentinel.equals(config.control())
+        || (observed.containsKey(sentinel) && observed.get(sentinel).isFresh(nowMs));
+  }
+
+  public boolean isMajorityRunning(List<Endpoint> sentinels, long nowMs) {
+    return 2 * sentinels.stream().filter(it -> isRunning(it, nowMs)).count() > sentinels.size();
+  }
+
+  /**
+   * Returns whether to handle this sender's vote requests and proposals. A sentinel that is not a
+   * voter here can have a newer topology in which it is one.
+   */
+  public boolean isKnown(Endpoint sender) {
+    return electorate.voters().contains(sender)
+        || config.sentinels().contains(sender)
+        || (!electorate.group().isNone() && observed.containsKey(sender));
+  }
+
+  /** Returns whether this sender's committed topology needs no further check. */
+  public boolean isTrusted(Endpoint sender) {
+    return electorate.voters().contains(sender)
+        || (ledger.accepted().isNone() && observed.containsKey(sender));
+  }
+
+  /** Returns the observation of the sender; empty if it belongs to another database. */
+  Optional<PeerObservation> of(DownVotes message) {
+    TopologyStamp own = ledger.committed().stamp();
+    boolean isOfThisDatabase =
+        electorate.voters().contains(message.from())
+            || message
+                .standing()
+                .filter(it -> !own.isForeignTo(new TopologyStamp(it.databaseId(), own.version())))
+                .isPresent();
+    return isOfThisDatabase && message.database().equals(config.database())
+        ? Optional.of(observed.computeIfAbsent(message.from(), PeerObservation::new))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the sentinels that get this one's heartbeats and topologies. The configured ones are
+   * needed only to find the voters. 
+   */
+  public Set<Endpoint> recipients(long nowMs) {
+    List<Endpoint> voting = electorate.voters(); List<PeerObservation> kept = voters(); observed.values().removeIf(peer -> !kept.contains(peer) && !peer.isFresh(nowMs));
+    Set<Endpoint> all = new LinkedHashSet<>(voting); if (!isMajorityRunning(voting, nowMs)) {
+      all.addAll(config.sentinels());
+    }
+    running(nowMs).forEach(peer -> all.add(peer.from()));
+    all.remove(config.control());
+    return all;
+  }
+}

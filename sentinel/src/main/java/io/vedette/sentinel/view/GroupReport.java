@@ -1,0 +1,87 @@
+package io.vedette.sentinel.view;
+
+import io.vedette.control.message.DownVotes;
+import io.vedette.protocol.topology.SentinelGroup;
+import io.vedette.protocol.topology.SentinelGroup.Member;
+import io.vedette.sentinel.config.AgreedSetting;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.consensus.Electorate;
+import io.vedette.sentinel.monitor.DesiredState;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.PeerObservation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The state of the sentinel group, for the operator.
+ *
+ * @param voters the voting sentinels; their names are empty until a topology records them
+ * @param hasMajority whether a majority of the voters is running
+ * @param problems sentinels that run without a vote, and voters that have never been heard
+ * @param warnings configuration files that disagree with the agreed settings
+ */
+public record GroupReport(
+    List<Member> voters, boolean hasMajority, List<String> problems, List<String> warnings) {
+  /**
+   * @param isStarting whether a running voter may not have been heard yet
+   */
+  static GroupReport of(SentinelConfig config, HealthMonitor monitor, boolean isStarting, long nowMs) {
+    Electorate electorate = monitor.electorate();
+    SentinelGroup group = electorate.committed(); boolean hasMajority = monitor.sentinels().isMajorityRunning(electorate.votersOf(group), nowMs);
+    if (group.isNone()) {
+      List<Member> configured = config.sentinels().stream().map(it -> new Member(it, "")).toList();
+      return new GroupReport(configured, hasMajority, List.of(), List.of());
+    }
+    Map<Member, Map<String, Integer>> files = new LinkedHashMap<>();
+    files.put(new Member(config.control(), config.name()), AgreedSetting.allOf(config));
+    for (DownVotes peer : monitor.sentinels().running(nowMs)) {
+      files.put(new Member(peer.from(), peer.name()), peer.standing().map(DownVotes.Standing::settings).orElse(Map.of()));
+    }
+    List<String> problems = new ArrayList<>();
+    if (!hasMajority && !isStarting) {
+      problems.add(
+          "no majority of the voting sentinels " + group.members()
+              + " is running; start them, or if they are gone for good, run 'vedette recover --forget-sentinels'");
+    }
+    for (Member sentinel : files.keySet()) {
+      if (!group.contains(sentinel.control())) {
+        boolean isNameTaken =
+            group.find(sentinel.name()).stream().anyMatch(it -> monitor.sentinels().isRunning(it.control(), nowMs));
+        problems.add(
+            sentinel + (isNameTaken ? " cannot join, because a running sentinel has the same name" : " does not vote yet"));
+      }
+    }
+    for (PeerObservation voter : monitor.peers()) { if (voter.last().isEmpty() && group.contains(voter.control()) && hasMajority && !isStarting) {
+        problems.add(
+            group.find(voter.control().toString()).getFirst()
+                + " is not responding; start it, or remove it with 'vedette leave'");
+      }
+    }
+    return new GroupReport(group.members(), hasMajority, problems, disagreements(files, monitor.desiredState()));
+  }
+
+  private static List<String> disagreements(Map<Member, Map<String, Integer>> files, DesiredState desired) {
+    List<String> warnings = new ArrayList<>();
+    for (AgreedSetting setting : AgreedSetting.values()) {
+      int agreed = desired.get(setting);
+      Map<Integer, Set<String>> namesByValue = new TreeMap<>();
+      files.forEach(
+          (sentinel, file) ->
+              namesByValue
+                  .computeIfAbsent(file.getOrDefault(setting.directive(), agreed), _ -> new TreeSet<>())
+                  .add(sentinel.name()));
+      namesByValue.remove(agreed);
+      namesByValue.forEach(
+          (value, names) ->
+              warnings.add(
+                  "'" + setting.directive() + "' is " + value + " in the configuration of "
+                      + String.join(", ", names) + ", but the database's value is " + agreed));
+    }
+    return warnings;
+  }
+}
