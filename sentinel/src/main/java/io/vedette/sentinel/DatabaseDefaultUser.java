@@ -17,9 +17,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
- * Determines the database's user {@code default}, whose password and permissions protect a sentinel, unless it has a {@linkplain SentinelPassword password of its own}. Thread-safe.
+ * Determines the database's user {@code default}, whose password and permissions protect a
+ * sentinel, unless it has a {@linkplain SentinelPassword password of its own}. Thread-safe.
  *
  * <p>The first of these sources applies:
  *
@@ -37,7 +39,7 @@ final class DatabaseDefaultUser {
 
   private static final String SENTINEL_REPLY = "sentinel";
 
-private final User ofAuthPass;
+  private final User ofAuthPass;
   private final LwwStore store;
 
   /** The reports by control address, oldest first. */
@@ -62,16 +64,17 @@ private final User ofAuthPass;
     }
   }
 
-  
-
   /**
    * Follows changes of the user, and asks every node and proxy that connects. Call this before the
    * control port opens.
    */
   void follow(ControlTransport control, List<Endpoint> sentinels) {
     control.users().subscribe(this::onUsersChanged);
- // Without a reply, a sentinel that does not know this one would take it for an old node.
- control.queries().answer(ConfiguredDefaultUser.SUBJECT, _ -> CompletableFuture.completedFuture(SENTINEL_REPLY));
+    // Without a reply, a sentinel that does not know this one would take it for an old node.
+    control
+        .queries()
+        .answer(
+            ConfiguredDefaultUser.SUBJECT, _ -> CompletableFuture.completedFuture(SENTINEL_REPLY));
     control.setConnectionListener(
         peer -> {
           if (!sentinels.contains(peer)) {
@@ -87,7 +90,9 @@ private final User ofAuthPass;
         .whenComplete(
             (reply, failure) -> {
               if (failure == null) {
-                if (!reply.equals(SENTINEL_REPLY)) { onReport(peer, ConfiguredDefaultUser.parse(reply), control.openPeers()); }
+                if (!reply.equals(SENTINEL_REPLY)) {
+                  onReport(peer, ConfiguredDefaultUser.parse(reply), control.openPeers());
+                }
               } else if (!(failure instanceof TimeoutException)) {
                 onPeerWithoutReport();
               } else if (control.openPeers().contains(peer)) {
@@ -107,13 +112,24 @@ private final User ofAuthPass;
     listener.accept(current());
   }
 
-  /** Calls the listener with the user as changed at run time, while the password is shared. */
+  /**
+   * Calls the listener with the passwords that were set at run time, if the sentinel shares the
+   * password. The sentinel keeps its own permissions, and never loses its password.
+   */
   void subscribeIfShared(SentinelPassword password, Consumer<User> listener) {
     subscribe(
         _ -> {
           reports.values().forEach(report -> password.compareWith(parse(report.rules())));
           changed.ifPresent(password::compareWith);
-          changed.filter(_ -> password.isShared()).ifPresent(listener);
+          changed
+              .filter(user -> password.isShared() && !user.needsNoPassword())
+              .map(
+                  user ->
+                      user.passwords().stream()
+                          .map(hash -> " #" + hash)
+                          .collect(Collectors.joining()))
+              .map(hashes -> parse("on ~* &* +@all" + hashes))
+              .ifPresent(listener);
         });
   }
 

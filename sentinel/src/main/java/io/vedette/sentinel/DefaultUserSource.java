@@ -18,7 +18,8 @@ import java.util.function.Consumer;
 record DefaultUserSource(DatabaseDefaultUser database, Optional<SentinelPassword> password) {
   static DefaultUserSource of(SentinelSettings settings, Path dir) {
     return new DefaultUserSource(
-        new DatabaseDefaultUser(settings.get(SentinelSettings.AUTH_PASS), LwwStore.in(dir.resolve("default-user"))),
+        new DatabaseDefaultUser(
+            settings.get(SentinelSettings.AUTH_PASS), LwwStore.in(dir.resolve("default-user"))),
         Optional.of(settings.get(LoginDirectives.REQUIREPASS))
             .filter(it -> !it.isEmpty())
             .map(it -> new SentinelPassword(it, LwwStore.in(dir.resolve("shared-password")))));
@@ -33,6 +34,7 @@ record DefaultUserSource(DatabaseDefaultUser database, Optional<SentinelPassword
   }
 
   private void subscribe(Consumer<User> listener) {
-    password.ifPresentOrElse(it -> database.subscribeIfShared(it, listener), () -> database.subscribe(listener));
+    password.ifPresentOrElse(
+        it -> database.subscribeIfShared(it, listener), () -> database.subscribe(listener));
   }
 }

@@ -81,7 +81,7 @@ public final class SentinelCore {
   private final WriteAhead writeAhead = new WriteAhead();
   private Optional<Leader> leader = Optional.empty();
   private boolean diskStalled;
-private boolean isRemoved;
+  private boolean isRemoved;
 
   /**
    * @param recovered the state recovered from the journal
@@ -148,6 +148,9 @@ private boolean isRemoved;
   }
 
   private void onTopologyUpdate(TopologyUpdate update, long nowMs) {
+    if (ledger.accepted().sentinels().isDroppedBy(update.topology().sentinels())) {
+      return;
+    }
     if (monitor.sentinels().isTrusted(update.from())
         || reconciler.topologyRecovery().onOffered(update.topology())) {
       learn(update.topology(), Optional.of(update.from()), nowMs);
@@ -351,9 +354,11 @@ private boolean isRemoved;
     return writeAhead.isStalled() ? Optional.of(VoteRejection.DISK_STALLED) : Optional.empty();
   }
 
-  private List<Effect> act(long nowMs) { if (isRemoved) {
-// Another heartbeat would ask the others to add this sentinel again.
-return effects(nowMs); }
+  private List<Effect> act(long nowMs) {
+    if (isRemoved) {
+      // Another heartbeat would ask the others to add this sentinel again.
+      return effects(nowMs);
+    }
     monitor.evaluateHealth(tilt.isActive(), nowMs, out);
     reportDiskStall(nowMs);
     if (unfit().isPresent()) {
@@ -399,7 +404,8 @@ return effects(nowMs); }
     spread(!plan.isEmpty(), nowMs);
     Object circumstances = reconciler.circumstances(plan, nowMs);
     boolean isNeeded = !plan.isEmpty() && monitor.electorate().isMember();
-election.consider( isNeeded, plan.shardsToFailOver(), reconciler.isAsked(), circumstances, nowMs, out);
+    election.consider(
+        isNeeded, plan.shardsToFailOver(), reconciler.isAsked(), circumstances, nowMs, out);
     if (election.leading().isEmpty()) {
       endLeadership();
     } else {
@@ -433,7 +439,8 @@ election.consider( isNeeded, plan.shardsToFailOver(), reconciler.isAsked(), circ
     while (committed.isPresent()) {
       publisher.sendToAll(committed.get(), nowMs, out);
       learn(committed.get(), Optional.empty(), nowMs);
-      now = reconciler.assess(nowMs); committed = isRemoved ? Optional.empty() : leading.advance(now, nowMs, out);
+      now = reconciler.assess(nowMs);
+      committed = isRemoved ? Optional.empty() : leading.advance(now, nowMs, out);
     }
     if (leading.hasFailed() || leading.isIdle(now)) {
       endLeadership();
@@ -468,7 +475,9 @@ election.consider( isNeeded, plan.shardsToFailOver(), reconciler.isAsked(), circ
     monitor.members().follow(topology, nowMs);
     out.persist(event);
     SentinelGroup group = topology.sentinels();
-    if (before.sentinels().contains(config.control()) && !group.isNone() && !group.contains(config.control())) {
+    if (before.sentinels().contains(config.control())
+        && !group.isNone()
+        && !group.contains(config.control())) {
       isRemoved = true;
       out.add(new Effect.Stop());
     }

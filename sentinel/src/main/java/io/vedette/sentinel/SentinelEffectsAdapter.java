@@ -36,8 +36,8 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
   private final byte[] greeting;
   private final LivenessConnection.Listener listener;
   private final Consumer<Topology> topologies;
-private final Runnable shutdown;
-private final SentinelPort port;
+  private final Runnable shutdown;
+  private final SentinelPort port;
   private final Consumer<SentinelEvent> events;
   private final CompletableFuture<LedgerState> recovery;
   private final Map<Endpoint, LivenessConnection> livenessConnections = new HashMap<>();
@@ -53,7 +53,10 @@ private final SentinelPort port;
       EventLoop loop,
       Transport transport,
       byte[] greeting,
-      LivenessConnection.Listener listener, Consumer<Topology> topologies, Runnable shutdown, SentinelPort port,
+      LivenessConnection.Listener listener,
+      Consumer<Topology> topologies,
+      Runnable shutdown,
+      SentinelPort port,
       Consumer<SentinelEvent> events,
       CompletableFuture<LedgerState> recovery) {
     this.wire = wire;
@@ -62,7 +65,9 @@ private final SentinelPort port;
     this.transport = transport;
     this.greeting = greeting;
     this.listener = listener;
-    this.topologies = topologies; this.shutdown = shutdown; this.port = port;
+    this.topologies = topologies;
+    this.shutdown = shutdown;
+    this.port = port;
     this.events = events;
     this.recovery = recovery;
   }
@@ -86,8 +91,14 @@ private final SentinelPort port;
       case Effect.OpenLivenessConnection(Endpoint copy) ->
           livenessConnections.computeIfAbsent(copy, this::openLivenessConnection);
       case Effect.CloseLivenessConnection(Endpoint copy) -> closeLivenessConnection(copy);
-      case Effect.Publish(Topology topology) -> { logTopology(topology); topologies.accept(topology); }
- case Effect.Stop _ -> { LOG.info("Stopping, because this sentinel was removed from the database. It joins again if it is restarted"); shutdown.run(); }
+      case Effect.Publish(Topology topology) -> {
+        logTopology(topology);
+        topologies.accept(topology);
+      }
+      case Effect.Stop _ -> {
+        LOG.info("Stopping, because this sentinel was removed from the database");
+        shutdown.run();
+      }
       case Effect.Emit(SentinelEvent event) -> {
         LOG.info("{}", event);
         port.publish(event.name(), event.payload());

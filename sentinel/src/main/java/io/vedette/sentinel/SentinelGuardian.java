@@ -50,7 +50,7 @@ final class SentinelGuardian {
   private final CompletableFuture<LedgerState> ready;
   private final ControlTransport wire;
   private final SentinelDirectory sentinels;
-private final WebRoutes routes;
+  private final WebRoutes routes;
   private final DefaultUserSource defaultUser;
 
   private SentinelGuardian(
@@ -59,7 +59,8 @@ private final WebRoutes routes;
       EventLoop loop,
       Transport transport,
       CompletableFuture<LedgerState> ready,
-      ControlTransport wire, SentinelDirectory sentinels,
+      ControlTransport wire,
+      SentinelDirectory sentinels,
       WebRoutes routes,
       DefaultUserSource defaultUser) {
     this.settings = settings;
@@ -67,7 +68,8 @@ private final WebRoutes routes;
     this.loop = loop;
     this.transport = transport;
     this.ready = ready;
-    this.wire = wire; this.sentinels = sentinels;
+    this.wire = wire;
+    this.sentinels = sentinels;
     this.routes = routes;
     this.defaultUser = defaultUser;
   }
@@ -85,11 +87,13 @@ private final WebRoutes routes;
       EventLoop loop,
       Transport transport,
       CompletableFuture<LedgerState> ready,
-      ControlTransport wire, SentinelDirectory sentinels,
+      ControlTransport wire,
+      SentinelDirectory sentinels,
       WebRoutes routes,
       DefaultUserSource defaultUser) {
     SentinelGuardian guardian =
-        new SentinelGuardian(settings, config, loop, transport, ready, wire, sentinels, routes, defaultUser);
+        new SentinelGuardian(
+            settings, config, loop, transport, ready, wire, sentinels, routes, defaultUser);
     return Behaviors.setup(
         context -> {
           ActorSystem<?> system = context.getSystem();
@@ -124,7 +128,7 @@ private final WebRoutes routes;
 
   private SentinelActor.World world(
       ActorSystem<?> system, ActorRef<SentinelActor.Command> sentinel) {
-    
+
     MembershipAdapter membership =
         MembershipAdapter.join(
             system,
@@ -163,7 +167,7 @@ private final WebRoutes routes;
     SentinelDashboard.register(routes, control, config, trail, wire.queries());
     CompletableFuture<LedgerState> recovery = new CompletableFuture<>();
     recovery.thenAccept(state -> followGroup(state.committed()));
-recovery.whenComplete(
+    recovery.whenComplete(
         (state, failure) -> {
           wire.settings().subscribe(texts -> sentinel.tell(new SentinelActor.Settings(texts)));
           backups.start(() -> SentinelRoutes.look(control, views -> views));
@@ -175,7 +179,14 @@ recovery.whenComplete(
         loop,
         transport,
         SentinelEffectsAdapter.greeting(authPass, config.id()),
-        control, this::followGroup, control::shutdown, port, event -> {
+        control,
+        this::followGroup,
+        () -> {
+          new RemovalMarker(settings.dir()).write();
+          control.shutdown();
+        },
+        port,
+        event -> {
           events.add(event.name());
           trail.add(event, System.currentTimeMillis());
         },

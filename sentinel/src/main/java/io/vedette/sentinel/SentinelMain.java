@@ -119,6 +119,7 @@ public final class SentinelMain {
     PeerAuthentication peerAuth = settings.peerAuthentication();
     settings.configureTls();
     DataDirectoryLock directory = DataDirectoryLock.claim(settings.dir(), settings.owner());
+    new RemovalMarker(directory.path()).requireAbsent();
     SentinelConfig config = settings.core(id(directory.path()), incarnation, pid);
     Transport transport = Transport.NIO;
     EventLoopGroup loops = transport.newEventLoops(1, "api");
@@ -126,11 +127,13 @@ public final class SentinelMain {
     ControlTransport wire = ControlTransport.create(config.control(), incarnation, peerAuth);
     DefaultUserSource defaultUser = DefaultUserSource.of(settings, directory.path());
     SentinelDirectory sentinels = new SentinelDirectory(config.sentinels());
-defaultUser.database().follow(wire, config.sentinels());
+    defaultUser.database().follow(wire, config.sentinels());
     SharedConfiguration.registerQuery(wire.queries(), config.control().host(), settings.file());
-wire.listen(settings.get(SentinelSettings.BIND));
-    wire.users().join(() -> wire.recipients(sentinels), LwwStore.in(directory.path().resolve("users")));
-    wire.settings().join(() -> wire.recipients(sentinels), LwwStore.in(directory.path().resolve("settings")));
+    wire.listen(settings.get(SentinelSettings.BIND));
+    wire.users()
+        .join(() -> wire.recipients(sentinels), LwwStore.in(directory.path().resolve("users")));
+    wire.settings()
+        .join(() -> wire.recipients(sentinels), LwwStore.in(directory.path().resolve("settings")));
     WebUsers users = WebUsers.withPassword(settings.get(LoginDirectives.REQUIREPASS));
     wire.users()
         .subscribe(
@@ -147,7 +150,16 @@ wire.listen(settings.get(SentinelSettings.BIND));
     settings.openHttpPort(users, routes);
     ActorSystem<Void> system =
         createSystem(
-            settings, config, ready, api, transport, directory.path(), wire, sentinels, routes, defaultUser);
+            settings,
+            config,
+            ready,
+            api,
+            transport,
+            directory.path(),
+            wire,
+            sentinels,
+            routes,
+            defaultUser);
     try {
       LedgerState state = ready.join();
       LoggerFactory.getLogger("Sentinel")
@@ -169,15 +181,15 @@ wire.listen(settings.get(SentinelSettings.BIND));
     return system;
   }
 
-  
-
   private static ActorSystem<Void> createSystem(
       SentinelSettings settings,
       SentinelConfig config,
       CompletableFuture<LedgerState> ready,
       EventLoop loop,
       Transport transport,
-      Path dir, ControlTransport wire, SentinelDirectory sentinels,
+      Path dir,
+      ControlTransport wire,
+      SentinelDirectory sentinels,
       WebRoutes routes,
       DefaultUserSource defaultUser) {
     LoopDispatchers dispatchers = new LoopDispatchers(List.of(wire.thread()));

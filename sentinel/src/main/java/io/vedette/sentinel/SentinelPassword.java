@@ -7,8 +7,9 @@ import java.util.List;
 
 /**
  * Decides whether a sentinel's {@code requirepass} is the database's password. If it is, or once
- * was, the sentinel follows the database's user {@code default}, so that a retired password stops
- * working here too. A different password stays the sentinel's own. Thread-safe.
+ * was, the sentinel accepts the current passwords of the database's user {@code default}, so that a
+ * retired password stops working here too. A different password stays the sentinel's own.
+ * Thread-safe.
  */
 final class SentinelPassword {
   private final PasswordHash configured;
@@ -27,7 +28,9 @@ final class SentinelPassword {
 
   /** Takes note of a definition of the database's user, at run time or in a configuration. */
   synchronized void compareWith(User databaseUser) {
-    if (!isShared && !databaseUser.needsNoPassword() && databaseUser.passwords().contains(configured)) {
+    if (!isShared
+        && !databaseUser.needsNoPassword()
+        && databaseUser.passwords().contains(configured)) {
       isShared = true;
       store.save(List.of(configured.toString()));
     }

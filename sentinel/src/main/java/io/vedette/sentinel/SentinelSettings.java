@@ -104,7 +104,9 @@ public final class SentinelSettings {
 
   private final Optional<Path> file;
 
-private SentinelSettings(Optional<Path> file) { this.file = file; }
+  private SentinelSettings(Optional<Path> file) {
+    this.file = file;
+  }
 
   /**
    * Reads {@code FILE [--directive value]...}.
@@ -112,7 +114,9 @@ private SentinelSettings(Optional<Path> file) { this.file = file; }
    * @throws ConfigException with file, line and reason
    */
   static SentinelSettings parse(List<String> arguments) throws ConfigException, IOException {
-    CommandLine line = CommandLine.parse(arguments); SentinelSettings settings = new SentinelSettings(line.file()); settings.values.load(line.read(System.in));
+    CommandLine line = CommandLine.parse(arguments);
+    SentinelSettings settings = new SentinelSettings(line.file());
+    settings.values.load(line.read(System.in));
     for (Directive<?> needed : List.of(NAME, CONTROL_PORT, SENTINELS, DIR)) {
       if (settings.values.isDefault(needed)) {
         throw new ConfigException("the required directive '" + needed.name() + "' is missing");
@@ -159,9 +163,11 @@ private SentinelSettings(Optional<Path> file) { this.file = file; }
         .prepareTls();
   }
 
-  Optional<Path> file() { return file; }
+  Optional<Path> file() {
+    return file;
+  }
 
-Path dir() {
+  Path dir() {
     return Path.of(get(DIR));
   }
 

@@ -108,13 +108,15 @@ class DatabaseDefaultUserTest {
     return Users.withPassword(password).defaultUser().user().rules();
   }
 
-@Test
+  @Test
   void aSentinelWithTheDatabasePasswordFollowsItsRotationEvenAfterARestart() {
     DatabaseDefaultUser user = new DatabaseDefaultUser("", LwwStore.NONE);
     user.subscribeIfShared(new SentinelPassword("old", store), now -> current = now);
     user.onReport(A, proxy("old"), BOTH);
     assertThat(current).isNull();
     user.onUsersChanged(Map.of(User.DEFAULT, rules("new")));
+    assertPassword("new");
+    user.onUsersChanged(Map.of(User.DEFAULT, rules("")));
     assertPassword("new");
 
     assertThat(new SentinelPassword("old", store).isShared()).isTrue();

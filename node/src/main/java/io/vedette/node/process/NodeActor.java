@@ -206,7 +206,9 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
         handOver =
             new ShutdownHandover(
                 identity.name(),
-                identity.control(), sentinels.voters(), asked.timeoutMs(),
+                identity.control(),
+                sentinels.voters(),
+                asked.timeoutMs(),
                 ShardClock.SYSTEM.monotonicMs());
         timers.startTimerWithFixedDelay(Tick.LEAVE, Duration.ZERO, ASK_TO_LEAVE_EVERY);
       }
@@ -303,7 +305,8 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
     boolean isFirst = topology.isNone();
     topology = update.topology();
     newest = update;
-    sentinels.follow(topology); directory.onTopology(topology);
+    sentinels.follow(topology);
+    directory.onTopology(topology);
     topologyListener.accept(topology);
     startOrTell(update, isFirst);
     announce();
@@ -395,7 +398,9 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
     }
     loggedAddressWarning = warning;
     Announce announce = announcement();
-    sentinels.recipients(identity.control(), connectedPeers.get()).forEach(sentinel -> outbox.send(sentinel, announce));
+    sentinels
+        .recipients(identity.control(), connectedPeers.get())
+        .forEach(sentinel -> outbox.send(sentinel, announce));
   }
 
   private Announce announcement() {
@@ -413,7 +418,8 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
         .withCapacity(capacity.bytes(ShardClock.SYSTEM.monotonicMs()))
         .withClientAddress(directory.ownAddress())
         .withZone(identity.zone())
-        .withStored(stored.stamp()).withNotices(Notices.ofProcess(List.of()));
+        .withStored(stored.stamp())
+        .withNotices(Notices.ofProcess(List.of()));
   }
 
   private String announcedTrouble() {

@@ -25,11 +25,12 @@ public final class NodeDirectives {
 
   static final Directive<Integer> CONTROL_PORT =
       Directive.integer("control-port", 0, 0, 65_535).immutable();
-  
-/** The {@code protected-mode} of the embedded proxy. */
-static final Directive<Boolean> PROXY_PROTECTED_MODE = Directive.yesNo("proxy-protected-mode", false).immutable();
 
-static final Directive<List<String>> SENTINELS = Directive.texts("sentinels").immutable();
+  /** The {@code protected-mode} of the embedded proxy. */
+  static final Directive<Boolean> PROXY_PROTECTED_MODE =
+      Directive.yesNo("proxy-protected-mode", false).immutable();
+
+  static final Directive<List<String>> SENTINELS = Directive.texts("sentinels").immutable();
 
   /** The address that others are told; the first address of {@code bind} if empty. */
   static final Directive<String> ANNOUNCE = Directive.text("announce-host", "").immutable();
@@ -55,7 +56,8 @@ static final Directive<List<String>> SENTINELS = Directive.texts("sentinels").im
         CONTROL_PORT,
         ControlDirectives.SECRET_FILE,
         ControlDirectives.OPEN,
-        PROXY_PROTECTED_MODE, SENTINELS,
+        PROXY_PROTECTED_MODE,
+        SENTINELS,
         ControlDirectives.JOIN,
         ANNOUNCE,
         PROXY_PORT,

@@ -116,7 +116,11 @@ public final class NodeProcess {
         .registerQuery(controlTransport.queries());
     controlTransport.listen(config.get(NodeDirectives.BIND));
     SharedConfiguration.registerQuery(controlTransport.queries(), identity.host(), line.file());
-    controlTransport.users().join(() -> controlTransport.recipients(sentinels), LwwStore.in(directory.path().resolve("users")));
+    controlTransport
+        .users()
+        .join(
+            () -> controlTransport.recipients(sentinels),
+            LwwStore.in(directory.path().resolve("users")));
     followDatabase(
         config, controlTransport, sentinels, LwwStore.in(directory.path().resolve("settings")));
     proxy.ifPresent(open -> open.port().join(controlTransport));

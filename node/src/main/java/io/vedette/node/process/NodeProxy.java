@@ -45,7 +45,8 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
           "tcp-backlog",
           "server_cpulist",
           "proxy-coalesce-requests-us",
-          "proxy-protected-mode", "proxy-park-*");
+          "proxy-protected-mode",
+          "proxy-park-*");
 
   /**
    * Opens the port if one is configured.
@@ -53,7 +54,10 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
    * @throws IOException if it cannot be bound
    */
   static Optional<NodeProxy> open(
-      ConfigSet config, NodeIdentity node, SentinelDirectory sentinels, PeerAuthentication admission)
+      ConfigSet config,
+      NodeIdentity node,
+      SentinelDirectory sentinels,
+      PeerAuthentication admission)
       throws IOException {
     int port = config.get(NodeDirectives.PROXY_PORT);
     if (port == 0) {
@@ -68,7 +72,8 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
             port,
             node.control(),
             sentinels,
-            config.get(LoginDirectives.REQUIREPASS), config.get(NodeDirectives.PROXY_PROTECTED_MODE),
+            config.get(LoginDirectives.REQUIREPASS),
+            config.get(NodeDirectives.PROXY_PROTECTED_MODE),
             () -> admission.loginPassword(config.get(ReplicationDirectives.MASTERAUTH)),
             admission::isMember,
             config.get(ValueDirectives.DATABASES),

@@ -21,6 +21,7 @@ import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ReplyMode;
+import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
@@ -28,6 +29,8 @@ import java.util.concurrent.Executor;
  * SELECT, AUTH and CLIENT. There is one instance per event loop.
  */
 final class LocalCommands {
+  private static final Set<String> CHANGES = Set.of("acl|setuser", "acl|deluser", "config|set");
+
   private final ProxyCore core;
   private final ProxyUsers users;
   private final Login login;
@@ -142,8 +145,17 @@ final class LocalCommands {
       case "command", "hotkeys", "slowlog", "latency", "memory", "xgroup", "xinfo" ->
           describeCommands(call);
       case "info" -> info.info(call);
-      case "config" -> config(call);
-      case "acl" -> acl.answer(call.request(), client);
+      case "config", "acl" -> {
+        // Before the first topology, the client may have logged in with a retired password from the
+        // proxy's file.
+        if (core.routing().shards() == 0 && CHANGES.contains(call.spec().name())) {
+          call.error(CommandErrors.NO_TOPOLOGY);
+        } else if (family.equals("config")) {
+          config(call);
+        } else {
+          acl.answer(call.request(), client);
+        }
+      }
       case "module" -> out.array(0);
       case "monitor" -> {
         monitors.add(client);

@@ -51,12 +51,12 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
   private final ProxyConfig config;
   private final ProxyPort port;
   private final boolean acceptsRemoteClients;
-private final long incarnation;
+  private final long incarnation;
   private final ControlTransport wire;
   private final TimerScheduler<Command> timers;
 
   private Topology topology = Topology.none();
-private List<String> warnings = List.of();
+  private List<String> warnings = List.of();
 
   private ProxyActor(
       ActorContext<Command> context,
@@ -68,7 +68,8 @@ private List<String> warnings = List.of();
     super(context);
     this.timers = timers;
     this.config = config;
-    this.port = port; this.acceptsRemoteClients = !config.isProtected() && !BindAddress.areLoopback(config.bind());
+    this.port = port;
+    this.acceptsRemoteClients = !config.isProtected() && !BindAddress.areLoopback(config.bind());
     this.incarnation = incarnation;
     this.wire = wire;
     timers.startTimerWithFixedDelay(Tick.ANNOUNCE, Duration.ZERO, ANNOUNCE_EVERY_AT_START);
@@ -118,7 +119,8 @@ private List<String> warnings = List.of();
     }
     // In this order, the old version is still announced after a failure, and the update is resent.
     port.onTopology(published);
-    topology = published; config.sentinels().follow(published);
+    topology = published;
+    config.sentinels().follow(published);
     getContext()
         .getLog()
         .info(
@@ -137,19 +139,29 @@ private List<String> warnings = List.of();
       now.add("accepts clients from other machines without a password; set 'requirepass'");
     }
     if (config.sentinels().isLostAtRestart()) {
-      now.add("would find no sentinel after a restart; update 'sentinels' in its configuration, or set 'dir'");
+      now.add(
+          "would find no sentinel after a restart; update 'sentinels' in its configuration, or set 'dir'");
     }
-    now.stream().filter(it -> !warnings.contains(it)).forEach(it -> getContext().getLog().warn("{} {}", config.name(), it));
+    now.stream()
+        .filter(it -> !warnings.contains(it))
+        .forEach(it -> getContext().getLog().warn("{} {}", config.name(), it));
     warnings = now;
   }
 
   private boolean isLoginRequired() {
     String rules = wire.users().texts().get(User.DEFAULT);
-    User user = (rules == null ? Users.withPassword(config.requirePass()).defaultUser() : Users.with(User.DEFAULT, rules)).user();
+    User user =
+        (rules == null
+                ? Users.withPassword(config.requirePass()).defaultUser()
+                : Users.with(User.DEFAULT, rules))
+            .user();
     return !user.enabled() || !user.needsNoPassword();
   }
 
-  private void announce() { if (!topology.isNone()) { updateWarnings(); }
+  private void announce() {
+    if (!topology.isNone()) {
+      updateWarnings();
+    }
     Announce announce =
         new Announce(
                 config.control(),
@@ -162,7 +174,9 @@ private List<String> warnings = List.of();
                 ProcessHandle.current().pid(),
                 topology.version())
             .withTrouble(Watchdog.ofProcess().trouble())
-            .withZone(config.zone()).withNotices(Notices.ofProcess(warnings));
-    wire.recipients(config.sentinels()).forEach(sentinel -> wire.send(Role.SENTINEL, sentinel, announce));
+            .withZone(config.zone())
+            .withNotices(Notices.ofProcess(warnings));
+    wire.recipients(config.sentinels())
+        .forEach(sentinel -> wire.send(Role.SENTINEL, sentinel, announce));
   }
 }

@@ -43,7 +43,8 @@ public record ProxyConfig(
     int port,
     Endpoint control,
     SentinelDirectory sentinels,
-    String requirePass, boolean isProtected,
+    String requirePass,
+    boolean isProtected,
     Supplier<String> masterAuth,
     Predicate<byte[]> members,
     int databases,
@@ -63,7 +64,7 @@ public record ProxyConfig(
     Objects.requireNonNull(database, "database");
     Objects.requireNonNull(control, "control");
     bind = List.copyOf(bind);
-    
+
     if (eventLoops < 1 || databases < 1 || parkTimeoutMs < 1 || parkMaxBytes < 0) {
       throw new IllegalArgumentException("a proxy configuration value is out of range");
     }

@@ -11,7 +11,6 @@ import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.vedette.auth.acl.Account;
-import io.vedette.auth.login.ClientAddress;
 import io.vedette.node.proxy.client.ClientOutput;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyClientInfo;
@@ -47,7 +46,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   private static final byte[] DENIED =
       ("-DENIED This proxy is running in protected mode and the default user has no password, so it"
               + " accepts connections only from the loopback interface. Set a password with"
-              + " 'requirepass', or turn protected mode off in the proxy's configuration.\r\n").getBytes(StandardCharsets.US_ASCII);
+              + " 'requirepass', or turn protected mode off in the proxy's configuration.\r\n")
+          .getBytes(StandardCharsets.US_ASCII);
   private static final int INITIAL_OUT_BYTES = 512;
 
   /** A client that has sent nothing for this long is considered idle. */
@@ -100,8 +100,15 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
     channel = context.channel();
     ClientRegistry registry = loop.registry();
     boolean isDenied =
-        handoffSnapshot == null && loop.processInfo().config().isProtected() && !loop.users().isLoginRequired() && !ClientAddress.isLoopback(text(channel.remoteAddress()));
-    if (isDenied || !registry.tryEnter()) { loop.processInfo().rejected().increment(); byte[] refusal = isDenied ? DENIED : TOO_MANY; append(refusal, 0, refusal.length);
+        handoffSnapshot == null
+            && loop.processInfo().config().isProtected()
+            && !loop.users().isLoginRequired()
+            && channel.remoteAddress() instanceof InetSocketAddress remote
+            && !remote.getAddress().isLoopbackAddress();
+    if (isDenied || !registry.tryEnter()) {
+      loop.processInfo().rejected().increment();
+      byte[] refusal = isDenied ? DENIED : TOO_MANY;
+      append(refusal, 0, refusal.length);
       closeAfterOutput();
       return;
     }
@@ -136,7 +143,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   /**
    * @param isLoginOutdated whether the client may have logged in against outdated users
    */
-  void closeIfForbidden(boolean isLoginOutdated) { if (session != null && (session.info().isForbidden() || (isLoginOutdated && handoffSnapshot == null))) {
+  void closeIfForbidden(boolean isLoginOutdated) {
+    if (session != null
+        && (session.info().isForbidden() || (isLoginOutdated && handoffSnapshot == null))) {
       channel.close();
     }
   }

@@ -46,9 +46,10 @@ public final class ProxyDirectives {
   static final Directive<String> DIR = Directive.text("dir", "").immutable();
 
   static final Directive<String> PASSWORD = LoginDirectives.REQUIREPASS.immutable();
-  
+
   /** Off by default, because proxies of earlier releases had no protected mode. */
-  static final Directive<Boolean> PROTECTED_MODE = Directive.yesNo("protected-mode", false).immutable();
+  static final Directive<Boolean> PROTECTED_MODE =
+      Directive.yesNo("protected-mode", false).immutable();
 
   static final Directive<String> MASTER_AUTH = Directive.password("masterauth").immutable();
   static final Directive<Integer> DATABASES =
@@ -96,7 +97,9 @@ public final class ProxyDirectives {
           ControlDirectives.JOIN,
           ControlDirectives.ZONE,
           DIR,
-          PASSWORD, PROTECTED_MODE, MASTER_AUTH,
+          PASSWORD,
+          PROTECTED_MODE,
+          MASTER_AUTH,
           DATABASES,
           LoginDirectives.MAXCLIENTS,
           TIMEOUT,
@@ -162,7 +165,8 @@ public final class ProxyDirectives {
           values.get(PORT) == 0 ? values.get(TlsDirectives.PORT) : values.get(PORT),
           control,
           sentinels,
-          values.get(PASSWORD), values.get(PROTECTED_MODE),
+          values.get(PASSWORD),
+          values.get(PROTECTED_MODE),
           () -> peerAuthentication.loginPassword(values.get(MASTER_AUTH)),
           peerAuthentication::isMember,
           values.get(DATABASES),

@@ -79,7 +79,7 @@ final class ProxyLoop implements ProxyCore.Shell {
   private long idleCheckedMs;
   private boolean flushScheduled;
   private boolean tickScheduled;
-private boolean hasTopology;
+  private boolean hasTopology;
 
   ProxyLoop(
       Transport transport,
@@ -141,8 +141,10 @@ private boolean hasTopology;
           User before = users.users().defaultUser().user();
           if (users.applyChanges(rules)) {
             // A starting proxy has only the password of its file, which may be retired.
-            boolean isLoginOutdated = !hasTopology && !before.rules().equals(users.users().defaultUser().user().rules());
-            List.copyOf(clients).forEach(client -> client.closeIfForbidden(isLoginOutdated)); }
+            boolean isLoginOutdated =
+                !hasTopology && !before.rules().equals(users.users().defaultUser().user().rules());
+            List.copyOf(clients).forEach(client -> client.closeIfForbidden(isLoginOutdated));
+          }
         });
   }
 
@@ -167,7 +169,8 @@ private boolean hasTopology;
     loop.execute(
         () -> {
           updateClock();
-          hasTopology = true; core.onTopology(topology);
+          hasTopology = true;
+          core.onTopology(topology);
         });
   }
 

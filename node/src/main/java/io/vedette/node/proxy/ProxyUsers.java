@@ -67,9 +67,11 @@ final class ProxyUsers {
     return shared.applyRemoteChanges(rules);
   }
 
-  boolean isLoginRequired() { return authenticator.isRequired(); }
+  boolean isLoginRequired() {
+    return authenticator.isRequired();
+  }
 
-/** A client that has said nothing yet. */
+  /** A client that has said nothing yet. */
   void onConnected(ProxyClientInfo client) {
     authenticator.onConnected(client);
   }

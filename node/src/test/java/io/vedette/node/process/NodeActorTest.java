@@ -102,7 +102,8 @@ class NodeActorTest {
     NodeIdentity identity = new NodeIdentity(CONTROL, "db", "node-0", 1, "127.0.0.1", 7000, "");
     return kit.spawn(
         NodeActor.create(
-            identity, new SentinelDirectory(List.of(SENTINEL)),
+            identity,
+            new SentinelDirectory(List.of(SENTINEL)),
             () -> Set.of(SENTINEL),
             new HeartbeatResponders((_, message) -> sent.getRef().tell(message)),
             (context, shard, index, role) -> {

@@ -5,12 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What the proxy's clients may do, each by its own user. */
 class ProxyUsersTest {
   private final ProxyHarness proxy = new ProxyHarness();
   private final FakeClient operator = proxy.client();
+
+  @BeforeEach
+  void publishTopology() {
+    proxy.topology(ProxyHarness.topology(1, 1, 1));
+  }
+
+  @Test
+  void aProxyWithoutATopologyChangesNoUser() {
+    FakeClient early = new ProxyHarness().client();
+    early.send("ACL SETUSER x on nopass", "ACL DELUSER x", "CONFIG SET requirepass new");
+    assertThat(early.replies().split("\\|")).hasSize(3).allMatch(it -> it.startsWith("-LOADING"));
+  }
 
   @Test
   void aClientIsJudgedByItsOwnUser() {
@@ -29,7 +42,6 @@ class ProxyUsersTest {
 
   @Test
   void theShardJudgesWhatACommandDoesNotName() {
-    proxy.topology(ProxyHarness.topology(1, 1, 1));
     operator.send("ACL SETUSER anna on nopass ~a* +@all", "AUTH anna x", "EVAL x 0");
     proxy.accept();
     assertThat(proxy.link(0).received())
@@ -48,7 +60,6 @@ class ProxyUsersTest {
 
   @Test
   void refusalsOfTheProxyAndOfShardsAreToldTogether() {
-    proxy.topology(ProxyHarness.topology(1, 1, 1));
     operator.send("ACL SETUSER anna on nopass ~a* +@all", "AUTH anna x", "GET b", "AUTH default x");
     operator.replies();
     operator.send("ACL LOG");

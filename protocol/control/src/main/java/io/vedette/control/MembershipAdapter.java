@@ -69,7 +69,7 @@ public final class MembershipAdapter {
 
   // Confined to the membership thread.
   private List<Endpoint> sentinels = List.of();
-private JoinPlan plan;
+  private JoinPlan plan;
   private boolean isStarted;
   private boolean wasMember;
   private long queriedMs;
@@ -92,11 +92,12 @@ private JoinPlan plan;
       ControlTransport wire,
       String name,
       List<Role> roles,
-      String zone, SentinelDirectory sentinels) {
+      String zone,
+      SentinelDirectory sentinels) {
     MemberAttributes self =
         new MemberAttributes(name, roles, zone, Optional.of(wire.incarnation()));
     MembershipAdapter membership = new MembershipAdapter(wire, self, sentinels);
-    
+
     wire.queries().answer(SentinelDiscovery.SUBJECT, _ -> completedFuture(sentinels.votersText()));
     wire.queries()
         .answer(membership.subject(), query -> completedFuture(membership.answer(query).wireText));
@@ -169,8 +170,14 @@ private JoinPlan plan;
       if (system.filter(MemberSystemAdapter::isTerminated).isPresent()) {
         stopToRejoin();
       }
-      if (system.isEmpty() || !sentinels.equals(directory.voters())) { sentinels = directory.voters(); plan = new JoinPlan(wire.control(), sentinels, nowMs()); }
- if (system.isEmpty()) { system = Optional.of(MemberSystemAdapter.start(wire, self, event -> subscriber.accept(event))); }
+      if (system.isEmpty() || !sentinels.equals(directory.voters())) {
+        sentinels = directory.voters();
+        plan = new JoinPlan(wire.control(), sentinels, nowMs());
+      }
+      if (system.isEmpty()) {
+        system =
+            Optional.of(MemberSystemAdapter.start(wire, self, event -> subscriber.accept(event)));
+      }
       MemberSystemAdapter member = system.get();
       boolean isSettled = wasMember && !plan.isDenied() && member.isSettled(sentinels);
       if (isSettled && nowMs() - queriedMs < SETTLED_QUERY_INTERVAL_MS) {
@@ -284,7 +291,9 @@ private JoinPlan plan;
         self.toClusterRoles().stream()
             .map(attribute -> URLEncoder.encode(attribute, UTF_8))
             .collect(Collectors.joining(" ", prefix, LEAVES));
-    return CompletableFuture.allOf( directory.voters().stream().filter(wire.openPeers()::contains)
+    return CompletableFuture.allOf(
+            directory.voters().stream()
+                .filter(wire.openPeers()::contains)
                 .map(sentinel -> query(sentinel, query))
                 .toArray(CompletableFuture[]::new))
         .orTimeout(LEAVE_TIMEOUT_MS, TimeUnit.MILLISECONDS)

@@ -48,7 +48,7 @@ public final class SentinelDiscovery {
 
   private final JoinQuery query;
   private final Optional<Path> file;
-private final LwwStore voters;
+  private final LwwStore voters;
 
   /**
    * @param directory where the process keeps what it has to remember; empty: it has none
@@ -56,7 +56,8 @@ private final LwwStore voters;
   public SentinelDiscovery(JoinQuery query, Optional<Path> directory) {
     this.query = query;
     this.file = directory.map(path -> path.resolve(FILE));
-this.voters = directory.map(path -> LwwStore.in(path.resolve("voting-sentinels"))).orElse(LwwStore.NONE);
+    this.voters =
+        directory.map(path -> LwwStore.in(path.resolve("voting-sentinels"))).orElse(LwwStore.NONE);
   }
 
   /**
@@ -82,8 +83,12 @@ this.voters = directory.map(path -> LwwStore.in(path.resolve("voting-sentinels")
    */
   public SentinelDirectory sentinels(ConfigSet config, Directive<List<String>> sentinels)
       throws ConfigException, IOException {
-    return new SentinelDirectory(config.get(sentinels).isEmpty() ? find(members(config.get(ControlDirectives.JOIN)))
-        : parse(config.get(sentinels), sentinels.name()), voters); }
+    return new SentinelDirectory(
+        config.get(sentinels).isEmpty()
+            ? find(members(config.get(ControlDirectives.JOIN)))
+            : parse(config.get(sentinels), sentinels.name()),
+        voters);
+  }
 
   private static List<Endpoint> parse(List<String> addresses, String directive)
       throws ConfigException {

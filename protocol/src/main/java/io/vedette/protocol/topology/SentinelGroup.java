@@ -10,14 +10,19 @@ import java.util.TreeMap;
  * topology, so a majority of the sentinels decides each change of it.
  *
  * @param members in the order in which they joined
+ * @param changes how often the voters have changed. After the first change, processes of a release
+ *     that knows no group must take no part
  * @param changedAfter the last topology that had other voters
  * @param settings the database-wide values of the sentinels' configuration files, by directive
  */
 public record SentinelGroup(
-    List<Member> members, TopologyVersion changedAfter, Map<String, Integer> settings) {
+    List<Member> members,
+    int changes,
+    TopologyVersion changedAfter,
+    Map<String, Integer> settings) {
   /** The group in a topology of an earlier release, in which the configuration files apply. */
   public static final SentinelGroup NONE =
-      new SentinelGroup(List.of(), TopologyVersion.NONE, Map.of());
+      new SentinelGroup(List.of(), 0, TopologyVersion.NONE, Map.of());
 
   /**
    * A voter, which its control address identifies.
@@ -38,6 +43,11 @@ public record SentinelGroup(
 
   public boolean isNone() {
     return members.isEmpty();
+  }
+
+  /** Returns whether the other group comes from a release that has dropped these changed voters. */
+  public boolean isDroppedBy(SentinelGroup other) {
+    return changes > 0 && other.isNone();
   }
 
   /** Returns the control addresses of the members. */

@@ -23,6 +23,8 @@ import java.util.Set;
  * @param voters the copies that quorums count; the master is always one of them
  * @param dataLoss describes an election that may have lost confirmed or saved writes; empty if
  *     there was none, or an operator has acknowledged it
+ * @param slotsEpoch the epoch in which the shard last gained slots; 0 if it never has. Data of an
+ *     earlier epoch may lack their keys
  */
 public record Shard(
     String name,
@@ -33,7 +35,8 @@ public record Shard(
     List<CopyLocation> copies,
     Voters voters,
     Retention retention,
-    String dataLoss) {
+    String dataLoss,
+    long slotsEpoch) {
   public Shard {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(slots, "slots");
@@ -70,7 +73,8 @@ public record Shard(
         copies,
         Voters.of(copies),
         Retention.DISK,
-        "");
+        "",
+        0);
   }
 
   public CopyLocation masterCopy() {
@@ -114,13 +118,36 @@ public record Shard(
             ? voters
             : voters.changingTo(Set.of()).with(newMaster, incarnation);
     return new Shard(
-        name, slots, newEpoch, newMaster, incarnation, copies, now, retention, dataLoss);
+        name,
+        slots,
+        newEpoch,
+        newMaster,
+        incarnation,
+        copies,
+        now,
+        retention,
+        dataLoss,
+        slotsEpoch);
   }
 
   /** Returns this shard with a different set of slots. */
   public Shard withSlots(SlotSet now) {
     return new Shard(
-        name, now, epoch, master, masterIncarnation, copies, voters, retention, dataLoss);
+        name,
+        now,
+        epoch,
+        master,
+        masterIncarnation,
+        copies,
+        voters,
+        retention,
+        dataLoss,
+        slotsEpoch);
+  }
+
+  public Shard withSlotsEpoch(long now) {
+    return new Shard(
+        name, slots, epoch, master, masterIncarnation, copies, voters, retention, dataLoss, now);
   }
 
   public Shard withVoters(Voters now) {
@@ -137,11 +164,13 @@ public record Shard(
   }
 
   public Shard withRetention(Retention now) {
-    return new Shard(name, slots, epoch, master, masterIncarnation, copies, voters, now, dataLoss);
+    return new Shard(
+        name, slots, epoch, master, masterIncarnation, copies, voters, now, dataLoss, slotsEpoch);
   }
 
   public Shard withDataLoss(String now) {
-    return new Shard(name, slots, epoch, master, masterIncarnation, copies, voters, retention, now);
+    return new Shard(
+        name, slots, epoch, master, masterIncarnation, copies, voters, retention, now, slotsEpoch);
   }
 
   /** Returns this shard with {@code changed} in place of its node's copy, or as a new learner. */
@@ -162,6 +191,15 @@ public record Shard(
 
   private Shard with(List<CopyLocation> newCopies, Voters newVoters) {
     return new Shard(
-        name, slots, epoch, master, masterIncarnation, newCopies, newVoters, retention, dataLoss);
+        name,
+        slots,
+        epoch,
+        master,
+        masterIncarnation,
+        newCopies,
+        newVoters,
+        retention,
+        dataLoss,
+        slotsEpoch);
   }
 }

@@ -25,7 +25,8 @@ public record Topology(
     List<Shard> shards,
     List<SlotMove> moves,
     int handovers,
-    long databaseId, SentinelGroup sentinels) {
+    long databaseId,
+    SentinelGroup sentinels) {
   /** The number of shards that the proxy's SCAN cursor can address. */
   public static final int MAX_SHARDS = 1024;
 

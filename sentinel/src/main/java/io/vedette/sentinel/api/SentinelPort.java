@@ -190,7 +190,12 @@ public final class SentinelPort implements AutoCloseable {
 
   /** Replaces the password from the configuration with the database's user {@code default}. */
   public void replaceDefaultUser(User user) {
-    loop.execute(() -> { if (context.users().replaceDefaultUser(user)) { context.closeForbidden(); } });
+    loop.execute(
+        () -> {
+          if (context.users().replaceDefaultUser(user)) {
+            context.closeForbidden();
+          }
+        });
   }
 
   /** Lets other processes of the cluster in, by passwords of their own. */

@@ -203,7 +203,7 @@ final class SentinelSubcommands {
           case "forget" -> names.isEmpty() ? null : new RecoveryRequest.Forget(Set.copyOf(names));
           case "topology" -> names.isEmpty() ? new RecoveryRequest.AdoptTopology() : null;
           case "sentinels" -> names.isEmpty() ? new RecoveryRequest.ForceSentinels() : null;
-case "acknowledge" -> names.isEmpty() ? new RecoveryRequest.Acknowledge() : null;
+          case "acknowledge" -> names.isEmpty() ? new RecoveryRequest.Acknowledge() : null;
           default -> null;
         };
     if (request == null) {
@@ -224,7 +224,9 @@ case "acknowledge" -> names.isEmpty() ? new RecoveryRequest.Acknowledge() : null
   private void leave(SentinelSession session, String[] args, ReplyBuffer out) {
     String name = args[2];
     Consumer<Optional<String>> reply = deferReply(session);
-    context.control().query(
+    context
+        .control()
+        .query(
             views -> isSentinel(name, views),
             isSentinel -> {
               if (isSentinel) {
@@ -237,15 +239,29 @@ case "acknowledge" -> names.isEmpty() ? new RecoveryRequest.Acknowledge() : null
 
   /** A name that a node has too means the node. The sentinel's control address is unambiguous. */
   private static boolean isSentinel(String name, SentinelViews views) {
-    List<Role> roles = views.processes().stream().filter(it -> it.name().equals(name)).map(ProcessView::role).toList();
-    boolean isVoter = views.group().voters().stream().anyMatch(it -> it.name().equals(name) || it.control().toString().equals(name));
-    return (isVoter || roles.contains(Role.SENTINEL)) && !roles.contains(Role.NODE) && views.topology().shardsOn(name).isEmpty();
+    List<Role> roles =
+        views.processes().stream()
+            .filter(it -> it.name().equals(name))
+            .map(ProcessView::role)
+            .toList();
+    boolean isVoter =
+        views.group().voters().stream()
+            .anyMatch(it -> it.name().equals(name) || it.control().toString().equals(name));
+    return (isVoter || roles.contains(Role.SENTINEL))
+        && !roles.contains(Role.NODE)
+        && views.topology().shardsOn(name).isEmpty();
   }
 
-  private void removeNode(String node, Consumer<Optional<String>> reply) { context.control().planRemoval(node,
+  private void removeNode(String node, Consumer<Optional<String>> reply) {
+    context
+        .control()
+        .planRemoval(
+            node,
             leaving -> {
               context.control().broadcastSetting(LeavingNodes.SETTING, leaving.toString());
-              reply.accept(Optional.empty()); }, reason -> reply.accept(Optional.of(reason)));
+              reply.accept(Optional.empty());
+            },
+            reason -> reply.accept(Optional.of(reason)));
   }
 
   private void spread(SentinelSession session, String[] args, ReplyBuffer out) {
@@ -355,6 +371,9 @@ case "acknowledge" -> names.isEmpty() ? new RecoveryRequest.Acknowledge() : null
   private void topology(SentinelSession session, String[] args, ReplyBuffer ignored) {
     Map<Endpoint, Long> silent = context.control().silentPeers();
     long nowMs = context.clockMs().getAsLong();
-    view(session, (views, out) -> new TopologyReply(silent, context.identity().control(),  nowMs, out).write(views));
+    view(
+        session,
+        (views, out) ->
+            new TopologyReply(silent, context.identity().control(), nowMs, out).write(views));
   }
 }

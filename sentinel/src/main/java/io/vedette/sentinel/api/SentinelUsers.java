@@ -14,8 +14,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The ACL users of the Sentinel API. They are the database's users, except for {@code default},
- * which has the password from the sentinel's configuration until the database replaces it. Without such a
- * password, {@link DefaultUserGuard} restricts it.
+ * which has the password from the sentinel's configuration until the database replaces it. Without
+ * such a password, {@link DefaultUserGuard} restricts it.
  */
 final class SentinelUsers {
   /** Refusals that ACL LOG keeps. */

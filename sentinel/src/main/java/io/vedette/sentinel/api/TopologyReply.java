@@ -26,17 +26,19 @@ import java.util.Optional;
  * and the known processes.
  *
  * <p>The reply is a map of {@code epoch}, {@code revision}, {@code shards}, {@code processes},
- * {@code moves}, {@code disk}, {@code members}, {@code zones}, {@code zone-warnings}, {@code recovery} and {@code sentinels}. {@code disk} is {@code ok} or the reason why this sentinel cannot vote. Maps are flat
- * arrays in RESP2.
+ * {@code moves}, {@code disk}, {@code members}, {@code zones}, {@code zone-warnings}, {@code
+ * recovery} and {@code sentinels}. {@code disk} is {@code ok} or the reason why this sentinel
+ * cannot vote. Maps are flat arrays in RESP2.
  *
  * <ul>
  *   <li>A shard has {@code name slots epoch master replicas bytes commands-per-second}. The last
  *       two are -1 until the master reports them. Each copy is a map of {@code node ip port control
  *       voter}.
- *   <li>A process has {@code role name pid ip port control alive silent-ms release membership membership-ms zone warnings certificate-days}. {@code alive} means that this sentinel receives its messages, and
- *       {@code silent-ms} is how long it has not answered this sentinel. {@code membership} is its
- *       {@linkplain io.vedette.control.MemberState membership state}, and {@code membership-ms}
- *       tells how long it has had that state.
+ *   <li>A process has {@code role name pid ip port control alive silent-ms release membership
+ *       membership-ms zone warnings certificate-days}. {@code alive} means that this sentinel
+ *       receives its messages, and {@code silent-ms} is how long it has not answered this sentinel.
+ *       {@code membership} is its {@linkplain io.vedette.control.MemberState membership state}, and
+ *       {@code membership-ms} tells how long it has had that state.
  *   <li>A current or former member has {@code roles name control release membership membership-ms
  *       zone}.
  *   <li>A slot migration has {@code slots from to phase keys expected-keys trouble}.
@@ -44,20 +46,22 @@ import java.util.Optional;
  *   <li>{@code recovery} has {@code problems data-losses blocked offered-topology silent-nodes};
  *       see {@link RecoveryReport}. A blocked shard has {@code name has-master copies}, and each of
  *       its copies {@code node state voter data-epoch offset}. The last two are -1 if unknown.
- *   <li>{@code sentinels} has {@code voters has-majority problems warnings}; see {@link GroupReport}. A voter has {@code name control}.
+ *   <li>{@code sentinels} has {@code voters has-majority problems warnings}; see {@link
+ *       GroupReport}. A voter has {@code name control}.
  * </ul>
  */
 final class TopologyReply {
   private final Map<Endpoint, Long> silentPeers;
   private final Endpoint self;
-private final long nowMs;
+  private final long nowMs;
   private final ReplyBuffer out;
 
   /**
    * @param silentPeers control addresses that do not answer, and for how long
    * @param nowMs the sentinel's monotonic clock
    */
-  TopologyReply(Map<Endpoint, Long> silentPeers, Endpoint self, long nowMs, ReplyBuffer out) { this.self = self;
+  TopologyReply(Map<Endpoint, Long> silentPeers, Endpoint self, long nowMs, ReplyBuffer out) {
+    this.self = self;
     this.silentPeers = silentPeers;
     this.nowMs = nowMs;
     this.out = out;
@@ -176,8 +180,9 @@ private final long nowMs;
   }
 
   private void process(ProcessView process) {
-    Notices notices = process.control().equals(self) ? Notices.ofProcess(List.of()) : process.notices();
-out.map(14);
+    Notices notices =
+        process.control().equals(self) ? Notices.ofProcess(List.of()) : process.notices();
+    out.map(14);
     field("role", process.role().name().toLowerCase(Locale.ROOT));
     field("name", process.name());
     field("pid", process.pid());

@@ -14,7 +14,8 @@ public enum AgreedSetting {
   SPREAD_AFTER_MS("spread-after-milliseconds", SentinelConfig::spreadAfterMs),
   REPLACE_AFTER_MS("replace-after-milliseconds", SentinelConfig::replaceAfterMs),
   BALANCE_AFTER_MS("balance-after-milliseconds", SentinelConfig::balanceAfterMs),
-  UNCLEAN_ELECTION_AFTER_MS("unclean-election-after-milliseconds", SentinelConfig::uncleanElectionAfterMs),
+  UNCLEAN_ELECTION_AFTER_MS(
+      "unclean-election-after-milliseconds", SentinelConfig::uncleanElectionAfterMs),
   /** Only compared. A sentinel's lease promises depend on the value that it started with. */
   DOWN_AFTER_MS("down-after-milliseconds", SentinelConfig::downAfterMs),
   /** Only compared, because it limits a sentinel's own work. */

@@ -23,9 +23,11 @@ public final class Electorate {
 
   /** Returns the group that decides the next election. */
   public SentinelGroup group() {
-    if (!forced.isNone()) {
-      return forced;
-    }
+    return forced.isNone() ? accepted() : forced;
+  }
+
+  /** Returns the group of the newest topology, which may not be committed. */
+  public SentinelGroup accepted() {
     return ledger.accepted().isNone() ? offered : ledger.accepted().sentinels();
   }
 

@@ -101,7 +101,12 @@ public final class LedgerCodec {
       committed = TopologyCodec.readZones(in, committed);
       accepted = TopologyCodec.readVoters(in, accepted);
       committed = TopologyCodec.readVoters(in, committed);
-      LedgerState state = new LedgerState( votedEpoch, votedFor, TopologyCodec.readSentinels(in, accepted), TopologyCodec.readSentinels(in, committed));
+      LedgerState state =
+          new LedgerState(
+              votedEpoch,
+              votedFor,
+              TopologyCodec.readSentinels(in, accepted),
+              TopologyCodec.readSentinels(in, committed));
       in.expectEnd();
       return state;
     } catch (IllegalArgumentException e) {
@@ -117,7 +122,7 @@ public final class LedgerCodec {
     }
     if (hasVoters) {
       Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeVoters(out, topology));
-Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeSentinels(out, topology));
+      Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeSentinels(out, topology));
     }
   }
 

@@ -46,8 +46,8 @@ public sealed interface Effect {
   record DownMember(Endpoint control) implements Effect {}
 
   /** Stops the process, because this sentinel was removed from the voters. */
- record Stop() implements Effect {}
+  record Stop() implements Effect {}
 
-/** Asks the process at this control address to join the cluster membership without delay. */
+  /** Asks the process at this control address to join the cluster membership without delay. */
   record InviteMember(Endpoint control) implements Effect {}
 }

@@ -276,7 +276,9 @@ public final class Election {
   }
 
   private void ask(Candidate candidate, Outbox out) {
-    for (Endpoint peer : candidate.candidacy().tally().missing(config.control())) { out.toSentinel(peer, candidate.candidacy().request()); }
+    for (Endpoint peer : candidate.candidacy().tally().missing(config.control())) {
+      out.toSentinel(peer, candidate.candidacy().request());
+    }
   }
 
   private int patient(int durationMs) {
@@ -338,6 +340,10 @@ public final class Election {
     if (!monitor.sentinels().isKnown(request.from())) {
       return Optional.of(VoteRejection.STRANGER);
     }
+    if (ledger.accepted().sentinels().changes() > 0
+        && monitor.sentinels().hasOldRelease(request.from())) {
+      return Optional.of(VoteRejection.OLD_RELEASE);
+    }
     // A candidate without a topology is checked when it proposes the one that it has recovered.
     TopologyStamp candidate = new TopologyStamp(ledger.accepted().databaseId(), request.accepted());
     if (request.accepted().epoch() > 0 && monitor.members().hasNewerTopologyThan(candidate)) {
@@ -372,8 +378,7 @@ public final class Election {
     }
     if (state instanceof Candidate candidate
         && vote.asked() == candidate.epoch()
-        && candidate.epoch() == ledger.epoch()
-        ) {
+        && candidate.epoch() == ledger.epoch()) {
       if (vote.granted()) {
         candidate.candidacy().tally().grant(vote.from());
         winWithMajority(nowMs, out);

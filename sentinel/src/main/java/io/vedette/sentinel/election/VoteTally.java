@@ -10,13 +10,20 @@ public final class VoteTally {
   private final List<Endpoint> voters;
   private final Set<Endpoint> granted = new HashSet<>();
 
-  public VoteTally(List<Endpoint> voters) { this.voters = voters; }
+  public VoteTally(List<Endpoint> voters) {
+    this.voters = voters;
+  }
 
   public void grant(Endpoint sentinel) {
-    if (voters.contains(sentinel)) { granted.add(sentinel); } }
+    if (voters.contains(sentinel)) {
+      granted.add(sentinel);
+    }
+  }
 
   /** Returns the voters other than {@code self} that have not granted their vote yet. */
- public List<Endpoint> missing(Endpoint self) { return voters.stream().filter(it -> !it.equals(self) && !granted.contains(it)).toList(); }
+  public List<Endpoint> missing(Endpoint self) {
+    return voters.stream().filter(it -> !it.equals(self) && !granted.contains(it)).toList();
+  }
 
   public boolean isMajority() {
     return 2 * granted.size() > voters.size();

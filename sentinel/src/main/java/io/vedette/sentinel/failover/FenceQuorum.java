@@ -114,6 +114,6 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
   }
 
   private int uncleanElectionAfterMs() {
- return monitor.desiredState().get(AgreedSetting.UNCLEAN_ELECTION_AFTER_MS);
- }
+    return monitor.desiredState().get(AgreedSetting.UNCLEAN_ELECTION_AFTER_MS);
+  }
 }

@@ -4,6 +4,7 @@ import io.vedette.control.message.DownVotes;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.SentinelGroup.Member;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.Electorate;
@@ -25,8 +26,8 @@ import java.util.stream.Stream;
  * majorities before and after it overlap.
  *
  * <ul>
- *   <li>A sentinel that asks to join is added. If a silent voter has its name, that voter is removed
- *       first, because the sentinel has moved or replaces it.
+ *   <li>A sentinel that asks to join is added. If a silent voter has its name, that voter is
+ *       removed first, because the sentinel has moved or replaces it.
  *   <li>A voter is removed on an operator's request.
  *   <li>A majority of the new group must be running.
  *   <li>Every master must know the current group. Otherwise it could hold a lease from a majority
@@ -70,14 +71,24 @@ public final class GroupChanges {
     SentinelGroup group = current(nowMs);
     List<Member> found = group.find(nameOrAddress);
     if (found.size() != 1) {
-      return Optional.of("ERR " + nameOrAddress + " is not exactly one of the voting sentinels " + group.members());
+      return Optional.of(
+          "ERR "
+              + nameOrAddress
+              + " is not exactly one of the voting sentinels "
+              + group.members());
     }
     if (group.members().size() == 1) {
-      return Optional.of("ERR " + nameOrAddress + " is the only voting sentinel: add another one first");
+      return Optional.of(
+          "ERR " + nameOrAddress + " is the only voting sentinel: add another one first");
     }
     Optional<String> obstacle = obstacle(without(group, found.getFirst()), nowMs);
     if (obstacle.isPresent()) {
-      return Optional.of((isStarting(nowMs) ? "TRYAGAIN" : "ERR") + " cannot remove " + nameOrAddress + ": " + obstacle.get());
+      return Optional.of(
+          (isStarting(nowMs) ? "TRYAGAIN" : "ERR")
+              + " cannot remove "
+              + nameOrAddress
+              + ": "
+              + obstacle.get());
     }
     leaving = Optional.of(found.getFirst());
     requestedMs = nowMs;
@@ -92,21 +103,26 @@ public final class GroupChanges {
    */
   Optional<String> force(long nowMs) {
     Electorate electorate = monitor.electorate();
-    if (electorate.group().isNone()) {
-      return Optional.of("ERR no topology names the voting sentinels yet: list the remaining ones in 'sentinels', and restart them");
+    if (electorate.accepted().isNone()) {
+      return Optional.of(
+          "ERR no topology names the voting sentinels yet: list the remaining ones in 'sentinels', and restart them");
     }
     if (isStarting(nowMs)) {
       return Optional.of("TRYAGAIN this sentinel has only just started");
     }
-    if (electorate.forced().isEmpty() && monitor.sentinels().isMajorityRunning(electorate.voters(), nowMs)) {
-      return Optional.of("ERR a majority of the voting sentinels is running: use SENTINEL LEAVE to remove the others");
+    if (monitor.sentinels().isMajorityRunning(electorate.accepted().voters(), nowMs)) {
+      return Optional.of(
+          "ERR a majority of the voting sentinels is running: use SENTINEL LEAVE to remove the others");
     }
     List<Member> running = new ArrayList<>(List.of(new Member(config.control(), config.name())));
     monitor.sentinels().running(nowMs).forEach(it -> running.add(new Member(it.from(), it.name())));
     running.sort(Comparator.comparing(Member::control));
-    electorate.force(new SentinelGroup(running, ledger.committed().version(), electorate.group().settings()));
     // A lost sentinel that returns must not be able to override the result with its own epochs.
     ledger.observe(ledger.epoch() + TopologyRecovery.SKIPPED_EPOCHS);
+    SentinelGroup lost = electorate.accepted();
+    electorate.force(
+        new SentinelGroup(
+            running, lost.changes() + 1, new TopologyVersion(ledger.epoch(), 0), lost.settings()));
     requestedMs = nowMs;
     return Optional.empty();
   }
@@ -123,7 +139,9 @@ public final class GroupChanges {
 
   /** Returns the group that should follow the committed one; empty if none. */
   Optional<SentinelGroup> next(long nowMs) {
-    if (monitor.isUpgradeInProgress(nowMs)) { return Optional.empty(); }
+    if (monitor.isUpgradeInProgress(nowMs)) {
+      return Optional.empty();
+    }
     SentinelGroup committed = ledger.committed().sentinels();
     SentinelGroup group = current(nowMs);
     if (committed.isNone()) {
@@ -161,11 +179,14 @@ public final class GroupChanges {
   }
 
   private SentinelGroup without(SentinelGroup group, Member member) {
-    return changed(group, group.members().stream().filter(it -> !it.control().equals(member.control())).toList());
+    return changed(
+        group,
+        group.members().stream().filter(it -> !it.control().equals(member.control())).toList());
   }
 
   private SentinelGroup changed(SentinelGroup group, List<Member> members) {
-    return new SentinelGroup(members, ledger.committed().version(), group.settings());
+    return new SentinelGroup(
+        members, group.changes() + 1, ledger.committed().version(), group.settings());
   }
 
   /** Returns why the voters cannot change to these now; empty if they can. */
@@ -209,6 +230,7 @@ public final class GroupChanges {
             });
     return new SentinelGroup(
         names.entrySet().stream().map(it -> new Member(it.getKey(), it.getValue())).toList(),
+        committed.changes(),
         committed.isNone() ? ledger.committed().version() : committed.changedAfter(),
         settings);
   }

@@ -109,7 +109,8 @@ public final class Leader {
         || plan.reappointments().stream().anyMatch(this::isStartable)
         || plan.reshaping()
         || plan.ready().stream().anyMatch(move -> isStartable(move, ledger.committed()))
-        || !plan.updates().isEmpty() || plan.sentinels().isPresent();
+        || !plan.updates().isEmpty()
+        || plan.sentinels().isPresent();
   }
 
   private boolean isStartable(Shard shard) {
@@ -251,7 +252,8 @@ public final class Leader {
     if (plan.sentinels().isPresent() && base.version().epoch() == epoch) {
       next = next.withSentinels(plan.sentinels().get());
     }
-    return next.equals(base) && plan.sentinels().isEmpty() ? Optional.empty()
+    return next.equals(base) && plan.sentinels().isEmpty()
+        ? Optional.empty()
         : propose(identify(next, nowMs), released, nowMs, out);
   }
 
@@ -339,7 +341,9 @@ public final class Leader {
     // The incarnation is a random number.
     return monitor.isUpgradeInProgress(nowMs)
         ? created
-        : created.withDatabaseId(config.incarnation() | 1).withSentinels(reconciler.groupChanges().current(nowMs));
+        : created
+            .withDatabaseId(config.incarnation() | 1)
+            .withSentinels(reconciler.groupChanges().current(nowMs));
   }
 
   private Optional<Topology> propose(
@@ -349,7 +353,13 @@ public final class Leader {
     }
     revision++;
     SentinelGroup group = monitor.electorate().forced().orElse(topology.sentinels());
- TopologyProposal next = new TopologyProposal( config, topology.withSentinels(group).at(new TopologyVersion(epoch, revision)), monitor.electorate().votersOf(group), released, nowMs);
+    TopologyProposal next =
+        new TopologyProposal(
+            config,
+            topology.withSentinels(group).at(new TopologyVersion(epoch, revision)),
+            monitor.electorate().votersOf(group),
+            released,
+            nowMs);
     out.persist(ledger.accept(next.topology()));
     next.send(nowMs, out);
     proposal = Optional.of(next);

@@ -31,7 +31,8 @@ public record LeaderPlan(
     boolean adoption,
     boolean reshaping,
     List<SlotMove> ready,
-    List<Update> updates, Optional<SentinelGroup> sentinels) {
+    List<Update> updates,
+    Optional<SentinelGroup> sentinels) {
   /** A change that is valid only while the shard is as it was when the change was planned. */
   public record Update(Shard before, Shard after) {}
 
@@ -39,7 +40,17 @@ public record LeaderPlan(
 
   static LeaderPlan withoutShards(boolean placement, boolean adoption) {
     return new LeaderPlan(
-        List.of(), List.of(), List.of(), List.of(), placement, adoption, false, List.of(), List.of(), Optional.empty()); }
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        placement,
+        adoption,
+        false,
+        List.of(),
+        List.of(),
+        Optional.empty());
+  }
 
   public boolean isEmpty() {
     return equals(EMPTY);

@@ -65,8 +65,15 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
     }
     long written = quorum.lastMasterCondition().map(CopyCondition::writtenOffset).orElse(0L);
     long missingBytes = written - best.progress().appliedOffset();
-    return missingBytes > 0
-        ? describe(best, "without at least the last " + missingBytes + " bytes of writes")
+    if (missingBytes > 0) {
+      return describe(best, "without at least the last " + missingBytes + " bytes of writes");
+    }
+    // The sentinels forget offsets when they restart, but the topology remembers a reshard.
+    boolean isFromBeforeReshard =
+        best.progress().appliedOffset() > 0
+            && best.progress().dataEpoch() < quorum.shard().slotsEpoch();
+    return isFromBeforeReshard
+        ? describe(best, "with files from before the shard gained slots, whose keys may be missing")
         : "";
   }
 

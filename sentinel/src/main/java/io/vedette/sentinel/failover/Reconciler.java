@@ -51,14 +51,14 @@ public final class Reconciler {
   private final GrayFailures grayFailures;
   private final TopologyRecovery topologyRecovery;
   private final RecoveryRequests recoveryRequests;
-private final GroupChanges groupChanges;
+  private final GroupChanges groupChanges;
 
   private Optional<CopyPlacement.HandOver> placementHandover = Optional.empty();
 
   private long uncommittedSinceMs = -1;
   private List<LeaderPlan.Update> updates = List.of();
   private Optional<SentinelGroup> nextGroup = Optional.empty();
-private Topology placedIn;
+  private Topology placedIn;
   private long placedAtMs;
 
   public Reconciler(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
@@ -67,9 +67,10 @@ private Topology placedIn;
     this.monitor = monitor;
     this.resharding = new Resharding(monitor);
     this.reshardRequests = new ReshardRequests(resharding);
-    this.copyPlacement = new CopyPlacement( monitor);
+    this.copyPlacement = new CopyPlacement(monitor);
     this.grayFailures = new GrayFailures(monitor);
-    this.topologyRecovery = new TopologyRecovery(config, ledger, monitor, nowMs); this.groupChanges = new GroupChanges(config, ledger, monitor, nowMs);
+    this.topologyRecovery = new TopologyRecovery(config, ledger, monitor, nowMs);
+    this.groupChanges = new GroupChanges(config, ledger, monitor, nowMs);
     this.recoveryRequests = new RecoveryRequests(ledger, monitor, topologyRecovery, groupChanges);
   }
 
@@ -77,9 +78,11 @@ private Topology placedIn;
     return topologyRecovery;
   }
 
-  public GroupChanges groupChanges() { return groupChanges; }
+  public GroupChanges groupChanges() {
+    return groupChanges;
+  }
 
-public RecoveryRequests recoveryRequests() {
+  public RecoveryRequests recoveryRequests() {
     return recoveryRequests;
   }
 
@@ -97,7 +100,8 @@ public RecoveryRequests recoveryRequests() {
   public boolean isAsked() {
     return !handovers.isEmpty()
         || reshardRequests.isRequested()
-        || recoveryRequests.hasPromotions() || groupChanges.isRequested();
+        || recoveryRequests.hasPromotions()
+        || groupChanges.isRequested();
   }
 
   /** What is asked for, and can be done, about shards and their slots. */
@@ -141,7 +145,8 @@ public RecoveryRequests recoveryRequests() {
     Topology committed = ledger.committed();
     boolean adoption = isUnfinished(nowMs);
     handovers.values().removeIf(request -> nowMs >= request.untilMs());
-    recoveryRequests.expire(committed, nowMs); groupChanges.expire(nowMs);
+    recoveryRequests.expire(committed, nowMs);
+    groupChanges.expire(nowMs);
     if (topologyRecovery.isBehind()) {
       boolean isRecovered = topologyRecovery.recovered(nowMs).isPresent();
       if (isRecovered) {
@@ -180,7 +185,9 @@ public RecoveryRequests recoveryRequests() {
         false,
         adoption,
         reshardRequests.isDue(committed, nowMs),
-        reshardRequests.ready(committed, nowMs), updates, monitor.electorate().forced().or(() -> nextGroup));
+        reshardRequests.ready(committed, nowMs),
+        updates,
+        monitor.electorate().forced().or(() -> nextGroup));
   }
 
   /** No client waits for these changes, so they are not planned at every tick. */
@@ -201,7 +208,8 @@ public RecoveryRequests recoveryRequests() {
         updates.add(new LeaderPlan.Update(before, after));
       }
     }
-    nextGroup = groupChanges.next(nowMs); placedIn = committed;
+    nextGroup = groupChanges.next(nowMs);
+    placedIn = committed;
     placedAtMs = nowMs;
   }
 

@@ -26,12 +26,17 @@ public final class RecoveryRequests {
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
   private final TopologyRecovery topologyRecovery;
-private final GroupChanges groupChanges;
+  private final GroupChanges groupChanges;
   private final Map<String, Promotion> promotions = new HashMap<>();
   private final Map<String, Long> forgottenUntilMs = new HashMap<>();
   private final Map<String, String> acknowledgedLosses = new HashMap<>();
 
-  RecoveryRequests(VoteLedger ledger, HealthMonitor monitor, TopologyRecovery topologyRecovery, GroupChanges groupChanges) { this.groupChanges = groupChanges;
+  RecoveryRequests(
+      VoteLedger ledger,
+      HealthMonitor monitor,
+      TopologyRecovery topologyRecovery,
+      GroupChanges groupChanges) {
+    this.groupChanges = groupChanges;
     this.ledger = ledger;
     this.monitor = monitor;
     this.topologyRecovery = topologyRecovery;
@@ -44,8 +49,8 @@ private final GroupChanges groupChanges;
       case RecoveryRequest.Forget(Set<String> nodes) -> forget(nodes, nowMs);
       case RecoveryRequest.AdoptTopology _ -> adoptTopology();
       case RecoveryRequest.RemoveSentinel(String name) -> groupChanges.requestRemoval(name, nowMs);
-case RecoveryRequest.ForceSentinels _ -> groupChanges.force(nowMs);
-case RecoveryRequest.Acknowledge _ -> {
+      case RecoveryRequest.ForceSentinels _ -> groupChanges.force(nowMs);
+      case RecoveryRequest.Acknowledge _ -> {
         ledger.committed().shards().forEach(it -> acknowledgedLosses.put(it.name(), it.dataLoss()));
         yield Optional.empty();
       }

@@ -163,7 +163,8 @@ final class SlotHandover {
             released.withSlots(giver.slots().without(move.slots())),
             taker
                 .withMaster(taker.master(), taker.masterIncarnation(), epoch)
-                .withSlots(taker.slots().with(move.slots())));
+                .withSlots(taker.slots().with(move.slots()))
+                .withSlotsEpoch(epoch));
     return new Topology(
         next.version(),
         next.shards(),
@@ -171,7 +172,8 @@ final class SlotHandover {
             .map(m -> m.since().equals(move.since()) ? m.in(SlotMove.Phase.CLEANING) : m)
             .toList(),
         next.handovers() + 1,
-        next.databaseId(), next.sentinels());
+        next.databaseId(),
+        next.sentinels());
   }
 
   private boolean isUnchanged(Topology base) {

@@ -19,7 +19,12 @@ final class TopologyProposal {
   private final VoteTally accepted;
   private long sentMs;
 
-  TopologyProposal(SentinelConfig config, Topology topology, List<Endpoint> voters, List<String> released, long nowMs) {
+  TopologyProposal(
+      SentinelConfig config,
+      Topology topology,
+      List<Endpoint> voters,
+      List<String> released,
+      long nowMs) {
     this.config = config;
     this.topology = topology;
     this.released = List.copyOf(released);
@@ -33,7 +38,9 @@ final class TopologyProposal {
 
   void send(long nowMs, Outbox out) {
     sentMs = nowMs;
-    for (Endpoint peer : accepted.missing(config.control())) { out.toSentinel(peer, new Propose(config.control(), topology, released)); }
+    for (Endpoint peer : accepted.missing(config.control())) {
+      out.toSentinel(peer, new Propose(config.control(), topology, released));
+    }
   }
 
   void tick(long nowMs, Outbox out) {

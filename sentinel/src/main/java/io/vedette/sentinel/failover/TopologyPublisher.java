@@ -47,7 +47,9 @@ public final class TopologyPublisher {
         out.toProxy(proxy.announce().from(), update);
       }
     }
-    monitor.sentinels().recipients(nowMs).forEach(peer -> out.toSentinel(peer, update));
+    monitor.sentinels().recipients(nowMs).stream()
+        .filter(monitor.sentinels()::isKnown)
+        .forEach(peer -> out.toSentinel(peer, update));
   }
 
   /** By everybody: the events that clients follow. */
@@ -56,7 +58,8 @@ public final class TopologyPublisher {
     for (Shard shard : after.shards()) {
       Optional<Shard> former = before.shard(shard.name());
       if (former.isEmpty()) {
-        out.emit("+monitor", MemberNames.master(shard) + " quorum " + monitor.electorate().quorum());
+        out.emit(
+            "+monitor", MemberNames.master(shard) + " quorum " + monitor.electorate().quorum());
         emitReplicas(shard, out);
         emitSentinels(shard, out);
       } else if (!former.get().masterCopy().hasSameAddress(shard.masterCopy())) {

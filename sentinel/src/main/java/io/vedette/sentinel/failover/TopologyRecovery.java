@@ -39,7 +39,7 @@ public final class TopologyRecovery {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final Members members;
-private final Electorate electorate;
+  private final Electorate electorate;
   private final long startMs;
   private Topology offered = Topology.none();
   private boolean isForced;
@@ -48,7 +48,8 @@ private final Electorate electorate;
   TopologyRecovery(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
     this.config = config;
     this.ledger = ledger;
-    this.members = monitor.members(); this.electorate = monitor.electorate();
+    this.members = monitor.members();
+    this.electorate = monitor.electorate();
     this.startMs = nowMs;
   }
 
@@ -75,7 +76,8 @@ private final Electorate electorate;
     }
     if (topology.version().isNewerThan(offered.version())) {
       offered = topology;
-      isForced = false; electorate.onOffered(topology.sentinels());
+      isForced = false;
+      electorate.onOffered(topology.sentinels());
     }
     return false;
   }

@@ -15,10 +15,13 @@ import java.util.OptionalInt;
 public final class DesiredState {
   private final SentinelConfig config;
   private final VoteLedger ledger;
-private OptionalInt replicas = OptionalInt.empty();
+  private OptionalInt replicas = OptionalInt.empty();
   private LeavingNodes leaving = LeavingNodes.NONE;
 
-  DesiredState(SentinelConfig config, VoteLedger ledger) { this.config = config; this.ledger = ledger; }
+  DesiredState(SentinelConfig config, VoteLedger ledger) {
+    this.config = config;
+    this.ledger = ledger;
+  }
 
   /** Applies the settings that were changed at run time, by directive. */
   public void applySettings(Map<String, String> settings) {
@@ -29,7 +32,9 @@ private OptionalInt replicas = OptionalInt.empty();
   private static OptionalInt number(String text) {
     try {
       int number = Integer.parseInt(text);
-      return number < 0 || number > DatabaseSize.MAX_REPLICAS ? OptionalInt.empty() : OptionalInt.of(number);
+      return number < 0 || number > DatabaseSize.MAX_REPLICAS
+          ? OptionalInt.empty()
+          : OptionalInt.of(number);
     } catch (NumberFormatException e) {
       return OptionalInt.empty();
     }

@@ -18,7 +18,9 @@ public final class DownQuorum {
   private final Electorate electorate;
   private final Map<String, Verdict> verdicts = new HashMap<>();
 
-  DownQuorum(Electorate electorate) { this.electorate = electorate; }
+  DownQuorum(Electorate electorate) {
+    this.electorate = electorate;
+  }
 
   /** Returns how many sentinels, including this one, consider the master down. */
   static int agreeing(Shard shard, boolean ownVote, Collection<PeerObservation> peers, long nowMs) {
@@ -36,7 +38,8 @@ public final class DownQuorum {
     boolean was = isDown(shard);
     if (down && !was) {
       verdicts.put(shard.name(), new Verdict(shard.epoch(), nowMs));
-      out.emit("+odown", MemberNames.master(shard) + " #quorum " + agreeing + "/" + electorate.quorum());
+      out.emit(
+          "+odown", MemberNames.master(shard) + " #quorum " + agreeing + "/" + electorate.quorum());
     } else if (!down && was) {
       verdicts.remove(shard.name());
       out.emit("-odown", MemberNames.master(shard));

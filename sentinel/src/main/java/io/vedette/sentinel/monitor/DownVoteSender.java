@@ -43,7 +43,9 @@ final class DownVoteSender {
 
   void send(
       Collection<Map<String, CopyFailureDetector>> copies,
-      SentinelPeers peers, boolean asksToJoin, long nowMs,
+      SentinelPeers peers,
+      boolean asksToJoin,
+      long nowMs,
       Outbox out) {
     List<DownVote> down = down(copies);
     if (nowMs < dueMs && down.equals(sent)) {
@@ -66,7 +68,12 @@ final class DownVoteSender {
             ledger.state().votedFor(),
             ledger.state().votedEpoch(),
             down,
-            Optional.of(config.zone()), true, Optional.of(new DownVotes.Standing(ledger.committed().databaseId(), asksToJoin, AgreedSetting.allOf(config)))); peers.recipients(nowMs).forEach(peer -> out.toSentinel(peer, votes));
+            Optional.of(config.zone()),
+            true,
+            Optional.of(
+                new DownVotes.Standing(
+                    ledger.committed().databaseId(), asksToJoin, AgreedSetting.allOf(config))));
+    peers.recipients(nowMs).forEach(peer -> out.toSentinel(peer, votes));
   }
 
   private List<DownVote> down(Collection<Map<String, CopyFailureDetector>> copies) {

@@ -138,9 +138,13 @@ final class HealthCheckSender {
         || !leaseGrants.mayGrant(shard, ledger.committed().version().epoch(), nowMs)) {
       return false;
     }
-    // A master that knows no group would count the grant of a sentinel that has no vote.
+    // A master without the group counts any grants, up to the majority of its configuration.
     SentinelGroup group = ledger.committed().sentinels();
-    if (!group.isNone() && !group.contains(config.control()) && !group.isKnownAt(copy.report().get().known())) {
+    HealthReport report = copy.report().get();
+    boolean isVoter = group.isNone() || group.contains(config.control());
+    boolean isOldRelease = copy.revision() == HealthReport.NO_REVISION;
+    if ((!isVoter && (isOldRelease || !group.isKnownAt(report.known())))
+        || (isOldRelease && group.changes() > 0)) {
       return false;
     }
     Optional<Shard> accepted = ledger.accepted().shard(shard.name());

@@ -36,7 +36,8 @@ import java.util.stream.Collectors;
  */
 public final class HealthMonitor {
   private static final int TELL_AGAIN_MS = 100;
-private static final int MIN_GRANTING_MS = 1_000;
+  private static final int MIN_GRANTING_MS = 1_000;
+  private static final int INVITATION_INTERVAL_MS = 2_000;
 
   /** The topology version last sent to an outdated node, and when it was sent. */
   private record Told(TopologyVersion version, long atMs) {}
@@ -48,7 +49,7 @@ private static final int MIN_GRANTING_MS = 1_000;
   private final AwakeClock awake;
   private final Members members = new Members();
   private final Electorate electorate;
-private final SentinelPeers peers;
+  private final SentinelPeers peers;
   private final Map<String, Map<String, CopyFailureDetector>> copies = new HashMap<>();
   private final DownQuorum detector;
   private final DownVoteSender downVoteSender;
@@ -63,6 +64,8 @@ private final SentinelPeers peers;
   /** When this sentinel was last unable to grant a lease to every master. */
   private long notGrantingMs;
 
+  private long nextInvitationMs = Long.MIN_VALUE;
+
   public HealthMonitor(
       SentinelConfig config, VoteLedger ledger, LeaseGrants leaseGrants, long nowMs) {
     this.config = config;
@@ -70,7 +73,10 @@ private final SentinelPeers peers;
     this.leaseGrants = leaseGrants;
     this.awake = new AwakeClock(nowMs);
     this.advertisedProxy = new AdvertisedProxy(config.database());
-    this.electorate = new Electorate(config, ledger); this.peers = new SentinelPeers(config, ledger, electorate); this.notGrantingMs = nowMs; this.detector = new DownQuorum(electorate);
+    this.electorate = new Electorate(config, ledger);
+    this.peers = new SentinelPeers(config, ledger, electorate);
+    this.notGrantingMs = nowMs;
+    this.detector = new DownQuorum(electorate);
     this.downVoteSender = new DownVoteSender(config, ledger);
     this.checks = new HealthCheckSender(config, ledger, leaseGrants, downVoteSender);
     this.statusSender = new ClusterStatusSender(config.control(), members, copies.values());
@@ -101,11 +107,17 @@ private final SentinelPeers peers;
   }
 
   /** Returns the other voting sentinels. */
-  public Collection<PeerObservation> peers() { return peers.voters(); }
+  public Collection<PeerObservation> peers() {
+    return peers.voters();
+  }
 
-  public SentinelPeers sentinels() { return peers; }
+  public SentinelPeers sentinels() {
+    return peers;
+  }
 
-  public Electorate electorate() { return electorate; }
+  public Electorate electorate() {
+    return electorate;
+  }
 
   /** Returns the shards whose master may count its lease among an earlier group of sentinels. */
   public List<Shard> shardsBehindGroup() {
@@ -148,7 +160,8 @@ private final SentinelPeers peers;
    * sentinel counts, because it may return and lead an election.
    */
   public boolean isUpgradeInProgress(long nowMs) {
-    return peers().stream().anyMatch(peer -> peer.last().filter(last -> !last.knowsVoters()).isPresent())
+    return peers().stream()
+            .anyMatch(peer -> peer.last().filter(last -> !last.knowsVoters()).isPresent())
         || members.nodes().stream()
             .anyMatch(node -> node.isFresh(nowMs) && node.announce().stored().isEmpty());
   }
@@ -187,8 +200,9 @@ private final SentinelPeers peers;
   private void sendTopology(Endpoint node, long nowMs, Outbox out) {
     Told before = told.get(node);
     TopologyVersion now = ledger.committed().version();
-    boolean isDue = before == null || !before.version.equals(now) || nowMs - before.atMs >= TELL_AGAIN_MS;
-if (isDue && electorate.isMember()) {
+    boolean isDue =
+        before == null || !before.version.equals(now) || nowMs - before.atMs >= TELL_AGAIN_MS;
+    if (isDue && electorate.isMember()) {
       told.put(node, new Told(now, nowMs));
       out.toNode(node, new TopologyUpdate(config.control(), ledger.committed()));
     }
@@ -247,12 +261,19 @@ if (isDue && electorate.isMember()) {
   }
 
   public void onDownVotes(DownVotes news, long nowMs, Outbox out) {
-    PeerObservation peer = peers.of(news).orElse(null); if (peer == null) {
+    PeerObservation peer = peers.of(news).orElse(null);
+    if (peer == null) {
       return;
     }
     boolean first = peer.last().isEmpty();
     peer.onDownVotes(news, awake.at(nowMs), nowMs);
-    if (first) { for (Shard shard : ledger.committed().shards()) { out.emit("+sentinel", MemberNames.sentinel(shard, news)); } downVoteSender.sendSoon(); } if (isOutdated(news.committed()) && peers.isKnown(news.from())) {
+    if (first) {
+      for (Shard shard : ledger.committed().shards()) {
+        out.emit("+sentinel", MemberNames.sentinel(shard, news));
+      }
+      downVoteSender.sendSoon();
+    }
+    if (isOutdated(news.committed()) && peers.isKnown(news.from())) {
       out.toSentinel(news.from(), new TopologyUpdate(config.control(), ledger.committed()));
     }
   }
@@ -379,19 +400,37 @@ if (isDue && electorate.isMember()) {
       }
       judgePeers(out);
       downDeadMembers(out);
+      inviteSilentNodes(nowMs, out);
     }
-    downVoteSender.send(copies.values(), peers, asksToJoin(nowMs), nowMs, out); }
+    downVoteSender.send(copies.values(), peers, asksToJoin(nowMs), nowMs, out);
+  }
 
   /** A new voter raises the majority, so the masters must have its grants before it joins. */
   private boolean asksToJoin(long nowMs) {
     if (electorate.isMember()
         || ledger.committed().isNone()
-        || !shardsBehindGroup().isEmpty()
-        || ledger.committed().shards().stream()
-            .anyMatch(it -> !isMasterDead(it) && liveReport(it, it.master()).isEmpty())) {
+        || ledger.committed().shards().stream().anyMatch(this::lacksGrant)) {
       notGrantingMs = nowMs;
     }
     return nowMs - notGrantingMs >= MIN_GRANTING_MS;
+  }
+
+  private boolean lacksGrant(Shard shard) {
+    return !detector.isDown(shard)
+        && liveReport(shard, shard.master())
+            .filter(report -> ledger.committed().sentinels().isKnownAt(report.known()))
+            .isEmpty();
+  }
+
+  /** A node that was down while the sentinels changed may know none of the current ones. */
+  private void inviteSilentNodes(long nowMs, Outbox out) {
+    Topology topology = ledger.committed();
+    if (topology.sentinels().changes() > 0 && nowMs >= nextInvitationMs) {
+      nextInvitationMs = nowMs + INVITATION_INTERVAL_MS;
+      topology.copies().stream()
+          .filter(copy -> members.node(copy.node()).filter(node -> node.isFresh(nowMs)).isEmpty())
+          .forEach(copy -> sendTopology(copy.control(), nowMs, out));
+    }
   }
 
   private boolean looksDown(Shard shard, CopyFailureDetector copy) {

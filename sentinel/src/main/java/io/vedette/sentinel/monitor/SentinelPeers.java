@@ -59,6 +59,13 @@ public final class SentinelPeers {
         || (observed.containsKey(sentinel) && observed.get(sentinel).isFresh(nowMs));
   }
 
+  public boolean hasOldRelease(Endpoint sentinel) {
+    return Optional.ofNullable(observed.get(sentinel))
+        .flatMap(PeerObservation::last)
+        .filter(last -> last.standing().isEmpty())
+        .isPresent();
+  }
+
   public boolean isMajorityRunning(List<Endpoint> sentinels, long nowMs) {
     return 2 * sentinels.stream().filter(it -> isRunning(it, nowMs)).count() > sentinels.size();
   }
@@ -94,12 +101,15 @@ public final class SentinelPeers {
   }
 
   /**
-   * Returns the sentinels that get this one's heartbeats and topologies. The configured ones are
-   * needed only to find the voters. 
+   * Returns the sentinels that get this one's heartbeats. The configured ones are needed only to
+   * find the voters.
    */
   public Set<Endpoint> recipients(long nowMs) {
-    List<Endpoint> voting = electorate.voters(); List<PeerObservation> kept = voters(); observed.values().removeIf(peer -> !kept.contains(peer) && !peer.isFresh(nowMs));
-    Set<Endpoint> all = new LinkedHashSet<>(voting); if (!isMajorityRunning(voting, nowMs)) {
+    List<Endpoint> voting = electorate.voters();
+    List<PeerObservation> kept = voters();
+    observed.values().removeIf(peer -> !kept.contains(peer) && !peer.isFresh(nowMs));
+    Set<Endpoint> all = new LinkedHashSet<>(voting);
+    if (!isMajorityRunning(voting, nowMs)) {
       all.addAll(config.sentinels());
     }
     running(nowMs).forEach(peer -> all.add(peer.from()));

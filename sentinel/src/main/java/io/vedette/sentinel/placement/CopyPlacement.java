@@ -43,7 +43,6 @@ public final class CopyPlacement {
   /** How long after a rebalance request new nodes may receive copies without the usual delay. */
   private static final int ASKED_MS = 60_000;
 
-  
   private final HealthMonitor monitor;
 
   /** The nodes at the last evaluation, and since when they and all copies have been healthy. */
@@ -57,7 +56,7 @@ public final class CopyPlacement {
   private long askedUntilMs = Long.MIN_VALUE;
 
   public CopyPlacement(HealthMonitor monitor) {
-    
+
     this.monitor = monitor;
   }
 
@@ -109,7 +108,7 @@ public final class CopyPlacement {
     Evaluation(Topology topology, long nowMs) {
       this.topology = topology;
       this.nowMs = nowMs;
-      this.copies = new CopyStates( monitor, nowMs);
+      this.copies = new CopyStates(monitor, nowMs);
       this.nodes =
           monitor.members().availableNodes(nowMs).stream()
               .filter(node -> !monitor.isLeaving(node.name()))
@@ -255,6 +254,6 @@ public final class CopyPlacement {
   }
 
   private int spreadAfterMs() {
- return monitor.desiredState().get(AgreedSetting.SPREAD_AFTER_MS);
- }
+    return monitor.desiredState().get(AgreedSetting.SPREAD_AFTER_MS);
+  }
 }

@@ -8,7 +8,7 @@ import io.vedette.sentinel.monitor.HealthMonitor;
 import java.util.List;
 
 /** Answers what placement needs to know about each shard copy, as of one moment. */
-record CopyStates( HealthMonitor monitor, long nowMs) {
+record CopyStates(HealthMonitor monitor, long nowMs) {
   /** Returns whether the copy is neither lost nor on a node that an operator is removing. */
   boolean isStaying(Shard shard, String node) {
     return !isAskedToLeave(node) && !isLost(shard, node);
@@ -57,6 +57,6 @@ record CopyStates( HealthMonitor monitor, long nowMs) {
   }
 
   private int replaceAfterMs() {
- return monitor.desiredState().get(AgreedSetting.REPLACE_AFTER_MS);
- }
+    return monitor.desiredState().get(AgreedSetting.REPLACE_AFTER_MS);
+  }
 }

@@ -25,7 +25,6 @@ public final class MasterRebalancer {
   /** What a handover may upset is well again after this time, or something else is wrong. */
   private static final int SETTLE_MS = 10_000;
 
-  
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
   private final StabilityCheck stable;
@@ -40,7 +39,7 @@ public final class MasterRebalancer {
 
   public MasterRebalancer(
       SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
-    
+
     this.ledger = ledger;
     this.monitor = monitor;
     this.stable = new StabilityCheck(config, monitor);
@@ -54,9 +53,7 @@ public final class MasterRebalancer {
    * @param isBusy whether a leader has anything to do
    */
   public Optional<Move> consider(boolean isBusy, long nowMs) {
-    if (spreadAfterMs() == 0
-        || !stable.isFirst()
-        || nowMs - lookedMs < StabilityCheck.LOOK_MS) {
+    if (spreadAfterMs() == 0 || !stable.isFirst() || nowMs - lookedMs < StabilityCheck.LOOK_MS) {
       return Optional.empty();
     }
     lookedMs = nowMs;
@@ -103,6 +100,6 @@ public final class MasterRebalancer {
   }
 
   private int spreadAfterMs() {
- return monitor.desiredState().get(AgreedSetting.SPREAD_AFTER_MS);
- }
+    return monitor.desiredState().get(AgreedSetting.SPREAD_AFTER_MS);
+  }
 }

@@ -15,7 +15,7 @@ import io.vedette.sentinel.monitor.HealthMonitor;
  * any master, and the first migration would make masters reject such commands.
  */
 public final class SlotRebalancer {
-  
+
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
   private final StabilityCheck stable;
@@ -25,7 +25,7 @@ public final class SlotRebalancer {
 
   public SlotRebalancer(
       SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
-    
+
     this.ledger = ledger;
     this.monitor = monitor;
     this.stable = new StabilityCheck(config, monitor);
@@ -59,6 +59,6 @@ public final class SlotRebalancer {
   }
 
   private int balanceAfterMs() {
- return monitor.desiredState().get(AgreedSetting.BALANCE_AFTER_MS);
- }
+    return monitor.desiredState().get(AgreedSetting.BALANCE_AFTER_MS);
+  }
 }

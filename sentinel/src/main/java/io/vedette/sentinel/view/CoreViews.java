@@ -234,7 +234,11 @@ public final class CoreViews implements SentinelViews {
     if (!isKnown(name)) {
       return Optional.empty();
     }
-    Electorate electorate = monitor.electorate(); long usable = electorate.voters().stream().filter(it -> monitor.sentinels().isRunning(it, nowMs)).count(); boolean quorum = usable >= electorate.quorum(); boolean majority = usable >= electorate.majority();
+    Electorate electorate = monitor.electorate();
+    long usable =
+        electorate.voters().stream().filter(it -> monitor.sentinels().isRunning(it, nowMs)).count();
+    boolean quorum = usable >= electorate.quorum();
+    boolean majority = usable >= electorate.majority();
     if (quorum && majority) {
       return Optional.of(
           "OK " + usable + " usable Sentinels. Quorum and failover authorization can be reached");
@@ -392,7 +396,8 @@ public final class CoreViews implements SentinelViews {
   @Override
   public RecoveryReport recovery() {
     return new RecoveryDiagnosis(config, monitor, nowMs)
-        .report(topology(), reconciler.topologyRecovery()); }
+        .report(topology(), reconciler.topologyRecovery());
+  }
 
   @Override
   public GroupReport group() {
@@ -418,7 +423,9 @@ public final class CoreViews implements SentinelViews {
         api,
         up,
         "",
-        monitor.members().membership(control), zone, Notices.NONE);
+        monitor.members().membership(control),
+        zone,
+        Notices.NONE);
   }
 
   private ProcessView describe(Member member) {
@@ -432,6 +439,7 @@ public final class CoreViews implements SentinelViews {
         member.isFresh(nowMs),
         announce.trouble(),
         monitor.members().membership(member),
-        announce.zone(), announce.notices());
+        announce.zone(),
+        announce.notices());
   }
 }

@@ -30,9 +30,12 @@ public record GroupReport(
   /**
    * @param isStarting whether a running voter may not have been heard yet
    */
-  static GroupReport of(SentinelConfig config, HealthMonitor monitor, boolean isStarting, long nowMs) {
+  static GroupReport of(
+      SentinelConfig config, HealthMonitor monitor, boolean isStarting, long nowMs) {
     Electorate electorate = monitor.electorate();
-    SentinelGroup group = electorate.committed(); boolean hasMajority = monitor.sentinels().isMajorityRunning(electorate.votersOf(group), nowMs);
+    SentinelGroup group = electorate.committed();
+    boolean hasMajority =
+        monitor.sentinels().isMajorityRunning(electorate.votersOf(electorate.accepted()), nowMs);
     if (group.isNone()) {
       List<Member> configured = config.sentinels().stream().map(it -> new Member(it, "")).toList();
       return new GroupReport(configured, hasMajority, List.of(), List.of());
@@ -40,32 +43,42 @@ public record GroupReport(
     Map<Member, Map<String, Integer>> files = new LinkedHashMap<>();
     files.put(new Member(config.control(), config.name()), AgreedSetting.allOf(config));
     for (DownVotes peer : monitor.sentinels().running(nowMs)) {
-      files.put(new Member(peer.from(), peer.name()), peer.standing().map(DownVotes.Standing::settings).orElse(Map.of()));
+      files.put(
+          new Member(peer.from(), peer.name()),
+          peer.standing().map(DownVotes.Standing::settings).orElse(Map.of()));
     }
     List<String> problems = new ArrayList<>();
     if (!hasMajority && !isStarting) {
       problems.add(
-          "no majority of the voting sentinels " + group.members()
+          "no majority of the voting sentinels "
+              + electorate.accepted().members()
               + " is running; start them, or if they are gone for good, run 'vedette recover --forget-sentinels'");
     }
     for (Member sentinel : files.keySet()) {
       if (!group.contains(sentinel.control())) {
         boolean isNameTaken =
-            group.find(sentinel.name()).stream().anyMatch(it -> monitor.sentinels().isRunning(it.control(), nowMs));
+            group.find(sentinel.name()).stream()
+                .anyMatch(it -> monitor.sentinels().isRunning(it.control(), nowMs));
         problems.add(
-            sentinel + (isNameTaken ? " cannot join, because a running sentinel has the same name" : " does not vote yet"));
+            sentinel
+                + (isNameTaken
+                    ? " cannot join, because a running sentinel has the same name"
+                    : " does not vote yet; it must reach every running master first"));
       }
     }
-    for (PeerObservation voter : monitor.peers()) { if (voter.last().isEmpty() && group.contains(voter.control()) && hasMajority && !isStarting) {
+    for (PeerObservation voter : monitor.peers()) {
+      if (voter.last().isEmpty() && group.contains(voter.control()) && hasMajority && !isStarting) {
         problems.add(
             group.find(voter.control().toString()).getFirst()
                 + " is not responding; start it, or remove it with 'vedette leave'");
       }
     }
-    return new GroupReport(group.members(), hasMajority, problems, disagreements(files, monitor.desiredState()));
+    return new GroupReport(
+        group.members(), hasMajority, problems, disagreements(files, monitor.desiredState()));
   }
 
-  private static List<String> disagreements(Map<Member, Map<String, Integer>> files, DesiredState desired) {
+  private static List<String> disagreements(
+      Map<Member, Map<String, Integer>> files, DesiredState desired) {
     List<String> warnings = new ArrayList<>();
     for (AgreedSetting setting : AgreedSetting.values()) {
       int agreed = desired.get(setting);
@@ -73,14 +86,21 @@ public record GroupReport(
       files.forEach(
           (sentinel, file) ->
               namesByValue
-                  .computeIfAbsent(file.getOrDefault(setting.directive(), agreed), _ -> new TreeSet<>())
+                  .computeIfAbsent(
+                      file.getOrDefault(setting.directive(), agreed), _ -> new TreeSet<>())
                   .add(sentinel.name()));
       namesByValue.remove(agreed);
       namesByValue.forEach(
           (value, names) ->
               warnings.add(
-                  "'" + setting.directive() + "' is " + value + " in the configuration of "
-                      + String.join(", ", names) + ", but the database's value is " + agreed));
+                  "'"
+                      + setting.directive()
+                      + "' is "
+                      + value
+                      + " in the configuration of "
+                      + String.join(", ", names)
+                      + ", but the database's value is "
+                      + agreed));
     }
     return warnings;
   }

@@ -25,4 +25,5 @@ public record ProcessView(
     boolean alive,
     String trouble,
     Optional<KnownMember> member,
-    String zone, Notices notices) {}
+    String zone,
+    Notices notices) {}

@@ -74,8 +74,8 @@ public interface SentinelViews {
   RecoveryReport recovery();
 
   /** The voting sentinels, and what is wrong with them. */
-GroupReport group();
+  GroupReport group();
 
-/** The current and former members, including those that send this sentinel no heartbeats. */
+  /** The current and former members, including those that send this sentinel no heartbeats. */
   List<KnownMember> members();
 }

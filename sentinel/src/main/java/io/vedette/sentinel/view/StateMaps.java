@@ -25,9 +25,10 @@ final class StateMaps {
 
   private final SentinelConfig config;
   private final int quorum;
-private final long nowMs;
+  private final long nowMs;
 
-  StateMaps(SentinelConfig config, int quorum, long nowMs) { this.quorum = quorum;
+  StateMaps(SentinelConfig config, int quorum, long nowMs) {
+    this.quorum = quorum;
     this.config = config;
     this.nowMs = nowMs;
   }

@@ -23,7 +23,8 @@ public record ViewSnapshot(
     List<MoveView> moves,
     List<ProcessView> processes,
     ZoneReport zones,
-    RecoveryReport recovery, GroupReport group,
+    RecoveryReport recovery,
+    GroupReport group,
     List<KnownMember> members)
     implements SentinelViews {
 
@@ -61,7 +62,8 @@ public record ViewSnapshot(
         live.moves(),
         live.processes(),
         live.zones(),
-        live.recovery(), live.group(),
+        live.recovery(),
+        live.group(),
         live.members());
   }
 

@@ -29,12 +29,16 @@ public record ZoneReport(List<Zone> zones, List<String> unlabeled) {
    *
    * @param shardsAtRisk shards that would keep fewer than half of their voters. They could not fail
    *     over, and could lose writes that a majority confirmed
-   * @param shardsWithoutMajority shards of more than two voters that would keep exactly half of them.
- *     They would lose nothing, but could confirm no write
- * @param isQuorumAtRisk whether too few sentinels would remain for leases and failovers
+   * @param shardsWithoutMajority shards of more than two voters that would keep exactly half of
+   *     them. They would lose nothing, but could confirm no write
+   * @param isQuorumAtRisk whether too few sentinels would remain for leases and failovers
    */
   public record Zone(
-      String name, List<String> processes, List<String> shardsAtRisk, List<String> shardsWithoutMajority, boolean isQuorumAtRisk) {}
+      String name,
+      List<String> processes,
+      List<String> shardsAtRisk,
+      List<String> shardsWithoutMajority,
+      boolean isQuorumAtRisk) {}
 
   /**
    * @param isDown whether a copy of a shard is down or has no data yet
@@ -63,7 +67,9 @@ public record ZoneReport(List<Zone> zones, List<String> unlabeled) {
                 new Zone(
                     zone,
                     List.copyOf(members),
-                    shardsLeftWith(topology, zone, isDown, (left, voters) -> 2 * left < voters), shardsLeftWith(topology, zone, isDown, (left, voters) -> 2 * left == voters && voters > 2),
+                    shardsLeftWith(topology, zone, isDown, (left, voters) -> 2 * left < voters),
+                    shardsLeftWith(
+                        topology, zone, isDown, (left, voters) -> 2 * left == voters && voters > 2),
                     isQuorumAtRisk(processes, zone, neededSentinels))));
     return zones.isEmpty() ? NONE : new ZoneReport(List.copyOf(zones), List.copyOf(unlabeled));
   }
@@ -73,10 +79,17 @@ public record ZoneReport(List<Zone> zones, List<String> unlabeled) {
    *
    * @param test takes the number of voters that would remain, and the number of all voters
    */
-  private static List<String> shardsLeftWith(Topology topology, String zone, BiPredicate<Shard, CopyLocation> isDown, BiPredicate<Long, Integer> test) {
+  private static List<String> shardsLeftWith(
+      Topology topology,
+      String zone,
+      BiPredicate<Shard, CopyLocation> isDown,
+      BiPredicate<Long, Integer> test) {
     List<String> names = new ArrayList<>();
     for (Shard shard : topology.shards()) {
-      List<CopyLocation> up = shard.copies().stream().filter(it -> shard.voters().contains(it.node()) && !isDown.test(shard, it)).toList();
+      List<CopyLocation> up =
+          shard.copies().stream()
+              .filter(it -> shard.voters().contains(it.node()) && !isDown.test(shard, it))
+              .toList();
       long remaining = up.stream().filter(copy -> !copy.zone().equals(zone)).count();
       if (remaining < up.size() && test.test(remaining, shard.voters().nodes().size())) {
         names.add(shard.name());
@@ -104,7 +117,10 @@ public record ZoneReport(List<Zone> zones, List<String> unlabeled) {
                 + abbreviate(zone.shardsAtRisk));
       }
       if (!zone.shardsWithoutMajority.isEmpty()) {
-        warnings.add(loss + " would stop confirmed and cross-shard writes: it would leave no majority of the copies of " + abbreviate(zone.shardsWithoutMajority));
+        warnings.add(
+            loss
+                + " would stop confirmed and cross-shard writes: it would leave no majority of the copies of "
+                + abbreviate(zone.shardsWithoutMajority));
       }
       if (zone.isQuorumAtRisk) {
         warnings.add(loss + " would stop all writes: too few sentinels would remain for a quorum");

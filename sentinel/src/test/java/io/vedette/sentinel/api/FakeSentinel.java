@@ -72,10 +72,12 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
-  public GroupReport group() { return new GroupReport(List.of(), true, List.of(), List.of()); }
+  public GroupReport group() {
+    return new GroupReport(List.of(), true, List.of(), List.of());
+  }
 
-@Override
-public RecoveryReport recovery() {
+  @Override
+  public RecoveryReport recovery() {
     return RecoveryReport.NONE;
   }
 
@@ -252,13 +254,16 @@ public RecoveryReport recovery() {
             master,
             true,
             "",
-            Optional.of(members().getFirst()), "a", Notices.NONE));
+            Optional.of(members().getFirst()),
+            "a",
+            Notices.NONE));
   }
 
   @Override
   public ZoneReport zones() {
     return new ZoneReport(
-        List.of(new ZoneReport.Zone("a", List.of("node-1"), List.of("shard-0"), List.of(), false)), List.of());
+        List.of(new ZoneReport.Zone("a", List.of("node-1"), List.of("shard-0"), List.of(), false)),
+        List.of());
   }
 
   @Override

@@ -32,7 +32,9 @@ class PeerObservationTest {
           Optional.empty(),
           0,
           List.of(new DownVote("shard-0", "node-1", 1, false)),
-          Optional.of(""), true, Optional.empty());
+          Optional.of(""),
+          true,
+          Optional.empty());
 
   private final PeerObservation peer = new PeerObservation(ANY);
 

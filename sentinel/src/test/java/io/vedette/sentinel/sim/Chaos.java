@@ -77,7 +77,7 @@ final class Chaos {
 
   private static final int MAX_SENTINELS = 7;
 
-private final Cluster cluster;
+  private final Cluster cluster;
   private final List<Fault> faults;
 
   Chaos(Cluster cluster, List<Fault> faults) {
@@ -185,9 +185,14 @@ private final Cluster cluster;
         }
       }
       case ADD_SENTINELS -> {
-        for (int i = world.random.nextInt(2); i < 2 && cluster.sentinels.size() < MAX_SENTINELS; i++) {
+        for (int i = world.random.nextInt(2);
+            i < 2 && cluster.sentinels.size() < MAX_SENTINELS;
+            i++) {
           Endpoint sure = any(cluster.sentinels.keySet());
-          List<Endpoint> contacts = cluster.sentinels.keySet().stream().filter(it -> it.equals(sure) || world.random.nextBoolean()).toList();
+          List<Endpoint> contacts =
+              cluster.sentinels.keySet().stream()
+                  .filter(it -> it.equals(sure) || world.random.nextBoolean())
+                  .toList();
           cluster.addSentinel("sentinel-" + (cluster.sentinels.size() + 1), contacts, 2).start();
         }
       }
@@ -195,7 +200,8 @@ private final Cluster cluster;
         for (SimSentinel sentinel : cluster.sentinels.values()) {
           if (sentinel.isUp() && !sentinel.isPaused()) {
             String address = any(cluster.sentinels.keySet()).toString();
-            sentinel.core.requestRecovery(new RecoveryRequest.RemoveSentinel(address), sentinel.clockMs());
+            sentinel.core.requestRecovery(
+                new RecoveryRequest.RemoveSentinel(address), sentinel.clockMs());
           }
         }
       }

@@ -35,12 +35,12 @@ final class Cluster {
   final Map<Endpoint, SimNode> nodes = new LinkedHashMap<>();
   final SafetyInvariants invariants;
   final SimMembership membership;
-  
-/** The control addresses in the configuration of the first sentinels, and of the nodes. */
-final List<Endpoint> contacts;
 
-/** The fewest sentinels that may start a failover. */
-int quorum;
+  /** The control addresses in the configuration of the first sentinels, and of the nodes. */
+  final List<Endpoint> contacts;
+
+  /** The fewest sentinels that may start a failover. */
+  int quorum;
 
   final int shards;
 
@@ -68,7 +68,7 @@ int quorum;
   Runnable onPromise = () -> {};
 
   private long number;
-private int lastSentinelPort;
+  private int lastSentinelPort;
 
   Cluster(long seed, int sentinelCount, int nodeCount, int shards, int replicas) {
     this(seed, sentinelCount, nodeCount, shards, replicas, false, 60_000);
@@ -124,8 +124,9 @@ private int lastSentinelPort;
     this.invariants = new SafetyInvariants(this);
     List<Endpoint> controls =
         IntStream.rangeClosed(1, sentinelCount).mapToObj(i -> new Endpoint("s", i)).toList();
-    contacts = controls; lastSentinelPort = sentinelCount;
-for (int i = 0; i < sentinelCount; i++) {
+    contacts = controls;
+    lastSentinelPort = sentinelCount;
+    for (int i = 0; i < sentinelCount; i++) {
       SentinelConfig config =
           new SentinelConfig(
               "sentinel-" + (i + 1),
@@ -176,8 +177,26 @@ for (int i = 0; i < sentinelCount; i++) {
   }
 
   SentinelConfig configure(String name, Endpoint control, List<Endpoint> listed, int replicas) {
-    return new SentinelConfig(name, DATABASE, String.format(Locale.ROOT, "%040d", control.port()), control.port(), control.port(), control,
-        new Endpoint("s", 26_378 + control.port()), listed, listed.size() / 2 + 1, nodes.size(), shards, replicas, DOWN_AFTER_MS, 5_000, 60_000, REPLACE_AFTER_MS, 0, 0, "");
+    return new SentinelConfig(
+        name,
+        DATABASE,
+        String.format(Locale.ROOT, "%040d", control.port()),
+        control.port(),
+        control.port(),
+        control,
+        new Endpoint("s", 26_378 + control.port()),
+        listed,
+        listed.size() / 2 + 1,
+        nodes.size(),
+        shards,
+        replicas,
+        DOWN_AFTER_MS,
+        5_000,
+        60_000,
+        REPLACE_AFTER_MS,
+        0,
+        0,
+        "");
   }
 
   /** Stops a sentinel for good. */

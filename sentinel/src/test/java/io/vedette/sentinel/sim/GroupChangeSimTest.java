@@ -2,10 +2,13 @@ package io.vedette.sentinel.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.control.message.Propose;
+import io.vedette.control.message.TopologyUpdate;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.view.GroupReport;
 import java.util.HashSet;
@@ -41,7 +44,9 @@ class GroupChangeSimTest {
   }
 
   private List<String> voters() {
-    return cluster.topology().sentinels().members().stream().map(SentinelGroup.Member::name).toList();
+    return cluster.topology().sentinels().members().stream()
+        .map(SentinelGroup.Member::name)
+        .toList();
   }
 
   private SimSentinel sentinel(int port) {
@@ -49,7 +54,8 @@ class GroupChangeSimTest {
   }
 
   private SimSentinel add(String name, int replicas) {
-    SimSentinel added = cluster.addSentinel(name, List.copyOf(cluster.sentinels.keySet()), replicas);
+    SimSentinel added =
+        cluster.addSentinel(name, List.copyOf(cluster.sentinels.keySet()), replicas);
     added.start();
     return added;
   }
@@ -71,7 +77,9 @@ class GroupChangeSimTest {
     for (int ms = 0; ms < durationMs; ms++) {
       cluster.world.runFor(1);
       for (Shard shard : cluster.topology().shards()) {
-        assertThat(cluster.node(shard.master()).copies.get(shard.name()).mayWrite()).as(cluster::toString).isTrue();
+        assertThat(cluster.node(shard.master()).copies.get(shard.name()).mayWrite())
+            .as(cluster::toString)
+            .isTrue();
       }
     }
   }
@@ -115,7 +123,10 @@ class GroupChangeSimTest {
   @Test
   void aMajorityInTheirOwnFilesGivesNewSentinelsNoVote() {
     start(1, 3);
-    List<SimSentinel> added = Stream.of("a", "b", "c", "d").map(name -> cluster.addSentinel(name, cluster.contacts, 2)).toList();
+    List<SimSentinel> added =
+        Stream.of("a", "b", "c", "d")
+            .map(name -> cluster.addSentinel(name, cluster.contacts, 2))
+            .toList();
     List<Endpoint> all = List.copyOf(cluster.sentinels.keySet());
     for (SimSentinel one : added) {
       one.config = cluster.configure(one.config.name(), one.control, all, 2);
@@ -151,7 +162,8 @@ class GroupChangeSimTest {
     sentinel(3).crash();
     cluster.world.runFor(2_000);
     assertThat(remove(1, "sentinel-2").orElseThrow()).contains("no majority of the remaining");
-    assertThat(request(1, new RecoveryRequest.ForceSentinels()).orElseThrow()).contains("use SENTINEL LEAVE");
+    assertThat(request(1, new RecoveryRequest.ForceSentinels()).orElseThrow())
+        .contains("use SENTINEL LEAVE");
     assertThat(remove(1, "sentinel-3")).isEmpty();
     runWithoutWritePause(1_000);
     assertThat(voters()).containsExactly("sentinel-1", "sentinel-2");
@@ -193,7 +205,9 @@ class GroupChangeSimTest {
     restartWithReplicas(1, 1);
     assertThat(cluster.topology().copies()).hasSize(6);
     assertThat(sentinel(1).events).noneMatch(event -> event.name().equals("-slave"));
-    assertThat(report(2).warnings()).containsExactly("'replicas' is 1 in the configuration of sentinel-1, but the database's value is 2");
+    assertThat(report(2).warnings())
+        .containsExactly(
+            "'replicas' is 1 in the configuration of sentinel-1, but the database's value is 2");
     restartWithReplicas(2, 1);
     assertThat(cluster.topology().copies()).hasSize(4);
     sentinel(2).crash();
@@ -204,7 +218,8 @@ class GroupChangeSimTest {
   private void restartWithReplicas(int port, int replicas) {
     SimSentinel sentinel = sentinel(port);
     sentinel.crash();
-    sentinel.config = cluster.configure("sentinel-" + port, sentinel.control, cluster.contacts, replicas);
+    sentinel.config =
+        cluster.configure("sentinel-" + port, sentinel.control, cluster.contacts, replicas);
     sentinel.start();
     cluster.world.runFor(20_000);
   }
@@ -227,16 +242,20 @@ class GroupChangeSimTest {
 
   /** Returns the number of changes of the voters. */
   private long validate() {
-    // A sentinel that learns of its removal only now stops once more.
+    // The operator lets removed sentinels join again. Some learn of their removal only now.
     for (int round = 0; round < 4; round++) {
       cluster.heal();
       cluster.world.runFor(6_000);
     }
     assertThat(cluster.awaitHealthy(10_000)).as("recovery").isNotNegative();
-    assertThat(cluster.topology().sentinels().voters()).hasSameElementsAs(cluster.sentinels.keySet());
+    assertThat(cluster.topology().sentinels().voters())
+        .hasSameElementsAs(cluster.sentinels.keySet());
     for (Shard shard : cluster.topology().shards()) {
-      assertThat(new HashSet<>(cluster.node(shard.master()).copies.get(shard.name()).log).containsAll(cluster.invariants.acknowledged(shard.name())))
-          .as("%s keeps its acknowledged writes", shard.name()).isTrue();
+      assertThat(
+              new HashSet<>(cluster.node(shard.master()).copies.get(shard.name()).log)
+                  .containsAll(cluster.invariants.acknowledged(shard.name())))
+          .as("%s keeps its acknowledged writes", shard.name())
+          .isTrue();
     }
     List<List<Endpoint>> groups = cluster.invariants.groups();
     long changes = 0;
@@ -250,5 +269,32 @@ class GroupChangeSimTest {
     return changes;
   }
 
+  @Test
+  void aNodeThatWasDownFindsTheReplacedSentinels() {
+    start(1, 1);
+    SimNode away = cluster.node("node-3");
+    away.crash();
+    add("sentinel-2", 2);
+    cluster.world.runFor(5_000);
+    assertThat(remove(1, "sentinel-1")).isEmpty();
+    cluster.world.runFor(1_500);
+    cluster.retire(sentinel(1));
+    away.start();
+    assertThat(cluster.awaitHealthy(5_000)).as(cluster::toString).isNotNegative();
+  }
 
+  @Test
+  void aReleaseWithoutGroupsCannotUndoAChange() {
+    start(1, 3);
+    add("sentinel-4", 2);
+    cluster.world.runFor(4_000);
+    Topology changed = cluster.topology();
+    Topology stripped =
+        changed
+            .withSentinels(SentinelGroup.NONE)
+            .at(new TopologyVersion(changed.version().epoch() + 1, 1));
+    sentinel(1).receive(new Propose(sentinel(3).control, stripped, List.of()));
+    sentinel(1).receive(new TopologyUpdate(sentinel(3).control, stripped));
+    assertThat(sentinel(1).core.ledger().accepted()).isEqualTo(changed);
+  }
 }

@@ -213,7 +213,11 @@ final class LargeCluster {
           case Effect.CloseLivenessConnection(Endpoint copy) ->
               livenessConnections.getOrDefault(copy.host(), new HashSet<>()).remove(copy);
           case Effect.Emit(var event) -> events.add(event.toString());
-          case Effect.Publish _, Effect.Explain _, Effect.Stop _, Effect.DownMember _, Effect.InviteMember _ -> {}
+          case Effect.Publish _,
+              Effect.Explain _,
+              Effect.Stop _,
+              Effect.DownMember _,
+              Effect.InviteMember _ -> {}
         }
       }
     }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -113,6 +115,29 @@ class ReshardSimTest {
       everythingIsWhereItBelongs(cluster);
     } catch (AssertionError | RuntimeException e) {
       throw new AssertionError("-Dsim.seed=" + seed + " " + cluster, e);
+    }
+  }
+
+  @Test
+  void filesFromBeforeAReshardAreReportedAsADataLoss() {
+    for (boolean isCopiedBack : new boolean[] {false, true}) {
+      Cluster cluster = new Cluster(1, 3, 3, 2, 2, true, 60_000);
+      cluster.startAll();
+      assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
+      cluster.world.runFor(1_500);
+      Map<SimNode, SimCopy.Files> saved = new HashMap<>();
+      cluster.nodes.values().forEach(node -> saved.put(node, node.disk.get("shard-0")));
+      reshard(cluster, 1);
+      cluster.world.runFor(500);
+      awaitRest(cluster);
+      cluster.world.processes.values().forEach(Process::crash);
+      if (isCopiedBack) {
+        saved.forEach((node, files) -> node.disk.put("shard-0", files));
+      }
+      cluster.heal();
+      assertThat(cluster.awaitHealthy(10_000)).isNotNegative();
+      assertThat(cluster.topology().shards().getFirst().dataLoss().contains("gained slots"))
+          .isEqualTo(isCopiedBack);
     }
   }
 }

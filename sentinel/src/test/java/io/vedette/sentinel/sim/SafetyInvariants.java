@@ -114,7 +114,10 @@ final class SafetyInvariants {
 
   /** Returns the voters of each committed topology that has been sent, oldest first. */
   List<List<Endpoint>> groups() {
-    return committed.values().stream().filter(it -> !it.isNone()).map(it -> it.sentinels().voters()).toList();
+    return committed.values().stream()
+        .filter(it -> !it.isNone())
+        .map(it -> it.sentinels().voters())
+        .toList();
   }
 
   /** Forgets what a sentinel has promised, because its directory was replaced. */

@@ -146,7 +146,9 @@ final class SimCopy {
   }
 
   void obey(Shard news, Topology topology) {
-    lease.follow(topology.sentinels()); obey(news); slots.obey(topology);
+    lease.follow(topology.sentinels());
+    obey(news);
+    slots.obey(topology);
   }
 
   private void obey(Shard news) {

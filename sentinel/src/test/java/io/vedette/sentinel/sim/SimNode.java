@@ -49,7 +49,7 @@ final class SimNode extends Process {
   Topology stored = Topology.none();
 
   String zone = "";
-boolean missesTopologies;
+  boolean missesTopologies;
 
   /** Whether about half of its processes do not understand heartbeats. */
   boolean mixesReleases;
@@ -69,13 +69,14 @@ boolean missesTopologies;
   private final Map<String, HeartbeatResponder> responders = new HashMap<>();
   private final Deque<Runnable> queue = new ArrayDeque<>();
   private final SentinelDirectory sentinels;
-private boolean busy;
+  private boolean busy;
 
   SimNode(Cluster cluster, String name, Endpoint control, int portBase) {
     super(cluster.world, control, 1 + (cluster.world.random.nextDouble() - 0.5) * 0.04);
     this.cluster = cluster;
     this.name = name;
-    this.portBase = portBase; this.sentinels = new SentinelDirectory(cluster.contacts);
+    this.portBase = portBase;
+    this.sentinels = new SentinelDirectory(cluster.contacts);
   }
 
   /** By which its copies' leases go. Who sleeps looks at no clock: this is what it will see. */
@@ -141,7 +142,9 @@ private boolean busy;
   private void announce() {
     Set<Endpoint> connected = new HashSet<>(cluster.sentinels.keySet());
     connected.removeIf(it -> !cluster.sentinels.get(it).isUp() || !world.isReachable(control, it));
-    sentinels.recipients(control, connected).forEach(sentinel -> toSentinel(sentinel, announcement()));
+    sentinels
+        .recipients(control, connected)
+        .forEach(sentinel -> toSentinel(sentinel, announcement()));
   }
 
   private Announce announcement() {
@@ -191,7 +194,9 @@ private boolean busy;
       case TopologyUpdate(Endpoint from, Topology topology) -> {
         if (topology.isNone() || stored.stamp().supersedes(topology.stamp())) {
           send(from, new TopologyUpdate(control, stored));
-        } else if (!missesTopologies) { obey(topology); }
+        } else if (!missesTopologies) {
+          obey(topology);
+        }
       }
       case Heartbeat heartbeat -> {
         heartbeats++;
@@ -242,7 +247,8 @@ private boolean busy;
       return;
     }
     known = topology;
-    stored = topology; sentinels.follow(topology);
+    stored = topology;
+    sentinels.follow(topology);
     copies.keySet().removeIf(shard -> isGone(shard, topology));
     disk.keySet().removeIf(shard -> isGone(shard, topology));
     for (Shard shard : topology.shardsOn(name)) {

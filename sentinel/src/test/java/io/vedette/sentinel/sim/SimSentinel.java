@@ -30,7 +30,7 @@ final class SimSentinel extends Process {
   static final int NEVER = Integer.MAX_VALUE;
 
   /** Read at each start. */
-SentinelConfig config;
+  SentinelConfig config;
 
   private final Cluster cluster;
   private LedgerState disk = LedgerState.EMPTY;
@@ -159,7 +159,7 @@ SentinelConfig config;
       case Effect.DownMember(var member) -> cluster.membership.downIfDead(member);
       case Effect.InviteMember(var member) -> cluster.membership.invited.add(member);
       case Effect.Stop _ -> later(1 + world.random.nextInt(300), this::crash);
-case Effect.Publish _, Effect.Explain _ -> {}
+      case Effect.Publish _, Effect.Explain _ -> {}
     }
   }
 

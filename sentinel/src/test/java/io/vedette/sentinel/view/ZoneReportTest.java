@@ -36,7 +36,9 @@ class ZoneReportTest {
               ANY,
               isUp,
               "",
-              Optional.empty(), zone(letter), Notices.NONE));
+              Optional.empty(),
+              zone(letter),
+              Notices.NONE));
     }
     Shard shard = new Shard("shard-0", SlotSet.even(0, 1), 1, "n0", 1, copies);
     return ZoneReport.of(
@@ -66,10 +68,14 @@ class ZoneReportTest {
 
   @Test
   void twoOfFourCopiesInOneZoneAreReported() {
-    assertThat(warnings("aabc", "abc")).singleElement().asString().contains("zone a would stop confirmed", "shard-0");
+    assertThat(warnings("aabc", "abc"))
+        .singleElement()
+        .asString()
+        .contains("zone a would stop confirmed", "shard-0");
   }
 
-  @Test void processesThatAreDownDoNotCount() {
+  @Test
+  void processesThatAreDownDoNotCount() {
     assertThat(warnings("Abc", "abc")).hasSize(2).noneMatch(text -> text.contains("zone a"));
     assertThat(warnings("abc", "Abc")).hasSize(2).allMatch(text -> text.contains("quorum"));
   }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 final class CertificatesCommand implements Callable<Integer> {
   private static final int MAX_DAYS = 1_000_000;
 
-@Spec private CommandSpec spec;
+  @Spec private CommandSpec spec;
 
   @Parameters(
       index = "0",
@@ -61,26 +61,39 @@ final class CertificatesCommand implements Callable<Integer> {
 
   @Option(
       names = "--installed",
-      paramLabel = "DIR", description = "Directory where the files will be installed on each host (default: /etc/vedette).")
+      paramLabel = "DIR",
+      description =
+          "Directory where the files will be installed on each host (default: /etc/vedette).")
   private Path installed;
 
-  @Option(names = "--renew", description = "Renew the certificates of all hosts and clients in DIR.")
+  @Option(
+      names = "--renew",
+      description = "Renew the certificates of all hosts and clients in DIR.")
   private boolean renewsAll;
 
-  @Option(names = "--rotate-ca", paramLabel = "start|switch|finish", description = "Take one step of replacing the CA, and renew all certificates. Copy the directories to all hosts and clients before the next step.")
+  @Option(
+      names = "--rotate-ca",
+      paramLabel = "start|switch|finish",
+      description =
+          "Take one step of replacing the CA, and renew all certificates. Copy the directories to all hosts and clients before the next step.")
   private String rotationStep;
 
   @Override
   public Integer call() {
     if (hosts.isEmpty() && clients.isEmpty() && !renewsAll && rotationStep == null) {
-      throw new ParameterException(spec.commandLine(), "Specify a HOST, --client NAME, --renew or --rotate-ca");
+      throw new ParameterException(
+          spec.commandLine(), "Specify a HOST, --client NAME, --renew or --rotate-ca");
     }
     if (days < 1 || days > MAX_DAYS) {
       throw new ParameterException(spec.commandLine(), "--days must be 1 to " + MAX_DAYS);
     }
     try {
       CertificateDirectories output =
-          new CertificateDirectories(directory, Optional.ofNullable(installed), Duration.ofDays(days), System.out::println);
+          new CertificateDirectories(
+              directory,
+              Optional.ofNullable(installed),
+              Duration.ofDays(days),
+              System.out::println);
       if (rotationStep != null) {
         output.rotateAuthority(step());
       }
@@ -101,8 +114,13 @@ final class CertificatesCommand implements Callable<Integer> {
     }
   }
 
-private AuthorityFiles.RotationStep step() {
-    return Stream.of(AuthorityFiles.RotationStep.values()).filter(step -> step.name().equalsIgnoreCase(rotationStep)).findAny()
-        .orElseThrow(() -> new ParameterException(spec.commandLine(), "--rotate-ca must be start, switch or finish"));
+  private AuthorityFiles.RotationStep step() {
+    return Stream.of(AuthorityFiles.RotationStep.values())
+        .filter(step -> step.name().equalsIgnoreCase(rotationStep))
+        .findAny()
+        .orElseThrow(
+            () ->
+                new ParameterException(
+                    spec.commandLine(), "--rotate-ca must be start, switch or finish"));
   }
 }

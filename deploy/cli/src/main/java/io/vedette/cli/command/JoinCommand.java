@@ -69,10 +69,13 @@ final class JoinCommand implements Callable<Integer> {
       description = "Database name of the cluster (default: ${DEFAULT-VALUE}).")
   private String database;
 
-  @Option(names = "--sentinel", description = "Add a voting sentinel instead of a node and a proxy.")
+  @Option(
+      names = "--sentinel",
+      description = "Add a voting sentinel instead of a node and a proxy.")
   private boolean isSentinel;
 
-  @Option( names = "--no-start",
+  @Option(
+      names = "--no-start",
       description = "Write the configuration files, but do not start the processes.")
   private boolean noStart;
 
@@ -95,9 +98,15 @@ final class JoinCommand implements Callable<Integer> {
     }
     LocalCluster cluster = ClusterDirectory.cluster(dir);
     Timeout timeout = Timeout.whileProgressing();
-    ClusterStateFile state = isSentinel ? cluster.addSentinel(timeout, JoinCommand::tell) : cluster.addNode(timeout, JoinCommand::tell);
+    ClusterStateFile state =
+        isSentinel
+            ? cluster.addSentinel(timeout, JoinCommand::tell)
+            : cluster.addNode(timeout, JoinCommand::tell);
     System.out.println(
-        state.processes().getLast().member().name() + " joined; the cluster is ready"); if (isSentinel) { System.out.println(describe(ClusterView.look(state.inventory()).group())); }
+        state.processes().getLast().member().name() + " joined; the cluster is ready");
+    if (isSentinel) {
+      System.out.println(describe(ClusterView.look(state.inventory()).group()));
+    }
     return 0;
   }
 
@@ -112,13 +121,22 @@ final class JoinCommand implements Callable<Integer> {
     HostStart start = new HostStart(join, directory, JoinCommand::tell);
     start.start();
     if (!noWait) {
-      ClusterView view = start.await(joined); if (isSentinel) { System.out.println(describe(view.group())); } System.out.println("ready");
+      ClusterView view = start.await(joined);
+      if (isSentinel) {
+        System.out.println(describe(view.group()));
+      }
+      System.out.println("ready");
     }
     return 0;
   }
 
-static String describe(GroupView group) {
+  static String describe(GroupView group) {
     int count = group.voters().size();
-    return "voting sentinels: " + count + ", of which " + (count - 1) / 2 + " can fail" + (count % 2 == 0 ? "; an odd number is better" : "");
+    return "voting sentinels: "
+        + count
+        + ", of which "
+        + (count - 1) / 2
+        + " can fail"
+        + (count % 2 == 0 ? "; an odd number is better" : "");
   }
 }

@@ -18,11 +18,15 @@ import picocli.CommandLine.Parameters;
 /** The {@code leave} command: permanently removes a running or lost node or sentinel. */
 @Command(
     name = "leave",
-    description =
-        {"Remove a node or a sentinel without downtime, then stop it.", "A node's shard copies move to other nodes. If it is down, they are replaced immediately."},
+    description = {
+      "Remove a node or a sentinel without downtime, then stop it.",
+      "A node's shard copies move to other nodes. If it is down, they are replaced immediately."
+    },
     mixinStandardHelpOptions = true)
 final class LeaveCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "NAME", description = "Name as shown by 'status', or the control address of a sentinel.")
+  @Parameters(
+      paramLabel = "NAME",
+      description = "Name as shown by 'status', or the control address of a sentinel.")
   private String node;
 
   @Option(
@@ -50,7 +54,8 @@ final class LeaveCommand implements Callable<Integer> {
             ? Timeout.whileProgressing()
             : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
     ClusterInventory inventory = cluster.inventory();
-    SentinelGroupClient sentinels = new SentinelGroupClient(inventory, timeout, System.out::println);
+    SentinelGroupClient sentinels =
+        new SentinelGroupClient(inventory, timeout, System.out::println);
     if (sentinels.isSentinel(node)) {
       return removeSentinel(sentinels);
     }
@@ -73,14 +78,21 @@ final class LeaveCommand implements Callable<Integer> {
     return 0;
   }
 
-private int removeSentinel(SentinelGroupClient sentinels) {
+  private int removeSentinel(SentinelGroupClient sentinels) {
     if (cancels || returnsAtOnce) {
-      throw new ClusterException("--cancel and --no-wait apply only to nodes; a sentinel is removed in one step");
+      throw new ClusterException(
+          "--cancel and --no-wait apply only to nodes; a sentinel is removed in one step");
     }
-    String name = sentinels.group().voters().stream().filter(it -> it.control().equals(node)).map(GroupView.Voter::name).findAny().orElse(node);
+    String name =
+        sentinels.group().voters().stream()
+            .filter(it -> it.control().equals(node))
+            .map(GroupView.Voter::name)
+            .findAny()
+            .orElse(node);
     sentinels.remove(node);
     cluster.local().ifPresent(local -> local.removeSentinel(name));
-    System.out.println(node + " left the cluster" + (cluster.local().isPresent() ? "" : "; disable its service, because it joins again when it is started"));
+    System.out.println(
+        node + " left the cluster" + (cluster.local().isPresent() ? "" : "; disable its service"));
     System.out.println(JoinCommand.describe(sentinels.group()));
     return 0;
   }

@@ -129,13 +129,15 @@ public final class LocalClusterCommands {
       ClusterOptions options = options(former);
       long start = System.nanoTime();
       ClusterStateFile state = cluster.up(options, timeout(), Up::tell);
- long readyNs = System.nanoTime();
- // A reshard or CONFIG SET may have changed the size since the cluster was created.
- ClusterView view = ClusterView.look(state.inventory());
- out.printf(
+      long readyNs = System.nanoTime();
+      // A reshard or CONFIG SET may have changed the size since the cluster was created.
+      ClusterView view = ClusterView.look(state.inventory());
+      out.printf(
           Locale.ROOT,
           "ready after %.1f s: %s with a master and %d replicas in sync%n",
-          (readyNs - start) / 1e9, view.shards().size() == 1 ? "one shard" : view.shards().size() + " shards, each", view.inventory().replicas());
+          (readyNs - start) / 1e9,
+          view.shards().size() == 1 ? "one shard" : view.shards().size() + " shards, each",
+          view.inventory().replicas());
       if (former.filter(PreviousCluster::hasData).isPresent()) {
         out.println("existing data was loaded; use --delete-data to start empty");
       }

@@ -42,10 +42,14 @@ final class RecoverCommand implements Callable<Integer> {
       description = "Only clear the reports of data loss that 'status' shows.")
   private boolean acknowledges;
 
-  @Option(names = "--forget-sentinels", description = "Make the running sentinels the only voters, because a majority of the sentinels is lost for good.")
+  @Option(
+      names = "--forget-sentinels",
+      description =
+          "Make the running sentinels the only voters, because a majority of the sentinels is lost for good.")
   private boolean forgetsSentinels;
 
-  @Option( names = "--timeout",
+  @Option(
+      names = "--timeout",
       paramLabel = "SECONDS",
       description = "Timeout of each step in seconds (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 120;
@@ -61,8 +65,10 @@ final class RecoverCommand implements Callable<Integer> {
     if (acknowledges) {
       return acknowledge(client, survey.recovery().dataLosses());
     }
-    if (forgetsSentinels) { return forgetSentinels(); }
-RecoveryPlan plan = new RecoveryPlan(survey, choices);
+    if (forgetsSentinels) {
+      return forgetSentinels();
+    }
+    RecoveryPlan plan = new RecoveryPlan(survey, choices);
     System.out.println(plan.text());
     if (plan.steps().isEmpty()) {
       System.out.println(plan.isBlocked() ? "Nothing was changed." : "Nothing needs recovery.");
@@ -83,9 +89,14 @@ RecoveryPlan plan = new RecoveryPlan(survey, choices);
   }
 
   private int forgetSentinels() throws IOException {
-    SentinelGroupClient sentinels = new SentinelGroupClient(cluster.inventory(), Timeout.atMost(Duration.ofSeconds(timeoutSeconds)), System.out::println);
+    SentinelGroupClient sentinels =
+        new SentinelGroupClient(
+            cluster.inventory(),
+            Timeout.atMost(Duration.ofSeconds(timeoutSeconds)),
+            System.out::println);
     if (sentinels.group().hasMajority()) {
-      System.out.println("A majority of the sentinels is running. Remove the others with 'vedette leave'.");
+      System.out.println(
+          "A majority of the sentinels is running. Remove the others with 'vedette leave'.");
       return 0;
     }
     System.out.println(

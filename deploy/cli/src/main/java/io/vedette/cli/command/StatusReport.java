@@ -41,7 +41,10 @@ final class StatusReport {
         view.inventory().processes().stream().map(one -> processJson(one, view)).toList());
     root.put("zones", view.zones().stream().map(StatusReport::zoneJson).toList());
     root.put("zoneWarnings", view.zoneWarnings());
-    root.put("warnings", view.warnings()); root.put("votingSentinels", view.group().voters().stream().map(GroupView.Voter::control).toList()); root.put("dataLosses", view.recovery().dataLosses());
+    root.put("warnings", view.warnings());
+    root.put(
+        "votingSentinels", view.group().voters().stream().map(GroupView.Voter::control).toList());
+    root.put("dataLosses", view.recovery().dataLosses());
     root.put("backups", backups(view).json());
     root.put("ready", view.missing().isEmpty());
     root.put("missing", view.missing());
@@ -108,7 +111,8 @@ final class StatusReport {
     json.put("release", member.release());
     json.put("membership", member.state());
     json.put("membershipMs", member.forMs());
-    json.put("zone", view.zoneOf(process.name()).map(ZoneView::name).orElse(member.zone())); json.put("certificateDaysLeft", view.notices().certificateDays().get(process.name()));
+    json.put("zone", view.zoneOf(process.name()).map(ZoneView::name).orElse(member.zone()));
+    json.put("certificateDaysLeft", view.notices().certificateDays().get(process.name()));
     return json;
   }
 
@@ -133,7 +137,10 @@ final class StatusReport {
           .append(sentinel.reachable() ? "  epoch " + sentinel.epoch() : "  not responding")
           .append('\n');
     }
-    view.notices().firstExpiry().ifPresent(text -> out.append("tls        ").append(text).append('\n')); BackupStatus backups = backups(view);
+    view.notices()
+        .firstExpiry()
+        .ifPresent(text -> out.append("tls        ").append(text).append('\n'));
+    BackupStatus backups = backups(view);
     if (backups.isEnabled()) {
       out.append("backups    ").append(backups.summary()).append('\n');
       out.append(backups.error().isEmpty() ? "" : "           failing: " + backups.error() + "\n");
@@ -145,7 +152,8 @@ final class StatusReport {
     if (!view.zones().isEmpty()) {
       out.append('\n').append(zones(view));
     }
-    Stream.concat(view.zoneWarnings().stream(), view.warnings().stream()).forEach(line -> out.append("warning: ").append(line).append('\n'));
+    Stream.concat(view.zoneWarnings().stream(), view.warnings().stream())
+        .forEach(line -> out.append("warning: ").append(line).append('\n'));
     List<String> losses = view.recovery().dataLosses();
     losses.forEach(line -> out.append("data loss: ").append(line).append('\n'));
     out.append(losses.isEmpty() ? "" : "To clear this, run 'vedette recover --acknowledge'.\n");

@@ -27,7 +27,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Adds this machine to a running cluster, given the address of any member. The new processes are configured like those of the existing hosts. Blocking.
+ * Adds this machine to a running cluster, given the address of any member. The new processes are
+ * configured like those of the existing hosts. Blocking.
  */
 public final class HostJoin {
   private static final String SENTINEL = "sentinel";
@@ -46,13 +47,14 @@ public final class HostJoin {
 
   private final Path directory;
   private final String database;
-private final List<String> roles;
+  private final List<String> roles;
 
   /**
    * @param directory with the shared secret, and a certificate if the others have one
-* @param isSentinel whether to add a sentinel instead of a node and a proxy
-*/
-  public HostJoin(Path directory, String database, boolean isSentinel) { this.roles = isSentinel ? List.of(SENTINEL) : List.of("node", "proxy");
+   * @param isSentinel whether to add a sentinel instead of a node and a proxy
+   */
+  public HostJoin(Path directory, String database, boolean isSentinel) {
+    this.roles = isSentinel ? List.of(SENTINEL) : List.of("node", "proxy");
     this.directory = directory.toAbsolutePath().normalize();
     this.database = database;
   }
@@ -118,7 +120,13 @@ private final List<String> roles;
   }
 
   private Joined write(
-      JoinQuery inquiry, String host, String zone, List<ProcessDescriptor> processes, List<Endpoint> sentinels) throws IOException { int number = freeNumber(processes, roles);
+      JoinQuery inquiry,
+      String host,
+      String zone,
+      List<ProcessDescriptor> processes,
+      List<Endpoint> sentinels)
+      throws IOException {
+    int number = freeNumber(processes, roles);
     List<String> names = new ArrayList<>();
     List<List<String>> configurations = new ArrayList<>();
     for (String role : roles) {
@@ -138,7 +146,9 @@ private final List<String> roles;
                   SharedConfiguration.parse(first(inquiry, alike, SharedConfiguration.SUBJECT)),
                   host,
                   directory,
-                  name, zone).lines(sentinels));
+                  name,
+                  zone)
+              .lines(sentinels));
     }
     if (Files.exists(directory.resolve(KEY)) && !Files.exists(directory.resolve(CLOSED))) {
       own(directory.resolve(CLOSED), CertificateDirectories.configuration(directory));
@@ -156,9 +166,11 @@ private final List<String> roles;
             .toList());
   }
 
-  List<String> roles() { return roles; }
+  List<String> roles() {
+    return roles;
+  }
 
-/** The configuration of a process of this host. */
+  /** The configuration of a process of this host. */
   public Path file(String role) {
     return directory.resolve(role + ".conf");
   }
@@ -206,7 +218,8 @@ private final List<String> roles;
   static int freeNumber(List<ProcessDescriptor> processes, List<String> roles) {
     int last = 0;
     for (ProcessDescriptor process : processes) {
-      String number = process.name().replaceFirst("^(" + String.join("|", roles) + ")-(\\d{1,8})$", "$2");
+      String number =
+          process.name().replaceFirst("^(" + String.join("|", roles) + ")-(\\d{1,8})$", "$2");
       if (!number.equals(process.name())) {
         last = Math.max(last, Integer.parseInt(number));
       }

@@ -50,7 +50,10 @@ public final class HostStart {
   public void start() {
     if (directory.equals(SERVICES) && Files.isDirectory(SYSTEMD)) {
       List<String> services = host.roles().stream().map("vedette-"::concat).toList();
-      ExternalProgram.Output output = ExternalProgram.run(Stream.concat(Stream.of("systemctl", "enable", "--now"), services.stream()).toList(), START);
+      ExternalProgram.Output output =
+          ExternalProgram.run(
+              Stream.concat(Stream.of("systemctl", "enable", "--now"), services.stream()).toList(),
+              START);
       if (output.status() != 0) {
         throw new ClusterException("cannot start the services: " + output.text().strip());
       }
@@ -68,7 +71,8 @@ public final class HostStart {
 
   /**
    * Returns when a new sentinel votes, or when the cluster is ready and a new node has its copies.
-   */ public ClusterView await(Joined joined) {
+   */
+  public ClusterView await(Joined joined) {
     ClientAccess access = MemberConfiguration.read(host.file(host.roles().getFirst())).access();
     String told = "";
     long toldNs = System.nanoTime();
@@ -84,8 +88,14 @@ public final class HostStart {
       }
       ClusterView view = ClusterView.look(ClusterInventory.of(joined.sentinels(), access));
       boolean isSentinel = host.roles().contains("sentinel");
-      String missing = isSentinel ? missingVote(view, joined.names().getFirst()) : missing(view, joined.names());
-      if (missing.isEmpty()) { if (!isSentinel) { CopyRebalanceClient.complete(view.inventory(), progress); } return view; }
+      String missing =
+          isSentinel ? missingVote(view, joined.names().getFirst()) : missing(view, joined.names());
+      if (missing.isEmpty()) {
+        if (!isSentinel) {
+          CopyRebalanceClient.complete(view.inventory(), progress);
+        }
+        return view;
+      }
       if (!missing.equals(told)) {
         progress.accept(missing);
         told = missing;
@@ -105,8 +115,12 @@ public final class HostStart {
 
   /** Does not wait for the whole cluster, because the sentinel may replace one that is down. */
   private static String missingVote(ClusterView view, String name) {
-    if (view.group().contains(name)) { return ""; }
-    return view.group().problems().stream().findFirst().orElse("no sentinel has received a heartbeat from " + name + " yet");
+    if (view.group().contains(name)) {
+      return "";
+    }
+    return view.group().problems().stream()
+        .findFirst()
+        .orElse("no sentinel has received a heartbeat from " + name + " yet");
   }
 
   private static String missing(ClusterView view, List<String> names) {

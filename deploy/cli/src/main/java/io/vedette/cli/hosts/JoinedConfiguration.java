@@ -30,20 +30,29 @@ record JoinedConfiguration(
   /**
    * @param voters the control addresses of the voting sentinels
    */
-  List<String> lines(List<Endpoint> voters) { List<String> lines = new ArrayList<>(); boolean isAnnounced = HostNames.isAddress(host);
+  List<String> lines(List<Endpoint> voters) {
+    List<String> lines = new ArrayList<>();
+    boolean isAnnounced = HostNames.isAddress(host);
     List<Endpoint> sentinels = new ArrayList<>(voters);
     if (isSentinel()) {
       Endpoint self = new Endpoint(host, Integer.parseInt(theirValue("control-port").getFirst()));
-      if (!sentinels.contains(self)) { sentinels.add(self); }
+      if (!sentinels.contains(self)) {
+        sentinels.add(self);
+      }
     }
     for (String line : theirs.lines()) {
       List<String> words = ConfigTokenizer.split(line).orElse(List.of());
       String directive = words.isEmpty() ? "" : words.getFirst().toLowerCase(Locale.ROOT);
       switch (directive) {
         case "name" -> lines.add("name " + name);
-        case "sentinels" -> lines.add("sentinels " + sentinels.stream().map(Endpoint::toString).collect(Collectors.joining(" ")));
-        case "quorum" -> lines.add("quorum " + quorum(Integer.parseInt(words.getLast()), sentinels.size()));
-        case "announce-host", "announce-ip" -> { lines.add(directive + " " + host);
+        case "sentinels" ->
+            lines.add(
+                "sentinels "
+                    + sentinels.stream().map(Endpoint::toString).collect(Collectors.joining(" ")));
+        case "quorum" ->
+            lines.add("quorum " + quorum(Integer.parseInt(words.getLast()), sentinels.size()));
+        case "announce-host", "announce-ip" -> {
+          lines.add(directive + " " + host);
           isAnnounced = true;
         }
         case "availability-zone" -> {
@@ -56,7 +65,8 @@ record JoinedConfiguration(
         default -> lines.add(directive.startsWith(EXTERNAL_ADDRESS) ? "# " + line : moved(line));
       }
     }
-    if (!isAnnounced) { lines.add((isSentinel() ? "announce-ip " : "announce-host ") + host);
+    if (!isAnnounced) {
+      lines.add((isSentinel() ? "announce-ip " : "announce-host ") + host);
     }
     if (!zone.isEmpty()) {
       lines.add(HostPlan.zoneLine(zone));
@@ -64,11 +74,15 @@ record JoinedConfiguration(
     return lines;
   }
 
-  private boolean isSentinel() { return name.startsWith("sentinel-"); }
+  private boolean isSentinel() {
+    return name.startsWith("sentinel-");
+  }
 
   /** A quorum that is the majority of the listed sentinels stays the majority. */
   private int quorum(int theirQuorum, int sentinels) {
-    return theirQuorum == theirValue("sentinels").size() / 2 + 1 ? sentinels / 2 + 1 : Math.min(theirQuorum, sentinels);
+    return theirQuorum == theirValue("sentinels").size() / 2 + 1
+        ? sentinels / 2 + 1
+        : Math.min(theirQuorum, sentinels);
   }
 
   private List<String> theirValue(String directive) {
@@ -77,7 +91,14 @@ record JoinedConfiguration(
         .filter(words -> words.size() > 1 && words.getFirst().equalsIgnoreCase(directive))
         .map(words -> words.subList(1, words.size()))
         .reduce((_, last) -> last)
-        .orElseThrow(() -> new ClusterException("cannot copy the configuration of " + theirs.host() + ": its file does not set '" + directive + "'"));
+        .orElseThrow(
+            () ->
+                new ClusterException(
+                    "cannot copy the configuration of "
+                        + theirs.host()
+                        + ": its file does not set '"
+                        + directive
+                        + "'"));
   }
 
   private String bind(List<String> words) {

@@ -23,7 +23,9 @@ class JoinedConfigurationTest {
   void theOtherHostsZoneIsNotCopied() {
     SharedConfiguration theirs =
         new SharedConfiguration("10.0.0.1", DIRECTORY, List.of("availability-zone a"));
-    assertThat(new JoinedConfiguration(theirs, "10.0.0.4", DIRECTORY, "node-4", "rack 2").lines(List.of()))
+    assertThat(
+            new JoinedConfiguration(theirs, "10.0.0.4", DIRECTORY, "node-4", "rack 2")
+                .lines(List.of()))
         .containsExactly("availability-zone \"rack 2\"");
     assertThatThrownBy(() -> joined("10.0.0.4", "10.0.0.1", "availability-zone a"))
         .hasMessageContaining("--zone");
@@ -72,15 +74,36 @@ class JoinedConfigurationTest {
                 List.of(
                     new ProcessDescriptor("node", "node-2", at, at, true),
                     new ProcessDescriptor("node", "node-7", at, at, false),
-                    new ProcessDescriptor("proxy", "front", at, at, true)), List.of("node", "proxy")))
+                    new ProcessDescriptor("proxy", "front", at, at, true)),
+                List.of("node", "proxy")))
         .isEqualTo(8);
   }
 
-@Test
+  @Test
   void aSentinelListsTheVotersAndItself() {
-    List<String> lines = List.of("name sentinel-1", "bind *", "announce-ip db1", "control-port 7", "sentinels db1:7", "quorum 1");
+    List<String> lines =
+        List.of(
+            "name sentinel-1",
+            "bind *",
+            "announce-ip db1",
+            "control-port 7",
+            "sentinels db1:7",
+            "quorum 1");
     List<Endpoint> voters = List.of(new Endpoint("db1", 7), new Endpoint("db2", 7));
-    assertThat(new JoinedConfiguration(new SharedConfiguration("db1", DIRECTORY, lines), "db3", DIRECTORY, "sentinel-3", "").lines(voters))
-        .containsExactly("name sentinel-3", "bind *", "announce-ip db3", "control-port 7", "sentinels db1:7 db2:7 db3:7", "quorum 2");
+    assertThat(
+            new JoinedConfiguration(
+                    new SharedConfiguration("db1", DIRECTORY, lines),
+                    "db3",
+                    DIRECTORY,
+                    "sentinel-3",
+                    "")
+                .lines(voters))
+        .containsExactly(
+            "name sentinel-3",
+            "bind *",
+            "announce-ip db3",
+            "control-port 7",
+            "sentinels db1:7 db2:7 db3:7",
+            "quorum 2");
   }
 }

@@ -51,7 +51,9 @@ public record AuthorityFiles(Path directory, Duration validity) {
     Files.createDirectories(directory);
     if (!Files.exists(directory.resolve(KEY))) {
       if (Files.exists(directory.resolve(CERTIFICATES))) {
-        throw new ClusterException(directory.resolve(KEY) + " is missing, and a new CA would lock out the hosts that trust the old one; restore the file, or use an empty directory for a new cluster");
+        throw new ClusterException(
+            directory.resolve(KEY)
+                + " is missing, and a new CA would lock out the hosts that trust the old one; restore the file, or use an empty directory for a new cluster");
       }
       append(new ArrayList<>(), KEY);
     }
@@ -62,7 +64,9 @@ public record AuthorityFiles(Path directory, Duration validity) {
     if (expiry.isBefore(authority.issuedUntil())) {
       trusted.set(signer, authority.own().certificate());
       save(trusted);
-      notice.accept("extended the CA, because it would expire before the new certificates: give the new ca.crt to all hosts and clients before " + LocalDate.ofInstant(expiry, ZoneOffset.UTC));
+      notice.accept(
+          "extended the CA, because it would expire before the new certificates: give the new ca.crt to all hosts and clients before "
+              + LocalDate.ofInstant(expiry, ZoneOffset.UTC));
     }
     return authority;
   }
@@ -73,7 +77,10 @@ public record AuthorityFiles(Path directory, Duration validity) {
     }
     List<String> trusted = trusted();
     boolean isSwitched = signer(trusted) > 0;
-    boolean isStarted = !isSwitched && Files.exists(directory.resolve(NEXT_KEY)) && authority(trusted.getLast(), NEXT_KEY).isPresent();
+    boolean isStarted =
+        !isSwitched
+            && Files.exists(directory.resolve(NEXT_KEY))
+            && authority(trusted.getLast(), NEXT_KEY).isPresent();
     switch (step) {
       case START -> {
         require(!isSwitched, "the new CA signs already; the next step is --rotate-ca finish");
@@ -82,9 +89,12 @@ public record AuthorityFiles(Path directory, Duration validity) {
         }
       }
       case SWITCH -> {
-        require(isStarted || isSwitched, "no rotation is in progress; the first step is --rotate-ca start");
+        require(
+            isStarted || isSwitched,
+            "no rotation is in progress; the first step is --rotate-ca start");
         if (isStarted) {
-          Files.move(directory.resolve(NEXT_KEY), directory.resolve(KEY), StandardCopyOption.ATOMIC_MOVE);
+          Files.move(
+              directory.resolve(NEXT_KEY), directory.resolve(KEY), StandardCopyOption.ATOMIC_MOVE);
         }
       }
       case FINISH -> {
@@ -100,7 +110,8 @@ public record AuthorityFiles(Path directory, Duration validity) {
     }
   }
 
-  private void append(List<String> trusted, String keyFile) throws IOException, GeneralSecurityException {
+  private void append(List<String> trusted, String keyFile)
+      throws IOException, GeneralSecurityException {
     CertificateAuthority.Signed created = CertificateAuthority.create(validity).own();
     PrivateFile.write(directory.resolve(keyFile), created.key().lines().toList());
     trusted.add(created.certificate());
@@ -109,12 +120,17 @@ public record AuthorityFiles(Path directory, Duration validity) {
 
   private List<String> trusted() throws IOException {
     String text = Files.readString(directory.resolve(CERTIFICATES));
-    return Stream.of(text.split("(?=-----BEGIN)")).filter(pem -> pem.startsWith("-----BEGIN")).collect(Collectors.toCollection(ArrayList::new));
+    return Stream.of(text.split("(?=-----BEGIN)"))
+        .filter(pem -> pem.startsWith("-----BEGIN"))
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 
   private void save(List<String> trusted) throws IOException {
     Path file = directory.resolve(CERTIFICATES);
-    DurableFile.replace(file, file.resolveSibling(CERTIFICATES + ".tmp"), StandardCharsets.US_ASCII.encode(String.join("", trusted)));
+    DurableFile.replace(
+        file,
+        file.resolveSibling(CERTIFICATES + ".tmp"),
+        StandardCharsets.US_ASCII.encode(String.join("", trusted)));
   }
 
   /** Returns the position of the CA that {@code ca.key} belongs to. */
@@ -124,10 +140,14 @@ public record AuthorityFiles(Path directory, Duration validity) {
         return i;
       }
     }
-    throw new ClusterException(directory.resolve(KEY) + " matches no certificate in " + CERTIFICATES);
+    throw new ClusterException(
+        directory.resolve(KEY) + " matches no certificate in " + CERTIFICATES);
   }
 
-  private Optional<CertificateAuthority> authority(String certificate, String keyFile) throws IOException, GeneralSecurityException {
-    return CertificateAuthority.of(new CertificateAuthority.Signed(certificate, Files.readString(directory.resolve(keyFile))), validity);
+  private Optional<CertificateAuthority> authority(String certificate, String keyFile)
+      throws IOException, GeneralSecurityException {
+    return CertificateAuthority.of(
+        new CertificateAuthority.Signed(certificate, Files.readString(directory.resolve(keyFile))),
+        validity);
   }
 }

@@ -35,7 +35,9 @@ final class CertificateAuthority {
   /** A certificate and its key, in the form in which OpenSSL keeps them. */
   record Signed(String certificate, String key) {}
 
-  /** A CA outlasts its certificates, so that a renewal rarely changes the file that clients have. */
+  /**
+   * A CA outlasts its certificates, so that a renewal rarely changes the file that clients have.
+   */
   private static final Duration EXTRA_VALIDITY = Duration.ofDays(3_650);
 
   private static final String NAME = "Vedette cluster authority";
@@ -52,9 +54,10 @@ final class CertificateAuthority {
   private final Instant from = Instant.now().minus(CLOCKS_DIFFER);
   private final Duration validity;
   private final KeyPair keys;
-private final byte[] name;
+  private final byte[] name;
 
-private CertificateAuthority(KeyPair keys, byte[] name, Duration validity) { this.name = name;
+  private CertificateAuthority(KeyPair keys, byte[] name, Duration validity) {
+    this.name = name;
     this.keys = keys;
     this.validity = validity;
   }
@@ -68,20 +71,28 @@ private CertificateAuthority(KeyPair keys, byte[] name, Duration validity) { thi
   }
 
   /** Returns the CA that has this certificate; empty if the key belongs to another one. */
-  static Optional<CertificateAuthority> of(Signed own, Duration validity) throws GeneralSecurityException {
+  static Optional<CertificateAuthority> of(Signed own, Duration validity)
+      throws GeneralSecurityException {
     X509Certificate certificate = parse(own.certificate);
     byte[] key = Base64.getMimeDecoder().decode(own.key.replaceAll("-----[A-Z ]+-----", ""));
     PrivateKey signing = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key));
     CertificateAuthority authority =
-        new CertificateAuthority(new KeyPair(certificate.getPublicKey(), signing), certificate.getSubjectX500Principal().getEncoded(), validity);
+        new CertificateAuthority(
+            new KeyPair(certificate.getPublicKey(), signing),
+            certificate.getSubjectX500Principal().getEncoded(),
+            validity);
     Signature check = Signature.getInstance("SHA256withECDSA");
     check.initVerify(certificate.getPublicKey());
     check.update(authority.name);
-    return check.verify(authority.signature(authority.name)) ? Optional.of(authority) : Optional.empty();
+    return check.verify(authority.signature(authority.name))
+        ? Optional.of(authority)
+        : Optional.empty();
   }
 
   static X509Certificate parse(String pem) throws GeneralSecurityException {
-    return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
+    return (X509Certificate)
+        CertificateFactory.getInstance("X.509")
+            .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
   }
 
   /** Returns when the certificates that this CA signs now expire. */
@@ -98,7 +109,11 @@ private CertificateAuthority(KeyPair keys, byte[] name, Duration validity) { thi
   /** Its own certificate, which everybody may have; and its key, which signs others. */
   Signed own() throws GeneralSecurityException {
     byte[] isAuthority = extension("2.5.29.19", true, Der.sequence(Der.yes()));
-    return signed(name, keys, validity.plus(EXTRA_VALIDITY), List.of(isAuthority, extension("2.5.29.15", true, MAY_SIGN)));
+    return signed(
+        name,
+        keys,
+        validity.plus(EXTRA_VALIDITY),
+        List.of(isAuthority, extension("2.5.29.15", true, MAY_SIGN)));
   }
 
   /**
@@ -145,7 +160,9 @@ private CertificateAuthority(KeyPair keys, byte[] name, Duration validity) { thi
             Der.of(0xA0, Der.number(BigInteger.TWO)),
             Der.number(new BigInteger(SERIAL_BITS, random).add(BigInteger.ONE)),
             algorithm,
-            name, Der.sequence(Der.time(from), Der.time(from.plus(lifetime))), subject,
+            name,
+            Der.sequence(Der.time(from), Der.time(from.plus(lifetime))),
+            subject,
             pair.getPublic().getEncoded(),
             Der.of(0xA3, Der.sequence(extensions.toArray(byte[][]::new))));
     byte[] certificate = Der.sequence(content, algorithm, Der.bits(0, signature(content)));

@@ -5,6 +5,7 @@ import io.vedette.cluster.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
@@ -23,11 +24,13 @@ import java.util.stream.Stream;
  *     keep that of an earlier run
  * @param notice receives messages for the operator
  */
-public record CertificateDirectories(Path directory, Optional<Path> installed, Duration validity, Consumer<String> notice) {
+public record CertificateDirectories(
+    Path directory, Optional<Path> installed, Duration validity, Consumer<String> notice) {
   private static final Path DEFAULT_INSTALLED = Path.of("/etc/vedette");
   private static final String SECRET = "control.secret";
+  private static final String FORMER_SECRET = "control.secret.first";
   private static final String SECRET_DIRECTIVE = "control-secret-file ";
-private static final String CERTIFICATE = "host.crt";
+  private static final String CERTIFICATE = "host.crt";
   private static final String KEY = "host.key";
   private static final String CONFIGURATION = "closed.conf";
 
@@ -51,28 +54,46 @@ private static final String CERTIFICATE = "host.crt";
     }
   }
 
-  private void makeHost(CertificateAuthority authority, Path own, List<String> names) throws IOException, GeneralSecurityException {
+  private void makeHost(CertificateAuthority authority, Path own, List<String> names)
+      throws IOException, GeneralSecurityException {
     Path configuration = own.resolve(CONFIGURATION);
     boolean isRenewal = Files.exists(configuration);
     issue(authority, own, names);
-    if (!isRenewal || installed.isPresent()) {
-      Files.write(configuration, configuration(installed.orElse(DEFAULT_INSTALLED)));
-    }
     Path secret = own.resolve(SECRET);
     if (!isRenewal) {
       PrivateFile.write(secret, Files.readAllLines(directory.resolve(SECRET)));
-    } else if (!isInUse(secret, configuration)) {
-      Files.deleteIfExists(secret);
+    } else if (Files.exists(secret) && !isInUse(secret, configuration)) {
+      Files.move(secret, own.resolve(FORMER_SECRET), StandardCopyOption.REPLACE_EXISTING);
+      notice.accept(
+          "renamed "
+              + secret
+              + " to "
+              + FORMER_SECRET
+              + ", so that a copy cannot undo a rotation; rename it back if the host has no secret yet");
+    }
+    if (!isRenewal || installed.isPresent()) {
+      Files.write(configuration, configuration(installed.orElse(DEFAULT_INSTALLED)));
     }
     notice.accept(
-        own + ": copy its contents to " + installed.map(path -> path + " on ").orElse(isRenewal ? "" : DEFAULT_INSTALLED + " on ") + "that host"
+        own
+            + ": copy its contents to "
+            + installed
+                .map(path -> path + " on ")
+                .orElse(isRenewal ? "" : DEFAULT_INSTALLED + " on ")
+            + "that host"
             + (Files.exists(secret) ? "" : ", which keeps its " + SECRET));
   }
 
   /** Returns whether the directory is installed where it was created. */
   private static boolean isInUse(Path secret, Path configuration) throws IOException {
-    Path configured = Path.of(Files.readAllLines(configuration).stream().filter(line -> line.startsWith(SECRET_DIRECTIVE)).map(line -> line.substring(SECRET_DIRECTIVE.length())).findAny().orElse(""));
-    return Files.exists(secret) && Files.exists(configured) && Files.isSameFile(configured, secret);
+    Path configured =
+        Path.of(
+            Files.readAllLines(configuration).stream()
+                .filter(line -> line.startsWith(SECRET_DIRECTIVE))
+                .map(line -> line.substring(SECRET_DIRECTIVE.length()))
+                .findAny()
+                .orElse(""));
+    return Files.exists(configured) && Files.isSameFile(configured, secret);
   }
 
   /** Creates a directory for a client. It lacks the shared secret, which grants full access. */
@@ -81,7 +102,8 @@ private static final String CERTIFICATE = "host.crt";
     return makeClient(authority(), directory.resolve(names.getFirst()), names);
   }
 
-  private Path makeClient(CertificateAuthority authority, Path own, List<String> names) throws IOException, GeneralSecurityException {
+  private Path makeClient(CertificateAuthority authority, Path own, List<String> names)
+      throws IOException, GeneralSecurityException {
     issue(authority, own, names);
     // Earlier releases wrote these for clients too.
     Files.deleteIfExists(own.resolve(SECRET));
@@ -91,7 +113,8 @@ private static final String CERTIFICATE = "host.crt";
   }
 
   /** Takes one step of a CA rotation. {@link #renewAll} then passes it on. */
-  public void rotateAuthority(AuthorityFiles.RotationStep step) throws IOException, GeneralSecurityException {
+  public void rotateAuthority(AuthorityFiles.RotationStep step)
+      throws IOException, GeneralSecurityException {
     new AuthorityFiles(directory, validity).rotate(step);
   }
 
@@ -107,7 +130,11 @@ private static final String CERTIFICATE = "host.crt";
     CertificateAuthority authority = authority();
     for (Path own : all) {
       List<String> names =
-          CertificateAuthority.parse(Files.readString(own.resolve(CERTIFICATE))).getSubjectAlternativeNames().stream().map(name -> name.get(1).toString()).toList();
+          CertificateAuthority.parse(Files.readString(own.resolve(CERTIFICATE)))
+              .getSubjectAlternativeNames()
+              .stream()
+              .map(name -> name.get(1).toString())
+              .toList();
       if (Files.exists(own.resolve(CONFIGURATION))) {
         makeHost(authority, own, names);
       } else {
@@ -116,9 +143,12 @@ private static final String CERTIFICATE = "host.crt";
     }
   }
 
-  private void issue(CertificateAuthority authority, Path own, List<String> names) throws IOException, GeneralSecurityException {
+  private void issue(CertificateAuthority authority, Path own, List<String> names)
+      throws IOException, GeneralSecurityException {
     Files.createDirectories(own);
-    Files.writeString(own.resolve(AuthorityFiles.CERTIFICATES), Files.readString(directory.resolve(AuthorityFiles.CERTIFICATES)));
+    Files.writeString(
+        own.resolve(AuthorityFiles.CERTIFICATES),
+        Files.readString(directory.resolve(AuthorityFiles.CERTIFICATES)));
     CertificateAuthority.Signed signed = authority.sign(names.getFirst(), names);
     Files.writeString(own.resolve(CERTIFICATE), signed.certificate());
     PrivateFile.write(own.resolve(KEY), signed.key().lines().toList());

@@ -44,7 +44,8 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     Map<String, ClusterMember> last = former.map(PreviousCluster::members).orElse(Map.of());
     List<ClusterMember> members = new ArrayList<>();
     int sentinelPort = firstSentinelPort;
-    for (String name : names(ProcessRole.SENTINEL, options.sentinels(), last)) { ClusterMember before = last.get(name);
+    for (String name : names(ProcessRole.SENTINEL, options.sentinels(), last)) {
+      ClusterMember before = last.get(name);
       sentinelPort = ports.near(before == null ? sentinelPort : before.port());
       members.add(member(ports, ProcessRole.SENTINEL, name, sentinelPort, before));
     }
@@ -63,10 +64,12 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     return new ClusterLayout(placed, List.copyOf(members));
   }
 
-  /** Keeps the previous names, because processes may have left and others joined. */ private static List<String> names(ProcessRole role, int count, Map<String, ClusterMember> last) {
+  /** Keeps the previous names, because processes may have left and others joined. */
+  private static List<String> names(ProcessRole role, int count, Map<String, ClusterMember> last) {
     List<String> before =
         last.values().stream()
-            .filter(member -> member.role() == role).map(ClusterMember::name)
+            .filter(member -> member.role() == role)
+            .map(ClusterMember::name)
             .sorted(
                 Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
             .toList();
@@ -133,8 +136,15 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
       }
       case PROXY -> {
         lines.add("protected-mode yes");
-        options.password().ifPresent(password -> { lines.add("requirepass " + quoted(password)); lines.add("masterauth " + quoted(password)); });
-      } }
+        options
+            .password()
+            .ifPresent(
+                password -> {
+                  lines.add("requirepass " + quoted(password));
+                  lines.add("masterauth " + quoted(password));
+                });
+      }
+    }
     for (Setting setting : options.settings()) {
       if (setting.concerns(member.role()) || options.isClosed() && setting.isOfTls()) {
         lines.add(setting.directive() + " " + value(setting));
@@ -163,7 +173,10 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
 
   /** A value with blanks is several arguments, as in redis.conf. The password is always one. */
   private static String value(Setting setting) {
-    return setting.value().isEmpty() || setting.directive().equals("requirepass") ? quoted(setting.value()) : setting.value(); }
+    return setting.value().isEmpty() || setting.directive().equals("requirepass")
+        ? quoted(setting.value())
+        : setting.value();
+  }
 
   private static String quoted(String text) {
     boolean plain = text.chars().allMatch(c -> c > ' ' && c < 127 && "\"'\\#".indexOf(c) < 0);

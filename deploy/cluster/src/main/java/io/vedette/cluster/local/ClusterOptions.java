@@ -81,7 +81,8 @@ public record ClusterOptions(
         throw new ClusterException("--set expects DIRECTIVE=VALUE, got '" + text + "'");
       }
       require(text.lines().count() == 1, "--set takes a value of one line");
-return new Setting( text.substring(0, equals).strip().toLowerCase(Locale.ROOT), text.substring(equals + 1));
+      return new Setting(
+          text.substring(0, equals).strip().toLowerCase(Locale.ROOT), text.substring(equals + 1));
     }
 
     /** Whether it says how connections are encrypted; the layout chooses ports. */

@@ -149,11 +149,15 @@ public final class LocalCluster {
     return alone(() -> add(ProcessRole.SENTINEL, timeout, progress));
   }
 
-  private ClusterStateFile add(ProcessRole role, Timeout timeout, Consumer<String> progress) throws IOException {
+  private ClusterStateFile add(ProcessRole role, Timeout timeout, Consumer<String> progress)
+      throws IOException {
     ClusterStateFile state = require();
-    Optional<Running> stopped = state.processes().stream().filter(it -> !it.id().isAlive()).findFirst();
+    Optional<Running> stopped =
+        state.processes().stream().filter(it -> !it.id().isAlive()).findFirst();
     if (stopped.isPresent() && role == ProcessRole.SENTINEL) {
-      throw new ClusterException(stopped.get().member().name() + " has exited; first restart it with 'vedette up', or remove it with 'vedette leave'");
+      throw new ClusterException(
+          stopped.get().member().name()
+              + " has exited; first restart it with 'vedette up', or remove it with 'vedette leave'");
     }
     try (PortReservations claims = new PortReservations()) {
       ClusterMember added = new MemberAddition(dir, state).write(role, FreePorts.search(claims));
@@ -166,10 +170,15 @@ public final class LocalCluster {
 
   /** Stops a sentinel that has lost its vote, and deletes its files. */
   public void removeSentinel(String name) {
-    ClusterShutdown.forced(dir, ClusterShutdown.GRACE).stop(ClusterProcesses.of(dir).stream().filter(it -> it.name().equals(name)).toList());
+    ClusterShutdown.forced(dir, ClusterShutdown.GRACE)
+        .stop(ClusterProcesses.of(dir).stream().filter(it -> it.name().equals(name)).toList());
     List<ClusterMember> removed = require().named(List.of(name));
     remove(name);
-    alone(() -> { Directories.delete(removed.getFirst().dataDir(dir)); return null; });
+    alone(
+        () -> {
+          Directories.delete(removed.getFirst().dataDir(dir));
+          return null;
+        });
   }
 
   /** Removes a process that has left the database and exited, so that it is not started again. */
@@ -285,7 +294,7 @@ public final class LocalCluster {
               options.sentinels(),
               options.nodes(),
               dir.resolve("log")));
-new ReadinessCheck(dir, state, progress).awaitAfterFullRestart(timeout);
+      new ReadinessCheck(dir, state, progress).awaitAfterFullRestart(timeout);
       return state;
     } catch (RuntimeException e) {
       stopAfter(e, progress);

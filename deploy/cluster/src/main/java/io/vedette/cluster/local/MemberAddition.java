@@ -22,12 +22,19 @@ record MemberAddition(Path dir, ClusterStateFile state) {
         state.members(role).stream()
             .map(ClusterStateFile.Running::member)
             .max(Comparator.comparingInt(MemberAddition::number))
-            .orElseThrow(() -> new ClusterException("the cluster has no " + role.command() + " to copy the configuration from"));
+            .orElseThrow(
+                () ->
+                    new ClusterException(
+                        "the cluster has no "
+                            + role.command()
+                            + " to copy the configuration from"));
     ClusterMember added =
         new ClusterMember(
             role,
             role.command() + "-" + (number(last) + 1),
-            role == ProcessRole.NODE ? ports.block(Math.max(state.shards(), ClusterLayout.COPIES_OF_A_NODE)) : ports.near(last.port()),
+            role == ProcessRole.NODE
+                ? ports.block(Math.max(state.shards(), ClusterLayout.COPIES_OF_A_NODE))
+                : ports.near(last.port()),
             ports.block(1),
             ports.block(1));
     Files.createDirectories(added.dataDir(dir));
@@ -38,7 +45,8 @@ record MemberAddition(Path dir, ClusterStateFile state) {
       lines.add(
           switch (directive) {
             case "name" -> "name " + added.name();
-            case "port-base", "port", "tls-port" -> line.equals(directive + " " + last.port()) ? directive + " " + added.port() : line;
+            case "port-base", "port", "tls-port" ->
+                line.equals(directive + " " + last.port()) ? directive + " " + added.port() : line;
             case "control-port" -> "control-port " + added.controlPort();
             case "http-port" -> "http-port " + added.httpPort();
             case "dir" -> line.replace(last.dataDir(dir).toString(), added.dataDir(dir).toString());

@@ -22,7 +22,10 @@ record MemberFiles(Path dir, ClusterStateFile state) {
 
   private String updated(String line) {
     int nodes = state.members(ProcessRole.NODE).size();
-    List<String> sentinels = state.members(ProcessRole.SENTINEL).stream().map(it -> it.member().controlAddress().toString()).toList();
+    List<String> sentinels =
+        state.members(ProcessRole.SENTINEL).stream()
+            .map(it -> it.member().controlAddress().toString())
+            .toList();
     String[] words = line.split(" ", 2);
     return switch (words[0]) {
       case "nodes" -> "nodes " + nodes;

@@ -89,7 +89,13 @@ public record PreviousCluster(
     Map<String, ClusterMember> members = new HashMap<>();
     configurations.forEach(
         (name, directives) -> member(name, directives).ifPresent(one -> members.put(name, one)));
-    List<String> sentinels = members.values().stream().filter(one -> one.role() == ProcessRole.SENTINEL).map(ClusterMember::name).sorted().toList(); if (sentinels.isEmpty()) {
+    List<String> sentinels =
+        members.values().stream()
+            .filter(one -> one.role() == ProcessRole.SENTINEL)
+            .map(ClusterMember::name)
+            .sorted()
+            .toList();
+    if (sentinels.isEmpty()) {
       return Optional.empty();
     }
     Map<String, String> told = configurations.get(sentinels.getFirst());
@@ -104,7 +110,10 @@ public record PreviousCluster(
           new PreviousCluster(shape, members, hasData, LocalZones.count(configurations.values())));
     } catch (NullPointerException | NumberFormatException e) {
       throw new ClusterException(
-          "config/" + sentinels.getFirst() + ".conf lacks valid nodes, shards and replicas directives", e);
+          "config/"
+              + sentinels.getFirst()
+              + ".conf lacks valid nodes, shards and replicas directives",
+          e);
     }
   }
 

@@ -54,9 +54,15 @@ final class ReadinessCheck {
     await(
         timeout,
         view -> {
-          List<String> voters = view.group().voters().stream().map(GroupView.Voter::control).toList();
-          long kept = state.members(ProcessRole.SENTINEL).stream().filter(it -> voters.contains(it.member().controlAddress().toString())).count();
-          boolean areAllHeard = view.gaps().isEmpty() && view.sentinels().stream().allMatch(ClusterView.SentinelView::reachable);
+          List<String> voters =
+              view.group().voters().stream().map(GroupView.Voter::control).toList();
+          long kept =
+              state.members(ProcessRole.SENTINEL).stream()
+                  .filter(it -> voters.contains(it.member().controlAddress().toString()))
+                  .count();
+          boolean areAllHeard =
+              view.gaps().isEmpty()
+                  && view.sentinels().stream().allMatch(ClusterView.SentinelView::reachable);
           if (!view.group().hasMajority() && 2 * kept <= voters.size() && areAllHeard) {
             progress.accept("the sentinels have new ports; recording them");
             new SentinelGroupClient(state.inventory(), timeout, progress).forgetStopped();
@@ -64,7 +70,12 @@ final class ReadinessCheck {
         });
   }
 
-  private void await(Timeout timeout, Consumer<ClusterView> repair) { while (true) { state.processes().forEach(this::requireAlive); ClusterView view = ClusterView.look(state.inventory()); repair.accept(view); List<String> missing = view.missing();
+  private void await(Timeout timeout, Consumer<ClusterView> repair) {
+    while (true) {
+      state.processes().forEach(this::requireAlive);
+      ClusterView view = ClusterView.look(state.inventory());
+      repair.accept(view);
+      List<String> missing = view.missing();
       if (missing.isEmpty()) {
         return;
       }

@@ -43,7 +43,9 @@ public record ClusterView(
     Map<String, MemberView> members,
     List<ZoneView> zones,
     List<String> zoneWarnings,
-    RecoveryView recovery, GroupView group, NoticeView notices) {
+    RecoveryView recovery,
+    GroupView group,
+    NoticeView notices) {
   private static final int TIMEOUT_MS = 2000;
 
   /**
@@ -113,7 +115,10 @@ public record ClusterView(
         MemberView.latest(words),
         latest.map(SentinelReport::zones).orElse(List.of()),
         latest.map(SentinelReport::zoneWarnings).orElse(List.of()),
-        any.map(SentinelReport::recovery).orElse(RecoveryView.NONE), any.map(SentinelReport::group).orElse(GroupView.NONE), NoticeView.of(words)); }
+        any.map(SentinelReport::recovery).orElse(RecoveryView.NONE),
+        any.map(SentinelReport::group).orElse(GroupView.NONE),
+        NoticeView.of(words));
+  }
 
   /** Returns the warnings that do not concern zones. They do not affect readiness. */
   public List<String> warnings() {
@@ -191,7 +196,8 @@ public record ClusterView(
         missing.add("sentinel at " + sentinel.address() + " has no topology yet");
       }
     }
-    missing.addAll(group.problems()); missing.addAll(recovery.problems());
+    missing.addAll(group.problems());
+    missing.addAll(recovery.problems());
     if (shards.isEmpty() && inventory.shards() > 0) {
       missing.add("0 of " + inventory.shards() + " shards have a master");
     }

@@ -10,7 +10,8 @@ import java.util.Map;
  * @param voters empty if the sentinel runs an earlier release
  * @param problems these affect readiness, unlike the warnings
  */
-public record GroupView(List<Voter> voters, boolean hasMajority, List<String> problems, List<String> warnings) {
+public record GroupView(
+    List<Voter> voters, boolean hasMajority, List<String> problems, List<String> warnings) {
   static final GroupView NONE = new GroupView(List.of(), true, List.of(), List.of());
 
   /**
@@ -26,13 +27,17 @@ public record GroupView(List<Voter> voters, boolean hasMajority, List<String> pr
     }
     Map<String, Reply> fields = reply.fields();
     return new GroupView(
-        fields.get("voters").items().stream().map(Reply::fields).map(it -> new Voter(it.get("name").text(), it.get("control").text())).toList(),
+        fields.get("voters").items().stream()
+            .map(Reply::fields)
+            .map(it -> new Voter(it.get("name").text(), it.get("control").text()))
+            .toList(),
         fields.get("has-majority").equals(new Reply.Number(1)),
         fields.get("problems").items().stream().map(Reply::text).toList(),
         fields.get("warnings").items().stream().map(Reply::text).toList());
   }
 
   public boolean contains(String nameOrAddress) {
-    return voters.stream().anyMatch(it -> it.name.equals(nameOrAddress) || it.control.equals(nameOrAddress));
+    return voters.stream()
+        .anyMatch(it -> it.name.equals(nameOrAddress) || it.control.equals(nameOrAddress));
   }
 }

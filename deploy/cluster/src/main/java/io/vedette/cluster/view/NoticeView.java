@@ -24,7 +24,9 @@ public record NoticeView(List<String> warnings, SortedMap<String, Long> certific
     reports.stream()
         .flatMap(report -> report.processes().stream())
         .map(Reply::fields)
-        .filter(process -> process.containsKey("warnings") && process.get("alive").equals(new Reply.Number(1)))
+        .filter(
+            process ->
+                process.containsKey("warnings") && process.get("alive").equals(new Reply.Number(1)))
         .forEach(
             process -> {
               String name = process.get("name").text();
@@ -33,9 +35,15 @@ public record NoticeView(List<String> warnings, SortedMap<String, Long> certific
                 days.merge(name, left, Math::min);
               }
             });
-    List<String> expiring = days.keySet().stream().filter(name -> days.get(name) < WARNING_DAYS).toList();
+    List<String> expiring =
+        days.keySet().stream().filter(name -> days.get(name) < WARNING_DAYS).toList();
     if (!expiring.isEmpty()) {
-      warnings.add("renew the TLS certificates of " + String.join(", ", expiring) + ": they, or their CA, have less than " + WARNING_DAYS + " days left");
+      warnings.add(
+          "renew the TLS certificates of "
+              + String.join(", ", expiring)
+              + ": they, or their CA, have less than "
+              + WARNING_DAYS
+              + " days left");
     }
     return new NoticeView(List.copyOf(warnings), days);
   }
@@ -44,6 +52,10 @@ public record NoticeView(List<String> warnings, SortedMap<String, Long> certific
   public Optional<String> firstExpiry() {
     return certificateDays.entrySet().stream()
         .min(Map.Entry.comparingByValue())
-        .map(first -> first.getValue() < 0 ? "the certificate or CA of " + first.getKey() + " has expired" : first.getValue() + " days until the first certificate or CA expires");
+        .map(
+            first ->
+                first.getValue() < 0
+                    ? "the certificate or CA of " + first.getKey() + " has expired"
+                    : first.getValue() + " days until the first certificate or CA expires");
   }
 }

@@ -28,7 +28,8 @@ public final class SentinelGroupClient {
   private final Timeout timeout;
   private final Consumer<String> progress;
 
-  public SentinelGroupClient(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
+  public SentinelGroupClient(
+      ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
     this.inventory = inventory;
     this.timeout = timeout;
     this.progress = progress;
@@ -36,7 +37,8 @@ public final class SentinelGroupClient {
 
   /** Returns whether {@code leave} means a sentinel by this name or control address. */
   public boolean isSentinel(String name) {
-    boolean isNode = inventory.members(ProcessRole.NODE).stream().anyMatch(it -> it.name().equals(name));
+    boolean isNode =
+        inventory.members(ProcessRole.NODE).stream().anyMatch(it -> it.name().equals(name));
     return !isNode
         && (inventory.members(ProcessRole.SENTINEL).stream().anyMatch(it -> it.name().equals(name))
             || reports().stream().anyMatch(report -> report.group().contains(name)));
@@ -51,10 +53,12 @@ public final class SentinelGroupClient {
   public void remove(String sentinel) {
     GroupView before = group();
     if (before.voters().isEmpty()) {
-      throw new ClusterException("no sentinel responds, or the sentinels run a release that cannot remove one");
+      throw new ClusterException(
+          "no sentinel responds, or the sentinels run a release that cannot remove one");
     }
     if (!before.contains(sentinel)) {
-      throw new ClusterException(sentinel + " is not a voting sentinel; to remove it, stop its process");
+      throw new ClusterException(
+          sentinel + " is not a voting sentinel; to remove it, stop its process");
     }
     request(report -> !report.group().contains(sentinel), "LEAVE", sentinel);
   }
@@ -70,15 +74,19 @@ public final class SentinelGroupClient {
     long sentMs = startMs - REPEAT_MS;
     int turn = 0;
     List<SentinelReport> reports = reports();
-    
-    SentinelReport first = SentinelReport.newest(reports).orElseThrow(() -> new ClusterException("no sentinel responds"));
+
+    SentinelReport first =
+        SentinelReport.newest(reports)
+            .orElseThrow(() -> new ClusterException("no sentinel responds"));
     for (; ; reports = reports()) {
-      if (reports.stream().anyMatch(it -> SentinelReport.AGE.compare(it, first) > 0 && isDone.test(it))) {
+      if (reports.stream()
+          .anyMatch(it -> SentinelReport.AGE.compare(it, first) > 0 && isDone.test(it))) {
         return;
       }
       long waitedMs = nowMs() - startMs;
       if (timeout.isOver(waitedMs, waitedMs) || reports.isEmpty()) {
-        throw new ClusterException("the voting sentinels have not changed; run 'vedette status' for details");
+        throw new ClusterException(
+            "the voting sentinels have not changed; run 'vedette status' for details");
       }
       if (nowMs() - sentMs >= REPEAT_MS) {
         sentMs = nowMs();
@@ -97,14 +105,19 @@ public final class SentinelGroupClient {
   /** Returns the error reply; empty if there is none, or no reply. */
   private String send(Address sentinel, String subcommand, String argument) {
     try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, inventory.access())) {
-      return client.call("SENTINEL", subcommand, argument) instanceof Reply.Failure(String message) ? message : "";
+      return client.call("SENTINEL", subcommand, argument) instanceof Reply.Failure(String message)
+          ? message
+          : "";
     } catch (IOException _) {
       return "";
     }
   }
 
   private List<SentinelReport> reports() {
-    return Parallel.each(inventory.sentinels(), it -> SentinelReport.ask(it, inventory.access())).stream().filter(SentinelReport::isReachable).toList();
+    return Parallel.each(inventory.sentinels(), it -> SentinelReport.ask(it, inventory.access()))
+        .stream()
+        .filter(SentinelReport::isReachable)
+        .toList();
   }
 
   private static long nowMs() {

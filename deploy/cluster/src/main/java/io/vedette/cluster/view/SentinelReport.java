@@ -33,17 +33,21 @@ record SentinelReport(
     Address from,
     boolean isThere,
     String refusal,
-    long epoch, long revision, List<Reply> shards,
+    long epoch,
+    long revision,
+    List<Reply> shards,
     List<Reply> processes,
     List<Reply> members,
     List<ZoneView> zones,
     List<String> zoneWarnings,
-    RecoveryView recovery, GroupView group,
+    RecoveryView recovery,
+    GroupView group,
     Map<String, Reply> settings) {
   /** Orders reports from the oldest topology to the newest. */
-static final Comparator<SentinelReport> AGE = Comparator.comparingLong(SentinelReport::epoch).thenComparingLong(SentinelReport::revision);
+  static final Comparator<SentinelReport> AGE =
+      Comparator.comparingLong(SentinelReport::epoch).thenComparingLong(SentinelReport::revision);
 
-private static final int TIMEOUT_MS = 2000;
+  private static final int TIMEOUT_MS = 2000;
 
   /** Asks it; one that does not answer is an answer too. */
   static SentinelReport ask(Address sentinel, ClientAccess access) {
@@ -62,7 +66,8 @@ private static final int TIMEOUT_MS = 2000;
           sentinel,
           true,
           "",
-          told.get("epoch") instanceof Reply.Number(long value) ? value : 0, told.get("revision") instanceof Reply.Number(long value) ? value : 0,
+          told.get("epoch") instanceof Reply.Number(long value) ? value : 0,
+          told.get("revision") instanceof Reply.Number(long value) ? value : 0,
           told.getOrDefault("shards", new Reply.Nil()).items(),
           told.getOrDefault("processes", new Reply.Nil()).items(),
           told.getOrDefault("members", new Reply.Nil()).items(),
@@ -70,7 +75,8 @@ private static final int TIMEOUT_MS = 2000;
           told.getOrDefault("zone-warnings", new Reply.Nil()).items().stream()
               .map(Reply::text)
               .toList(),
-          RecoveryView.of(told.get("recovery")), GroupView.of(told.get("sentinels")),
+          RecoveryView.of(told.get("recovery")),
+          GroupView.of(told.get("sentinels")),
           client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas").fields());
     } catch (IOException e) {
       return silent(sentinel, !ConnectionFailure.isSilence(e), String.valueOf(e.getMessage()));
@@ -81,21 +87,22 @@ private static final int TIMEOUT_MS = 2000;
     return new SentinelReport(
         sentinel,
         isThere,
-        refusal, 0, 0,
+        refusal,
+        0,
+        0,
         List.of(),
         List.of(),
         List.of(),
         List.of(),
         List.of(),
-        RecoveryView.NONE, GroupView.NONE,
+        RecoveryView.NONE,
+        GroupView.NONE,
         Map.of());
   }
 
   /** Returns the report of the sentinel with the newest topology; empty if none has answered. */
   static Optional<SentinelReport> newest(List<SentinelReport> reports) {
-    return reports.stream()
-        .filter(SentinelReport::isReachable)
-        .max(AGE);
+    return reports.stream().filter(SentinelReport::isReachable).max(AGE);
   }
 
   boolean isReachable() {

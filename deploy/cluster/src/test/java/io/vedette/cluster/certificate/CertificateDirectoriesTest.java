@@ -79,7 +79,7 @@ class CertificateDirectoriesTest {
     }
   }
 
-private CertificateDirectories directories() {
+  private CertificateDirectories directories() {
     return new CertificateDirectories(directory, Optional.empty(), Duration.ofDays(30), _ -> {});
   }
 
@@ -88,20 +88,25 @@ private CertificateDirectories directories() {
     make(30, "db1");
     X509Certificate oldAuthority = certificate("ca.crt");
     make(20_000, "db1");
-    assertThat(certificate("db1/ca.crt").getNotAfter()).isAfter(certificate("db1/host.crt").getNotAfter());
-    assertThat(certificate("ca.crt").getSubjectX500Principal()).isEqualTo(oldAuthority.getSubjectX500Principal());
+    assertThat(certificate("db1/ca.crt").getNotAfter())
+        .isAfter(certificate("db1/host.crt").getNotAfter());
+    assertThat(certificate("ca.crt").getSubjectX500Principal())
+        .isEqualTo(oldAuthority.getSubjectX500Principal());
     certificate("db1/host.crt").verify(oldAuthority.getPublicKey());
   }
 
   @Test
   void aRenewalKeepsTheNamesAndOmitsTheSecret() throws Exception {
-    new CertificateDirectories(directory, Path.of("/opt/db"), Duration.ofDays(1)).make(List.of("db1,10.0.0.1"));
-    new CertificateDirectories(directory, directory.resolve("here"), Duration.ofDays(1)).make(List.of("here"));
+    new CertificateDirectories(directory, Path.of("/opt/db"), Duration.ofDays(1))
+        .make(List.of("db1,10.0.0.1"));
+    new CertificateDirectories(directory, directory.resolve("here"), Duration.ofDays(1))
+        .make(List.of("here"));
     directories().makeClient("app");
     X509Certificate before = certificate("db1/host.crt");
     directories().renewAll();
     assertThat(certificate("db1/host.crt").getNotAfter()).isAfter(before.getNotAfter());
-    assertThat(certificate("db1/host.crt").getSubjectAlternativeNames()).containsExactlyElementsOf(before.getSubjectAlternativeNames());
+    assertThat(certificate("db1/host.crt").getSubjectAlternativeNames())
+        .containsExactlyElementsOf(before.getSubjectAlternativeNames());
     assertThat(directory.resolve("db1/closed.conf")).content().contains("/opt/db/host.crt");
     assertThat(directory.resolve("db1/control.secret")).doesNotExist();
     assertThat(directory.resolve("app/control.secret")).doesNotExist();
@@ -112,7 +117,8 @@ private CertificateDirectories directories() {
   void rotationStepsCanBeRepeatedButNotSkipped() throws Exception {
     make(30, "db1");
     X509Certificate old = certificate("ca.crt");
-    assertThatThrownBy(() -> directories().rotateAuthority(RotationStep.SWITCH)).hasMessageContaining("--rotate-ca start");
+    assertThatThrownBy(() -> directories().rotateAuthority(RotationStep.SWITCH))
+        .hasMessageContaining("--rotate-ca start");
     for (RotationStep step : RotationStep.values()) {
       directories().rotateAuthority(step);
       String trusted = Files.readString(directory.resolve("ca.crt"));
@@ -120,9 +126,14 @@ private CertificateDirectories directories() {
       directories().renewAll();
       assertThat(directory.resolve("db1/ca.crt")).hasContent(trusted);
       assertThat(trusted.split("BEGIN")).hasSize(step == RotationStep.FINISH ? 2 : 3);
-      assertThat(certificate("db1/host.crt").getIssuerX500Principal().equals(old.getSubjectX500Principal())).isEqualTo(step == RotationStep.START);
+      assertThat(
+              certificate("db1/host.crt")
+                  .getIssuerX500Principal()
+                  .equals(old.getSubjectX500Principal()))
+          .isEqualTo(step == RotationStep.START);
       if (step == RotationStep.START) {
-        assertThatThrownBy(() -> directories().rotateAuthority(RotationStep.FINISH)).hasMessageContaining("--rotate-ca switch");
+        assertThatThrownBy(() -> directories().rotateAuthority(RotationStep.FINISH))
+            .hasMessageContaining("--rotate-ca switch");
       }
     }
     certificate("db1/host.crt").verify(certificate("ca.crt").getPublicKey());

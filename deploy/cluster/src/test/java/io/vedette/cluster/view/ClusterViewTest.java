@@ -34,7 +34,9 @@ class ClusterViewTest {
             Map.of("node node-4", new MemberView("1.2", "left", 7, "")),
             List.of(),
             List.of(),
-            RecoveryView.NONE, GroupView.NONE, NoticeView.of(List.of()))
+            RecoveryView.NONE,
+            GroupView.NONE,
+            NoticeView.of(List.of()))
         .missing();
   }
 

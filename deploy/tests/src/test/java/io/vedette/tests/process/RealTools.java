@@ -7,6 +7,8 @@ import io.vedette.cluster.process.ExternalProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
@@ -59,5 +61,27 @@ public final class RealTools {
   static Output run(List<String> command) {
     ExternalProgram.Output output = ExternalProgram.run(command, WAIT_TIMEOUT);
     return new Output(output.status(), output.text().strip());
+  }
+
+  /** Returns a program that {@code deploy/vedette test --full} installs with micromamba. */
+  public static Path fromCondaForge(String name, String program) {
+    String cache =
+        System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");
+    Path installed = Path.of(cache, "vedette-" + name, "bin", program);
+    Optional<Path> found =
+        onPath(program).or(() -> Optional.of(installed).filter(Files::isExecutable));
+    Assumptions.assumeTrue(
+        found.isPresent() || onPath("micromamba").isPresent(),
+        name + " is not installed, and micromamba is not on the PATH to install it");
+    skipUnless(found.isPresent(), name + " is not installed; run 'deploy/vedette test --full'");
+    return found.orElseThrow();
+  }
+
+  /** Also searches the directories of system programs, which a user's PATH can lack. */
+  static Optional<Path> onPath(String command) {
+    return Stream.of((System.getenv("PATH") + ":/usr/sbin").split(":"))
+        .map(directory -> Path.of(directory, command))
+        .filter(Files::isExecutable)
+        .findFirst();
   }
 }

@@ -12,9 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /** A SeaweedFS server on loopback that serves S3 and checks signatures. */
 final class SeaweedServer implements AutoCloseable {
@@ -33,7 +30,7 @@ final class SeaweedServer implements AutoCloseable {
 
   /** Starts the server without waiting for it. Skips the test if SeaweedFS is not installed. */
   SeaweedServer() throws IOException {
-    Path weed = executable();
+    Path weed = RealTools.fromCondaForge("seaweedfs", "weed");
     Path dir = Files.createDirectories(TestDirectory.of("seaweedfs"));
     Files.writeString(dir.resolve("s3.json"), IDENTITIES);
     List<String> command = new ArrayList<>(List.of(weed.toString(), "server", "-s3"));
@@ -64,27 +61,6 @@ final class SeaweedServer implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(dir.resolve("weed.log").toFile())
             .start();
-  }
-
-  private static Path executable() {
-    String cache =
-        System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");
-    Path installed = Path.of(cache, "vedette-seaweedfs", "bin", "weed");
-    Optional<Path> weed =
-        onPath("weed").or(() -> Optional.of(installed).filter(Files::isExecutable));
-    Assumptions.assumeTrue(
-        weed.isPresent() || onPath("micromamba").isPresent(),
-        "SeaweedFS is not installed, and micromamba is not on the PATH to install it");
-    RealTools.skipUnless(
-        weed.isPresent(), "SeaweedFS is not installed; run 'deploy/vedette test --full'");
-    return weed.orElseThrow();
-  }
-
-  private static Optional<Path> onPath(String command) {
-    return Stream.of(System.getenv("PATH").split(":"))
-        .map(directory -> Path.of(directory, command))
-        .filter(Files::isExecutable)
-        .findFirst();
   }
 
   /** Returns once the bucket accepts files. SeaweedFS creates it on an administrator's write. */

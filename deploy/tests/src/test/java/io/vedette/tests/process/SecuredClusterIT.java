@@ -175,14 +175,24 @@ class SecuredClusterIT {
   @Test
   @Order(2)
   void everyCredentialIsRotatedUnderLoad() throws Exception {
-    SteadyWriter writer = SteadyWriter.start(() -> RespClient.connect(cluster.proxy(), TIMEOUT_MS, access("first")), "steady", 5_000_000);
+    SteadyWriter writer =
+        SteadyWriter.start(
+            () -> RespClient.connect(cluster.proxy(), TIMEOUT_MS, access("first")),
+            "steady",
+            5_000_000);
     writer.awaitMore(1);
     BigInteger before = shownAt(cluster.masterOf(0).port());
     certify("--renew", "--days", "20");
     for (ClusterMember member : members()) {
       assertThat(shownAt(member.port())).as("%s", member).isNotEqualTo(before);
     }
-    await().atMost(WAIT_TIMEOUT).untilAsserted(() -> assertThat(cluster.view().notices().certificateDays()).hasSize(members().size()).allSatisfy((_, days) -> assertThat(days).isEqualTo(19)));
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(cluster.view().notices().certificateDays())
+                    .hasSize(members().size())
+                    .allSatisfy((_, days) -> assertThat(days).isEqualTo(19)));
     assertThat(cluster.view().warnings()).singleElement().asString().startsWith("renew the TLS");
 
     Path secretFile = cluster.cluster().dir().resolve("config/control.secret");
@@ -192,12 +202,17 @@ class SecuredClusterIT {
     rotate("start", secretFile, List.of(retired, secret), ">second");
     rotate("switch", secretFile, List.of(secret, retired), "<first");
     rotate("finish", secretFile, List.of(secret), "on");
-    
 
     try (RespClient reader = RespClient.connect(cluster.proxy(), TIMEOUT_MS, access("second"))) {
       writer.stopAndVerify(reader);
     }
-    assertThatThrownBy(() -> RespClient.connect(cluster.proxy(), TIMEOUT_MS, new ClientAccess(List.of(new Login("", "second")), Optional.of(retiredClient)))).isInstanceOf(IOException.class);
+    assertThatThrownBy(
+            () ->
+                RespClient.connect(
+                    cluster.proxy(),
+                    TIMEOUT_MS,
+                    new ClientAccess(List.of(new Login("", "second")), Optional.of(retiredClient))))
+        .isInstanceOf(IOException.class);
   }
 
   private static ClientAccess access(String password) {
@@ -205,16 +220,21 @@ class SecuredClusterIT {
   }
 
   /** Takes one step of each rotation. The handover then makes the processes connect again. */
-  private static void rotate(String step, Path secretFile, List<String> secrets, String passwordRule) throws IOException {
+  private static void rotate(
+      String step, Path secretFile, List<String> secrets, String passwordRule) throws IOException {
     certify("--rotate-ca", step);
     client = sockets(true);
     PrivateFile.write(secretFile, secrets);
-    try (RespClient proxy = RespClient.connect(cluster.proxy(), TIMEOUT_MS, cluster.state().access())) {
+    try (RespClient proxy =
+        RespClient.connect(cluster.proxy(), TIMEOUT_MS, cluster.state().access())) {
       proxy.require("ACL", "SETUSER", "default", passwordRule);
     }
     Address master = cluster.masterOf(0);
-    try (RespClient sentinel = RespClient.connect(cluster.sentinels().getFirst(), TIMEOUT_MS, cluster.state().access())) {
-      await().atMost(WAIT_TIMEOUT).until(() -> sentinel.call("SENTINEL", "FAILOVER", "shard-0").is("OK"));
+    try (RespClient sentinel =
+        RespClient.connect(cluster.sentinels().getFirst(), TIMEOUT_MS, cluster.state().access())) {
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .until(() -> sentinel.call("SENTINEL", "FAILOVER", "shard-0").is("OK"));
     }
     await().atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(master));
     cluster.awaitReady();
@@ -223,7 +243,7 @@ class SecuredClusterIT {
   @Test
   @Order(3)
   void aMasterIsReplacedAfterThePasswordWasChanged() {
-    
+
     assertThat(Await.until(WAIT_TIMEOUT, () -> cluster.view().missing().isEmpty())).isTrue();
     DrillReport report =
         new Drill(

@@ -81,14 +81,15 @@ class SentinelAccessIT {
           .hasSize(2);
       admin.require("ACL", "SETUSER", "app", "on", ">pw");
     }
-    assertThat(handOverUnknownShard(cluster, "")).isIn(401, 403);
-    assertThat(handOverUnknownShard(cluster, password)).isEqualTo(404);
+    int httpPort = sentinel(cluster).member().httpPort();
+    assertThat(handOverUnknownShard(httpPort, "")).isIn(401, 403);
+    assertThat(handOverUnknownShard(httpPort, password)).isEqualTo(404);
   }
 
   /** Returns the HTTP status of a dashboard action, which is 404 if the action is permitted. */
-  private static int handOverUnknownShard(TestDeployment cluster, String password)
+  static int handOverUnknownShard(int port, String password)
       throws IOException, InterruptedException {
-    int port = sentinel(cluster).member().httpPort();
+
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/handover?shard=none"))
             .timeout(WAIT_TIMEOUT)

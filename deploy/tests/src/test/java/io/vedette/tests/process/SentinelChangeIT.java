@@ -20,7 +20,9 @@ class SentinelChangeIT {
   private static final long WRITE_INTERVAL_NS = 5_000_000;
 
   private static int run(TestDeployment cluster, String... command) {
-    return VedetteCommand.execute(Stream.concat(Stream.of(command), Stream.of("--dir", cluster.cluster().dir().toString())).toArray(String[]::new));
+    return VedetteCommand.execute(
+        Stream.concat(Stream.of(command), Stream.of("--dir", cluster.cluster().dir().toString()))
+            .toArray(String[]::new));
   }
 
   private static List<String> voters(TestDeployment cluster) {
@@ -30,8 +32,13 @@ class SentinelChangeIT {
 
   @Test
   void allSentinelsAreReplacedUnderLoad() throws Exception {
-    try (TestDeployment cluster = TestDeployment.start("sentinel-change", 1, "confirm-writes=majority")) {
-      Running replica = cluster.state().members(ProcessRole.NODE).stream().filter(node -> !node.equals(cluster.nodeOfMaster(0))).findFirst().orElseThrow();
+    try (TestDeployment cluster =
+        TestDeployment.start("sentinel-change", 1, "confirm-writes=majority")) {
+      Running replica =
+          cluster.state().members(ProcessRole.NODE).stream()
+              .filter(node -> !node.equals(cluster.nodeOfMaster(0)))
+              .findFirst()
+              .orElseThrow();
       Path file = replica.member().configFile(cluster.cluster().dir());
       String firstConfiguration = Files.readString(file);
       SteadyWriter writer = SteadyWriter.start(cluster.proxy(), "steady", WRITE_INTERVAL_NS);
@@ -58,7 +65,8 @@ class SentinelChangeIT {
 
   @Test
   void aLocalClusterRestartsWhenThePortOfItsSentinelIsTaken() throws Exception {
-    try (TestDeployment cluster = TestDeployment.startSmall("sentinel-moved", 1, "requirepass=it's \"quoted\"")) {
+    try (TestDeployment cluster =
+        TestDeployment.startSmall("sentinel-moved", 1, "requirepass=it's \"quoted\"")) {
       try (RespClient client = cluster.connect()) {
         client.require("SET", "kept", "yes");
       }

@@ -27,7 +27,8 @@ final class SteadyWriter {
   private volatile boolean stopped;
   private long longestNanos;
 
-  private SteadyWriter(Callable<RespClient> connector, String name, long intervalNanos) { this.connector = connector;
+  private SteadyWriter(Callable<RespClient> connector, String name, long intervalNanos) {
+    this.connector = connector;
     this.name = name;
     this.intervalNanos = intervalNanos;
   }
@@ -42,9 +43,11 @@ final class SteadyWriter {
    * @param intervalNanos least time from one write to the next
    */
   static SteadyWriter start(Address at, String name, long intervalNanos) {
-    return start(() -> RespClient.connect(at, TIMEOUT_MS), name, intervalNanos); }
+    return start(() -> RespClient.connect(at, TIMEOUT_MS), name, intervalNanos);
+  }
 
-static SteadyWriter start(Callable<RespClient> connector, String name, long intervalNanos) { SteadyWriter writer = new SteadyWriter(connector, name, intervalNanos);
+  static SteadyWriter start(Callable<RespClient> connector, String name, long intervalNanos) {
+    SteadyWriter writer = new SteadyWriter(connector, name, intervalNanos);
     writer.thread.start();
     return writer;
   }

@@ -51,7 +51,7 @@ final class ClusterContext implements ClusterReplies.Knowledge {
 
   @Override
   public boolean isDown(ClusterNode node) {
-    return failureReports(node) > membership.sentinels() / 2;
+    return failureReports(node) >= control.sentinelMajority();
   }
 
   @Override

@@ -107,6 +107,11 @@ public final class CopyRoleController {
     return knownShard;
   }
 
+  /** Returns how many sentinels form a majority. */
+  public int sentinelMajority() {
+    return lease.majority();
+  }
+
   public String shardName() {
     return shardName;
   }
@@ -150,7 +155,7 @@ public final class CopyRoleController {
       return false;
     }
     known = topology.version();
-lease.follow(topology.sentinels());
+    lease.follow(topology.sentinels());
     knownShard = topology.shard(shardName);
     Shard shard = knownShard.orElse(null);
     slots = shard == null || topology.shards().size() == 1 ? null : shard.slots();

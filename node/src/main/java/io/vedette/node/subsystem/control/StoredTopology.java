@@ -63,7 +63,9 @@ public final class StoredTopology {
 
   /** Judges a topology, and stores it if it is the newest. */
   public Verdict offer(Topology offered) {
-    if (offered.isNone() || stamp().supersedes(offered.stamp())) {
+    if (offered.isNone()
+        || stamp().supersedes(offered.stamp())
+        || newest.sentinels().isDroppedBy(offered.sentinels())) {
       return Verdict.OUTDATED;
     }
     boolean isForeign = stamp().isForeignTo(offered.stamp());

@@ -74,13 +74,13 @@ public final class CopyRecovery {
     return new LoadRequest(
         files,
         () -> CopyKeyspace.empty(config),
-        CopyRecovery::executor,
+        keyspace -> executor(keyspace, ShardClock.SYSTEM),
         ShardClock.SYSTEM::wallMs,
         () -> config.get(RecoverySubsystem.KEY_LOAD_DELAY));
   }
 
-  /** Handlers of its own: those of the copy belong to the shard's thread. */
-  private static AofReplayer executor(Keyspace keyspace) {
+  /** Creates a replayer with its own handlers, because the copy's belong to the shard's thread. */
+  public static AofReplayer executor(Keyspace keyspace, ShardClock clock) {
     Commands commands = new Commands(CommandTable.standard());
     Types.register(commands);
     commands.registerLazily(CommandCategory.KEYSPACE, KeyCommands::register);
@@ -88,7 +88,7 @@ public final class CopyRecovery {
     ServerContext nobody = new NoClients();
     // The file is the replication stream, in which messages are as well.
     PubSubCommands.register(commands, new PubSub(nobody));
-    return new ReplicationStreamExecutor(keyspace, commands, nobody, ShardClock.SYSTEM);
+    return new ReplicationStreamExecutor(keyspace, commands, nobody, clock);
   }
 
   private record NoClients() implements ServerContext {

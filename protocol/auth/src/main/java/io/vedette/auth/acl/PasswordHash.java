@@ -29,7 +29,7 @@ public final class PasswordHash {
   }
 
   /** Hashes a password that has one char per byte. */
-public static PasswordHash of(String password) {
+  public static PasswordHash of(String password) {
     byte[] data = password.getBytes(StandardCharsets.ISO_8859_1);
     return of(data, 0, data.length);
   }

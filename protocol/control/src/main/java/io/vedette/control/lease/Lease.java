@@ -18,7 +18,8 @@ import java.util.Map;
  * nearly the same rate; {@link #DRIFT_PERCENT} is the margin for drift.
  *
  * <p>Replacing a master requires a majority of sentinels, none of which has an unexpired promise.
- * Any two majorities overlap, so two masters never hold the lease at the same time. That also holds while the sentinels change, because a master is never more than one change behind.
+ * Any two majorities overlap, so two masters never hold the lease at the same time. That also holds
+ * while the sentinels change, because a master is never more than one change behind.
  *
  * <p>{@link #isHeld} is a single comparison, cheap enough to call for every command. Not
  * thread-safe.
@@ -39,8 +40,8 @@ public final class Lease {
 
   private int majority;
 
-/** The sentinels whose grants count; empty if the topology does not name them. */
-private List<Endpoint> voters = List.of();
+  /** The sentinels whose grants count; empty if the topology does not name them. */
+  private List<Endpoint> voters = List.of();
 
   private final Map<Endpoint, Grant> grants = new HashMap<>();
   private long epoch = -1;
@@ -105,6 +106,10 @@ private List<Endpoint> voters = List.of();
     }
   }
 
+  public int majority() {
+    return majority;
+  }
+
   /** Returns whether the copy may acknowledge writes. */
   public boolean isHeld(long nowMs) {
     return nowMs < untilMs;
@@ -123,7 +128,10 @@ private List<Endpoint> voters = List.of();
   /** Returns the time at which the number of unexpired grants drops below a majority. */
   private long majorityUntilMs() {
     long[] ends =
-        grants.entrySet().stream().filter(it -> voters.isEmpty() || voters.contains(it.getKey())).map(Map.Entry::getValue).filter(grant -> grant.epoch == epoch)
+        grants.entrySet().stream()
+            .filter(it -> voters.isEmpty() || voters.contains(it.getKey()))
+            .map(Map.Entry::getValue)
+            .filter(grant -> grant.epoch == epoch)
             .mapToLong(Grant::untilMs)
             .toArray();
     if (epoch < 0 || ends.length < majority) {

@@ -43,7 +43,8 @@ public record Announce(
     long capacityBytes,
     Optional<AnnouncedAddress> clientAddress,
     String zone,
-    Optional<TopologyStamp> stored, Notices notices)
+    Optional<TopologyStamp> stored,
+    Notices notices)
     implements ToSentinel {
 
   /** Creates the heartbeat of a healthy process, with defaults for the optional fields. */
@@ -72,7 +73,8 @@ public record Announce(
         0,
         Optional.empty(),
         "",
-        Optional.empty(), Notices.NONE);
+        Optional.empty(),
+        Notices.NONE);
   }
 
   public Announce withLeaving(boolean now) {
@@ -100,7 +102,23 @@ public record Announce(
   }
 
   public Announce withNotices(Notices newNotices) {
-    return new Announce(from, database, role, name, incarnation, host, port, pid, known, leaving, trouble, capacityBytes, clientAddress, zone, stored, newNotices);
+    return new Announce(
+        from,
+        database,
+        role,
+        name,
+        incarnation,
+        host,
+        port,
+        pid,
+        known,
+        leaving,
+        trouble,
+        capacityBytes,
+        clientAddress,
+        zone,
+        stored,
+        newNotices);
   }
 
   private Announce with(
@@ -125,6 +143,7 @@ public record Announce(
         bytes,
         address,
         newZone,
-        newStored, notices);
+        newStored,
+        notices);
   }
 }

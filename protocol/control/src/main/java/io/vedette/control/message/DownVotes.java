@@ -36,7 +36,9 @@ public record DownVotes(
     long votedEpoch,
     List<DownVote> down,
     Optional<String> zone,
-    boolean knowsVoters, Optional<Standing> standing) implements ToSentinel {
+    boolean knowsVoters,
+    Optional<Standing> standing)
+    implements ToSentinel {
   /**
    * What the other sentinels need to know to change their group.
    *

@@ -29,8 +29,11 @@ final class MemberMessages {
     out.writeString(m.zone());
     if (m.stored().isPresent()) {
       out.writeFixedLong(m.stored().get().databaseId());
-      TopologyCodec.write(out, m.stored().get().version()); }
-if (m.stored().isPresent() || m.role() != Role.NODE) { m.notices().write(out); }
+      TopologyCodec.write(out, m.stored().get().version());
+    }
+    if (m.stored().isPresent() || m.role() != Role.NODE) {
+      m.notices().write(out);
+    }
   }
 
   static Announce readAnnounce(Endpoint from, WireReader in) {
@@ -62,8 +65,11 @@ if (m.stored().isPresent() || m.role() != Role.NODE) { m.notices().write(out); }
                     ? Optional.of(AnnouncedAddress.read(in))
                     : Optional.empty())
             .withZone(in.hasMore() ? in.readString() : "");
-    if (in.hasMore() && announce.role() == Role.NODE) { announce = announce.withStored(new TopologyStamp(in.readFixedLong(), TopologyCodec.readVersion(in))); }
-return in.hasMore() ? announce.withNotices(Notices.read(in)) : announce;
+    if (in.hasMore() && announce.role() == Role.NODE) {
+      announce =
+          announce.withStored(new TopologyStamp(in.readFixedLong(), TopologyCodec.readVersion(in)));
+    }
+    return in.hasMore() ? announce.withNotices(Notices.read(in)) : announce;
   }
 
   static void write(WireWriter out, HealthCheck m) {

@@ -226,7 +226,12 @@ public final class MessageCodec {
         down,
         in.hasMore() ? Optional.of(in.readString()) : Optional.empty(),
         in.hasMore() && in.readBoolean(),
-        in.hasMore() ? Optional.of(new DownVotes.Standing(in.readFixedLong(), in.readBoolean(), TopologyCodec.readSettings(in))) : Optional.empty()); }
+        in.hasMore()
+            ? Optional.of(
+                new DownVotes.Standing(
+                    in.readFixedLong(), in.readBoolean(), TopologyCodec.readSettings(in)))
+            : Optional.empty());
+  }
 
   static void writeOptional(WireWriter out, Optional<Endpoint> endpoint) {
     out.writeBoolean(endpoint.isPresent());

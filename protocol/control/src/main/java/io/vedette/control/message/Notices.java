@@ -19,7 +19,11 @@ public record Notices(List<String> warnings, OptionalLong certificateDays) {
 
   /** Returns the notices of this process. */
   public static Notices ofProcess(List<String> warnings) {
-    return new Notices(warnings, Tls.ofProcess().certificateDaysLeft().stream().mapToLong(days -> (long) Math.floor(days)).findAny());
+    return new Notices(
+        warnings,
+        Tls.ofProcess().certificateDaysLeft().stream()
+            .mapToLong(days -> (long) Math.floor(days))
+            .findAny());
   }
 
   void write(WireWriter out) {
@@ -29,6 +33,8 @@ public record Notices(List<String> warnings, OptionalLong certificateDays) {
   }
 
   static Notices read(WireReader in) {
-    return new Notices(in.readList(WireReader::readString), in.readBoolean() ? OptionalLong.of(in.readFixedLong()) : OptionalLong.empty());
+    return new Notices(
+        in.readList(WireReader::readString),
+        in.readBoolean() ? OptionalLong.of(in.readFixedLong()) : OptionalLong.empty());
   }
 }

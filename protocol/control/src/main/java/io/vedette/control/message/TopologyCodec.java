@@ -120,7 +120,9 @@ public final class TopologyCodec {
 
   /** Returns whether the topology has any field after the zones that is not at its default. */
   public static boolean hasVoters(Topology topology) {
-    return topology.databaseId() != Topology.NO_ID || !topology.sentinels().isNone() || topology.shards().stream()
+    return topology.databaseId() != Topology.NO_ID
+        || !topology.sentinels().isNone()
+        || topology.shards().stream()
             .anyMatch(
                 shard ->
                     !shard.voters().equals(Voters.of(shard.copies()))
@@ -175,7 +177,7 @@ public final class TopologyCodec {
     return topology.withShards(shards).withDatabaseId(databaseId);
   }
 
-  /** Appends the sentinel group, which must follow the voters. */
+  /** Appends the sentinel group and each shard's slots epoch, which must follow the voters. */
   public static void writeSentinels(WireWriter out, Topology topology) {
     SentinelGroup group = topology.sentinels();
     out.writeList(
@@ -184,20 +186,27 @@ public final class TopologyCodec {
           write(o, member.control());
           o.writeString(member.name());
         });
+    out.writeLong(group.changes());
     write(out, group.changedAfter());
     writeSettings(out, group.settings());
+    topology.shards().forEach(shard -> out.writeLong(shard.slotsEpoch()));
   }
 
-  /** Returns the topology with the group that {@link #writeSentinels} appended, if any. */
+  /** Returns the topology with the fields that {@link #writeSentinels} appended, if any. */
   public static Topology readSentinels(WireReader in, Topology topology) {
     if (!in.hasMore()) {
       return topology;
     }
-    return topology.withSentinels(
+    SentinelGroup group =
         new SentinelGroup(
             in.readList(i -> new SentinelGroup.Member(readEndpoint(i), i.readString())),
+            in.readInt(),
             readVersion(in),
-            readSettings(in)));
+            readSettings(in));
+    return topology
+        .withSentinels(group)
+        .withShards(
+            topology.shards().stream().map(shard -> shard.withSlotsEpoch(in.readLong())).toList());
   }
 
   static void writeSettings(WireWriter out, Map<String, Integer> settings) {
@@ -220,7 +229,8 @@ public final class TopologyCodec {
   public static void writeAdditions(WireWriter out, Topology topology) {
     writeZones(out, topology);
     writeVoters(out, topology);
- writeSentinels(out, topology); }
+    writeSentinels(out, topology);
+  }
 
   public static Topology readAdditions(WireReader in, Topology topology) {
     return readSentinels(in, readVoters(in, readZones(in, topology)));

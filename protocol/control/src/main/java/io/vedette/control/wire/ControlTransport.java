@@ -311,9 +311,11 @@ public final class ControlTransport implements AutoCloseable {
   }
 
   /** See {@link SentinelDirectory#recipients}. */
- public List<Endpoint> recipients(SentinelDirectory sentinels) { return sentinels.recipients(control(), openPeers()); }
+  public List<Endpoint> recipients(SentinelDirectory sentinels) {
+    return sentinels.recipients(control(), openPeers());
+  }
 
- /** Returns the peers to which a connection was open at the last tick. */
+  /** Returns the peers to which a connection was open at the last tick. */
   public Set<Endpoint> openPeers() {
     return peers.open();
   }
@@ -323,7 +325,8 @@ public final class ControlTransport implements AutoCloseable {
    *
    * @return supplies the reasons why the check has not passed yet, on any thread
    */
-  public Supplier<List<String>> checkReachability(SentinelDirectory sentinels) { ReachabilityPoller poller = new ReachabilityPoller(self.control(), sentinels::voters, queries);
+  public Supplier<List<String>> checkReachability(SentinelDirectory sentinels) {
+    ReachabilityPoller poller = new ReachabilityPoller(self.control(), sentinels::voters, queries);
     reachability = Optional.of(poller);
     return poller::problems;
   }

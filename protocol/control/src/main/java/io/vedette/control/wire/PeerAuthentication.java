@@ -81,8 +81,6 @@ public final class PeerAuthentication {
     return this;
   }
 
-  
-
   /** Returns whether peers without the secret are admitted. */
   boolean isOpen() {
     return isOpen;

@@ -61,7 +61,8 @@ final class ReachabilityCheck {
    * @param reply empty if the peer runs an earlier release; all sentinels then count as running
    */
   void onReply(Endpoint peer, Optional<String> reply, long nowMs) {
-    replied.add(peer); List<Endpoint> sentinels = voters.get();
+    replied.add(peer);
+    List<Endpoint> sentinels = voters.get();
     if (sentinels.contains(peer)) {
       List<Endpoint> running =
           reply.map(text -> text.lines().map(Endpoint::parse).toList()).orElse(sentinels);
@@ -88,7 +89,8 @@ final class ReachabilityCheck {
 
   /** Returns why the process is not ready; empty if the check has passed. */
   List<String> problems(long nowMs) {
-    List<String> problems = new ArrayList<>(); List<Endpoint> sentinels = voters.get();
+    List<String> problems = new ArrayList<>();
+    List<Endpoint> sentinels = voters.get();
     int connected = currentReports(nowMs).size() + (sentinels.contains(self) ? 1 : 0);
     if (connected <= sentinels.size() / 2) {
       problems.add(

@@ -21,7 +21,8 @@ public final class SentinelClient {
 
   /** See {@link PeerQueries#ask}; fails when none of them answers. */
   public CompletableFuture<String> ask(String subject, String text) {
-    List<Endpoint> sentinels = directory.voters(); int first = preferred;
+    List<Endpoint> sentinels = directory.voters();
+    int first = preferred;
     Function<Integer, CompletableFuture<String>> asking =
         i -> {
           int which = (first + i) % sentinels.size();

@@ -64,7 +64,8 @@ public final class SentinelDirectory {
   public List<Endpoint> recipients(Endpoint self, Set<Endpoint> connected) {
     List<Endpoint> known = voters;
     long reached = known.stream().filter(it -> it.equals(self) || connected.contains(it)).count();
-    return Stream.concat(known.stream(), 2 * reached > known.size() ? Stream.empty() : contacts.stream())
+    return Stream.concat(
+            known.stream(), 2 * reached > known.size() ? Stream.empty() : contacts.stream())
         .filter(sentinel -> !sentinel.equals(self))
         .distinct()
         .toList();
@@ -79,8 +80,11 @@ public final class SentinelDirectory {
     voters = named;
     stamp = topology.stamp();
     TopologyVersion version = topology.version();
-    store.save(List.of(text(contacts), text(named), stamp.databaseId() + " " + version.epoch() + " " + version.revision()));
-    
+    store.save(
+        List.of(
+            text(contacts),
+            text(named),
+            stamp.databaseId() + " " + version.epoch() + " " + version.revision()));
   }
 
   /** Returns whether this process would find no voter after a restart. */

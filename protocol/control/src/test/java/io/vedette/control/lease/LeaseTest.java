@@ -86,17 +86,20 @@ class LeaseTest {
     assertThat(lease.isHeld(111)).isFalse();
   }
 
-@Test
+  @Test
   void onlyTheGrantsOfTheGroupCount() {
-    List<SentinelGroup.Member> all = IntStream.rangeClosed(1, 3).mapToObj(i -> new SentinelGroup.Member(new Endpoint("s", i), "")).toList();
-    lease.follow(new SentinelGroup(all.subList(0, 1), TopologyVersion.NONE, Map.of()));
+    List<SentinelGroup.Member> all =
+        IntStream.rangeClosed(1, 3)
+            .mapToObj(i -> new SentinelGroup.Member(new Endpoint("s", i), ""))
+            .toList();
+    lease.follow(new SentinelGroup(all.subList(0, 1), 0, TopologyVersion.NONE, Map.of()));
     lease.appoint(1);
     lease.onGrant(all.get(1).control(), 1, 0, 1_000, 0);
     lease.onGrant(all.get(2).control(), 1, 0, 1_000, 0);
     assertThat(lease.isHeld(1)).isFalse();
-    lease.follow(new SentinelGroup(all, TopologyVersion.NONE, Map.of()));
+    lease.follow(new SentinelGroup(all, 0, TopologyVersion.NONE, Map.of()));
     assertThat(lease.isHeld(1)).isTrue();
-    lease.follow(new SentinelGroup(all.subList(0, 2), TopologyVersion.NONE, Map.of()));
+    lease.follow(new SentinelGroup(all.subList(0, 2), 0, TopologyVersion.NONE, Map.of()));
     assertThat(lease.isHeld(1)).isFalse();
   }
 }

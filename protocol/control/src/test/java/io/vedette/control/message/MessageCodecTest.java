@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -92,21 +93,35 @@ class MessageCodecTest {
   private static int voterBytes(ControlMessage message) {
     WireWriter out = new WireWriter();
     switch (message) {
-      case Announce m when m.stored().isPresent() -> {
-        out.writeFixedLong(m.stored().get().databaseId());
-        TopologyCodec.write(out, m.stored().get().version());
+      case Announce m -> {
+        if (m.stored().isPresent()) {
+          out.writeFixedLong(m.stored().get().databaseId());
+          TopologyCodec.write(out, m.stored().get().version());
+        }
+        m.notices().write(out);
       }
       case HealthReport m -> {
         out.writeLong(m.progress().syncedEpoch());
         m.condition().ifPresent(condition -> CopyCondition.write(out, condition));
       }
       case FenceAck m -> out.writeLong(m.progress().syncedEpoch());
-      case DownVotes m -> out.writeBoolean(m.knowsVoters());
-      case Propose m -> TopologyCodec.writeVoters(out, m.topology());
-      case TopologyUpdate m -> TopologyCodec.writeVoters(out, m.topology());
+      case DownVotes m -> {
+        out.writeBoolean(m.knowsVoters());
+        DownVotes.Standing standing = m.standing().orElseThrow();
+        out.writeFixedLong(standing.databaseId());
+        out.writeBoolean(standing.asksToJoin());
+        TopologyCodec.writeSettings(out, standing.settings());
+      }
+      case Propose m -> writeAfterZones(out, m.topology());
+      case TopologyUpdate m -> writeAfterZones(out, m.topology());
       default -> {}
     }
     return out.toByteArray().length;
+  }
+
+  private static void writeAfterZones(WireWriter out, Topology topology) {
+    TopologyCodec.writeVoters(out, topology);
+    TopologyCodec.writeSentinels(out, topology);
   }
 
   @Test
@@ -175,7 +190,10 @@ class MessageCodecTest {
         plain.withClientAddress(Optional.of(new AnnouncedAddress("a", "b", "c", 1, 2, 3)));
     byte[] current = MessageCodec.encode(plain);
     byte[] previous = Arrays.copyOf(current, current.length - appendedBytes(plain));
-    assertThat(((Announce) MessageCodec.decode(previous)).withStored(plain.stored().orElseThrow()))
+    assertThat(
+            ((Announce) MessageCodec.decode(previous))
+                .withStored(plain.stored().orElseThrow())
+                .withNotices(plain.notices()))
         .isEqualTo(plain);
     assertThat(MessageCodec.encode(addressed)).startsWith(previous);
     assertThat(MessageCodec.decode(MessageCodec.encode(addressed))).isEqualTo(addressed);

@@ -40,9 +40,11 @@ final class Samples {
                 random.nextInt(1 << 22),
                 version())
             .withZone(text())
-            .withStored(new TopologyStamp(random.nextLong(), version())).withNotices(new Notices(List.of(), OptionalLong.of(-3))),
-new Announce(from, "vedette", Role.PROXY, text(), 1, "::1", port(), 1, version()).withNotices(new Notices(List.of(text()), OptionalLong.empty())),
-new HealthCheck(from, text(), number(), number(), -1, 1_000),
+            .withStored(new TopologyStamp(random.nextLong(), version()))
+            .withNotices(new Notices(List.of(), OptionalLong.of(-3))),
+        new Announce(from, "vedette", Role.PROXY, text(), 1, "::1", port(), 1, version())
+            .withNotices(new Notices(List.of(text()), OptionalLong.empty())),
+        new HealthCheck(from, text(), number(), number(), -1, 1_000),
         report(from),
         new Heartbeat(
             from,
@@ -80,7 +82,11 @@ new HealthCheck(from, text(), number(), number(), -1, 1_000),
             random.nextBoolean() ? Optional.of(endpoint()) : Optional.empty(),
             number(),
             List.of(new DownVote(text(), text(), number(), random.nextBoolean())),
-            Optional.of(text()), true, Optional.of(new DownVotes.Standing(random.nextLong(), random.nextBoolean(), Map.of(text(), 2)))),
+            Optional.of(text()),
+            true,
+            Optional.of(
+                new DownVotes.Standing(
+                    random.nextLong(), random.nextBoolean(), Map.of(text(), 2)))),
         new RequestVote(from, number(), version(), List.of(text(), text())),
         new Vote(from, number(), random.nextBoolean(), number()),
         new Propose(from, withVoters(topology()), List.of(text())),

@@ -20,10 +20,14 @@ class SentinelDirectoryTest {
         private List<String> saved = List.of();
 
         @Override
-        public List<String> load() { return saved; }
+        public List<String> load() {
+          return saved;
+        }
 
         @Override
-        public void save(List<String> lines) { saved = lines; }
+        public void save(List<String> lines) {
+          saved = lines;
+        }
       };
 
   private static List<Endpoint> sentinels(int... ports) {
@@ -31,8 +35,12 @@ class SentinelDirectoryTest {
   }
 
   private static Topology topology(long epoch, int... ports) {
-    List<SentinelGroup.Member> members = sentinels(ports).stream().map(it -> new SentinelGroup.Member(it, "")).toList();
-    return Topology.none().at(new TopologyVersion(epoch, 1)).withDatabaseId(7).withSentinels(new SentinelGroup(members, TopologyVersion.NONE, Map.of()));
+    List<SentinelGroup.Member> members =
+        sentinels(ports).stream().map(it -> new SentinelGroup.Member(it, "")).toList();
+    return Topology.none()
+        .at(new TopologyVersion(epoch, 1))
+        .withDatabaseId(7)
+        .withSentinels(new SentinelGroup(members, 0, TopologyVersion.NONE, Map.of()));
   }
 
   @Test
@@ -49,8 +57,10 @@ class SentinelDirectoryTest {
   void usesTheContactsOnlyWithoutAMajorityOfTheVoters() {
     SentinelDirectory directory = new SentinelDirectory(sentinels(1));
     directory.follow(topology(5, 4, 5, 6));
-    assertThat(directory.recipients(SELF, Set.copyOf(sentinels(4)))).isEqualTo(sentinels(4, 5, 6, 1));
-    assertThat(directory.recipients(SELF, Set.copyOf(sentinels(4, 5)))).isEqualTo(sentinels(4, 5, 6));
+    assertThat(directory.recipients(SELF, Set.copyOf(sentinels(4))))
+        .isEqualTo(sentinels(4, 5, 6, 1));
+    assertThat(directory.recipients(SELF, Set.copyOf(sentinels(4, 5))))
+        .isEqualTo(sentinels(4, 5, 6));
     assertThat(directory.isLostAtRestart()).isTrue();
   }
 }

@@ -47,7 +47,14 @@ public final class JvmMetrics {
     out.gauge(
         "jvm_threads_current", "Threads", ManagementFactory.getThreadMXBean().getThreadCount());
     process(out);
-    Tls.ofProcess().certificateDaysLeft().ifPresent(days -> out.gauge("vedette_tls_certificate_days_left", "Days until the TLS certificate of the process, or the CA that signed it, expires", days));
+    Tls.ofProcess()
+        .certificateDaysLeft()
+        .ifPresent(
+            days ->
+                out.gauge(
+                    "vedette_tls_certificate_days_left",
+                    "Days until the TLS certificate of the process, or the CA that signed it, expires",
+                    days));
     return out;
   }
 

@@ -21,7 +21,11 @@ public record CertificateExpiry(Instant own, Optional<Instant> authority) {
    */
   static CertificateExpiry of(List<X509Certificate[]> chains, List<X509Certificate> trusted) {
     return new CertificateExpiry(
-        chains.stream().flatMap(Stream::of).map(CertificateExpiry::end).min(Comparator.naturalOrder()).orElseThrow(),
+        chains.stream()
+            .flatMap(Stream::of)
+            .map(CertificateExpiry::end)
+            .min(Comparator.naturalOrder())
+            .orElseThrow(),
         chains.stream()
             .flatMap(
                 chain ->

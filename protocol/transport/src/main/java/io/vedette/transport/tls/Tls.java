@@ -110,7 +110,9 @@ public final class Tls {
 
   /** Returns the days until a certificate or its CA expires; empty if the process uses no TLS. */
   public OptionalDouble certificateDaysLeft() {
-    return contexts == null ? OptionalDouble.empty() : OptionalDouble.of(fresh().expiry().daysLeft(Instant.now()));
+    return contexts == null
+        ? OptionalDouble.empty()
+        : OptionalDouble.of(fresh().expiry().daysLeft(Instant.now()));
   }
 
   private TlsContexts fresh() {

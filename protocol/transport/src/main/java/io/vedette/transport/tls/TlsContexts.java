@@ -35,7 +35,8 @@ record TlsContexts(
     SslContext server,
     SslContext client,
     Supplier<SSLSocketFactory> clientSockets,
-    CertificateExpiry expiry, FileFingerprints files) {
+    CertificateExpiry expiry,
+    FileFingerprints files) {
   /** Sessions are not kept longer where {@code tls-session-caching no} wants none. */
   private static final int SHORTEST_SECONDS = 1;
 
@@ -83,7 +84,7 @@ record TlsContexts(
   private static final class Loading {
     private final ConfigSet config;
     private final List<X509Certificate[]> chains = new ArrayList<>();
-private FileFingerprints files = FileFingerprints.NONE;
+    private FileFingerprints files = FileFingerprints.NONE;
 
     Loading(ConfigSet config) {
       this.config = config;
@@ -116,7 +117,8 @@ private FileFingerprints files = FileFingerprints.NONE;
                   });
       return dials
           ? withClient(server.build(), chain, key, authorities, ciphers)
-          : new TlsContexts(server.build(), null, null, CertificateExpiry.of(chains, authorities), files);
+          : new TlsContexts(
+              server.build(), null, null, CertificateExpiry.of(chains, authorities), files);
     }
 
     private TlsContexts withClient(
@@ -136,9 +138,15 @@ private FileFingerprints files = FileFingerprints.NONE;
               // name.
               .endpointIdentificationAlgorithm(null)
               .build();
-      return new TlsContexts(server, client, new ClientSockets(shown, proof, authorities), CertificateExpiry.of(chains, authorities), files); }
+      return new TlsContexts(
+          server,
+          client,
+          new ClientSockets(shown, proof, authorities),
+          CertificateExpiry.of(chains, authorities),
+          files);
+    }
 
-private Ciphers ciphers() {
+    private Ciphers ciphers() {
       return Ciphers.of(
           config.get(TlsDirectives.PROTOCOLS),
           config.get(TlsDirectives.CIPHERS),
@@ -177,7 +185,8 @@ private Ciphers ciphers() {
 
     private X509Certificate[] chain(Directive<String> directive)
         throws IOException, GeneralSecurityException {
-      chains.add(PemFile.certificates(file(directive)).toArray(X509Certificate[]::new)); return chains.getLast();
+      chains.add(PemFile.certificates(file(directive)).toArray(X509Certificate[]::new));
+      return chains.getLast();
     }
 
     private PrivateKey key(

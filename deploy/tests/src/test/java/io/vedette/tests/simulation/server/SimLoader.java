@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation.server;
 
+import io.vedette.node.subsystem.recovery.CopyRecovery;
 import io.vedette.node.subsystem.recovery.DataLoader;
 import io.vedette.node.subsystem.recovery.LoadEvent;
 import io.vedette.node.subsystem.recovery.LoadException;
@@ -20,7 +21,11 @@ final class SimLoader implements LoadingState.Port, LoadObserver {
     SimNode node = copy.node();
     LoadRequest seeded =
         new LoadRequest(
-            request.files(), node::newKeyspace, request.executors(), node::wallMs, () -> 0);
+            request.files(),
+            node::newKeyspace,
+            keyspace -> CopyRecovery.executor(keyspace, copy),
+            node::wallMs,
+            () -> 0);
     copy.afterDiskAccess(
         node.loadUs(),
         () -> {

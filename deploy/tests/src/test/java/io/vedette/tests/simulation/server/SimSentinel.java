@@ -191,7 +191,8 @@ public final class SimSentinel extends SimStatefulProcess {
       case Effect.Emit _,
           Effect.Explain _,
           Effect.Publish _,
-          Effect.Stop _, Effect.DownMember _,
+          Effect.Stop _,
+          Effect.DownMember _,
           Effect.InviteMember _ ->
           scheduler.trace(() -> host() + " " + effect);
     }
