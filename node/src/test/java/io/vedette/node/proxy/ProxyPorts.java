@@ -59,17 +59,22 @@ public final class ProxyPorts {
   }
 
   static ProxyConfig config(int port, int eventLoops, String password) {
+    return config(List.of("127.0.0.1"), port, eventLoops, password, false);
+  }
+
+  static ProxyConfig config(
+      List<String> bind, int port, int eventLoops, String password, boolean isProtected) {
     Endpoint control = new Endpoint("127.0.0.1", 1);
     return new ProxyConfig(
         "proxy-1",
         "vedette",
-        List.of("127.0.0.1"),
+        bind,
         "127.0.0.1",
         port,
         control,
         new SentinelDirectory(List.of()),
         password,
-        false,
+        isProtected,
         () -> "secret",
         _ -> false,
         16,

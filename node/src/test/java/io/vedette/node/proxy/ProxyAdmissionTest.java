@@ -1,0 +1,78 @@
+package io.vedette.node.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.auth.acl.User;
+import io.vedette.auth.acl.Users;
+import io.vedette.control.wire.ControlDirectives;
+import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.protocol.topology.Endpoint;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks which connections a proxy accepts and keeps, on real sockets. */
+class ProxyAdmissionTest {
+  private static String send(Socket socket, String command) throws IOException {
+    socket.setSoTimeout(60_000);
+    socket.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.US_ASCII));
+    return readLine(socket);
+  }
+
+  private static String readLine(Socket socket) throws IOException {
+    return new BufferedReader(
+            new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
+        .readLine();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "secret"})
+  void protectedModeRejectsOtherAddressesWhileThereIsNoPassword(String password) throws Exception {
+    Optional<InetAddress> own =
+        NetworkInterface.networkInterfaces()
+            .flatMap(NetworkInterface::inetAddresses)
+            .filter(it -> it instanceof Inet4Address && !it.isLoopbackAddress())
+            .findFirst();
+    Assumptions.assumeTrue(own.isPresent(), "this machine has only loopback addresses");
+    ProxyConfig config = ProxyPorts.config(List.of("127.0.0.1"), 0, 1, password, true);
+    try (ProxyPort proxy = ProxyPort.create(config, Map.of(), "0".repeat(40), true)) {
+      proxy.listen();
+      InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
+      try (Socket local = new Socket(loopback, proxy.port());
+          Socket remote = new Socket(loopback, proxy.port(), own.get(), 0)) {
+        assertThat(send(local, "PING")).startsWith(password.isEmpty() ? "+PONG" : "-NOAUTH");
+        assertThat(password.isEmpty() ? readLine(remote) : send(remote, "AUTH secret"))
+            .startsWith(password.isEmpty() ? "-DENIED" : "+OK");
+      }
+    }
+  }
+
+  @Test
+  void aLoginWithTheRetiredPasswordOfTheFileEndsWhenTheUsersArrive() throws Exception {
+    Endpoint control = new Endpoint("127.0.0.1", ProxyPorts.free());
+    PeerAuthentication peers =
+        PeerAuthentication.of("", ControlDirectives.Openness.YES, "vedette", List.of("127.0.0.1"));
+    try (ProxyPort proxy = ProxyPorts.open(0, 1, "retired");
+        ControlTransport wire = ControlTransport.open(control, List.of("127.0.0.1"), 1, peers);
+        Socket early = new Socket("127.0.0.1", proxy.port())) {
+      proxy.join(wire);
+      assertThat(send(early, "AUTH retired")).isEqualTo("+OK");
+      wire.users()
+          .publish(User.DEFAULT, Users.withPassword("current").defaultUser().user().rules());
+      assertThat(readLine(early)).isNull();
+    }
+  }
+}
