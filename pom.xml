@@ -44,7 +44,7 @@
     <netty.version>4.2.18.Final</netty.version>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.21</logback.version>
-    <aws-lightweight-client.version>0.1.24</aws-lightweight-client.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <hash4j.version>0.31.0</hash4j.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -146,9 +146,11 @@
         <version>${logback.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.github.davidmoten</groupId>
-        <artifactId>aws-lightweight-client-java</artifactId>
-        <version>${aws-lightweight-client.version}</version>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>bom</artifactId>
+        <version>${aws-sdk.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.dynatrace.hash4j</groupId>

@@ -81,13 +81,14 @@ collect_licences() {
 is_licensed() {
   local words pattern
   case $1 in vedette-*) return 0 ;; esac
+  # A line that begins with a space continues the previous one.
   while read -ra words; do
     [ "${words[0]:-}" = Files: ] || continue
     for pattern in "${words[@]:1}"; do
       # shellcheck disable=SC2053
       [ "$pattern" != '*' ] && [[ lib/$1 = $pattern ]] && return
     done
-  done <"$2"
+  done < <(sed -z 's/\n / /g' "$2")
   return 1
 }
 

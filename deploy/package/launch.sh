@@ -179,13 +179,14 @@ run() {
         size_heap "${@:2}"
       fi
       ;;
-    # A sentinel has no hot code, so the C2 compiler and the profiling for it would only cost CPU time and memory.
-    sentinel) jvm+=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms24m -Xmn4m -Xmx128m) ;;
+    # Scheduled backups need the C2 compiler, because only its code uses the CPU's AES and SHA instructions.
+    sentinel) jvm+=(-XX:+UseSerialGC -Xms24m -Xmn4m -Xmx128m) ;;
     deploy)
       jvm+=(-XX:+UseSerialGC)
       # Only the C2 compiler uses the CPU's SHA-256 instructions.
       case ${1:-} in
-        backup | restore) ;;
+        # A restore keeps this many connections to S3 busy.
+        backup | restore) jvm+=(-Dhttp.maxConnections=32) ;;
         *) jvm+=(-XX:TieredStopAtLevel=1) ;;
       esac
       # These hold whole values (512 MiB) and transactions (1 GiB), twice while their buffer grows.

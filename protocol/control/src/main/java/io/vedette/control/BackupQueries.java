@@ -12,7 +12,13 @@ import java.util.stream.Collectors;
 /** The queries about scheduled backups that sentinels answer. Sentinels own these settings. */
 public final class BackupQueries {
   public static final List<String> SETTINGS =
-      List.of("backup-destination", "backup-interval", "backup-retention", "backup-archive");
+      List.of(
+          "backup-destination",
+          "backup-interval",
+          "backup-retention",
+          "backup-retention-grace",
+          "backup-archive",
+          "backup-archive-interval");
 
   /** Takes patterns, and returns a {@code name value} line for each matching setting. */
   public static final String GET = "backup-config-get";

@@ -14,5 +14,8 @@ public final class CutFields {
   /** The IDs of the transactions that this shard had committed as coordinator, one per line. */
   public static final String COMMITS = TIME + "-commits";
 
+  /** The key that exists in database 0 while a restore is unfinished. A cut reports it. */
+  public static final String RESTORE_MARKER = "vedette:restore";
+
   private CutFields() {}
 }

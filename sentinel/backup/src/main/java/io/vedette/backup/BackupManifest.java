@@ -17,15 +17,20 @@ import java.util.TreeMap;
  * @param cutTime the instant that all files show; empty if they were taken one after another
  * @param files the RDB files
  * @param attachments the SHA-256 of each other file, by name
+ * @param isPartial whether a restore into the database was unfinished at the cut
  */
 public record BackupManifest(
-    Optional<Instant> cutTime, List<BackupFile> files, Map<String, String> attachments) {
+    Optional<Instant> cutTime,
+    List<BackupFile> files,
+    Map<String, String> attachments,
+    boolean isPartial) {
   /** The manifest's file name in the backup directory. */
   public static final String NAME = "backup.manifest";
 
   /** Format 1 has only {@code file} lines, without {@code importing}. */
   private static final List<String> HEADERS = List.of("vedette-backup 1\n", "vedette-backup 2\n");
 
+  private static final String PARTIAL = " partial yes";
   private static final String TRAILER = "sha256-of-the-above ";
 
   public BackupManifest {
@@ -33,9 +38,16 @@ public record BackupManifest(
     attachments = Map.copyOf(attachments);
   }
 
+  /** Creates the manifest of a backup that is not known to be partial. */
+  public BackupManifest(
+      Optional<Instant> cutTime, List<BackupFile> files, Map<String, String> attachments) {
+    this(cutTime, files, attachments, false);
+  }
+
   public byte[] toBytes() {
     StringBuilder text = new StringBuilder(HEADERS.getLast());
-    cutTime.ifPresent(time -> text.append("cut ").append(time).append('\n'));
+    // Earlier releases reject an unknown line, but ignore an unknown name within a line.
+    cutTime.ifPresent(time -> text.append("cut " + time + (isPartial ? PARTIAL : "") + "\n"));
     for (BackupFile file : files) {
       text.append("file ").append(file.name());
       text.append(" shard ").append(file.shard());
@@ -66,13 +78,17 @@ public record BackupManifest(
       throw new BackupException("the manifest is damaged: its SHA-256 checksum does not match");
     }
     Instant cutTime = null;
+    boolean isPartial = false;
     List<BackupFile> files = new ArrayList<>();
     Map<String, String> attachments = new HashMap<>();
     for (String line : body.lines().skip(1).toList()) {
       String[] words = line.split(" ");
       try {
         switch (words[0]) {
-          case "cut" -> cutTime = Instant.parse(value(words, "cut"));
+          case "cut" -> {
+            cutTime = Instant.parse(value(words, "cut"));
+            isPartial = line.contains(PARTIAL);
+          }
           case "attachment" ->
               attachments.put(plainName(value(words, "attachment")), value(words, "sha256"));
           default -> files.add(file(words));
@@ -81,7 +97,7 @@ public record BackupManifest(
         throw new BackupException("invalid line in the manifest: " + line);
       }
     }
-    return new BackupManifest(Optional.ofNullable(cutTime), files, attachments);
+    return new BackupManifest(Optional.ofNullable(cutTime), files, attachments, isPartial);
   }
 
   private static BackupFile file(String[] words) throws BackupException {

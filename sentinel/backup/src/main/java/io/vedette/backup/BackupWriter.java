@@ -5,6 +5,7 @@ import io.vedette.backup.cut.CutClient;
 import io.vedette.backup.cut.ShardPosition;
 import io.vedette.backup.cut.SourceCluster;
 import io.vedette.backup.storage.BackupStorage;
+import io.vedette.backup.storage.StorageFullException;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
@@ -12,6 +13,7 @@ import io.vedette.client.RespClient;
 import io.vedette.runtime.config.ConfigTokenizer;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +48,7 @@ public final class BackupWriter {
   /** The first attempts often exceed the time limit of a cut, because the JVM is still cold. */
   private static final int QUIET_ATTEMPTS = 3;
 
-  /** Each transfer costs the masters a snapshot, and a full destination fails every one. */
+  /** Each transfer costs the masters a snapshot. */
   private static final int MAX_TRANSFERS = 3;
 
   private final BackupStorage storage;
@@ -102,7 +104,9 @@ public final class BackupWriter {
         } catch (CutClient.UnsupportedException e) {
           throw e;
         } catch (IOException e) {
-          if (System.nanoTime() - deadlineNs >= 0 || transfers >= MAX_TRANSFERS) {
+          if (System.nanoTime() - deadlineNs >= 0
+              || transfers >= MAX_TRANSFERS
+              || StorageFullException.isCauseOf(e)) {
             throw e;
           }
           if (attempt > QUIET_ATTEMPTS && !reported.equals(e.getMessage())) {
@@ -127,7 +131,11 @@ public final class BackupWriter {
     List<BackupFile> files = new ArrayList<>();
     try {
       downloadAll(cut, snapshots, files);
-      return finish(Optional.of(Instant.ofEpochMilli(cut.timeMs())), files, attachments);
+      boolean isPartial = cut.shards().stream().anyMatch(ShardPosition::isRestoring);
+      if (isPartial) {
+        progress.accept("warning: the backup " + BackupInventory.PARTIAL_PROBLEM);
+      }
+      return finish(Optional.of(Instant.ofEpochMilli(cut.timeMs())), files, attachments, isPartial);
     } catch (IOException | BackupException | InterruptedException e) {
       // The next attempt may find other shards.
       for (BackupFile file : files) {
@@ -179,7 +187,7 @@ public final class BackupWriter {
         files.add(download(fetch, source.shard(), source.slots(), false));
       }
     }
-    return finish(Optional.empty(), files, Map.of());
+    return finish(Optional.empty(), files, Map.of(), false);
   }
 
   private void requireNoBackup() throws IOException, BackupException {
@@ -193,10 +201,11 @@ public final class BackupWriter {
       throws IOException, BackupException {
     String name = (shard.equals(BackupFile.NONE) ? "dump" : shard) + ".rdb";
     try (BackupStorage.Upload upload = storage.create(name)) {
+      OutputStream out = SnapshotSize.announcingTo(upload);
       SnapshotFetch.Fetched fetched =
           isInBackground
-              ? fetch.copyUnparsedTo(upload)
-              : fetch.copyTo(upload, keys -> progress.accept(name + ": " + keys + " keys so far"));
+              ? fetch.copyUnparsedTo(out)
+              : fetch.copyTo(out, keys -> progress.accept(name + ": " + keys + " keys so far"));
       upload.commit();
       long offset = fetched.position().offsetBytes();
       progress.accept(
@@ -236,7 +245,10 @@ public final class BackupWriter {
   }
 
   private BackupManifest finish(
-      Optional<Instant> cutTime, List<BackupFile> files, Map<String, String> attachments)
+      Optional<Instant> cutTime,
+      List<BackupFile> files,
+      Map<String, String> attachments,
+      boolean isPartial)
       throws IOException {
     Map<String, String> checksums = new HashMap<>();
     for (Map.Entry<String, String> attachment : attachments.entrySet()) {
@@ -244,7 +256,7 @@ public final class BackupWriter {
       storage.write(attachment.getKey(), content);
       checksums.put(attachment.getKey(), Sha256.of(content));
     }
-    BackupManifest manifest = new BackupManifest(cutTime, files, checksums);
+    BackupManifest manifest = new BackupManifest(cutTime, files, checksums, isPartial);
     storage.write(BackupManifest.NAME, manifest.toBytes());
     return manifest;
   }

@@ -6,10 +6,13 @@ import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.check.RdbCheck;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
+import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
@@ -53,14 +56,31 @@ public record StoredBackup(BackupStorage storage, BackupManifest manifest) {
   }
 
   private String attachment(String name) throws IOException, BackupException {
-    if (!manifest.attachments().containsKey(name)) {
-      return "";
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    if (manifest.attachments().containsKey(name)) {
+      copy(name, content);
     }
-    try (InputStream in = open(name)) {
-      byte[] content = in.readAllBytes();
-      requireChecksum(name, Sha256.of(content), manifest.attachments().get(name));
-      return new String(content, StandardCharsets.UTF_8);
+    return content.toString(StandardCharsets.UTF_8);
+  }
+
+  /** Returns the SHA-256 of every file in the manifest, by name. */
+  Map<String, String> checksums() {
+    Map<String, String> checksums = new TreeMap<>(manifest.attachments());
+    manifest.files().forEach(file -> checksums.put(file.name(), file.sha256()));
+    return checksums;
+  }
+
+  /**
+   * Copies a file of the manifest.
+   *
+   * @throws BackupException if the file is missing or has a wrong checksum
+   */
+  public void copy(String name, OutputStream to) throws IOException, BackupException {
+    MessageDigest digest = Sha256.begin();
+    try (InputStream in = new DigestInputStream(open(name), digest)) {
+      in.transferTo(to);
     }
+    requireChecksum(name, Sha256.end(digest), checksums().get(name));
   }
 
   /** Reads every file, and checks the checksums, the RDB structure and the cut. */

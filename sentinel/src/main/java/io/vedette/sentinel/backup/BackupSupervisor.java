@@ -3,6 +3,7 @@ package io.vedette.sentinel.backup;
 import io.vedette.backup.schedule.BackupJob;
 import io.vedette.backup.schedule.BackupSettings;
 import io.vedette.backup.schedule.BackupStatus;
+import io.vedette.backup.schedule.GapCounter;
 import io.vedette.backup.schedule.RunnerChoice;
 import io.vedette.backup.schedule.RunnerChoice.State;
 import io.vedette.backup.storage.BackupStorage;
@@ -60,6 +61,8 @@ public final class BackupSupervisor {
   private final Thread thread =
       Thread.ofPlatform().name("backup-supervisor").daemon().unstarted(this::run);
   private final Map<Endpoint, Report> peers = new ConcurrentHashMap<>();
+  private final GapCounter gaps = new GapCounter();
+  private volatile BackupStatus status = BackupStatus.OFF;
   private volatile Report own = new Report(State.INELIGIBLE, BackupStatus.OFF, 0);
   private Supplier<CompletableFuture<SentinelViews>> views;
 
@@ -121,6 +124,10 @@ public final class BackupSupervisor {
 
   /** Returns the status of the job, whichever sentinel runs it. Thread-safe. */
   public BackupStatus status() {
+    return status;
+  }
+
+  private BackupStatus runnerStatus() {
     Report local = own;
     return local.state() == State.RUNNING || !local.status().isEnabled()
         ? local.status()
@@ -143,6 +150,7 @@ public final class BackupSupervisor {
         }
         own = new Report(State.INELIGIBLE, failed, 0);
       }
+      status = gaps.update(runnerStatus());
       if (own.status().isEnabled()) {
         LockSupport.parkNanos(ROUND_NS);
       } else if (settings.destination().isEmpty()) {

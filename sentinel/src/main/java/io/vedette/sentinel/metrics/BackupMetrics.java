@@ -24,6 +24,10 @@ public final class BackupMetrics {
         "1 if the last attempt to back up, archive or delete old backups failed",
         status.error().isEmpty() ? 0 : 1);
     out.gauge(
+        "vedette_backup_retention_pending",
+        "1 while a shortened backup-retention waits for its grace period",
+        status.retentionNotice().isEmpty() ? 0 : 1);
+    out.gauge(
         "vedette_backup_archive_enabled",
         "1 if the replication streams are archived",
         status.isArchiving() ? 1 : 0);
@@ -33,7 +37,7 @@ public final class BackupMetrics {
         status.archiveLagMs() < 0 ? -1 : status.archiveLagMs() / 1000.0);
     out.counter(
         "vedette_backup_archive_gaps_total",
-        "Gaps in the archive since the current archiver started",
+        "Gaps in the archive since this sentinel started",
         status.archiveGaps());
     return out;
   }

@@ -27,7 +27,14 @@ class BackupConfigTest {
     assertThat(published)
         .containsExactly(Map.entry("backup-destination", ""), Map.entry("backup-interval", "2h"));
     assertThat(config.current())
-        .isEqualTo(new BackupSettings("", Duration.ofHours(2), Duration.ofDays(30), false));
+        .isEqualTo(
+            new BackupSettings(
+                "",
+                Duration.ofHours(2),
+                Duration.ofDays(30),
+                Duration.ofDays(1),
+                false,
+                Duration.ofSeconds(2)));
     assertThat(config.get(List.of("backup-*"))).containsOnlyKeys(BackupQueries.SETTINGS);
   }
 
@@ -37,6 +44,7 @@ class BackupConfigTest {
     "backup-destination, s3://key:secret@bucket, AWS_*",
     "backup-interval, 0, positive duration",
     "backup-retention, 1w, positive duration",
+    "backup-archive-interval, 2m, at most 1m",
     "backup-folder, x, Unknown option",
     "maxmemory, 1gb, cannot combine"
   })

@@ -2,6 +2,7 @@ package io.vedette.cli.command;
 
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupFile;
+import io.vedette.backup.BackupInventory;
 import io.vedette.backup.BackupManifest;
 import io.vedette.backup.BackupWriter;
 import io.vedette.backup.BackupWriter.Source;
@@ -68,15 +69,16 @@ final class BackupCommand implements Callable<Integer> {
   public Integer call() {
     try {
       BackupStorage storage = BackupStorage.at(location);
+      BackupStorage source = storage.withLongRetries(System.err::println);
       if (lists) {
         if (verify || from != null) {
           throw new ClusterException("--list cannot be combined with --verify or --from");
         }
-        ArchiveListing.lines(storage).forEach(System.out::println);
+        ArchiveListing.lines(source).forEach(System.out::println);
         return 0;
       }
       if (verify) {
-        verify(StoredBackup.open(storage));
+        verify(StoredBackup.open(source));
         return 0;
       }
       BackupWriter writer = new BackupWriter(storage, BackupCommand::print);
@@ -104,6 +106,9 @@ final class BackupCommand implements Callable<Integer> {
       print("all files show the database at " + manifest.cutTime().get());
     } else if (manifest.files().size() > 1) {
       print("warning: the files were taken one after another and can split a transaction");
+    }
+    if (manifest.isPartial()) {
+      print("warning: the backup " + BackupInventory.PARTIAL_PROBLEM);
     }
     System.out.println(
         "the backup in " + location + " is valid: " + manifest.files().size() + " files");

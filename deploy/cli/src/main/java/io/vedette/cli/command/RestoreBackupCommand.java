@@ -1,6 +1,7 @@
 package io.vedette.cli.command;
 
 import io.vedette.backup.BackupException;
+import io.vedette.backup.archive.catalog.RecoveryCatalog.Inclusion;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.cli.importer.Latin1;
 import io.vedette.cli.recovery.PointInTimeRecovery;
@@ -14,9 +15,11 @@ import io.vedette.cluster.option.ClusterSelection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -41,7 +44,7 @@ final class RestoreBackupCommand implements Callable<Integer> {
       arity = "1..*",
       description =
           "A backup directory or s3://BUCKET/PREFIX; the destination of scheduled backups, whose"
-              + " newest backup is used; or RDB files and directories of them.")
+              + " newest good backup is used; or RDB files and directories of them.")
   private List<String> locations;
 
   @Option(
@@ -131,10 +134,17 @@ final class RestoreBackupCommand implements Callable<Integer> {
       throws IOException, BackupException {
     // The replay can take long.
     restore.checkTarget();
-    BackupStorage destination = BackupStorage.at(locations.getFirst());
+    BackupStorage destination = BackupStorage.at(locations.getFirst()).withLongRetries(log);
     Path parent = spool == null ? Path.of(System.getProperty("java.io.tmpdir")) : spool;
-    try (var recovery = new PointInTimeRecovery(destination, includesLostWrites, parent, log)) {
-      restore.run(recovery.rebuild(until));
+    Set<Inclusion> included = new HashSet<>();
+    if (includesLostWrites) {
+      included.add(Inclusion.DISCARDED);
+    }
+    if (allowsPartial) {
+      included.add(Inclusion.PARTIAL);
+    }
+    try (var recovery = new PointInTimeRecovery(destination, included, parent, log)) {
+      restore.run(recovery.rebuild(until, !skipsMemoryCheck));
     }
   }
 

@@ -2,7 +2,7 @@ package io.vedette.cli.recovery;
 
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupFile;
-import io.vedette.backup.StoredBackup;
+import io.vedette.backup.BackupInventory;
 import io.vedette.backup.archive.StoredArchive;
 import io.vedette.backup.archive.catalog.RecoveryCatalog;
 import io.vedette.backup.storage.BackupStorage;
@@ -12,7 +12,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Describes what the destination of scheduled backups can restore. */
 public final class ArchiveListing {
@@ -21,16 +23,20 @@ public final class ArchiveListing {
   private ArchiveListing() {}
 
   public static List<String> lines(BackupStorage destination) throws IOException, BackupException {
-    StoredArchive archive = new StoredArchive(destination, false);
+    StoredArchive archive = new StoredArchive(destination, Set.of());
     RecoveryCatalog catalog = archive.catalog();
-    Map<String, StoredBackup> backups = archive.backups();
+    List<BackupInventory.Entry> backups = archive.backups();
     if (backups.isEmpty() && catalog.endMs() == 0 && archive.damagedLogs().isEmpty()) {
       throw new BackupException(
           destination + " contains no scheduled backup and no archive; check the destination");
     }
     List<RecoveryCatalog.Flush> flushes = catalog.flushes();
     List<String> lines = new ArrayList<>();
-    section(lines, "backups", backups.entrySet(), one -> describe(one.getKey(), one.getValue()));
+    long nowMs = System.currentTimeMillis();
+    Map<Boolean, List<BackupInventory.Entry>> byUse =
+        backups.stream()
+            .collect(Collectors.partitioningBy(one -> one.isGood() && one.isPast(nowMs)));
+    section(lines, "backups", byUse.get(true), ArchiveListing::describe);
     section(lines, "restorable times", catalog.ranges(), one -> period(one.fromMs(), one.toMs()));
     section(
         lines,
@@ -42,6 +48,13 @@ public final class ArchiveListing {
         "recent flushes",
         flushes.subList(Math.max(0, flushes.size() - MAX_FLUSHES), flushes.size()),
         ArchiveListing::describe);
+    for (BackupInventory.Entry other : byUse.get(false)) {
+      lines.add(
+          "warning: "
+              + other.path()
+              + " "
+              + (other.isGood() ? "is dated in the future" : other.problem()));
+    }
     archive.damagedLogs().forEach(log -> lines.add("warning: " + log + " is damaged"));
     return lines;
   }
@@ -52,10 +65,11 @@ public final class ArchiveListing {
     items.forEach(item -> lines.add("  " + describe.apply(item)));
   }
 
-  private static String describe(String path, StoredBackup backup) {
-    List<BackupFile> files = backup.manifest().files();
+  private static String describe(BackupInventory.Entry backup) {
+    List<BackupFile> files = backup.intactFiles();
     long bytes = files.stream().mapToLong(BackupFile::bytes).sum();
-    return String.format(Locale.ROOT, "%s  %d files, %,d bytes", path, files.size(), bytes);
+    return String.format(
+        Locale.ROOT, "%s  %d files, %,d bytes", backup.path(), files.size(), bytes);
   }
 
   private static String describe(RecoveryCatalog.Flush flush) {

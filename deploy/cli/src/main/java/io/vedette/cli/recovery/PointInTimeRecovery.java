@@ -1,11 +1,13 @@
 package io.vedette.cli.recovery;
 
 import io.vedette.backup.BackupException;
+import io.vedette.backup.BackupInventory;
 import io.vedette.backup.StoredBackup;
+import io.vedette.backup.archive.Archiver;
 import io.vedette.backup.archive.StoredArchive;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.ArchivedShard;
-import io.vedette.backup.archive.catalog.ShardReplay;
+import io.vedette.backup.archive.catalog.RecoveryCatalog;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.backup.storage.DirectoryStorage;
 import io.vedette.cli.restore.RdbSource;
@@ -20,10 +22,9 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -32,13 +33,13 @@ import java.util.function.Consumer;
  */
 public final class PointInTimeRecovery implements AutoCloseable {
   /** An archiver that is running records a time within this long. */
-  private static final long MAX_LAG_MS = 10_000;
+  private static final long MAX_LAG_MS = Archiver.MAX_UPLOAD_INTERVAL.toMillis() + 10_000;
 
-  private static final long POLL_MS = 500;
+  private static final long POLL_MS = 1_000;
   private static final long PRECISION_MS = 1_000;
 
   private final BackupStorage destination;
-  private final boolean includesLostWrites;
+  private final Set<RecoveryCatalog.Inclusion> included;
   private final Consumer<String> log;
   private final Path spool;
 
@@ -47,18 +48,14 @@ public final class PointInTimeRecovery implements AutoCloseable {
 
   private volatile ReplayServer server;
 
-  /**
-   * Creates the temporary directory.
-   *
-   * @param includesLostWrites whether cuts with writes that a failover discarded may be used
-   */
+  /** Creates the temporary directory. */
   public PointInTimeRecovery(
       BackupStorage destination,
-      boolean includesLostWrites,
+      Set<RecoveryCatalog.Inclusion> included,
       Path spoolParent,
       Consumer<String> log) {
     this.destination = destination;
-    this.includesLostWrites = includesLostWrites;
+    this.included = included;
     this.log = log;
     try {
       this.spool = Files.createTempDirectory(spoolParent, "vedette-restore-");
@@ -71,7 +68,8 @@ public final class PointInTimeRecovery implements AutoCloseable {
   }
 
   /** Returns the database at the last cut at or before a time. It is valid until {@link #close}. */
-  public RestoreInput rebuild(String until) throws IOException, BackupException {
+  public RestoreInput rebuild(String until, boolean checksMemory)
+      throws IOException, BackupException {
     OptionalLong wantedMs = RecoveryTime.parse(until, ZoneId.systemDefault());
     StoredArchive archive = readArchive(wantedMs);
     archive.damagedLogs().forEach(file -> log.accept("warning: " + file + " is damaged"));
@@ -81,23 +79,46 @@ public final class PointInTimeRecovery implements AutoCloseable {
     if (timeMs - cut.untilMs() > PRECISION_MS) {
       log.accept("the archive has no later cut up to " + RecoveryTime.format(timeMs));
     }
+    List<BackupInventory.Entry> backups = archive.backups();
+    backups.stream()
+        .filter(
+            one ->
+                one.startMs() <= timeMs
+                    && !one.isIntact()
+                    && one.state() != BackupInventory.State.INCOMPLETE)
+        .forEach(one -> log.accept("warning: " + one.path() + " " + one.problem()));
+    ReplayMemory memory = ReplayMemory.ofThisMachine();
+    for (int i = 0; checksMemory && i < cut.shards().size(); i++) {
+      memory.require(cut.shards().get(i).name(), archive.memoryBytes(cut, i));
+    }
     List<RdbSource> files = new ArrayList<>();
-    for (ShardReplay shard : archive.catalog().replays(cut)) {
-      files.add(replay(archive, shard));
+    for (int i = 0; i < cut.shards().size(); i++) {
+      files.add(replay(archive, cut, i, memory));
     }
     String name = destination + " --until " + RecoveryTime.format(cut.timeMs());
-    Optional<StoredBackup> configuration = lastBackup(archive, timeMs);
-    return configuration.isEmpty()
-        ? new RestoreInput(name, files, List.of(), Map.of(), true)
-        : new RestoreInput(
-            name, files, configuration.get().users(), configuration.get().settings(), true);
+    // Users and settings are not in the stream, so they come from the last backup before the time.
+    for (StoredBackup backup :
+        backups.reversed().stream().flatMap(one -> one.backup().stream()).toList()) {
+      try {
+        if (backup.manifest().cutTime().filter(at -> at.toEpochMilli() <= timeMs).isPresent()) {
+          return new RestoreInput(name, files, backup.users(), backup.settings(), true);
+        }
+      } catch (BackupException e) {
+        log.accept(
+            "warning: skipping the users and settings of "
+                + backup.storage()
+                + ": "
+                + e.getMessage());
+      }
+    }
+    return new RestoreInput(name, files, List.of(), Map.of(), true);
   }
 
   /** Waits for the archiver if the time has only just passed. */
   private StoredArchive readArchive(OptionalLong wantedMs) throws IOException, BackupException {
-    while (true) {
+    for (boolean isFirst = true; ; isFirst = false) {
       long ageMs = System.currentTimeMillis() - wantedMs.orElse(0);
-      StoredArchive archive = new StoredArchive(destination, includesLostWrites);
+      StoredArchive archive = new StoredArchive(destination, included);
       long endMs = archive.catalog().endMs();
       if (endMs == 0 && archive.damagedLogs().isEmpty()) {
         throw new BackupException(
@@ -106,6 +127,9 @@ public final class PointInTimeRecovery implements AutoCloseable {
       }
       if (wantedMs.orElse(0) <= endMs || ageMs < 0 || ageMs > MAX_LAG_MS) {
         return archive;
+      }
+      if (isFirst) {
+        log.accept("waiting for the archiver to record that time");
       }
       try {
         Thread.sleep(POLL_MS);
@@ -116,29 +140,15 @@ public final class PointInTimeRecovery implements AutoCloseable {
     }
   }
 
-  /** Users and settings are not in the stream, so they come from a backup. */
-  private static Optional<StoredBackup> lastBackup(StoredArchive archive, long timeMs)
-      throws IOException {
-    return archive.backups().values().stream()
-        .filter(
-            one -> one.manifest().cutTime().filter(at -> at.toEpochMilli() <= timeMs).isPresent())
-        .reduce((_, later) -> later);
-  }
-
-  private RdbSource replay(StoredArchive archive, ShardReplay replay)
+  private RdbSource replay(
+      StoredArchive archive, ArchivedCut cut, int shardIndex, ReplayMemory memory)
       throws IOException, BackupException {
-    ArchivedShard shard = replay.shard();
-    log.accept(
-        String.format(
-            Locale.ROOT,
-            "%s: replaying %,d bytes on top of %s",
-            shard.name(),
-            replay.stream().stream().mapToLong(part -> part.to() - part.from()).sum(),
-            replay.base().directory() + replay.base().file()));
-    try (ReplayServer started = new ReplayServer(spool.resolve("server"))) {
+    ArchivedShard shard = cut.shards().get(shardIndex);
+    try (ReplayServer started = new ReplayServer(spool.resolve("server"), memory)) {
       server = started;
       BackupStorage result = new DirectoryStorage(Files.createTempDirectory(spool, "shard-"));
-      StoredBackup rebuilt = started.replay(archive, replay, result);
+      archive.copy(cut, shardIndex, started::openSnapshot, started::openStream, log);
+      StoredBackup rebuilt = started.replay(shard, result);
       RdbSource file = RdbSource.of(rebuilt, rebuilt.manifest().files().getFirst());
       return shard.hidesOtherSlots() ? file.only(SlotSet.parse(shard.slots())) : file;
     }

@@ -3,8 +3,7 @@ package io.vedette.cli.recovery;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupWriter;
 import io.vedette.backup.StoredBackup;
-import io.vedette.backup.archive.StoredArchive;
-import io.vedette.backup.archive.catalog.ShardReplay;
+import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.client.Address;
 import io.vedette.client.Await;
@@ -25,7 +24,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A temporary server on loopback that loads one shard's snapshot and stream as an append-only file.
@@ -39,52 +44,79 @@ final class ReplayServer implements AutoCloseable {
   /** The largest value of {@code databases}, because the archive does not record the setting. */
   private static final int MAX_DATABASES = 1024;
 
+  private static final Pattern LOADED_BYTES = Pattern.compile("loading_loaded_bytes:(\\d+)");
   private static final int TIMEOUT_MS = 2_000;
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration LOAD_TIMEOUT = Duration.ofDays(7);
+  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
+  private static final long LOADED = Long.MAX_VALUE;
 
   private final Path directory;
+  private final ReplayMemory memory;
   private final String password = UUID.randomUUID().toString();
   private final Address address = Address.local(FreePorts.search().block(1));
   private ProcessId process = ProcessId.NONE;
   private boolean isClosed;
 
   /** Uses a directory that does not exist yet, and deletes it on {@link #close}. */
-  ReplayServer(Path directory) {
+  ReplayServer(Path directory, ReplayMemory memory) {
     this.directory = directory;
+    this.memory = memory;
   }
 
-  /** Replays a shard, and writes its keys as a backup with one file. */
-  StoredBackup replay(StoredArchive archive, ShardReplay shard, BackupStorage result)
+  OutputStream openSnapshot() throws IOException {
+    return Files.newOutputStream(aofFile(BASE));
+  }
+
+  OutputStream openStream() throws IOException {
+    return Files.newOutputStream(aofFile(INCREMENT));
+  }
+
+  private Path aofFile(String name) throws IOException {
+    return Files.createDirectories(directory.resolve(AOF_DIRECTORY)).resolve(name);
+  }
+
+  /** Replays the snapshot and the stream, and writes the keys as a backup with one file. */
+  StoredBackup replay(ArchivedShard shard, BackupStorage result)
       throws IOException, BackupException {
-    writeAof(archive, shard);
+    Files.writeString(
+        aofFile("appendonly.aof.manifest"),
+        "file " + BASE + " seq 1 type b\nfile " + INCREMENT + " seq 1 type i\n");
     Path log = directory.resolve("server.log");
     start(log);
-    if (!Await.until(LOAD_TIMEOUT, () -> !process.isAlive() || isLoaded()) || !process.isAlive()) {
+    Optional<String> problem = awaitLoad(this::loadedBytes, process::isAlive, STALL_TIMEOUT);
+    if (problem.isPresent()) {
       throw new BackupException(
-          "the temporary server could not replay "
-              + shard.shard().name()
-              + ": "
+          "the temporary server "
+              + problem.get()
+              + " while it replayed "
+              + shard.name()
+              + "; if it lacks memory, use a larger machine, and check -Xmx in VEDETTE_JVM_OPTS. Its log ends with:\n"
               + Launcher.tailOf(log));
     }
-    BackupWriter.Source source =
-        new BackupWriter.Source(shard.shard().name(), shard.shard().slots(), address);
+    BackupWriter.Source source = new BackupWriter.Source(shard.name(), shard.slots(), address);
     BackupWriter writer = BackupWriter.inBackground(result);
     return new StoredBackup(
         result, writer.writeEach(List.of(source), ClientAccess.password(password)));
   }
 
-  private void writeAof(StoredArchive archive, ShardReplay shard)
-      throws IOException, BackupException {
-    Path aof = Files.createDirectories(directory.resolve(AOF_DIRECTORY));
-    try (OutputStream base = Files.newOutputStream(aof.resolve(BASE));
-        OutputStream increment = Files.newOutputStream(aof.resolve(INCREMENT))) {
-      archive.copyBase(shard.base(), base);
-      archive.copyStream(shard.stream(), increment);
+  /** Waits while the load makes progress. Returns what has gone wrong; empty after a success. */
+  static Optional<String> awaitLoad(
+      LongSupplier loadedBytes, BooleanSupplier isAlive, Duration stallTimeout) {
+    AtomicLong latest = new AtomicLong(-1);
+    while (latest.get() != LOADED) {
+      long before = latest.get();
+      if (!Await.until(
+          stallTimeout,
+          () ->
+              !isAlive.getAsBoolean()
+                  || latest.accumulateAndGet(loadedBytes.getAsLong(), Math::max) > before)) {
+        return Optional.of("made no progress for " + stallTimeout.toSeconds() + " s");
+      }
+      if (!isAlive.getAsBoolean()) {
+        return Optional.of("exited");
+      }
     }
-    Files.writeString(
-        aof.resolve("appendonly.aof.manifest"),
-        "file " + BASE + " seq 1 type b\nfile " + INCREMENT + " seq 1 type i\n");
+    return Optional.empty();
   }
 
   private synchronized void start(Path log) throws IOException {
@@ -105,15 +137,21 @@ final class ReplayServer implements AutoCloseable {
             "appendfsync no",
             "aof-load-truncated no",
             "auto-aof-rewrite-percentage 0"));
-    Launcher launcher = Launcher.ofCheckout().withJvmOptions(ParentProcess.jvmOption());
+    Launcher launcher =
+        Launcher.ofCheckout().withJvmOptions(ParentProcess.jvmOption() + " " + memory.jvmOptions());
     process = launcher.start(log, List.of("server", config.toString()));
   }
 
-  private boolean isLoaded() {
+  /** Returns {@link #LOADED} at the end, and -1 if the server does not answer. */
+  private long loadedBytes() {
     try (RespClient client = RespClient.connect(address, TIMEOUT_MS, password)) {
-      return client.call("DBSIZE") instanceof Reply.Number;
+      if (client.call("DBSIZE") instanceof Reply.Number) {
+        return LOADED;
+      }
+      Matcher loaded = LOADED_BYTES.matcher(client.call("INFO", "persistence").text());
+      return loaded.find() ? Long.parseLong(loaded.group(1)) : -1;
     } catch (IOException _) {
-      return false;
+      return -1;
     }
   }
 

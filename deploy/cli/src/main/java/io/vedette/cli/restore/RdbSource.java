@@ -87,20 +87,20 @@ public record RdbSource(
         checksum.get().verify();
       }
     } catch (NoSuchFileException e) {
-      throw new ClusterException(name + " is missing", e);
+      throw new UnusableFileException(name + " is missing");
     } catch (IOException | UncheckedIOException e) {
       throw new ClusterException("cannot read " + name + ": " + e.getMessage(), e);
     } catch (BackupException e) {
-      throw new ClusterException(e.getMessage(), e);
+      throw new UnusableFileException(e.getMessage());
     } catch (RdbException e) {
-      throw new ClusterException(
-          name + " cannot be loaded at byte " + reader.position() + ": " + e.getMessage(), e);
+      throw new UnusableFileException(
+          name + " cannot be loaded at byte " + reader.position() + ": " + e.getMessage());
     }
     if (!reader.isComplete()) {
-      throw new ClusterException(name + " cannot be loaded: unexpected end of file");
+      throw new UnusableFileException(name + " cannot be loaded: unexpected end of file");
     }
     if (totalBytes - reader.consumedBytes() > MAX_TRAILING_BYTES) {
-      throw new ClusterException(
+      throw new UnusableFileException(
           name
               + " continues after its snapshot; if it is an append-only file, load it with"
               + " 'vedette server' and back up that server");

@@ -1,6 +1,7 @@
 package io.vedette.cli.restore;
 
 import io.vedette.backup.BackupException;
+import io.vedette.backup.storage.BackupStorage;
 import io.vedette.cli.importer.ImportConfirmation;
 import io.vedette.cli.importer.ImportEndpoint;
 import io.vedette.cli.importer.ImportProgress;
@@ -18,12 +19,10 @@ import io.vedette.protocol.rdb.RdbReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -82,28 +81,20 @@ public final class Restore implements AutoCloseable {
   }
 
   /**
-   * Restores the files at these locations. A scheduled destination yields its newest backup that
-   * was not taken during another restore.
+   * Restores the files at these locations. A scheduled destination yields its newest backup that is
+   * neither damaged nor partial.
    *
    * @throws ClusterException if it is refused or fails
    */
   public void run(List<String> locations) throws IOException, BackupException {
-    Optional<String> unfinished = readMarker().map(RestoreMarker::input);
-    Set<String> skipped = new HashSet<>();
-    while (true) {
-      RestoreInput input = RestoreInput.find(locations, unfinished, skipped, log);
-      try {
-        run(input);
-        return;
-      } catch (ClusterException e) {
-        if (!(e.getCause() instanceof PartialBackupException)
-            || !RestoreInput.isScheduledDestination(locations.getFirst())) {
-          throw e;
-        }
-        log.accept("warning: skipping " + input.name() + ": " + e.getMessage());
-        skipped.add(input.name());
-      }
+    Optional<BackupStorage> destination = RestoreInput.scheduledDestination(locations, log);
+    if (destination.isEmpty()) {
+      run(RestoreInput.find(locations, log));
+      return;
     }
+    Optional<String> unfinished = readMarker().map(RestoreMarker::input);
+    ScheduledBackups.restoreNewest(
+        destination.get(), unfinished, options.has(Flag.ALLOW_PARTIAL), this::attempt, log);
   }
 
   /**
@@ -113,9 +104,15 @@ public final class Restore implements AutoCloseable {
    */
   public void run(RestoreInput input) {
     try {
-      restore(input);
-    } catch (PartialBackupException e) {
+      attempt(input);
+    } catch (UnusableFileException e) {
       throw new ClusterException(e.getMessage(), e);
+    }
+  }
+
+  private void attempt(RestoreInput input) {
+    try {
+      restore(input);
     } catch (OutOfMemoryError | CompletionException e) {
       if (e instanceof CompletionException failure && !(e.getCause() instanceof OutOfMemoryError)) {
         throw failure;
@@ -155,6 +152,9 @@ public final class Restore implements AutoCloseable {
       writeKeys(plan, limits);
       checkResult(plan, evictedKeys() - evictedKeys);
       finish(writer, configuration);
+    } catch (UnusableFileException e) {
+      // The target has changed, so the operator decides whether another backup replaces this one.
+      throw new ClusterException(e.getMessage(), e);
     }
     reportOmissions(plan);
     report(

@@ -1,19 +1,17 @@
 package io.vedette.cli.restore;
 
 import io.vedette.backup.BackupException;
+import io.vedette.backup.BackupInventory;
 import io.vedette.backup.BackupManifest;
 import io.vedette.backup.StoredBackup;
-import io.vedette.backup.schedule.ScheduledBackupName;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -30,7 +28,7 @@ public record RestoreInput(
     List<String> users,
     Map<String, String> settings,
     boolean isRebuilt) {
-  private static final String SCHEDULED = "backups";
+
   private static final String RDB = ".rdb";
 
   public RestoreInput(
@@ -39,36 +37,28 @@ public record RestoreInput(
   }
 
   /**
-   * Finds the files at the locations that the operator has given.
-   *
-   * @param unfinished the name of the input of an interrupted restore. A scheduled destination
-   *     yields this backup again, because a newer one may hold the partly restored database.
-   * @param skipped the names of the backups that a scheduled destination must not yield
+   * Finds the files of one backup, or the RDB files, at the locations that the operator has given.
    */
-  public static RestoreInput find(
-      List<String> locations,
-      Optional<String> unfinished,
-      Set<String> skipped,
-      Consumer<String> log)
+  public static RestoreInput find(List<String> locations, Consumer<String> log)
       throws IOException, BackupException {
     List<RdbSource> files = new ArrayList<>();
     for (String location : locations) {
       if (isFile(location)) {
         int slash = location.lastIndexOf('/') + 1;
-        BackupStorage parent = BackupStorage.at(slash == 0 ? "." : location.substring(0, slash));
+        BackupStorage parent =
+            BackupStorage.at(slash == 0 ? "." : location.substring(0, slash)).withLongRetries(log);
         files.add(RdbSource.plain(location, () -> parent.open(location.substring(slash))));
         continue;
       }
-      BackupStorage storage = BackupStorage.at(location);
+      BackupStorage storage = BackupStorage.at(location).withLongRetries(log);
       List<String> names = storage.list();
       boolean isBackup = names.contains(BackupManifest.NAME);
-      if (!isBackup && !names.contains(SCHEDULED + "/")) {
+      if (!isBackup && !names.contains(BackupInventory.DIRECTORY)) {
         files.addAll(plainFiles(storage, names));
       } else if (locations.size() > 1) {
         throw new BackupException(location + " is a backup and cannot be combined with others");
       } else {
-        BackupStorage backup = isBackup ? storage : scheduled(storage, unfinished, skipped);
-        return of(StoredBackup.open(backup), log);
+        return of(StoredBackup.open(storage), log);
       }
     }
     return new RestoreInput(String.join(" ", locations), files, List.of(), Map.of());
@@ -92,34 +82,22 @@ public record RestoreInput(
     return new RestoreInput(name, files, backup.users(), backup.settings());
   }
 
-  static boolean isScheduledDestination(String location) throws IOException {
-    List<String> names = isFile(location) ? List.of() : BackupStorage.at(location).list();
-    return names.contains(SCHEDULED + "/") && !names.contains(BackupManifest.NAME);
+  /** Returns the destination of scheduled backups, if the locations are just that. */
+  static Optional<BackupStorage> scheduledDestination(List<String> locations, Consumer<String> log)
+      throws IOException {
+    if (locations.size() > 1 || isFile(locations.getFirst())) {
+      return Optional.empty();
+    }
+    BackupStorage storage = BackupStorage.at(locations.getFirst()).withLongRetries(log);
+    List<String> names = storage.list();
+    return Optional.of(storage)
+        .filter(
+            _ -> names.contains(BackupInventory.DIRECTORY) && !names.contains(BackupManifest.NAME));
   }
 
   private static boolean isFile(String location) {
     Path path = Path.of(location);
     return !Files.isDirectory(path) && (Files.isRegularFile(path) || location.endsWith(RDB));
-  }
-
-  private static BackupStorage scheduled(
-      BackupStorage destination, Optional<String> unfinished, Set<String> skipped)
-      throws IOException, BackupException {
-    BackupStorage backups = destination.directory(SCHEDULED);
-    long nowMs = System.currentTimeMillis();
-    List<BackupStorage> candidates =
-        backups.list().reversed().stream()
-            .filter(name -> ScheduledBackupName.isPast(name, nowMs))
-            .map(name -> backups.directory(name.substring(0, name.length() - 1)))
-            .sorted(Comparator.comparing(one -> !unfinished.equals(Optional.of(one.toString()))))
-            .toList();
-    for (BackupStorage candidate : candidates) {
-      if (!skipped.contains(candidate.toString())
-          && candidate.list().contains(BackupManifest.NAME)) {
-        return candidate;
-      }
-    }
-    throw new BackupException(destination + " contains no complete backup");
   }
 
   private static List<RdbSource> plainFiles(BackupStorage directory, List<String> names)

@@ -4,6 +4,7 @@ import io.vedette.cli.importer.Latin1;
 import io.vedette.cli.importer.ParallelKeyWriter;
 import io.vedette.cli.importer.ReconnectingClient;
 import io.vedette.client.Reply;
+import io.vedette.protocol.rdb.CutFields;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * @param input see {@link RestoreInput#name}
  */
 record RestoreMarker(String fingerprint, String input) {
-  static final String KEY = "vedette:restore";
+  static final String KEY = CutFields.RESTORE_MARKER;
 
   static Optional<RestoreMarker> read(ReconnectingClient target) {
     String[] parts =

@@ -49,7 +49,9 @@ final class RestorePlan {
     this.surveys = inParallel(files, file -> FileSurvey.of(file, options, progress));
     for (FileSurvey survey : surveys) {
       if (survey.hasMarker && !options.has(RestoreOptions.Flag.ALLOW_PARTIAL)) {
-        throw new PartialBackupException(survey.file.name());
+        throw new UnusableFileException(
+            survey.file.name()
+                + " was saved during an unfinished restore and may lack keys; to restore it anyway, use --allow-partial");
       }
     }
     this.duplicates = new DuplicateKeys(surveys, options);

@@ -8,20 +8,23 @@ import io.vedette.cli.restore.RestoreOptions.Flag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RestoreInputTest {
+  private final List<String> log = new ArrayList<>();
   @TempDir private Path dir;
 
-  private RestoreInput find(Optional<String> unfinished, Path... locations) throws Exception {
-    return RestoreInput.find(
-        Stream.of(locations).map(Path::toString).toList(), unfinished, Set.of(), _ -> {});
+  private RestoreInput find(Path... locations) throws Exception {
+    return RestoreInput.find(Stream.of(locations).map(Path::toString).toList(), _ -> {});
   }
 
   private Path write(String name, byte[] content) throws IOException {
@@ -42,12 +45,53 @@ class RestoreInputTest {
     write("backups/20260103T000000.000Z/shard-0.rdb", new byte[0]);
     backup("backups/before-upgrade");
     backup("backups/29990101T000000.000Z");
-    assertThat(find(Optional.empty(), dir).name()).isEqualTo(newer);
-    assertThat(find(Optional.of("elsewhere"), dir).name()).isEqualTo(newer);
-    assertThat(find(Optional.of(older), dir).name()).isEqualTo(older);
-    assertThat(RestoreInput.find(List.of(dir.toString()), Optional.empty(), Set.of(newer), _ -> {}))
-        .extracting(RestoreInput::name)
-        .isEqualTo(older);
+    assertThat(restoreNewest(Optional.empty(), "")).isEqualTo(newer);
+    assertThat(restoreNewest(Optional.of("elsewhere"), "")).isEqualTo(newer);
+    assertThat(restoreNewest(Optional.of(older), "")).isEqualTo(older);
+  }
+
+  @Test
+  void aScheduledDestinationFallsBackFromEveryKindOfDamageAndSaysSo() throws Exception {
+    String good = backup("backups/20260101T000000.000Z").toString();
+    String corrupt = backup("backups/20260102T000000.000Z").toString();
+    byte[] withUsers =
+        new BackupManifest(Optional.empty(), List.of(), Map.of("users.acl", "0".repeat(64)))
+            .toBytes();
+    write("backups/20260103T000000.000Z/backup.manifest", withUsers);
+    write("backups/20260104T000000.000Z/backup.manifest", withUsers);
+    write("backups/20260104T000000.000Z/users.acl", new byte[1]);
+    write("backups/20260105T000000.000Z/backup.manifest", new byte[1]);
+    write(
+        "backups/20260106T000000.000Z/backup.manifest",
+        new BackupManifest(Optional.of(Instant.EPOCH), List.of(), Map.of(), true).toBytes());
+    assertThat(restoreNewest(Optional.empty(), corrupt)).isEqualTo(good);
+    assertThat(log).filteredOn(line -> line.startsWith("warning: skipping")).hasSize(5);
+    assertThat(String.join("\n", log))
+        .containsSubsequence(
+            "unfinished restore",
+            "unreadable",
+            "checksum of users.acl",
+            "users.acl is missing",
+            "bad RDB");
+  }
+
+  /**
+   * Returns the name of the restored backup. The files of {@code corrupt} fail their verification.
+   */
+  private String restoreNewest(Optional<String> unfinished, String corrupt) throws Exception {
+    AtomicReference<String> restored = new AtomicReference<>();
+    ScheduledBackups.restoreNewest(
+        RestoreInput.scheduledDestination(List.of(dir.toString()), log::add).orElseThrow(),
+        unfinished,
+        false,
+        input -> {
+          if (input.name().equals(corrupt)) {
+            throw new UnusableFileException("bad RDB");
+          }
+          restored.set(input.name());
+        },
+        log::add);
+    return restored.get();
   }
 
   @Test
@@ -55,11 +99,10 @@ class RestoreInputTest {
     write("cluster/a.rdb", new byte[0]);
     write("cluster/nodes.conf", new byte[0]);
     Path file = write("snapshot", new byte[0]);
-    assertThat(find(Optional.empty(), dir.resolve("cluster"), file).files())
+    assertThat(find(dir.resolve("cluster"), file).files())
         .extracting(RdbSource::name)
         .containsExactly(dir + "/cluster/a.rdb", file.toString());
-    assertThatThrownBy(() -> find(Optional.empty(), file, backup("b")))
-        .hasMessageContaining("cannot be combined");
+    assertThatThrownBy(() -> find(file, backup("b"))).hasMessageContaining("cannot be combined");
   }
 
   @Test
@@ -67,10 +110,9 @@ class RestoreInputTest {
     Path interrupted = write("interrupted/shard-0.rdb", new byte[0]).getParent();
     write("aof/appendonly.aof.1.base.rdb", new byte[0]);
     Path aof = write("aof/appendonly.aof.1.incr.aof", new byte[0]).getParent();
-    assertThatThrownBy(() -> find(Optional.empty(), interrupted))
-        .hasMessageContaining("incomplete");
-    assertThatThrownBy(() -> find(Optional.empty(), aof)).hasMessageContaining("append-only file");
-    assertThatThrownBy(() -> find(Optional.empty(), dir.resolve("none")))
+    assertThatThrownBy(() -> find(interrupted)).hasMessageContaining("incomplete");
+    assertThatThrownBy(() -> find(aof)).hasMessageContaining("append-only file");
+    assertThatThrownBy(() -> find(dir.resolve("none")))
         .hasMessageContaining("no backup or RDB file found");
   }
 
@@ -112,9 +154,8 @@ class RestoreInputTest {
     write("redis6/dump.rdb", new byte[0]);
     write("redis6/appendonly.aof", new byte[0]);
     for (String name : List.of("redis", "redis6")) {
-      assertThatThrownBy(() -> find(Optional.empty(), dir.resolve(name)))
-          .hasMessageContaining("append-only file");
+      assertThatThrownBy(() -> find(dir.resolve(name))).hasMessageContaining("append-only file");
     }
-    assertThat(find(Optional.empty(), snapshot).files()).hasSize(1);
+    assertThat(find(snapshot).files()).hasSize(1);
   }
 }

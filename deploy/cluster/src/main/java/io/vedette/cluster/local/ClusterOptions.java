@@ -67,7 +67,9 @@ public record ClusterOptions(
           "backup-destination",
           "backup-interval",
           "backup-retention",
+          "backup-retention-grace",
           "backup-archive",
+          "backup-archive-interval",
           "spread-after-milliseconds",
           "balance-after-milliseconds");
 

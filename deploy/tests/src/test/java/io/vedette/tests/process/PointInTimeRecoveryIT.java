@@ -17,6 +17,7 @@ import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,6 +49,7 @@ class PointInTimeRecoveryIT {
   private final NavigableMap<Long, Long> transfersByTimeMs = new ConcurrentSkipListMap<>();
 
   private final Thread workload = new Thread(this::transfer);
+  private final AtomicInteger lostStreams = new AtomicInteger();
   private TestDeployment cluster;
   private Archiver archiver;
 
@@ -76,7 +79,7 @@ class PointInTimeRecoveryIT {
     awaitArchived();
     cluster.kill(cluster.state().nodeAt(source().masters().get("shard-0")).orElseThrow());
     awaitArchived();
-    assertThat(archiver.status().gaps()).isZero();
+    assertThat(lostStreams).hasValue(0);
     startArchiver();
     awaitArchived();
     stopArchivers(1);
@@ -128,7 +131,8 @@ class PointInTimeRecoveryIT {
     }
     startArchiver();
     awaitArchived();
-    assertThat(archiver.status().gaps()).isEqualTo(1);
+    assertThat(lostStreams).hasValue(1);
+    assertThat(archiver.status().gaps()).isPositive();
     assertThat(restore(1, Long.toString(stoppedMs))).contains("is in a gap", "repl-backlog-size");
   }
 
@@ -186,8 +190,20 @@ class PointInTimeRecoveryIT {
 
   private void startArchiver() {
     archiver =
-        new Archiver(source(), BackupStorage.at(destination.toString()), System.out::println);
+        new Archiver(
+            source(),
+            BackupStorage.at(destination.toString()),
+            () -> Duration.ofSeconds(2),
+            this::log);
     archivers.add(Thread.ofPlatform().start(archiver::run));
+  }
+
+  /** An overloaded machine can also cause gaps without losing a stream. */
+  private void log(String line) {
+    System.out.println(line);
+    if (line.contains("has a gap") && !line.contains("no cut was recorded")) {
+      lostStreams.incrementAndGet();
+    }
   }
 
   private void stopArchivers(int kept) throws InterruptedException {

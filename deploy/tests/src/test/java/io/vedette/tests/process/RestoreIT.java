@@ -84,7 +84,7 @@ class RestoreIT {
   }
 
   private RestoreInput input(Path location) throws IOException, BackupException {
-    return RestoreInput.find(List.of(location.toString()), Optional.empty(), Set.of(), log::add);
+    return RestoreInput.find(List.of(location.toString()), log::add);
   }
 
   private void restore(Address to, RestoreInput input, String pattern, Flag... flags) {

@@ -97,7 +97,16 @@ class S3BackupIT extends BackupStorageContract {
       awaitHealthy(survivor, first.sentinel());
       assertThat(backups.list()).as("a takeover keeps the schedule").containsExactly(oldest);
 
-      Servers.call(survivor, "CONFIG", "SET", "backup-interval", "1s", "backup-retention", "1s");
+      Servers.call(
+          survivor,
+          "CONFIG",
+          "SET",
+          "backup-interval",
+          "1s",
+          "backup-retention",
+          "1s",
+          "backup-retention-grace",
+          "1s");
       await().atMost(WAIT_TIMEOUT).until(() -> backups.directory(oldest).list().isEmpty());
     }
   }

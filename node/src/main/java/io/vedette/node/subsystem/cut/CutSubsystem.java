@@ -17,6 +17,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.transaction.CommitRecord;
 import io.vedette.store.transaction.Lock;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -120,6 +121,8 @@ public final class CutSubsystem implements Subsystem {
             hidesOtherSlots() ? "1" : "0",
             "importing",
             migration.arriving().isPresent() ? "1" : "0",
+            "restoring",
+            isRestoring() ? "1" : "0",
             "snapshot-in-progress",
             isSnapshotInProgress.getAsBoolean() ? "1" : "0",
             "replication-id",
@@ -159,6 +162,11 @@ public final class CutSubsystem implements Subsystem {
 
   private boolean hidesOtherSlots() {
     return migration.topology().hasMoved() || !migration.hidden().isEmpty();
+  }
+
+  private boolean isRestoring() {
+    byte[] key = CutFields.RESTORE_MARKER.getBytes(StandardCharsets.US_ASCII);
+    return copy.keyspace().database(0).peek(key, 0, key.length) != null;
   }
 
   private List<String> locks() {

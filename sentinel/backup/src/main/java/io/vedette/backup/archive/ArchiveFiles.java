@@ -1,39 +1,31 @@
 package io.vedette.backup.archive;
 
-import io.vedette.backup.BackupException;
+import io.vedette.backup.BackupInventory;
 import io.vedette.backup.BackupManifest;
-import io.vedette.backup.StoredBackup;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.BaseSnapshot;
 import io.vedette.backup.archive.catalog.CutLog;
 import io.vedette.backup.archive.catalog.HistoryBranch;
 import io.vedette.backup.archive.catalog.StreamPosition;
-import io.vedette.backup.archive.catalog.StreamRun;
-import io.vedette.backup.archive.catalog.StreamSegment;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
+import java.util.stream.Stream;
 
 /**
  * Names, writes and lists the files of an archive. Files with other names are ignored. Thread-safe.
  *
  * <pre>
- * archive/streams/SHARD/HISTORY/HOUR/FROM-TO-CRC32C    stream bytes
+ * archive/streams/SHARD/HISTORY/HOUR/FROM-TO-CRC32C.gz stream bytes
  * archive/branches/TIME-FROM-TO-OFFSET                 empty; the name is the record
  * archive/cuts/TIME-WRITER                             a {@link CutLog}
  * archive/bases/TIME-WRITER/                           a backup of one shard
@@ -47,7 +39,9 @@ final class ArchiveFiles {
   /** The segments of one history that were written in one hour. */
   record SegmentDirectory(String path, String history, long endMs) {}
 
-  static final String BACKUPS = "backups/";
+  /** Only this many of the newest logs can still grow. */
+  static final int MAX_OPEN_LOGS = 3;
+
   static final String BASES = "archive/bases/";
   private static final String STREAMS = "archive/streams/";
   private static final String BRANCHES = "archive/branches/";
@@ -55,35 +49,41 @@ final class ArchiveFiles {
   private static final String CUTS = "archive/cuts/";
 
   private static final long HOUR_MS = 3_600_000;
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
   private static final Pattern TIMED = Pattern.compile("(\\d{8}T\\d{6}\\.\\d{3}Z).*");
   private static final Pattern BRANCH = Pattern.compile("[^-]+-(\\w{40})-(\\w{40})-(\\d{1,18})");
-  private static final Pattern SEGMENT =
-      Pattern.compile("(\\d{1,18})-(\\d{1,18})-(\\p{XDigit}{1,8})");
 
+  final SegmentFiles segments;
+  final BackupInventory backups;
   private final BackupStorage destination;
+  private final LongSupplier clockMs;
   private final String writer = Long.toHexString(ThreadLocalRandom.current().nextLong());
 
-  /** The snapshots of the complete backups, by directory. A manifest never changes. */
-  private final Map<String, List<BaseSnapshot>> knownBases = new ConcurrentHashMap<>();
-
   ArchiveFiles(BackupStorage destination) {
+    this(destination, System::currentTimeMillis);
+  }
+
+  ArchiveFiles(BackupStorage destination, LongSupplier clockMs) {
     this.destination = destination;
+    this.clockMs = clockMs;
+    this.segments = new SegmentFiles(destination);
+    this.backups = new BackupInventory(destination);
   }
 
   BackupStorage directory(String path) {
-    return destination.directory(path.substring(0, path.length() - 1));
+    return destination.directory(path);
   }
 
   /** Returns the time in the last element of a path. */
   static long timeOf(String path) {
     Matcher name = TIMED.matcher(path.substring(path.lastIndexOf('/', path.length() - 2) + 1));
-    return name.matches() ? Instant.from(TIME.parse(name.group(1))).toEpochMilli() : -1;
+    return name.matches()
+        ? Instant.from(BackupInventory.TIME.parse(name.group(1))).toEpochMilli()
+        : -1;
   }
 
   private static String format(long timeMs) {
-    return TIME.format(Instant.ofEpochMilli(timeMs));
+    return BackupInventory.TIME.format(Instant.ofEpochMilli(timeMs));
   }
 
   /** Returns the paths of the entries whose names begin with a time, oldest first. */
@@ -96,31 +96,8 @@ final class ArchiveFiles {
 
   void writeSegment(String shard, String history, long from, byte[] bytes, int length)
       throws IOException {
-    String hour = format(System.currentTimeMillis() / HOUR_MS * HOUR_MS);
-    String name = from + "-" + (from + length) + "-" + Long.toHexString(crc32c(bytes, length));
-    try (BackupStorage.Upload upload =
-        destination.create(STREAMS + String.join("/", shard, history, hour, name))) {
-      upload.write(bytes, 0, length);
-      upload.commit();
-    }
-  }
-
-  byte[] readSegment(StreamSegment segment) throws IOException, BackupException {
-    byte[] bytes = destination.read(segment.file());
-    if (bytes.length != segment.to() - segment.from()
-        || crc32c(bytes, bytes.length) != segment.crc32c()) {
-      throw new BackupException(
-          segment.file()
-              + " is damaged: its checksum does not match; delete the file to list the times that"
-              + " can be restored without it");
-    }
-    return bytes;
-  }
-
-  private static long crc32c(byte[] bytes, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, length);
-    return crc.getValue();
+    String hour = format(clockMs.getAsLong() / HOUR_MS * HOUR_MS);
+    segments.write(STREAMS + String.join("/", shard, history, hour, ""), from, bytes, length);
   }
 
   List<SegmentDirectory> segmentDirectories() throws IOException {
@@ -137,41 +114,6 @@ final class ArchiveFiles {
 
   private List<String> subdirectories(String path) throws IOException {
     return directory(path).list().stream().filter(name -> name.endsWith("/")).toList();
-  }
-
-  /** Returns the ranges that the segments of an hour cover. */
-  List<StreamRun> runs(SegmentDirectory hour) throws IOException {
-    List<StreamRun> runs = new ArrayList<>();
-    for (StreamSegment segment : segments(hour.path, hour.history)) {
-      long from = segment.from();
-      long to = segment.to();
-      if (!runs.isEmpty() && from <= runs.getLast().to()) {
-        StreamRun previous = runs.removeLast();
-        from = previous.from();
-        to = Math.max(to, previous.to());
-      }
-      runs.add(new StreamRun(hour.path, hour.history, from, to));
-    }
-    return runs;
-  }
-
-  /** Returns the segments in a directory, sorted by their first offset. */
-  List<StreamSegment> segments(String path, String history) throws IOException {
-    List<StreamSegment> segments = new ArrayList<>();
-    for (String name : directory(path).list()) {
-      Matcher parts = SEGMENT.matcher(name);
-      if (parts.matches()) {
-        segments.add(
-            new StreamSegment(
-                path + name,
-                history,
-                Long.parseLong(parts.group(1)),
-                Long.parseLong(parts.group(2)),
-                Long.parseLong(parts.group(3), 16)));
-      }
-    }
-    segments.sort(Comparator.comparingLong(StreamSegment::from));
-    return segments;
   }
 
   static String pathOf(HistoryBranch branch) {
@@ -229,54 +171,53 @@ final class ArchiveFiles {
     }
   }
 
+  /** With overlapping archivers, the log that began last need not have the last cut. */
+  Optional<ArchivedCut> lastCut() throws IOException {
+    List<ArchivedCut> ends = new ArrayList<>();
+    for (String log : logs().reversed().stream().limit(MAX_OPEN_LOGS).toList()) {
+      readLog(log).filter(cuts -> !cuts.isEmpty()).map(List::getLast).ifPresent(ends::add);
+    }
+    return ends.stream().max(Comparator.comparingLong(ArchivedCut::untilMs));
+  }
+
   String newBaseDirectory() {
-    return BASES + format(System.currentTimeMillis()) + "-" + writer + "/";
+    return BASES + format(clockMs.getAsLong()) + "-" + writer + "/";
   }
 
   /** Returns the usable snapshots of the scheduled backups and of the archive itself. */
   List<BaseSnapshot> bases() throws IOException {
-    List<String> directories = new ArrayList<>(timed(BASES));
-    directories.addAll(timed(BACKUPS));
-    knownBases.keySet().retainAll(Set.copyOf(directories));
-    List<BaseSnapshot> bases = new ArrayList<>();
-    for (String path : directories) {
-      if (!knownBases.containsKey(path)) {
-        backup(path).ifPresent(backup -> knownBases.put(path, basesIn(path, backup.manifest())));
+    List<BackupInventory.Entry> entries = new ArrayList<>();
+    for (String path : timed(BASES)) {
+      if (path.endsWith("/")) {
+        entries.add(backups.inspect(path, timeOf(path)));
       }
-      bases.addAll(knownBases.getOrDefault(path, List.of()));
     }
-    return bases;
+    entries.addAll(backups.list());
+    return entries.stream().flatMap(ArchiveFiles::basesIn).toList();
   }
 
-  /** Opens a backup; empty if it is incomplete or its manifest is damaged. */
-  Optional<StoredBackup> backup(String path) throws IOException {
-    try {
-      return path.endsWith("/")
-          ? Optional.of(StoredBackup.open(directory(path)))
-          : Optional.empty();
-    } catch (BackupException _) {
-      return Optional.empty();
-    }
-  }
-
-  private static List<BaseSnapshot> basesIn(String path, BackupManifest manifest) {
-    return manifest.files().stream()
+  static Stream<BaseSnapshot> basesIn(BackupInventory.Entry backup) {
+    return backup.intactFiles().stream()
         .filter(file -> !file.isImporting())
         .map(
             file ->
                 new BaseSnapshot(
-                    path,
+                    backup.path(),
                     file.name(),
-                    timeOf(path),
-                    new StreamPosition(file.replicationId(), file.streamOffset())))
-        .toList();
+                    backup.startMs(),
+                    new StreamPosition(file.replicationId(), file.streamOffset())));
   }
 
-  /** Deletes the manifest first, so that a partly deleted base is not used. */
-  void deleteBase(String path) throws IOException {
+  /**
+   * Returns the number of files. The manifest goes first, so that a partly deleted base is not
+   * used.
+   */
+  int deleteBase(String path) throws IOException {
+    List<String> names = directory(path).list();
     destination.delete(path + BackupManifest.NAME);
-    for (String name : directory(path).list()) {
+    for (String name : names) {
       destination.delete(path + name);
     }
+    return names.size();
   }
 }

@@ -1,6 +1,7 @@
 package io.vedette.backup.archive;
 
 import io.vedette.backup.BackupException;
+import io.vedette.backup.storage.StorageFullException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,6 +20,7 @@ final class ArchiveHealth {
   private final Map<String, String> errors = new TreeMap<>();
   private long lastCutMs;
   private long gaps;
+  private boolean wasFull;
 
   ArchiveHealth(Consumer<String> log) {
     this.log = log;
@@ -30,10 +32,14 @@ final class ArchiveHealth {
 
   /** Records a failure of an activity, which completes the sentence "cannot ...". */
   synchronized void onFailure(String activity, Throwable cause) {
+    wasFull |= StorageFullException.isCauseOf(cause);
     long nowNs = System.nanoTime();
     if (nowNs - failingSinceNs.computeIfAbsent(activity, _ -> nowNs) >= GRACE_NS) {
       // The message of a file system error is often only the path.
-      boolean isPlain = cause.getClass() == IOException.class || cause instanceof BackupException;
+      boolean isPlain =
+          cause.getClass() == IOException.class
+              || cause instanceof StorageFullException
+              || cause instanceof BackupException;
       String error = "cannot " + activity + ": " + (isPlain ? cause.getMessage() : cause);
       if (errors.put(activity, error) == null) {
         log("The archiver " + error);
@@ -46,6 +52,12 @@ final class ArchiveHealth {
     if (errors.remove(activity) != null) {
       log("The archiver no longer fails to " + activity);
     }
+  }
+
+  synchronized boolean takeFull() {
+    boolean result = wasFull;
+    wasFull = false;
+    return result;
   }
 
   synchronized void onGap(String reason) {

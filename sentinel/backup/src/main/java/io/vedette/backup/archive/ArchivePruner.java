@@ -1,5 +1,6 @@
 package io.vedette.backup.archive;
 
+import io.vedette.backup.BackupInventory;
 import io.vedette.backup.archive.catalog.ArchiveRetention;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.BaseSnapshot;
@@ -13,25 +14,71 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/** Deletes the files that {@link ArchiveRetention} releases, one directory at a time. */
-final class ArchivePruner {
+/** Deletes the files of an archive that retention releases, one directory at a time. */
+public final class ArchivePruner {
   private ArchivePruner() {}
 
-  static void prune(BackupStorage destination, long keepFromMs) throws IOException {
+  /**
+   * Returns a test for backups on which the archive can be replayed. A backup fails it if a shard
+   * was importing slots, or if a failover or a restart has discarded some of its writes.
+   */
+  public static Predicate<BackupInventory.Entry> baseTest(BackupStorage destination)
+      throws IOException {
+    Timelines timelines = new Timelines(new ArchiveFiles(destination).branches());
+    return backup ->
+        ArchiveFiles.basesIn(backup).filter(base -> !timelines.isDiscarded(base.position())).count()
+            == backup.intactFiles().size();
+  }
+
+  /** Returns the time up to which the archive has cuts; 0 if it has none. */
+  public static long endMs(BackupStorage destination) throws IOException {
+    return new ArchiveFiles(destination).lastCut().map(ArchivedCut::untilMs).orElse(0L);
+  }
+
+  /** Deletes the whole archive, and returns whether it had any data. No archiver may be running. */
+  public static boolean deleteAll(BackupStorage destination) throws IOException {
+    ArchiveFiles files = new ArchiveFiles(destination);
+    int deleted = 0;
+    // The cuts go first, so that an interruption leaves no time that looks restorable.
+    for (String log : files.logs()) {
+      destination.delete(log);
+      deleted++;
+    }
+    for (String base : files.timed(ArchiveFiles.BASES)) {
+      deleted += files.deleteBase(base);
+    }
+    for (ArchiveFiles.SegmentDirectory hour : files.segmentDirectories()) {
+      List<StreamSegment> segments = files.segments.list(hour.path(), hour.history());
+      files.segments.delete(segments);
+      deleted += segments.size();
+    }
+    return deleted > 0;
+  }
+
+  /**
+   * Deletes the files that no restore to {@code keepFromMs} or later needs. If a backup started at
+   * that time, the first cut after its snapshots is the oldest that stays restorable.
+   */
+  public static void prune(BackupStorage destination, long keepFromMs) throws IOException {
     ArchiveFiles files = new ArchiveFiles(destination);
     files.markPrunedBefore(keepFromMs);
     List<HistoryBranch> branches = files.branches();
     List<BaseSnapshot> bases = files.bases();
     ArchiveRetention retention = new ArchiveRetention(keepFromMs, new Timelines(branches), bases);
     Map<String, Long> logEndsMs = new TreeMap<>();
-    for (String log : files.logs()) {
-      logEndsMs.put(log, ArchiveFiles.timeOf(log));
-      for (ArchivedCut cut : files.readLog(log).orElse(List.of())) {
-        retention.add(cut);
-        logEndsMs.put(log, cut.untilMs());
-      }
-    }
+    ParallelRequests.run(
+        files.logs(),
+        ParallelRequests.MAX_IN_BACKGROUND,
+        files::readLog,
+        (log, cuts) -> {
+          logEndsMs.put(log, ArchiveFiles.timeOf(log));
+          for (ArchivedCut cut : cuts.orElse(List.of())) {
+            retention.add(cut);
+            logEndsMs.put(log, cut.untilMs());
+          }
+        });
     // Cuts go first and branches last, so that an interruption leaves no cut that looks valid
     // although it has discarded writes.
     for (Map.Entry<String, Long> log : logEndsMs.entrySet()) {
@@ -49,7 +96,7 @@ final class ArchivePruner {
         files.deleteBase(path);
       }
     }
-    pruneSegments(destination, files, retention);
+    pruneSegments(files, retention);
     for (HistoryBranch branch : branches) {
       // The oldest log that is kept may have cuts from the hours before its oldest needed one.
       if (retention.neededFrom(branch.to(), branch.timeMs()) == Long.MAX_VALUE
@@ -61,8 +108,7 @@ final class ArchivePruner {
     }
   }
 
-  private static void pruneSegments(
-      BackupStorage destination, ArchiveFiles files, ArchiveRetention retention)
+  private static void pruneSegments(ArchiveFiles files, ArchiveRetention retention)
       throws IOException {
     Set<String> finished = new HashSet<>();
     for (ArchiveFiles.SegmentDirectory hour : files.segmentDirectories()) {
@@ -70,12 +116,12 @@ final class ArchivePruner {
         continue;
       }
       long neededFrom = retention.neededFrom(hour.history(), hour.endMs());
-      for (StreamSegment segment : files.segments(hour.path(), hour.history())) {
-        if (segment.to() <= neededFrom) {
-          destination.delete(segment.file());
-        } else {
-          finished.add(hour.history());
-        }
+      List<StreamSegment> segments = files.segments.list(hour.path(), hour.history());
+      List<StreamSegment> expired =
+          segments.stream().filter(one -> one.to() <= neededFrom).toList();
+      files.segments.delete(expired);
+      if (expired.size() < segments.size()) {
+        finished.add(hour.history());
       }
     }
   }

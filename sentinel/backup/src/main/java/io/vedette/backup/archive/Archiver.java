@@ -10,25 +10,26 @@ import io.vedette.backup.cut.SourceCluster;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.client.Address;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Archives a cluster continuously for point-in-time recovery.
  *
  * <p>The calling thread takes cuts and never waits for the destination. Virtual threads do the
  * rest: a {@link ShardFollower} per shard copies its stream, the {@link CutRecorder} records the
- * cuts whose streams are stored, and the {@link BaseKeeper} stores missing snapshots.
+ * cuts whose streams are stored, the {@link BaseKeeper} stores missing snapshots, and the {@link
+ * SegmentMerger} merges old segments.
  */
 public final class Archiver {
   /**
    * The archiver's state for monitoring.
    *
-   * @param lastCutMs the time of the newest durably restorable cut; 0 if there is none
-   * @param gaps how often this archiver has lost a shard's stream
+   * @param lastCutMs the time up to which all writes are restorable; 0 if there is none
+   * @param gaps how often this archiver has lost a shard's stream or found a period without cuts
    * @param error a failure that persists; empty if there is none
    */
   public record Status(long lastCutMs, long gaps, String error) {}
@@ -37,6 +38,9 @@ public final class Archiver {
     void run() throws InterruptedException;
   }
 
+  /** The longest time for which an archiver keeps a cut in memory, unless the destination fails. */
+  public static final Duration MAX_UPLOAD_INTERVAL = Duration.ofMinutes(1);
+
   private static final String READING = "read the archive";
   private static final String CUTTING = "take a cut";
   private static final long CUT_INTERVAL_MS = 500;
@@ -44,26 +48,31 @@ public final class Archiver {
   private static final long CUT_RETRY_MS = 200;
   private static final long READ_RETRY_MS = 1_000;
 
-  /** With overlapping archivers, the log that began last need not have the last cut. */
-  private static final int RESUMED_LOGS = 3;
-
   private final SourceCluster cluster;
   private final ArchiveFiles files;
   private final ArchiveHealth health;
+  private final Supplier<Duration> interval;
 
-  /** Creates an archiver, which can run once. Several threads call {@code log}. */
-  public Archiver(SourceCluster cluster, BackupStorage destination, Consumer<String> log) {
+  /**
+   * Creates an archiver, which can run once.
+   *
+   * @param interval supplies the time between two uploads
+   * @param log called by several threads
+   */
+  public Archiver(
+      SourceCluster cluster,
+      BackupStorage destination,
+      Supplier<Duration> interval,
+      Consumer<String> log) {
+    this.interval = interval;
     this.cluster = cluster;
     this.files = new ArchiveFiles(destination);
     this.health = new ArchiveHealth(log);
   }
 
-  /**
-   * Deletes the archive's files that no restore to {@code keepFromMs} or later needs. If a backup
-   * started at that time, the first cut after its snapshots is the oldest that stays restorable.
-   */
-  public static void prune(BackupStorage destination, long keepFromMs) throws IOException {
-    ArchivePruner.prune(destination, keepFromMs);
+  /** Returns whether a write has found the destination full since the last call. Thread-safe. */
+  public boolean takeFull() {
+    return health.takeFull();
   }
 
   /** Thread-safe. */
@@ -76,7 +85,7 @@ public final class Archiver {
     try {
       while (true) {
         try {
-          Optional<ArchivedCut> last = lastCut();
+          Optional<ArchivedCut> last = files.lastCut();
           ArchiveState state = new ArchiveState(files, health, cluster.access());
           health.onSuccess(READING);
           archive(state, last);
@@ -90,20 +99,13 @@ public final class Archiver {
     }
   }
 
-  private Optional<ArchivedCut> lastCut() throws IOException {
-    List<ArchivedCut> ends = new ArrayList<>();
-    for (String log : files.logs().reversed().stream().limit(RESUMED_LOGS).toList()) {
-      files.readLog(log).filter(cuts -> !cuts.isEmpty()).map(List::getLast).ifPresent(ends::add);
-    }
-    return ends.stream().max(Comparator.comparingLong(ArchivedCut::untilMs));
-  }
-
   private void archive(ArchiveState state, Optional<ArchivedCut> last) throws InterruptedException {
     last.ifPresent(cut -> resume(state, cut));
     CutRecorder recorder = new CutRecorder(state, last);
     List<Thread> threads =
         List.of(
-            start("archive-cuts", recorder::run),
+            start("archive-cuts", () -> recorder.run(interval)),
+            start("archive-merge", new SegmentMerger(files, health)::run),
             start("archive-bases", new BaseKeeper(state)::run));
     try (CutClient cuts = new CutClient(cluster)) {
       takeCuts(cuts, state, recorder);
@@ -146,15 +148,16 @@ public final class Archiver {
       } catch (IOException | RuntimeException e) {
         health.onFailure(CUTTING, e);
         cuts.reportedMasters().forEach((shard, master) -> followKnown(state, shard, master));
-        Thread.sleep(CUT_RETRY_MS);
+        Thread.sleep(Math.max(CUT_RETRY_MS, cuts.restMs()));
         continue;
       }
       long takenNs = System.nanoTime();
-      do {
-        Thread.sleep(CUT_INTERVAL_MS);
-      } while (System.nanoTime() - takenNs < IDLE_CUT_INTERVAL_NS
+      Thread.sleep(Math.max(CUT_INTERVAL_MS, cuts.restMs()));
+      while (System.nanoTime() - takenNs < IDLE_CUT_INTERVAL_NS
           && status().lastCutMs() != 0
-          && state.followers.values().stream().allMatch(ShardFollower::isIdle));
+          && state.followers.values().stream().allMatch(ShardFollower::isIdle)) {
+        Thread.sleep(CUT_INTERVAL_MS);
+      }
     }
   }
 

@@ -4,10 +4,12 @@ import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.ArchivedFlush;
 import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.archive.catalog.CutLog;
+import io.vedette.backup.archive.catalog.RecoveryCatalog;
 import io.vedette.backup.archive.catalog.StreamPosition;
 import io.vedette.backup.cut.Cut;
 import io.vedette.backup.cut.ShardPosition;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
@@ -20,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -30,7 +33,7 @@ import java.util.stream.IntStream;
  */
 final class CutRecorder {
   private static final String ACTIVITY = "write to the destination";
-  private static final long INTERVAL_MS = 2_000;
+
   private static final int MAX_LOG_BYTES = 32 << 10;
 
   /** Bounds the memory of the cuts that wait for a slow destination. */
@@ -41,12 +44,19 @@ final class CutRecorder {
   private final ArchiveState state;
   private final Deque<Cut> pending = new ConcurrentLinkedDeque<>();
   private final List<ArchivedCut> log = new ArrayList<>();
+
+  /**
+   * Whether the stored log has all cuts. Its last one may end earlier, at {@code storedUntilMs}.
+   */
   private boolean isLogStored = true;
+
+  private long storedUntilMs;
 
   /** Continues after the last cut of an earlier archiver, if there is one. */
   CutRecorder(ArchiveState state, Optional<ArchivedCut> last) {
     this.state = state;
     last.ifPresent(log::add);
+    storedUntilMs = last.map(ArchivedCut::untilMs).orElse(0L);
   }
 
   /** Queues a cut. Any thread may call it, and it never blocks. */
@@ -75,22 +85,23 @@ final class CutRecorder {
     return List.copyOf(pending);
   }
 
-  void run() throws InterruptedException {
+  void run(Supplier<Duration> interval) throws InterruptedException {
     while (true) {
       long startNs = System.nanoTime();
       try {
-        record();
+        record(System.currentTimeMillis());
         state.health.onSuccess(ACTIVITY);
       } catch (IOException | RuntimeException | OutOfMemoryError e) {
         state.health.onFailure(ACTIVITY, e);
       }
-      Thread.sleep(Math.max(0, INTERVAL_MS - (System.nanoTime() - startNs) / 1_000_000));
+      Thread.sleep(
+          Math.max(0, interval.get().toMillis() - (System.nanoTime() - startNs) / 1_000_000));
     }
   }
 
-  private void record() throws IOException, InterruptedException {
+  void record(long nowMs) throws IOException, InterruptedException {
     // The log must not grow while it cannot be written.
-    storeLog();
+    storeLog(nowMs);
     List<Cut> cuts = pendingCuts();
     if (!cuts.stream().allMatch(this::isUnchanged)) {
       storeStreams();
@@ -99,11 +110,10 @@ final class CutRecorder {
       if (append(cut)) {
         // An earlier cut that is still not stored has discarded writes or lies in a gap.
         pending.removeIf(earlier -> earlier.timeMs() <= cut.timeMs());
-        isLogStored = false;
         stopRemovedShards(cut);
       }
     }
-    storeLog();
+    storeLog(nowMs);
     if (!log.isEmpty() && !cuts.isEmpty() && cuts.getLast().timeMs() < log.getLast().untilMs()) {
       throw new IOException("the archive's last cut is in the future; check the clocks");
     }
@@ -148,6 +158,7 @@ final class CutRecorder {
       shards.add(describe(shard, stream));
     }
     log.add(entry(cut, shards));
+    isLogStored = false;
     return true;
   }
 
@@ -161,6 +172,10 @@ final class CutRecorder {
     }
     gaps.removeIf(String::isEmpty);
     ArchivedCut previous = log.isEmpty() ? null : log.getLast();
+    long distanceMs = previous == null ? 0 : cut.timeMs() - previous.untilMs();
+    if (gaps.isEmpty() && distanceMs > RecoveryCatalog.MAX_CUT_DISTANCE_MS) {
+      state.health.onGap("no cut was recorded for " + distanceMs / 1000 + " s");
+    }
     return new ArchivedCut(
         cut.timeMs(),
         cut.timeMs(),
@@ -209,7 +224,8 @@ final class CutRecorder {
         shard.replicationId(),
         shard.slots().toString(),
         shard.hidesOtherSlots(),
-        stream.start());
+        stream.start(),
+        shard.isRestoring());
   }
 
   /** A shard that was last seen before a recorded cut has given away its slots. */
@@ -227,15 +243,19 @@ final class CutRecorder {
     }
   }
 
-  private void storeLog() throws IOException {
+  private void storeLog(long nowMs) throws IOException {
     if (log.isEmpty()) {
       return;
     }
     ArchivedCut last = log.getLast();
-    if (!isLogStored) {
+    // Each upload is a new version in a versioned bucket, so the idle time is stored ever less
+    // often.
+    long delayMs = Math.min(storedUntilMs - last.timeMs(), Archiver.MAX_UPLOAD_INTERVAL.toMillis());
+    if (!isLogStored || last.untilMs() > storedUntilMs && nowMs - storedUntilMs >= delayMs) {
       byte[] bytes = CutLog.encode(log);
       state.files.writeLog(log.getFirst().timeMs(), bytes);
       isLogStored = true;
+      storedUntilMs = last.untilMs();
       if (bytes.length > MAX_LOG_BYTES) {
         // The next log repeats the last cut, so that it can extend it.
         log.subList(0, log.size() - 1).clear();

@@ -50,7 +50,6 @@ final class ShardFollower implements Runnable {
   /** The buffers of all shards together. */
   private static final int MAX_BUFFERED_BYTES = 16 << 20;
 
-  private static final int MAX_SEGMENT_BYTES = 4 << 20;
   private static final int READ_BYTES = 16 << 10;
   private static final int MAX_PENDING_FLUSHES = 64;
   private static final int MAX_ASKED_HISTORIES = 16;
@@ -239,7 +238,7 @@ final class ShardFollower implements Runnable {
 
   private synchronized void append(byte[] piece, int count) throws IOException {
     int share = MAX_BUFFERED_BYTES / Math.max(1, state.followers.size());
-    buffer.append(piece, count, Math.min(share, MAX_SEGMENT_BYTES));
+    buffer.append(piece, count, Math.min(share, SegmentFiles.MAX_SEGMENT_BYTES));
     scanner.scan(piece, 0, count);
     publish(progress.history, progress.start);
   }

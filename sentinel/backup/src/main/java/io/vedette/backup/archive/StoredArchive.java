@@ -1,56 +1,53 @@
 package io.vedette.backup.archive;
 
 import io.vedette.backup.BackupException;
-import io.vedette.backup.Sha256;
+import io.vedette.backup.BackupInventory;
+import io.vedette.backup.SnapshotSize;
 import io.vedette.backup.StoredBackup;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.BaseSnapshot;
 import io.vedette.backup.archive.catalog.RecoveryCatalog;
 import io.vedette.backup.archive.catalog.ShardReplay;
 import io.vedette.backup.archive.catalog.StreamRun;
-import io.vedette.backup.archive.catalog.StreamSegment;
 import io.vedette.backup.archive.catalog.Timelines;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Reads the backups and the archive of a destination, for listings and restores. */
 public final class StoredArchive {
-  private final ArchiveFiles files;
-  private final List<String> damagedLogs = new ArrayList<>();
-  private final RecoveryCatalog catalog;
-  private final long lastCutMs;
+  /** Opens an empty file. It may be called again to start over. */
+  public interface Output {
+    OutputStream open() throws IOException;
+  }
 
-  /**
-   * Reads the catalog. The cuts are read first, so an archiver that is running has already stored
-   * everything that they need.
-   *
-   * @param includesDiscarded whether cuts with writes that a failover discarded are restorable
-   */
-  public StoredArchive(BackupStorage destination, boolean includesDiscarded) throws IOException {
+  private final ArchiveFiles files;
+  private final StoredCuts cuts;
+  private final RecoveryCatalog catalog;
+
+  /** Reads the catalog. */
+  public StoredArchive(BackupStorage destination, Set<RecoveryCatalog.Inclusion> included)
+      throws IOException {
     files = new ArchiveFiles(destination);
-    List<ArchivedCut> cuts = new ArrayList<>();
-    for (String log : files.logs()) {
-      files.readLog(log).ifPresentOrElse(cuts::addAll, () -> damagedLogs.add(log));
-    }
-    lastCutMs = cuts.stream().mapToLong(ArchivedCut::timeMs).max().orElse(0);
+    cuts = new StoredCuts(files);
     List<StreamRun> runs = new ArrayList<>();
-    for (ArchiveFiles.SegmentDirectory hour : files.segmentDirectories()) {
-      runs.addAll(files.runs(hour));
-    }
+    ParallelRequests.run(
+        files.segmentDirectories(),
+        ParallelRequests.MAX_FOR_RESTORE,
+        hour -> files.segments.runs(hour.path(), hour.history()),
+        (_, found) -> runs.addAll(found));
     Timelines timelines = new Timelines(files.branches());
     catalog =
-        new RecoveryCatalog(
-            cuts, timelines, files.bases(), runs, files.prunedBeforeMs(), includesDiscarded);
+        new RecoveryCatalog(cuts, timelines, files.bases(), runs, files.prunedBeforeMs(), included);
   }
 
   public RecoveryCatalog catalog() {
@@ -59,7 +56,7 @@ public final class StoredArchive {
 
   /** Returns the paths of the logs whose cuts are lost. */
   public List<String> damagedLogs() {
-    return List.copyOf(damagedLogs);
+    return cuts.damagedLogs();
   }
 
   /**
@@ -69,7 +66,7 @@ public final class StoredArchive {
    */
   public long latestMs() throws BackupException {
     List<String> newer =
-        damagedLogs.stream().filter(log -> ArchiveFiles.timeOf(log) >= lastCutMs).toList();
+        damagedLogs().stream().filter(log -> ArchiveFiles.timeOf(log) >= cuts.lastCutMs()).toList();
     if (!newer.isEmpty() && catalog.endMs() != 0) {
       throw new BackupException(
           newer.getFirst()
@@ -79,50 +76,54 @@ public final class StoredArchive {
     return catalog.endMs();
   }
 
-  /** Returns the complete scheduled backups by path, oldest first. */
-  public Map<String, StoredBackup> backups() throws IOException {
-    Map<String, StoredBackup> backups = new TreeMap<>();
-    for (String path : files.timed(ArchiveFiles.BACKUPS)) {
-      files.backup(path).ifPresent(backup -> backups.put(path, backup));
-    }
-    return backups;
+  /** Returns the scheduled backups, oldest first. */
+  public List<BackupInventory.Entry> backups() throws IOException {
+    return files.backups.list();
   }
 
-  /** Copies a snapshot, and verifies its checksum. */
-  public void copyBase(BaseSnapshot base, OutputStream to) throws IOException, BackupException {
-    String path = base.directory() + base.file();
-    StoredBackup backup = StoredBackup.open(files.directory(base.directory()));
-    MessageDigest digest = Sha256.begin();
-    try (InputStream in = new DigestInputStream(backup.storage().open(base.file()), digest)) {
-      in.transferTo(to);
+  /** Returns the memory that a shard of a cut used at its last snapshot; 0 if that is unknown. */
+  public long memoryBytes(ArchivedCut cut, int shardIndex) throws IOException {
+    BaseSnapshot base = catalog.replays(cut, shardIndex).getFirst().base();
+    try (InputStream in = files.directory(base.directory()).open(base.file())) {
+      return SnapshotSize.memoryBytes(in);
     } catch (NoSuchFileException _) {
-      throw new BackupException(path + " is missing");
-    }
-    String sha256 = Sha256.end(digest);
-    if (backup.manifest().files().stream()
-        .noneMatch(file -> file.name().equals(base.file()) && file.sha256().equals(sha256))) {
-      throw new BackupException(path + " is damaged: its checksum does not match the manifest");
+      return 0;
     }
   }
 
-  /** Copies a stream, and verifies the checksum of each segment. */
-  public void copyStream(List<ShardReplay.Part> stream, OutputStream to)
+  /**
+   * Copies the snapshot and the stream that lead to one shard of a cut, and verifies their
+   * checksums. An older snapshot replaces a damaged one.
+   */
+  public void copy(
+      ArchivedCut cut, int shardIndex, Output snapshot, Output stream, Consumer<String> log)
       throws IOException, BackupException {
-    for (ShardReplay.Part part : stream) {
-      StreamRun run = part.run();
-      long offset = part.from();
-      for (StreamSegment segment : files.segments(run.directory(), run.history())) {
-        long end = Math.min(segment.to(), part.to());
-        if (segment.from() <= offset && offset < end) {
-          int skipped = (int) (offset - segment.from());
-          to.write(files.readSegment(segment), skipped, (int) (end - offset));
-          offset = end;
+    for (Iterator<ShardReplay> replays = catalog.replays(cut, shardIndex).iterator(); ; ) {
+      ShardReplay replay = replays.next();
+      BaseSnapshot base = replay.base();
+      try (OutputStream to = snapshot.open()) {
+        StoredBackup.open(files.directory(base.directory())).copy(base.file(), to);
+      } catch (BackupException e) {
+        String problem = base.directory() + " is damaged: " + e.getMessage();
+        if (!replays.hasNext()) {
+          throw new BackupException(problem);
+        }
+        log.accept("warning: using an older snapshot, because " + problem);
+        continue;
+      }
+      log.accept(
+          String.format(
+              Locale.ROOT,
+              "%s: replaying %,d bytes on top of %s",
+              replay.shard().name(),
+              cut.offsets().get(shardIndex) - base.position().offset(),
+              base.directory() + base.file()));
+      try (OutputStream to = stream.open()) {
+        for (ShardReplay.Part part : replay.stream()) {
+          files.segments.copy(part, to);
         }
       }
-      if (offset < part.to()) {
-        throw new BackupException(
-            "the segment at offset " + offset + " was deleted from " + run.directory());
-      }
+      return;
     }
   }
 }

@@ -166,6 +166,8 @@ public final class CutAttempt {
                     slotsOf(report),
                     report.get("hides-other-slots").text().equals("1"),
                     report.get("importing").text().equals("1"),
+                    // Masters of earlier releases do not report it.
+                    report.containsKey("restoring") && report.get("restoring").text().equals("1"),
                     report.get("replication-id").text(),
                     Long.parseLong(report.get("offset").text()))));
     return List.copyOf(reported);

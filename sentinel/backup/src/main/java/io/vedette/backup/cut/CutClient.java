@@ -41,12 +41,23 @@ public final class CutClient implements Closeable {
   /** The time limit doubles after this many timeouts, as on a slow network or disk. */
   private static final int MAX_TIMEOUTS = 4;
 
+  /**
+   * Repeated cuts delay writes for at most a twentieth of the time, and failing ones for a fifth.
+   */
+  private static final int REST_FACTOR = 20;
+
+  private static final int FAILED_REST_FACTOR = 5;
+
+  /** Well below the distance at which two cuts of an archive form a gap. */
+  private static final long MAX_REST_MS = 5_000;
+
   private final SourceCluster cluster;
   private final Map<Address, RespClient> connections = new HashMap<>();
   private Map<String, Address> masters = Map.of();
   private Map<ShardPosition, Address> reported = Map.of();
   private long limitMs = MIN_LIMIT_MS;
   private int timeouts;
+  private long restMs;
   private Set<String> undrained = Set.of();
 
   /** Whether a master has failed. A cut succeeds without a shard that was removed. */
@@ -68,6 +79,7 @@ public final class CutClient implements Closeable {
   /** Makes one attempt, and starts a snapshot of each shard at the cut. */
   public Cut take(Snapshots snapshots) throws IOException {
     reported = Map.of();
+    restMs = 0;
     if (isStale) {
       close();
     }
@@ -98,6 +110,14 @@ public final class CutClient implements Closeable {
     throw new IOException(attempt.failure());
   }
 
+  /**
+   * Returns how long a caller that takes cuts repeatedly should wait after the last attempt. All
+   * masters delay writes until the slowest has answered, so slow cuts must be rare.
+   */
+  public long restMs() {
+    return restMs;
+  }
+
   /** Returns the master of a shard in the cut that was just taken. */
   public Address masterOf(String shard) {
     return masters.get(shard);
@@ -123,7 +143,9 @@ public final class CutClient implements Closeable {
       }
       attempt.onReplies(exchange(attempt.shards(), attempt.command()), System.currentTimeMillis());
     }
-    long tookMs = (System.nanoTime() - startNs) / 1_000_000;
+    long tookMs = startNs == 0 ? 0 : (System.nanoTime() - startNs) / 1_000_000;
+    int factor = attempt.state() == CutAttempt.State.DONE ? REST_FACTOR : FAILED_REST_FACTOR;
+    restMs = Math.min(factor * Math.min(tookMs, limitMs), MAX_REST_MS);
     if (attempt.state() == CutAttempt.State.DONE && tookMs < limitMs / 4) {
       limitMs = Math.max(limitMs / 2, MIN_LIMIT_MS);
     }

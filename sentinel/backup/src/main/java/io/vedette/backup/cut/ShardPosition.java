@@ -10,6 +10,7 @@ import io.vedette.protocol.topology.SlotSet;
  *     moved for the first time, clients that connect directly can store such keys.
  * @param isImporting whether the shard is receiving slots. A backup leaves out their keys, so the
  *     stream cannot be replayed on top of it.
+ * @param isRestoring whether the shard has the marker of an unfinished restore
  * @param offset the length of the replication stream up to the cut, in bytes
  */
 public record ShardPosition(
@@ -17,5 +18,6 @@ public record ShardPosition(
     SlotSet slots,
     boolean hidesOtherSlots,
     boolean isImporting,
+    boolean isRestoring,
     String replicationId,
     long offset) {}

@@ -1,20 +1,15 @@
 package io.vedette.backup.schedule;
 
 import io.vedette.backup.BackupException;
-import io.vedette.backup.BackupFile;
+import io.vedette.backup.BackupInventory;
 import io.vedette.backup.BackupManifest;
-import io.vedette.backup.StoredBackup;
-import io.vedette.backup.schedule.BackupPlan.State;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
+import java.nio.file.NoSuchFileException;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -29,10 +24,14 @@ import java.util.regex.Pattern;
 final class BackupDestination {
   static final String OWNER = "vedette-owner";
 
-  private static final String BACKUPS = "backups/";
+  private static final String RETENTION = "vedette-retention";
+  private static final String BACKUPS = BackupInventory.DIRECTORY;
   private static final String ARCHIVE = "archive/";
   private static final Pattern BACKUP_FILE =
-      Pattern.compile("shard-\\d+\\.rdb|users\\.acl|settings\\.conf|backup\\.manifest");
+      Pattern.compile(
+          "(shard-\\d+\\.rdb|users\\.acl|settings\\.conf|backup\\.manifest)("
+              + Pattern.quote(BackupInventory.DAMAGE_SUFFIX)
+              + ")?");
   private static final Pattern BACKUP_PATH =
       Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}Z/(" + BACKUP_FILE + ")");
 
@@ -41,9 +40,6 @@ final class BackupDestination {
 
   private final BackupStorage root;
   private final BackupStorage backups;
-
-  /** Backups that were seen complete, so that a pass needs few requests. */
-  private final Map<Long, State> complete = new HashMap<>();
 
   private long archiveDiscardedBeforeMs;
 
@@ -92,50 +88,26 @@ final class BackupDestination {
   }
 
   BackupStorage backup(long startMs) {
-    return backups.directory(ScheduledBackupName.FORMAT.format(Instant.ofEpochMilli(startMs)));
+    return root.directory(BackupInventory.pathOf(startMs));
   }
 
-  List<BackupPlan.Entry> list() throws IOException {
-    List<BackupPlan.Entry> entries = new ArrayList<>();
-    for (String name : backups.list()) {
-      try {
-        long startMs = Instant.from(ScheduledBackupName.FORMAT.parse(name)).toEpochMilli();
-        State state = complete.containsKey(startMs) ? complete.get(startMs) : inspect(startMs);
-        entries.add(new BackupPlan.Entry(startMs, state));
-      } catch (DateTimeParseException _) {
-        // The schedule did not create it.
-      } catch (BackupException _) {
-        // The manifest is damaged or from a later release. The backup is neither good nor a
-        // leftover.
-      }
+  /** Returns empty if an earlier release has used the destination, or the file is damaged. */
+  Optional<RetentionGrace> readRetention() throws IOException {
+    try {
+      return RetentionGrace.decode(new String(root.read(RETENTION), StandardCharsets.UTF_8));
+    } catch (NoSuchFileException _) {
+      return Optional.empty();
     }
-    complete.clear();
-    entries.stream()
-        .filter(BackupPlan.Entry::isComplete)
-        .forEach(entry -> complete.put(entry.startMs(), entry.state()));
-    // The newest one decides the schedule and protects the others, so it is checked every time.
-    complete.keySet().stream().max(Long::compare).ifPresent(complete::remove);
-    return entries;
   }
 
-  State inspect(long startMs) throws IOException, BackupException {
-    List<String> names = backup(startMs).list();
-    if (!names.contains(BackupManifest.NAME)) {
-      return State.INCOMPLETE;
-    }
-    BackupManifest manifest = StoredBackup.open(backup(startMs)).manifest();
-    if (!manifest.files().stream().allMatch(file -> names.contains(file.name()))
-        || !names.containsAll(manifest.attachments().keySet())) {
-      return State.DAMAGED;
-    }
-    boolean isImporting = manifest.files().stream().anyMatch(BackupFile::isImporting);
-    return isImporting ? State.IMPORTING : State.COMPLETE;
+  void writeRetention(RetentionGrace retention) throws IOException {
+    root.write(RETENTION, retention.encode().getBytes(StandardCharsets.UTF_8));
   }
 
   /** Deletes a backup and returns whether it had any files. */
   boolean delete(long startMs) throws IOException {
     BackupStorage backup = backup(startMs);
-    complete.remove(startMs);
+
     List<String> names = backup.list().stream().filter(BACKUP_FILE.asMatchPredicate()).toList();
     // The manifest goes first, so that an interruption leaves no backup that looks complete.
     backup.delete(BackupManifest.NAME);

@@ -3,12 +3,13 @@ package io.vedette.backup.schedule;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupWriter;
 import io.vedette.backup.archive.Archiver;
+import io.vedette.backup.cut.Cut;
+import io.vedette.backup.cut.CutClient;
 import io.vedette.backup.cut.SourceCluster;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -16,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Takes the scheduled backups for one destination, deletes old ones, and runs the archiver. All I/O
- * happens on its own threads, and no failure leaves them. The public methods never block.
+ * Runs the {@link BackupSchedule} and the archiver for one destination. All I/O happens on its own
+ * threads, and no failure leaves them. The public methods never block.
  */
 public final class BackupJob {
   /** The database that is backed up. */
@@ -29,32 +30,24 @@ public final class BackupJob {
     Set<String> sentinelIds();
   }
 
-  /** The interval at which the destination is checked between backups. */
-  private static final long CHECK_MS = 60_000;
-
-  /** Another process's upload is abandoned after this long without a write. */
-  private static final long MAX_UPLOAD_IDLE_MS = 3_600_000;
-
   private static final Duration CUT_TIMEOUT = Duration.ofSeconds(30);
 
   private final Database database;
   private final BackupStorage storage;
-  private final BackupDestination destination;
+  private final BackupSchedule schedule;
   private final Consumer<String> log;
   private final Consumer<String> warn;
   private final Thread thread = Thread.ofPlatform().name("backup").daemon().unstarted(this::run);
   private final Semaphore changes = new Semaphore(0);
   private volatile BackupSettings settings;
   private volatile boolean isStopped;
-  private volatile long lastGoodMs;
+
   private volatile String error = "";
 
   /** The running archiver and its thread; null if there is none. Guarded by this. */
   private Archiver archiver;
 
   private Thread archiverThread;
-
-  private long prunedFromMs;
 
   private BackupJob(
       Database database,
@@ -64,7 +57,8 @@ public final class BackupJob {
       Consumer<String> warn) {
     this.database = database;
     this.storage = storage;
-    this.destination = new BackupDestination(storage);
+    this.schedule =
+        new BackupSchedule(new DatabaseActions(), storage, System::currentTimeMillis, log, warn);
     this.settings = settings;
     this.log = log;
     this.warn = warn;
@@ -101,6 +95,7 @@ public final class BackupJob {
 
   public synchronized BackupStatus status(String sentinel) {
     long nowMs = System.currentTimeMillis();
+    long lastGoodMs = schedule.lastGoodMs();
     Archiver.Status archive = archiver == null ? new Archiver.Status(0, 0, "") : archiver.status();
     return new BackupStatus(
         settings.destination(),
@@ -110,6 +105,7 @@ public final class BackupJob {
         settings.isArchiving(),
         archive.lastCutMs() == 0 ? -1 : Math.max(0, nowMs - archive.lastCutMs()),
         archive.gaps(),
+        schedule.retentionNotice(),
         error.isEmpty() && !archive.error().isEmpty() ? "archive: " + archive.error() : error);
   }
 
@@ -117,9 +113,9 @@ public final class BackupJob {
     for (int failures = 0; !isStopped; ) {
       long waitMs;
       try {
-        waitMs = runPass();
+        waitMs = schedule.runPass(settings);
         failures = 0;
-        error = "";
+        error = schedule.problem();
       } catch (IOException | BackupException | RuntimeException | Error e) {
         waitMs = BackupPlan.retryDelayMs(++failures);
         error = describe(e);
@@ -146,84 +142,45 @@ public final class BackupJob {
     return isClear && failure.getMessage() != null ? failure.getMessage() : failure.toString();
   }
 
-  /** Does what is due, and returns the time until the next pass. */
-  private long runPass() throws IOException, BackupException {
-    claim();
-    BackupPlan plan = plan();
-    // A master writes one snapshot at a time, and a new archive would take one for its base.
-    if (plan.lastGoodMs() != 0) {
-      startArchiver();
+  private final class DatabaseActions implements BackupSchedule.Actions {
+    @Override
+    public Set<String> sentinelIds() {
+      return database.sentinelIds();
     }
-    if (System.currentTimeMillis() >= plan.dueMs()) {
-      // Deleting first makes room on a full destination.
-      try {
-        prune(plan);
-      } catch (IOException _) {
-        // A failure to delete must not prevent backups. The next call reports it.
-      }
-      backUp();
-      claim();
-      startArchiver();
-      plan = plan();
-    }
-    prune(plan);
-    return Math.clamp(plan.dueMs() - System.currentTimeMillis(), 0, CHECK_MS);
-  }
 
-  private void claim() throws IOException, BackupException {
-    try {
-      destination.claim(database.sentinelIds());
-    } catch (BackupException e) {
-      stopArchiver();
-      throw e;
-    }
-  }
-
-  private BackupPlan plan() throws IOException {
-    BackupPlan plan = BackupPlan.of(destination.list(), settings, System.currentTimeMillis());
-    lastGoodMs = plan.lastGoodMs();
-    return plan;
-  }
-
-  private void backUp() throws IOException, BackupException {
-    long startMs = System.currentTimeMillis();
-    BackupStorage backup = destination.backup(startMs);
-    try {
-      destination.probe(startMs);
+    @Override
+    public void backUp(BackupStorage backup) throws IOException, BackupException {
       BackupWriter.inBackground(backup).writeCut(database, database.settings(), CUT_TIMEOUT);
-    } catch (IOException | BackupException | RuntimeException | Error e) {
-      try {
-        destination.delete(startMs);
-      } catch (IOException _) {
-        // A later pass deletes it as an incomplete backup.
-      }
-      throw e;
     }
-    if (!destination.inspect(startMs).isComplete()) {
-      destination.delete(startMs);
-      throw new BackupException("files of " + backup + " were deleted while it was being written");
-    }
-    log.accept("Backed up to " + backup + " in " + (System.currentTimeMillis() - startMs) + " ms");
-  }
 
-  private void prune(BackupPlan plan) throws IOException {
-    destination.discardUploads(System.currentTimeMillis() - MAX_UPLOAD_IDLE_MS);
-    for (BackupPlan.Entry entry : plan.obsolete()) {
-      if (destination.delete(entry.startMs())) {
-        String kind =
-            entry.isComplete() ? "expired" : entry.state().name().toLowerCase(Locale.ROOT);
-        log.accept("Deleted the " + kind + " backup " + destination.backup(entry.startMs()));
+    @Override
+    public Cut takeCut() throws IOException {
+      try (CutClient cuts = new CutClient(database)) {
+        return cuts.take();
       }
     }
-    if (plan.keepFromMs() != prunedFromMs) {
-      Archiver.prune(storage, plan.keepFromMs());
-      prunedFromMs = plan.keepFromMs();
+
+    @Override
+    public void startArchiver() {
+      BackupJob.this.startArchiver();
+    }
+
+    @Override
+    public void stopArchiver() {
+      BackupJob.this.stopArchiver();
+    }
+
+    @Override
+    public boolean takeArchiveFull() {
+      synchronized (BackupJob.this) {
+        return archiver != null && archiver.takeFull();
+      }
     }
   }
 
   private synchronized void startArchiver() {
     if (archiver == null && settings.isArchiving() && !isStopped) {
-      Archiver started = new Archiver(database, storage, log);
+      Archiver started = new Archiver(database, storage, () -> settings.archiveInterval(), log);
       archiverThread = Thread.ofPlatform().name("archive").daemon().start(() -> archive(started));
       archiver = started;
     }

@@ -1,5 +1,6 @@
 package io.vedette.backup.schedule;
 
+import io.vedette.backup.archive.Archiver;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.backup.storage.S3Storage;
 import io.vedette.runtime.config.ConfigSet;
@@ -16,28 +17,51 @@ import java.util.regex.Pattern;
  * The settings of scheduled backups.
  *
  * @param destination an absolute directory or an S3 URL; empty if backups are off
+ * @param retentionGrace how long a shortened retention waits before it applies
  */
 public record BackupSettings(
-    String destination, Duration interval, Duration retention, boolean isArchiving) {
+    String destination,
+    Duration interval,
+    Duration retention,
+    Duration retentionGrace,
+    boolean isArchiving,
+    Duration archiveInterval) {
   public static final Directive<String> DESTINATION =
       Directive.text("backup-destination", "").unless(BackupSettings::destinationError);
   public static final Directive<Duration> INTERVAL =
       Directive.of("backup-interval", new DurationType(), Duration.ofDays(1));
   public static final Directive<Duration> RETENTION =
       Directive.of("backup-retention", new DurationType(), Duration.ofDays(7));
+  public static final Directive<Duration> RETENTION_GRACE =
+      Directive.of("backup-retention-grace", new DurationType(), Duration.ofDays(1));
   public static final Directive<Boolean> ARCHIVE = Directive.yesNo("backup-archive", false);
+  public static final Directive<Duration> ARCHIVE_INTERVAL =
+      Directive.of("backup-archive-interval", new DurationType(), Duration.ofSeconds(2))
+          .unless(
+              time ->
+                  time.compareTo(Archiver.MAX_UPLOAD_INTERVAL) > 0 ? "must be at most 1m" : null);
 
   /** In the order of publication, so that a new retention never applies to the old destination. */
   public static final List<Directive<?>> DIRECTIVES =
-      List.of(DESTINATION, INTERVAL, RETENTION, ARCHIVE);
+      List.of(DESTINATION, INTERVAL, RETENTION, RETENTION_GRACE, ARCHIVE, ARCHIVE_INTERVAL);
 
   public static BackupSettings of(ConfigSet config) {
     return new BackupSettings(
-        config.get(DESTINATION), config.get(INTERVAL), config.get(RETENTION), config.get(ARCHIVE));
+        config.get(DESTINATION),
+        config.get(INTERVAL),
+        config.get(RETENTION),
+        config.get(RETENTION_GRACE),
+        config.get(ARCHIVE),
+        config.get(ARCHIVE_INTERVAL));
   }
 
   public boolean isEnabled() {
     return !destination.isEmpty();
+  }
+
+  /** Formats a duration as {@code CONFIG GET} does. */
+  static String format(Duration duration) {
+    return new DurationType().format(duration).getFirst();
   }
 
   private static String destinationError(String destination) {

@@ -13,6 +13,7 @@ import java.util.Map;
  * @param sentinel the name of the sentinel that runs the job; empty if none does
  * @param ageSeconds the age of the last good backup; -1 if there is none or it is unknown
  * @param archiveLagMs the age of the newest restorable point; -1 if there is none
+ * @param retentionNotice what a shortened retention is about to delete; empty if none is pending
  * @param error why the last attempt failed; empty after a success
  */
 public record BackupStatus(
@@ -23,8 +24,9 @@ public record BackupStatus(
     boolean isArchiving,
     long archiveLagMs,
     long archiveGaps,
+    String retentionNotice,
     String error) {
-  public static final BackupStatus OFF = new BackupStatus("", "", 0, -1, false, -1, 0, "");
+  public static final BackupStatus OFF = new BackupStatus("", "", 0, -1, false, -1, 0, "", "");
 
   private static final int MAX_ERROR_CHARS = 1_000;
 
@@ -44,12 +46,13 @@ public record BackupStatus(
         settings.isArchiving(),
         -1,
         0,
+        "",
         error);
   }
 
   /** Returns the status while the settings cannot be applied. */
   public static BackupStatus failed(String destination, String error) {
-    return new BackupStatus(destination, "", 0, -1, false, -1, 0, error);
+    return new BackupStatus(destination, "", 0, -1, false, -1, 0, "", error);
   }
 
   /** Reads {@code name:value} lines. Missing fields, as from an earlier release, mean off. */
@@ -68,7 +71,21 @@ public record BackupStatus(
         fields.get("backup_archive").equals("1"),
         Long.parseLong(fields.get("backup_archive_lag_ms")),
         Long.parseLong(fields.get("backup_archive_gaps")),
+        fields.get("backup_retention_notice"),
         fields.get("backup_error"));
+  }
+
+  BackupStatus withArchiveGaps(long gaps) {
+    return new BackupStatus(
+        destination,
+        sentinel,
+        intervalSeconds,
+        ageSeconds,
+        isArchiving,
+        archiveLagMs,
+        gaps,
+        retentionNotice,
+        error);
   }
 
   public boolean isEnabled() {
@@ -85,6 +102,7 @@ public record BackupStatus(
     fields.put("backup_archive", isArchiving ? 1 : 0);
     fields.put("backup_archive_lag_ms", archiveLagMs);
     fields.put("backup_archive_gaps", archiveGaps);
+    fields.put("backup_retention_notice", retentionNotice);
     fields.put("backup_error", error);
     return fields;
   }
@@ -99,6 +117,7 @@ public record BackupStatus(
     json.put("archive", isArchiving);
     json.put("archiveLagMs", archiveLagMs);
     json.put("archiveGaps", archiveGaps);
+    json.put("retentionNotice", retentionNotice);
     json.put("error", error);
     return json;
   }
@@ -117,7 +136,7 @@ public record BackupStatus(
           archiveLagMs < 0 ? "nothing archived yet" : "archive lag " + span(archiveLagMs / 1000));
       parts.add(archiveGaps + (archiveGaps == 1 ? " gap" : " gaps"));
     }
-    return String.join(", ", parts);
+    return String.join(", ", parts) + (retentionNotice.isEmpty() ? "" : "; " + retentionNotice);
   }
 
   private static String span(long seconds) {

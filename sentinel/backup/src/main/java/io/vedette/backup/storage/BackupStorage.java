@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -15,6 +17,9 @@ import java.util.function.Predicate;
 public interface BackupStorage {
   /** A file that is being written. Closing it before {@link #commit} discards it. */
   abstract class Upload extends OutputStream {
+    /** Announces the approximate size of the file, within its first megabytes. */
+    public void expectBytes(long bytes) {}
+
     /** Makes the file durable and visible. It replaces a file of the same name. */
     public abstract void commit() throws IOException;
 
@@ -52,10 +57,23 @@ public interface BackupStorage {
   InputStream open(String name) throws IOException;
 
   /**
-   * Returns the sorted names of the files and subdirectories directly in this directory. The names
-   * of subdirectories end in {@code /}. A missing directory is empty.
+   * Returns the sizes of the files directly in this directory, by name. Subdirectories have the
+   * size 0 and names that end in {@code /}. A missing directory is empty.
    */
-  List<String> list() throws IOException;
+  SortedMap<String, Long> sizes() throws IOException;
+
+  /** Returns the sorted names of {@link #sizes}. */
+  default List<String> list() throws IOException {
+    return List.copyOf(sizes().keySet());
+  }
+
+  /**
+   * Returns this storage for a task that must survive an outage: it retries for minutes instead of
+   * seconds, and logs each retry.
+   */
+  default BackupStorage withLongRetries(Consumer<String> log) {
+    return this;
+  }
 
   /** Deletes a file if it exists. A subdirectory disappears with its last file. */
   void delete(String name) throws IOException;

@@ -5,6 +5,7 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
@@ -16,8 +17,10 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -52,8 +55,21 @@ public final class DirectoryStorage implements BackupStorage {
   @Override
   public Upload create(String name) throws IOException {
     Path target = path.resolve(name).toAbsolutePath();
-    createDurably(target.getParent());
-    return new FileUpload(target);
+    try {
+      createDurably(target.getParent());
+      return new FileUpload(target);
+    } catch (IOException e) {
+      throw classify(e);
+    }
+  }
+
+  /** Java reports no error number, and the message depends on the locale. */
+  private IOException classify(IOException failure) {
+    String message = String.valueOf(failure.getMessage());
+    boolean isFull =
+        message.matches(".*(No space left|quota exceeded).*")
+            || root.toFile().getTotalSpace() > 0 && root.toFile().getUsableSpace() == 0;
+    return isFull ? new StorageFullException(message, failure) : failure;
   }
 
   private static void createDurably(Path directory) throws IOException {
@@ -70,15 +86,29 @@ public final class DirectoryStorage implements BackupStorage {
   }
 
   @Override
-  public List<String> list() throws IOException {
+  public SortedMap<String, Long> sizes() throws IOException {
+    SortedMap<String, Long> sizes = new TreeMap<>();
     try (Stream<Path> entries = Files.list(path)) {
-      return entries
-          .map(entry -> entry.getFileName() + (Files.isDirectory(entry) ? "/" : ""))
-          .filter(name -> !name.startsWith("."))
-          .sorted()
-          .toList();
+      entries.forEach(entry -> addSize(entry, sizes));
     } catch (NoSuchFileException _) {
-      return List.of();
+      // A missing directory is empty.
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    return sizes;
+  }
+
+  private static void addSize(Path entry, Map<String, Long> sizes) {
+    String name = entry.getFileName().toString();
+    try {
+      if (!name.startsWith(".")) {
+        BasicFileAttributes file = Files.readAttributes(entry, BasicFileAttributes.class);
+        sizes.put(file.isDirectory() ? name + "/" : name, file.isDirectory() ? 0 : file.size());
+      }
+    } catch (NoSuchFileException _) {
+      // Another process has just deleted it.
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -133,7 +163,7 @@ public final class DirectoryStorage implements BackupStorage {
     return path.toString();
   }
 
-  private static final class FileUpload extends Upload {
+  private final class FileUpload extends Upload {
     private final Path target;
     private final Path temporary;
     private final FileChannel channel;
@@ -151,14 +181,22 @@ public final class DirectoryStorage implements BackupStorage {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-      out.write(bytes, offset, length);
+      try {
+        out.write(bytes, offset, length);
+      } catch (IOException e) {
+        throw classify(e);
+      }
     }
 
     @Override
     public void commit() throws IOException {
-      out.flush();
-      channel.force(true);
-      DurableFile.install(temporary, target);
+      try {
+        out.flush();
+        channel.force(true);
+        DurableFile.install(temporary, target);
+      } catch (IOException e) {
+        throw classify(e);
+      }
     }
 
     @Override

@@ -1,10 +1,12 @@
 package io.vedette.backup.storage;
 
-import io.vedette.backup.storage.S3Bucket.Request;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Map;
+import java.util.Objects;
+import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 
 /**
  * Reads one S3 object, and resumes after a lost connection. Servers close idle connections, and a
@@ -13,45 +15,56 @@ import java.util.Map;
 final class S3Download extends InputStream {
   private final S3Bucket bucket;
   private final String key;
-  private final S3Bucket.Download first;
-  private InputStream in;
+  private final String etag;
+
+  /** Negative if the server does not report it. */
+  private final long sizeBytes;
+
+  /** Null after a failure. */
+  private ResponseInputStream<GetObjectResponse> in;
+
   private long position;
 
   S3Download(S3Bucket bucket, String key) throws IOException {
     this.bucket = bucket;
     this.key = key;
-    first = bucket.download(new Request("GET", key, Map.of(), S3Body.EMPTY));
-    in = first.body();
+    in = bucket.send(key, s3 -> s3.getObject(get -> get.bucket(bucket.name).key(key)));
+    etag = in.response().eTag();
+    sizeBytes = Objects.requireNonNullElse(in.response().contentLength(), -1L);
   }
 
   @Override
   public int read(byte[] bytes, int offset, int length) throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        int count = position == first.bytes() && length > 0 ? -1 : in.read(bytes, offset, length);
-        if (count < 0 && position < first.bytes()) {
-          throw new EOFException("the connection was closed");
-        }
-        position += Math.max(count, 0);
-        return count;
-      } catch (IOException e) {
-        if (attempt == S3Bucket.MAX_ATTEMPTS || !resume()) {
-          throw new IOException(
-              bucket.location(key) + ": cannot read byte " + position + ": " + e.getMessage(), e);
-        }
-      }
+    if (position == sizeBytes && length > 0) {
+      return -1;
     }
+    int count = bucket.send(key, s3 -> readOnce(s3, bytes, offset, length));
+    position += Math.max(count, 0);
+    return count;
   }
 
-  private boolean resume() throws IOException {
-    if (first.etag() == null || first.bytes() < 0) {
-      return false;
+  private int readOnce(S3Client s3, byte[] bytes, int offset, int length) throws IOException {
+    if (in == null) {
+      in =
+          s3.getObject(
+              get ->
+                  get.bucket(bucket.name).key(key).ifMatch(etag).range("bytes=" + position + "-"));
+      if (etag == null || !Objects.equals(in.response().contentLength(), sizeBytes - position)) {
+        close();
+        throw new IllegalStateException(
+            "the server cannot resume the download at byte " + position);
+      }
     }
-    in.close();
-    Map<String, String> rest = Map.of("range", "bytes=" + position + "-", "if-match", first.etag());
-    S3Bucket.Download next = bucket.download(new Request("GET", key, Map.of(), rest, S3Body.EMPTY));
-    in = next.body();
-    return next.bytes() == first.bytes() - position;
+    try {
+      int count = in.read(bytes, offset, length);
+      if (count < 0 && position < sizeBytes) {
+        throw new EOFException("the connection was closed at byte " + position);
+      }
+      return count;
+    } catch (IOException e) {
+      close();
+      throw e;
+    }
   }
 
   @Override
@@ -62,6 +75,10 @@ final class S3Download extends InputStream {
 
   @Override
   public void close() throws IOException {
-    in.close();
+    InputStream open = in;
+    in = null;
+    if (open != null) {
+      open.close();
+    }
   }
 }

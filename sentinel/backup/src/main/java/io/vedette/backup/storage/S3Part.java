@@ -11,7 +11,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.concurrent.atomic.AtomicLong;
+import software.amazon.awssdk.core.sync.RequestBody;
 
 /** One part of an upload. It waits in an unlinked temporary file, so that it needs no heap. */
 final class S3Part implements Closeable {
@@ -19,26 +22,26 @@ final class S3Part implements Closeable {
 
   private final FileChannel file;
   private final OutputStream out;
-  private final MessageDigest sha256 = S3Body.digest("SHA-256");
-  private final MessageDigest md5 = S3Body.digest("MD5");
+  private final MessageDigest md5;
   private final AtomicLong sentBytes = new AtomicLong();
   private long bytes;
 
   S3Part() throws IOException {
     try {
+      md5 = MessageDigest.getInstance("MD5");
       file =
           FileChannel.open(
               Files.createTempFile("vedette-upload", null),
               StandardOpenOption.READ,
               StandardOpenOption.WRITE,
               StandardOpenOption.DELETE_ON_CLOSE);
-    } catch (IOException e) {
+    } catch (IOException | NoSuchAlgorithmException e) {
       throw failure(e);
     }
     out = new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES);
   }
 
-  private static IOException failure(IOException cause) {
+  private static IOException failure(Exception cause) {
     return new IOException(
         "cannot buffer an S3 upload in " + System.getProperty("java.io.tmpdir") + ": " + cause,
         cause);
@@ -48,7 +51,7 @@ final class S3Part implements Closeable {
     return bytes;
   }
 
-  /** Returns how far any attempt has read the body. Thread-safe. */
+  /** Returns how far any attempt has sent the body. Thread-safe. */
   long sentBytes() {
     return sentBytes.get();
   }
@@ -59,19 +62,29 @@ final class S3Part implements Closeable {
     } catch (IOException e) {
       throw failure(e);
     }
-    sha256.update(source, offset, length);
+
     md5.update(source, offset, length);
     bytes += length;
   }
 
-  /** Ends the writing. */
-  S3Body finish() throws IOException {
+  void onSent(long count) {
+    sentBytes.accumulateAndGet(count, Math::max);
+  }
+
+  RequestBody body() {
+    return RequestBody.fromContentProvider(Reader::new, bytes, "application/octet-stream");
+  }
+
+  /**
+   * Ends the writing, and returns the Content-MD5 header, which buckets with Object Lock require.
+   */
+  String finish() throws IOException {
     try {
       out.flush();
     } catch (IOException e) {
       throw failure(e);
     }
-    return new S3Body(bytes, sha256.digest(), md5.digest(), Reader::new);
+    return Base64.getEncoder().encodeToString(md5.digest());
   }
 
   @Override
@@ -87,7 +100,7 @@ final class S3Part implements Closeable {
     public int read(byte[] target, int offset, int length) throws IOException {
       int count = file.read(ByteBuffer.wrap(target, offset, length), position);
       position += Math.max(count, 0);
-      sentBytes.accumulateAndGet(position, Math::max);
+
       return count;
     }
 

@@ -1,22 +1,23 @@
 package io.vedette.backup.storage;
 
-import static io.vedette.backup.storage.S3Bucket.field;
-
-import com.github.davidmoten.aws.lw.client.xml.XmlElement;
-import io.vedette.backup.storage.S3Bucket.Request;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.MultipartUpload;
+import software.amazon.awssdk.services.s3.model.Part;
 
 /** Keeps backups under a prefix of a bucket, in Amazon S3 or a compatible server. */
 public final class S3Storage implements BackupStorage {
@@ -53,7 +54,13 @@ public final class S3Storage implements BackupStorage {
           "an S3 location must have the form s3://BUCKET/PREFIX; the endpoint and the"
               + " credentials belong in the AWS_* environment variables");
     }
-    S3Bucket bucket = new S3Bucket(parts.group(1), new S3Account(environment), timeoutMs);
+    S3Bucket bucket =
+        new S3Bucket(
+            parts.group(1),
+            new S3Account(environment),
+            timeoutMs,
+            S3Bucket.SHORT_ATTEMPTS,
+            _ -> {});
     return new S3Storage(bucket, (parts.group(2) + "/").substring(1));
   }
 
@@ -73,41 +80,46 @@ public final class S3Storage implements BackupStorage {
   }
 
   @Override
-  public List<String> list() throws IOException {
-    SortedSet<String> keys = new TreeSet<>();
-    Map<String, String> query =
-        new HashMap<>(Map.of("list-type", "2", "prefix", prefix, "delimiter", "/"));
-    XmlElement page;
-    do {
-      page = bucket.query(new Request("GET", "", Map.copyOf(query), S3Body.EMPTY));
-      page.childrenWithName("Contents").forEach(file -> keys.add(field(file, "Key")));
-      page.childrenWithName("CommonPrefixes").forEach(dir -> keys.add(field(dir, "Prefix")));
-    } while (hasNext(page, query, Map.of("continuation-token", "NextContinuationToken")));
-    return keys.stream()
-        .filter(key -> key.startsWith(prefix))
-        .map(key -> key.substring(prefix.length()))
-        .filter(name -> !name.isEmpty() && !name.startsWith("."))
-        .toList();
+  public BackupStorage withLongRetries(Consumer<String> log) {
+    return new S3Storage(bucket.withLongRetries(log), prefix);
   }
 
-  /** Copies the page's markers into the query. */
-  private boolean hasNext(XmlElement page, Map<String, String> query, Map<String, String> markers)
-      throws IOException {
-    if (!field(page, "IsTruncated").equals("true")) {
-      return false;
+  @Override
+  public SortedMap<String, Long> sizes() throws IOException {
+    SortedMap<String, Long> sizes = new TreeMap<>();
+    String token = null;
+    do {
+      ListObjectsV2Request request =
+          ListObjectsV2Request.builder()
+              .bucket(bucket.name)
+              .prefix(prefix)
+              .delimiter("/")
+              .continuationToken(token)
+              .build();
+      ListObjectsV2Response page = bucket.send(prefix, s3 -> s3.listObjectsV2(request));
+      page.contents().forEach(file -> addSize(file.key(), file.size(), sizes));
+      page.commonPrefixes().forEach(directory -> addSize(directory.prefix(), 0L, sizes));
+      token = page.nextContinuationToken();
+      if (!Boolean.TRUE.equals(page.isTruncated())) {
+        token = null;
+      } else if (token == null || token.equals(request.continuationToken())) {
+        throw new IOException(this + ": the server repeats a page of the listing");
+      }
+    } while (token != null);
+    return sizes;
+  }
+
+  private void addSize(String key, Long bytes, Map<String, Long> sizes) {
+    if (key.startsWith(prefix) && !key.equals(prefix) && !key.startsWith(".", prefix.length())) {
+      sizes.put(key.substring(prefix.length()), bytes);
     }
-    Map<String, String> before = Map.copyOf(query);
-    markers.forEach((parameter, element) -> query.put(parameter, field(page, element)));
-    if (query.equals(before)) {
-      throw new IOException(this + ": the server repeats a page of the listing");
-    }
-    return true;
   }
 
   @Override
   public void delete(String name) throws IOException {
+    String key = prefix + name;
     try {
-      bucket.send(new Request("DELETE", prefix + name, Map.of(), S3Body.EMPTY));
+      bucket.send(key, s3 -> s3.deleteObject(delete -> delete.bucket(bucket.name).key(key)));
     } catch (NoSuchFileException _) {
       // Amazon reports success in this case, but not every server does.
     }
@@ -115,47 +127,53 @@ public final class S3Storage implements BackupStorage {
 
   @Override
   public void discardUploads(Predicate<String> names, long beforeMs) throws IOException {
-    Map<String, String> query = new HashMap<>(Map.of("uploads", "", "prefix", prefix));
-    Map<String, String> markers =
-        Map.of("key-marker", "NextKeyMarker", "upload-id-marker", "NextUploadIdMarker");
-    XmlElement page;
-    do {
-      page = bucket.query(new Request("GET", "", Map.copyOf(query), S3Body.EMPTY));
-      for (XmlElement upload : page.childrenWithName("Upload")) {
-        String key = field(upload, "Key");
-        if (key.startsWith(prefix)
-            && names.test(key.substring(prefix.length()))
-            && lastActivityMs(upload) < beforeMs) {
-          S3Upload.abort(bucket, key, field(upload, "UploadId"));
-        }
+    List<MultipartUpload> uploads =
+        bucket.send(
+            prefix,
+            s3 ->
+                s3
+                    .listMultipartUploadsPaginator(list -> list.bucket(bucket.name).prefix(prefix))
+                    .uploads()
+                    .stream()
+                    .toList());
+    for (MultipartUpload upload : uploads) {
+      if (upload.key().startsWith(prefix)
+          && names.test(upload.key().substring(prefix.length()))
+          && lastActivityMs(upload) < beforeMs) {
+        S3Upload.abort(bucket, upload.key(), upload.uploadId());
       }
-    } while (hasNext(page, query, markers));
+    }
   }
 
   /** Returns the time of an upload's newest part; the current time if it is open or unknown. */
-  private long lastActivityMs(XmlElement upload) throws IOException {
-    String id = field(upload, "UploadId");
-    if (S3Upload.isOpenInThisProcess(id)) {
+  private long lastActivityMs(MultipartUpload upload) throws IOException {
+    if (S3Upload.isOpenInThisProcess(upload.uploadId())) {
       return System.currentTimeMillis();
     }
-    List<String> times = new ArrayList<>(List.of(field(upload, "Initiated")));
-    Map<String, String> query = new HashMap<>(Map.of("uploadId", id));
-    XmlElement page;
+    List<Part> parts;
     try {
-      do {
-        page =
-            bucket.query(new Request("GET", field(upload, "Key"), Map.copyOf(query), S3Body.EMPTY));
-        page.childrenWithName("Part").forEach(part -> times.add(field(part, "LastModified")));
-      } while (hasNext(page, query, Map.of("part-number-marker", "NextPartNumberMarker")));
-    } catch (S3Bucket.RejectedException e) {
-      if (!e.code().equals("NoSuchUpload")) {
-        throw e;
-      }
+      parts =
+          bucket.send(
+              upload.key(),
+              s3 ->
+                  s3
+                      .listPartsPaginator(
+                          list ->
+                              list.bucket(bucket.name)
+                                  .key(upload.key())
+                                  .uploadId(upload.uploadId()))
+                      .parts()
+                      .stream()
+                      .toList());
+    } catch (NoSuchFileException _) {
+      parts = List.of();
     }
     // Some servers omit the times.
-    return times.stream()
-        .filter(time -> !time.isEmpty())
-        .mapToLong(time -> Instant.parse(time).toEpochMilli())
+    return Stream.concat(
+            Stream.of(upload).map(MultipartUpload::initiated),
+            parts.stream().map(Part::lastModified))
+        .filter(Objects::nonNull)
+        .mapToLong(Instant::toEpochMilli)
         .max()
         .orElseGet(System::currentTimeMillis);
   }

@@ -1,15 +1,18 @@
 package io.vedette.backup.storage;
 
-import io.vedette.backup.storage.S3Bucket.Request;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.Map;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /**
  * Writes one S3 object: with a single request if it is small, otherwise as a multipart upload.
@@ -24,8 +27,9 @@ final class S3Upload extends BackupStorage.Upload {
 
   static final int MAX_PARTS = 10_000;
 
-  private static final int SMALL_PARTS = 4_000;
-  private static final int PARTS_PER_DOUBLING = 750;
+  /** How many times larger than expected a file may become. */
+  private static final int SIZE_MARGIN = 4;
+
   private static final long PACING_MS = 10;
 
   /** The IDs of this process's open multipart uploads. */
@@ -36,7 +40,13 @@ final class S3Upload extends BackupStorage.Upload {
 
   private final S3Bucket bucket;
   private final String key;
-  private final StringBuilder partList = new StringBuilder();
+  private final List<CompletedPart> sentParts = new ArrayList<>();
+
+  /** Null for the bucket's default encryption. */
+  private final String kmsKeyId;
+
+  private final ServerSideEncryption encryption;
+  private long partBytes = MIN_PART_BYTES;
   private S3Part filling;
   private int startedParts;
 
@@ -49,23 +59,27 @@ final class S3Upload extends BackupStorage.Upload {
   S3Upload(S3Bucket bucket, String key) throws IOException {
     this.bucket = bucket;
     this.key = key;
+    this.kmsKeyId = bucket.account.kmsKeyId().orElse(null);
+    this.encryption = kmsKeyId == null ? null : ServerSideEncryption.AWS_KMS;
     this.filling = new S3Part();
   }
 
-  /** The size is unknown in advance, so later parts grow until the limit allows about 2 TB. */
-  static long partBytes(int index) {
-    return MIN_PART_BYTES
-        << Math.max(0, Math.floorDiv(index - SMALL_PARTS, PARTS_PER_DOUBLING) + 1);
+  /** Chooses the size of the parts. Cloudflare R2 requires that all but the last have the same. */
+  @Override
+  public void expectBytes(long bytes) {
+    if (startedParts == 0) {
+      partBytes = Math.max(partBytes, bytes / MAX_PARTS * SIZE_MARGIN);
+    }
   }
 
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
     for (int at = offset, end = offset + length; at < end; ) {
-      if (filling.bytes() == partBytes(startedParts)) {
+      if (filling.bytes() == partBytes) {
         sendPart();
       }
       awaitSent(filling.bytes());
-      int taken = (int) Math.min(end - at, partBytes(startedParts) - filling.bytes());
+      int taken = (int) Math.min(end - at, partBytes - filling.bytes());
       filling.write(bytes, at, taken);
       at += taken;
     }
@@ -77,15 +91,43 @@ final class S3Upload extends BackupStorage.Upload {
       throw new IOException(bucket.location(key) + ": the file is too large for S3");
     }
     if (uploadId == null) {
-      Request create = new Request("POST", key, Map.of("uploads", ""), S3Body.EMPTY);
-      uploadId = S3Bucket.field(bucket.query(create), "UploadId");
+      uploadId =
+          bucket
+              .send(
+                  key,
+                  s3 ->
+                      s3.createMultipartUpload(
+                          create ->
+                              create
+                                  .bucket(bucket.name)
+                                  .key(key)
+                                  .serverSideEncryption(encryption)
+                                  .ssekmsKeyId(kmsKeyId)))
+              .uploadId();
       OPEN.add(uploadId);
     }
-    String number = Integer.toString(++startedParts);
-    Request request =
-        new Request(
-            "PUT", key, Map.of("partNumber", number, "uploadId", uploadId), filling.finish());
-    transfer = new Transfer(filling, new FutureTask<>(() -> bucket.send(request)));
+    int number = ++startedParts;
+    String id = uploadId;
+    S3Part part = filling;
+    String md5 = part.finish();
+    S3Bucket.Request<String> request =
+        s3 ->
+            s3.uploadPart(
+                    put ->
+                        put.bucket(bucket.name)
+                            .key(key)
+                            .uploadId(id)
+                            .partNumber(number)
+                            .contentMD5(md5),
+                    part.body())
+                .eTag();
+    transfer =
+        new Transfer(
+            part,
+            new FutureTask<>(
+                () ->
+                    ScopedValue.where(S3Transport.PROGRESS, part::onSent)
+                        .call(() -> bucket.send(key, request))));
     Thread.startVirtualThread(transfer.etag());
     filling = new S3Part();
   }
@@ -95,8 +137,7 @@ final class S3Upload extends BackupStorage.Upload {
     while (transfer != null && transfer.part().sentBytes() < bytes) {
       try {
         String etag = transfer.etag().get(PACING_MS, TimeUnit.MILLISECONDS);
-        partList.append("<Part><PartNumber>" + startedParts + "</PartNumber>");
-        partList.append("<ETag>" + etag + "</ETag></Part>");
+        sentParts.add(CompletedPart.builder().partNumber(startedParts).eTag(etag).build());
         transfer.part().close();
         transfer = null;
       } catch (TimeoutException _) {
@@ -113,13 +154,32 @@ final class S3Upload extends BackupStorage.Upload {
   @Override
   public void commit() throws IOException {
     if (uploadId == null) {
-      bucket.send(new Request("PUT", key, Map.of(), filling.finish()));
+      String md5 = filling.finish();
+      bucket.send(
+          key,
+          s3 ->
+              s3.putObject(
+                  put ->
+                      put.bucket(bucket.name)
+                          .key(key)
+                          .contentMD5(md5)
+                          .serverSideEncryption(encryption)
+                          .ssekmsKeyId(kmsKeyId),
+                  filling.body()));
       return;
     }
     sendPart();
     awaitSent(Long.MAX_VALUE);
-    S3Body list = S3Body.of("<CompleteMultipartUpload>" + partList + "</CompleteMultipartUpload>");
-    bucket.query(new Request("POST", key, Map.of("uploadId", uploadId), list));
+    bucket.send(
+        key,
+        s3 ->
+            s3.completeMultipartUpload(
+                complete ->
+                    complete
+                        .bucket(bucket.name)
+                        .key(key)
+                        .uploadId(uploadId)
+                        .multipartUpload(upload -> upload.parts(sentParts))));
     OPEN.remove(uploadId);
     uploadId = null;
   }
@@ -155,11 +215,13 @@ final class S3Upload extends BackupStorage.Upload {
 
   static void abort(S3Bucket bucket, String key, String uploadId) throws IOException {
     try {
-      bucket.send(new Request("DELETE", key, Map.of("uploadId", uploadId), S3Body.EMPTY));
-    } catch (S3Bucket.RejectedException e) {
-      if (!e.code().equals("NoSuchUpload")) {
-        throw e;
-      }
+      bucket.send(
+          key,
+          s3 ->
+              s3.abortMultipartUpload(
+                  abort -> abort.bucket(bucket.name).key(key).uploadId(uploadId)));
+    } catch (NoSuchFileException _) {
+      // Another process has aborted it.
     }
   }
 }

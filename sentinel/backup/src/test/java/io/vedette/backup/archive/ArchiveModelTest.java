@@ -11,6 +11,7 @@ import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.archive.catalog.CutLog;
 import io.vedette.backup.archive.catalog.HistoryBranch;
+import io.vedette.backup.archive.catalog.RecoveryCatalog;
 import io.vedette.backup.archive.catalog.ShardReplay;
 import io.vedette.backup.archive.catalog.StreamRun;
 import java.io.ByteArrayOutputStream;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -64,6 +66,7 @@ class ArchiveModelTest {
     final Map<String, ModelShard> shards = new TreeMap<>();
     final List<ArchivedCut> log = new ArrayList<>();
     final Set<Long> gapEndsMs = new HashSet<>();
+    final Map<String, List<BackupFile>> backups = new HashMap<>();
     final Random random;
     long nowMs = START_MS;
     int bases;
@@ -112,11 +115,11 @@ class ArchiveModelTest {
     void writeBase(String parent, String name, boolean isImporting) throws IOException {
       ModelShard shard = shards.get(name);
       String time = Instant.ofEpochMilli(nowMs - 1).toString().replaceAll("[-:]", "");
-      String path = parent + time + "-" + bases++ + "/";
+      String path = parent + time + (parent.equals(ArchiveFiles.BASES) ? "-" + bases++ : "") + "/";
       byte[] rdb = (isImporting ? "incomplete" : shard.data).getBytes(StandardCharsets.US_ASCII);
       BackupFile file =
           new BackupFile(
-              "s.rdb",
+              name + ".rdb",
               name,
               "-",
               rdb.length,
@@ -125,9 +128,10 @@ class ArchiveModelTest {
               shard.data.length(),
               isImporting);
       storage.write(path + file.name(), rdb);
+      backups.computeIfAbsent(path, _ -> new ArrayList<>()).add(file);
       storage.write(
           path + BackupManifest.NAME,
-          new BackupManifest(Optional.empty(), List.of(file), Map.of()).toBytes());
+          new BackupManifest(Optional.empty(), backups.get(path), Map.of()).toBytes());
     }
 
     /** The new master lacks some writes, which may be in cuts, segments and snapshots. */
@@ -177,7 +181,7 @@ class ArchiveModelTest {
         shard.stored = end;
         shard.cuts.add(cut);
         cut.data.put(entry.getKey(), shard.data);
-        described.add(new ArchivedShard(entry.getKey(), shard.history, "0-1", false, 0));
+        described.add(new ArchivedShard(entry.getKey(), shard.history, "0-1", false, 0, false));
         offsets.add((long) end);
       }
       long previousMs = cuts.isEmpty() ? 0 : cuts.lastKey();
@@ -213,7 +217,7 @@ class ArchiveModelTest {
     }
 
     Map<Long, Map<String, String>> restoreAll() throws IOException, BackupException {
-      StoredArchive archive = new StoredArchive(storage, false);
+      StoredArchive archive = new StoredArchive(storage, Set.of());
       Map<Long, Map<String, String>> restored = new TreeMap<>();
       for (long timeMs : times()) {
         restored.put(timeMs, restore(archive, timeMs));
@@ -231,11 +235,8 @@ class ArchiveModelTest {
       return null;
     }
     Map<String, String> data = new TreeMap<>();
-    for (ShardReplay shard : archive.catalog().replays(cut)) {
-      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-      archive.copyBase(shard.base(), bytes);
-      archive.copyStream(shard.stream(), bytes);
-      data.put(shard.shard().name(), bytes.toString(StandardCharsets.US_ASCII));
+    for (int i = 0; i < cut.shards().size(); i++) {
+      data.put(cut.shards().get(i).name(), ModelArchiver.replay(archive, cut, i));
     }
     return data;
   }
@@ -252,7 +253,8 @@ class ArchiveModelTest {
   void restoresDiscardedWritesOnRequest() throws Exception {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       Model model = new Model(seed);
-      StoredArchive archive = new StoredArchive(model.storage, true);
+      StoredArchive archive =
+          new StoredArchive(model.storage, Set.of(RecoveryCatalog.Inclusion.DISCARDED));
       for (Map.Entry<Long, ModelCut> cut : model.cuts.entrySet()) {
         assertThat(restore(archive, cut.getKey()))
             .as("seed %d", seed)
@@ -266,7 +268,7 @@ class ArchiveModelTest {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       Model model = new Model(seed);
       long keepFromMs = model.times().get(model.random.nextInt(2 * CUTS));
-      Archiver.prune(model.storage, keepFromMs);
+      ArchivePruner.prune(model.storage, keepFromMs);
       requireNoWrongRestore(model, keepFromMs, seed);
     }
   }
@@ -284,13 +286,13 @@ class ArchiveModelTest {
         model.writeBase("backups/", shard, false);
       }
       model.cut("");
-      Archiver.prune(model.storage, keepsFromItsStart ? model.nowMs - 1 : model.nowMs);
+      ArchivePruner.prune(model.storage, keepsFromItsStart ? model.nowMs - 1 : model.nowMs);
 
       assertThat(model.storage.files.keySet())
           .as("seed %d", seed)
           .noneMatch(path -> path.matches("archive/(streams|bases)/.*"));
       assertThat(model.files.logs()).as("seed %d", seed).hasSizeLessThanOrEqualTo(3);
-      assertThat(restore(new StoredArchive(model.storage, false), model.nowMs))
+      assertThat(restore(new StoredArchive(model.storage, Set.of()), model.nowMs))
           .as("seed %d", seed)
           .isEqualTo(model.cuts.get(model.nowMs).data);
     }
@@ -348,13 +350,12 @@ class ArchiveModelTest {
       storage.files.put(hour + path.substring(hour.length()), bytes);
     }
     StreamRun run = new StreamRun(hour, "a", 0, 18);
-    assertThat(files.runs(files.segmentDirectories().getFirst()))
+    assertThat(files.segments.runs(hour, "a"))
         .containsExactly(run, new StreamRun(hour, "a", 100, 105));
 
-    StoredArchive archive = new StoredArchive(storage, false);
     storage.files.keySet().removeIf(path -> path.startsWith(hour + "8-"));
-    List<ShardReplay.Part> stream = List.of(new ShardReplay.Part(run, 0, 18));
-    assertThatThrownBy(() -> archive.copyStream(stream, new ByteArrayOutputStream()))
+    ShardReplay.Part part = new ShardReplay.Part(run, 0, 18);
+    assertThatThrownBy(() -> files.segments.copy(part, new ByteArrayOutputStream()))
         .hasMessageContaining("the segment at offset 10 was deleted");
   }
 
@@ -362,7 +363,7 @@ class ArchiveModelTest {
   void theLatestTimeIsRefusedIfTheLastLogIsDamaged() throws Exception {
     Model model = new Model(FIRST_SEED);
     model.storage.files.get(model.files.logs().getLast())[20] ^= 1;
-    assertThatThrownBy(new StoredArchive(model.storage, false)::latestMs)
+    assertThatThrownBy(new StoredArchive(model.storage, Set.of())::latestMs)
         .hasMessageContaining("is damaged, so the latest cut is unknown");
   }
 }

@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.archive.catalog.CutLog;
+import io.vedette.backup.archive.catalog.StreamPosition;
 import io.vedette.backup.archive.catalog.Timelines;
+import io.vedette.backup.cut.Cut;
+import io.vedette.backup.cut.CutClient;
+import io.vedette.backup.cut.ShardPosition;
 import io.vedette.backup.cut.SourceCluster;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.protocol.psync.Replconf;
+import io.vedette.protocol.topology.SlotSet;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -18,11 +23,15 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +47,7 @@ class ArchiverTest {
   void aFailoverIsRecordedWhileAnotherShardIsDown() throws Exception {
     BackupStorage destination = new MapStorage();
     ArchiveFiles files = new ArchiveFiles(destination);
-    List<ArchivedShard> shards = List.of(new ArchivedShard("a", OLD_ID, "0-99", false, 0));
+    List<ArchivedShard> shards = List.of(new ArchivedShard("a", OLD_ID, "0-99", false, 0, false));
     ArchivedCut cut = new ArchivedCut(1_000, 1_000, 0, shards, List.of(10L), List.of(), "");
     files.writeLog(cut.timeMs(), CutLog.encode(List.of(cut)));
     CountDownLatch branched = new CountDownLatch(1);
@@ -51,6 +60,7 @@ class ArchiverTest {
           new Archiver(
               new Masters(ClientAccess.OPEN, masters),
               destination,
+              () -> Duration.ofSeconds(2),
               message -> {
                 if (message.contains("to a new history")) {
                   branched.countDown();
@@ -120,6 +130,59 @@ class ArchiverTest {
       }
     } catch (IOException _) {
       // The archiver has disconnected.
+    }
+  }
+
+  @Test
+  void anIdleDatabaseIsRecordedEverLessOften() throws Exception {
+    AtomicInteger uploads = new AtomicInteger();
+    ArchiveFiles files =
+        new ArchiveFiles(
+            new MapStorage()
+                .observedBy(
+                    (operation, _, _) -> uploads.addAndGet(operation.equals("put") ? 1 : 0)));
+    ArchiveState state = new ArchiveState(files, new ArchiveHealth(_ -> {}), ClientAccess.OPEN);
+    ShardFollower follower = new ShardFollower("a", state);
+    follower.resume(new ArchivedShard("a", NEW_ID, "0-99", false, 0, false), 5);
+    state.followers.put("a", follower);
+    List<ShardPosition> idle =
+        List.of(new ShardPosition("a", SlotSet.parse("0-99"), false, false, false, NEW_ID, 5));
+    CutRecorder recorder = new CutRecorder(state, Optional.empty());
+    try (ServerSocket master = listen(ArchiverTest::replyAsNewMaster)) {
+      follower.follow(
+          new ShardFollower.Target(
+              Address.local(master.getLocalPort()), new StreamPosition(NEW_ID, 5), Long.MAX_VALUE));
+      for (long timeMs = 4_000; timeMs <= 3_600_000; timeMs += 4_000) {
+        recorder.add(new Cut(timeMs, idle));
+        recorder.record(timeMs);
+      }
+      assertThat(uploads).hasValueBetween(60, 75);
+      // The end is stored although no more cuts arrive.
+      recorder.record(3_660_000);
+      assertThat(files.lastCut().orElseThrow().untilMs()).isEqualTo(3_600_000);
+    } finally {
+      follower.stop();
+    }
+  }
+
+  @Test
+  void aSlowMasterMakesCutsRareAndItsUnfinishedRestoreIsReported() throws Exception {
+    String state =
+        replyAsNewMaster(List.of("CUT"))
+            .replace("0-99", "0-16383")
+            .replaceFirst("16", "18\r\n+restoring\r\n+1");
+    Function<List<String>, String> slow =
+        command -> {
+          LockSupport.parkNanos(command.contains("PAUSE") ? 35_000_000 : 0);
+          return state;
+        };
+    try (ServerSocket master = listen(slow);
+        CutClient cuts =
+            new CutClient(
+                new Masters(
+                    ClientAccess.OPEN, Map.of("a", Address.local(master.getLocalPort()))))) {
+      assertThat(cuts.take().shards()).allMatch(ShardPosition::isRestoring);
+      assertThat(cuts.restMs()).isGreaterThanOrEqualTo(700);
     }
   }
 }

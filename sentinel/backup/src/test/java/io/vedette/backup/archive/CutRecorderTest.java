@@ -2,8 +2,11 @@ package io.vedette.backup.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.backup.archive.catalog.ArchivedCut;
+import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.cut.Cut;
 import io.vedette.backup.cut.ShardPosition;
+import io.vedette.backup.storage.BackupStorage;
 import io.vedette.client.ClientAccess;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
@@ -19,7 +22,7 @@ class CutRecorderTest {
     ArchiveState state = new ArchiveState(files, new ArchiveHealth(_ -> {}), ClientAccess.OPEN);
     CutRecorder recorder = new CutRecorder(state, Optional.empty());
     List<ShardPosition> shards =
-        Collections.nCopies(64, new ShardPosition("a", SlotSet.NONE, false, false, "id", 0));
+        Collections.nCopies(64, new ShardPosition("a", SlotSet.NONE, false, false, false, "id", 0));
     for (long timeMs = 0; timeMs <= 320_000; timeMs += 500) {
       recorder.add(new Cut(timeMs, shards));
     }
@@ -29,5 +32,33 @@ class CutRecorderTest {
     for (int i = 1; i < timesMs.size(); i++) {
       assertThat(timesMs.get(i) - timesMs.get(i - 1)).isLessThanOrEqualTo(22_000);
     }
+  }
+
+  private final ArchiveHealth health = new ArchiveHealth(_ -> {});
+
+  /** Returns a recorder that takes over after a cut at one second. */
+  private CutRecorder resumedRecorder(BackupStorage storage) throws IOException {
+    ArchiveState state = new ArchiveState(new ArchiveFiles(storage), health, ClientAccess.OPEN);
+    ArchivedShard shard = new ArchivedShard("a", "id", "0-1", false, 0, false);
+    ShardFollower follower = new ShardFollower("a", state);
+    follower.resume(shard, 10);
+    state.followers.put("a", follower);
+    return new CutRecorder(
+        state,
+        Optional.of(new ArchivedCut(1_000, 1_000, 0, List.of(shard), List.of(10L), List.of(), "")));
+  }
+
+  private static Cut cut(long timeMs, String slots) {
+    return new Cut(
+        timeMs,
+        List.of(new ShardPosition("a", SlotSet.parse(slots), false, false, false, "id", 10)));
+  }
+
+  @Test
+  void aTakeoverThatLeavesNoCutsForLongCountsAsAGap() throws Exception {
+    CutRecorder recorder = resumedRecorder(new MapStorage());
+    recorder.add(cut(20_000, "0-2"));
+    recorder.record(20_000);
+    assertThat(health.status().gaps()).isEqualTo(1);
   }
 }

@@ -6,27 +6,42 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
-import java.util.List;
 import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 
 /** Keeps files in a map. */
-final class MapStorage implements BackupStorage {
-  final NavigableMap<String, byte[]> files;
-  private final String prefix;
-
-  MapStorage() {
-    this(new ConcurrentSkipListMap<>(), "");
+public final class MapStorage implements BackupStorage {
+  /** Sees each request before it runs, and may fail it. */
+  public interface Observer {
+    /** The operation is one of put, get, list, delete and discard. Only put has a size. */
+    void before(String operation, String path, int bytes) throws IOException;
   }
 
-  private MapStorage(NavigableMap<String, byte[]> files, String prefix) {
+  public final NavigableMap<String, byte[]> files;
+  private final String prefix;
+  private final Observer observer;
+
+  public MapStorage() {
+    this(new ConcurrentSkipListMap<>(), "", (_, _, _) -> {});
+  }
+
+  private MapStorage(NavigableMap<String, byte[]> files, String prefix, Observer observer) {
     this.files = files;
     this.prefix = prefix;
+    this.observer = observer;
+  }
+
+  /** Returns another view of the same files. */
+  public MapStorage observedBy(Observer other) {
+    return new MapStorage(files, prefix, other);
   }
 
   @Override
   public BackupStorage directory(String name) {
-    return new MapStorage(files, prefix + name + "/");
+    return new MapStorage(files, prefix + name + (name.endsWith("/") ? "" : "/"), observer);
   }
 
   @Override
@@ -39,7 +54,8 @@ final class MapStorage implements BackupStorage {
       }
 
       @Override
-      public void commit() {
+      public void commit() throws IOException {
+        observer.before("put", prefix + name, content.size());
         files.put(prefix + name, content.toByteArray());
       }
     };
@@ -47,23 +63,43 @@ final class MapStorage implements BackupStorage {
 
   @Override
   public InputStream open(String name) throws IOException {
-    if (!files.containsKey(prefix + name)) {
+    observer.before("get", prefix + name, 0);
+    byte[] bytes = files.get(prefix + name);
+    if (bytes == null) {
       throw new NoSuchFileException(prefix + name);
     }
-    return new ByteArrayInputStream(files.get(prefix + name));
+    return new ByteArrayInputStream(bytes);
   }
 
   @Override
-  public List<String> list() {
-    return files.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
-        .map(path -> path.substring(prefix.length()))
-        .map(path -> path.contains("/") ? path.substring(0, path.indexOf('/') + 1) : path)
-        .distinct()
-        .toList();
+  public SortedMap<String, Long> sizes() throws IOException {
+    observer.before("list", prefix, 0);
+    SortedMap<String, Long> sizes = new TreeMap<>();
+    files
+        .subMap(prefix, prefix + Character.MAX_VALUE)
+        .forEach(
+            (path, bytes) -> {
+              int end = path.indexOf('/', prefix.length()) + 1;
+              sizes.put(
+                  path.substring(prefix.length(), end == 0 ? path.length() : end),
+                  end == 0 ? bytes.length : 0L);
+            });
+    return sizes;
   }
 
   @Override
-  public void delete(String name) {
+  public void discardUploads(Predicate<String> names, long beforeMs) throws IOException {
+    observer.before("discard", prefix, 0);
+  }
+
+  @Override
+  public String toString() {
+    return prefix;
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    observer.before("delete", prefix + name, 0);
     files.remove(prefix + name);
   }
 }

@@ -69,7 +69,13 @@ class BackupJobTest {
 
   private BackupStatus runUntil(Predicate<BackupStatus> condition) {
     BackupSettings settings =
-        new BackupSettings(directory.toString(), Duration.ofHours(2), Duration.ofHours(5), false);
+        new BackupSettings(
+            directory.toString(),
+            Duration.ofHours(2),
+            Duration.ofHours(5),
+            Duration.ZERO,
+            false,
+            Duration.ofSeconds(2));
     BackupJob job =
         BackupJob.start(
             new Database(), new DirectoryStorage(directory), settings, _ -> {}, _ -> {});
@@ -137,7 +143,8 @@ class BackupJobTest {
     byte[] manifest =
         new BackupManifest(Optional.empty(), List.of(), Map.of("users.acl", "0".repeat(64)))
             .toBytes();
-    Path expired = Files.write(addBackup(6).resolve(BackupManifest.NAME), manifest).getParent();
+    Path expired = Files.write(addBackup(7).resolve(BackupManifest.NAME), manifest).getParent();
+    addBackup(6);
     Path recent = Files.write(addBackup(4).resolve(BackupManifest.NAME), manifest).getParent();
     // Deletion proceeds from the oldest backup, so this one is the last to go.
     Path incomplete = addBackup(3);

@@ -2,36 +2,41 @@ package io.vedette.backup.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.backup.schedule.BackupPlan.Entry;
-import io.vedette.backup.schedule.BackupPlan.State;
-import java.time.Duration;
+import io.vedette.backup.BackupInventory.Entry;
+import io.vedette.backup.BackupInventory.State;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class BackupPlanTest {
   private static final long HOUR_MS = 3_600_000;
   private static final long NOW_MS = 1_000 * HOUR_MS;
-  private static final BackupSettings HOURLY =
-      new BackupSettings("/backups", Duration.ofHours(1), Duration.ofHours(24), true);
+  private static final long WINDOW_MS = NOW_MS - 24 * HOUR_MS;
+
+  private static Entry entry(double hoursAgo, State state) {
+    return new Entry(
+        "", NOW_MS - (long) (hoursAgo * HOUR_MS), state, "", Optional.empty(), List.of());
+  }
 
   private static Entry good(double hoursAgo) {
-    return new Entry(NOW_MS - (long) (hoursAgo * HOUR_MS), State.COMPLETE);
+    return entry(hoursAgo, State.GOOD);
   }
 
   private static Entry incomplete(double hoursAgo) {
-    return new Entry(good(hoursAgo).startMs(), State.INCOMPLETE);
+    return entry(hoursAgo, State.INCOMPLETE);
   }
 
   private static BackupPlan plan(Entry... entries) {
-    return BackupPlan.of(List.of(entries), HOURLY, NOW_MS);
+    return BackupPlan.of(List.of(entries), _ -> true, WINDOW_MS, NOW_MS);
   }
 
   @Test
   void theNewestGoodBackupDecidesTheSchedule() {
-    assertThat(plan().dueMs()).isEqualTo(NOW_MS);
-    assertThat(plan(incomplete(0.1)).dueMs()).isEqualTo(NOW_MS);
-    assertThat(plan(good(0.5), good(2), incomplete(0.1)).dueMs()).isEqualTo(NOW_MS + HOUR_MS / 2);
+    assertThat(plan().lastGoodMs()).isZero();
+    assertThat(plan(incomplete(0.1)).lastGoodMs()).isZero();
+    assertThat(plan(good(0.5), good(2), incomplete(0.1)).lastGoodMs())
+        .isEqualTo(NOW_MS - HOUR_MS / 2);
   }
 
   @Test
@@ -39,20 +44,23 @@ class BackupPlanTest {
     BackupPlan plan = plan(good(1), good(23), good(25), good(26), good(50));
     assertThat(plan.obsolete()).containsExactly(good(50), good(26));
     assertThat(plan.keepFromMs()).isEqualTo(good(25).startMs());
-    assertThat(plan(good(1), good(2)).keepFromMs()).isEqualTo(good(2).startMs());
+    assertThat(plan(good(1), good(2)).base()).isEmpty();
   }
 
   @Test
-  void aBackupOfAnImportingShardDoesNotReplaceTheBaseOfTheArchive() {
-    Entry importing = new Entry(good(25).startMs(), State.IMPORTING);
-    List<Entry> entries = List.of(good(1), importing, good(26), good(27));
-    assertThat(BackupPlan.of(entries, HOURLY, NOW_MS).obsolete()).containsExactly(good(27));
-    assertThat(plan(importing).lastGoodMs()).isEqualTo(importing.startMs());
+  void aBackupOnWhichTheArchiveCannotBeReplayedDoesNotReplaceItsBase() {
+    List<Entry> entries = List.of(good(25), good(26), good(27));
+    BackupPlan plan = BackupPlan.of(entries, entry -> !entry.equals(good(25)), WINDOW_MS, NOW_MS);
+    assertThat(plan.obsolete()).containsExactly(good(27));
+    assertThat(plan.lastGoodMs()).isEqualTo(good(25).startMs());
+  }
 
-    BackupSettings withoutArchive =
-        new BackupSettings("/backups", HOURLY.interval(), HOURLY.retention(), false);
-    assertThat(BackupPlan.of(entries, withoutArchive, NOW_MS).obsolete())
-        .containsExactly(good(27), good(26));
+  @Test
+  void partialBackupsExpireButReplaceNoGoodOne() {
+    Entry older = entry(40, State.PARTIAL);
+    BackupPlan plan = plan(good(50), older, entry(30, State.PARTIAL));
+    assertThat(plan.obsolete()).containsExactly(older);
+    assertThat(plan.lastGoodMs()).isEqualTo(good(50).startMs());
   }
 
   @Test
@@ -71,7 +79,7 @@ class BackupPlanTest {
   @Test
   void aBackupFromTheFutureIsIgnored() {
     BackupPlan plan = plan(good(-100), good(30));
-    assertThat(plan.dueMs()).isLessThan(NOW_MS);
+    assertThat(plan.lastGoodMs()).isEqualTo(good(30).startMs());
     assertThat(plan.obsolete()).isEmpty();
   }
 

@@ -11,18 +11,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the failures that a real server does not produce on demand. */
 class S3StorageTest {
@@ -97,7 +94,7 @@ class S3StorageTest {
     try (ServerSocket hung = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       BackupStorage storage = storageAt(hung.getLocalPort(), 50);
       assertThatThrownBy(() -> storage.write("file", new byte[(int) S3Upload.MIN_PART_BYTES]))
-          .hasMessageContaining("the request to 127.0.0.1:" + hung.getLocalPort() + " failed");
+          .hasMessageContainingAll("s3://bucket/db/file: the request failed", "AWS_ENDPOINT_URL");
     }
   }
 
@@ -105,7 +102,7 @@ class S3StorageTest {
   void aListingFollowsAllPages() throws IOException {
     String first =
         "<R><IsTruncated>true</IsTruncated><NextContinuationToken>a+b</NextContinuationToken>"
-            + "<Contents><Key>db/</Key></Contents><Contents><Key>db/z</Key></Contents></R>";
+            + "<Contents><Key>db/</Key></Contents><Contents><Key>db/z</Key><Size>7</Size></Contents></R>";
     String second = "<R><CommonPrefixes><Prefix>db/dir/</Prefix></CommonPrefixes></R>";
     BackupStorage storage =
         storage(
@@ -113,7 +110,7 @@ class S3StorageTest {
               String query = exchange.getRequestURI().getRawQuery();
               reply(exchange, 200, query.contains("continuation-token=a%2Bb") ? second : first);
             });
-    assertThat(storage.list()).containsExactly("dir/", "z");
+    assertThat(storage.sizes()).containsExactly(Map.entry("dir/", 0L), Map.entry("z", 7L));
   }
 
   @Test
@@ -135,12 +132,50 @@ class S3StorageTest {
   }
 
   @Test
-  void partsStayWithinTheLimitsOfS3() {
-    var sizes =
-        IntStream.range(0, S3Upload.MAX_PARTS).mapToLong(S3Upload::partBytes).summaryStatistics();
-    assertThat(sizes.getMin()).isEqualTo(5L << 20);
-    assertThat(sizes.getMax()).isLessThan(5L << 30);
-    assertThat(sizes.getSum()).isGreaterThan(1L << 40);
+  void allPartsButTheLastHaveOneSizeThatFitsTheExpectedFile() throws IOException {
+    BackupStorage storage =
+        storage(exchange -> reply(exchange, 200, "<R><UploadId>1</UploadId></R>"));
+    try (BackupStorage.Upload upload = storage.create("file")) {
+      upload.expectBytes(15_000_000_000L);
+      upload.write(new byte[12_000_001]);
+      upload.commit();
+    }
+    assertThat(requests)
+        .filteredOn(request -> request.startsWith("PUT"))
+        .containsExactly("PUT 6000000", "PUT 6000000", "PUT 1");
+  }
+
+  @Test
+  void aRestoreWaitsOutAnOutageInTheMiddleOfADownload() throws IOException {
+    List<String> log = new ArrayList<>();
+    BackupStorage storage =
+        storage(
+            exchange -> {
+              exchange.getResponseHeaders().add("ETag", "\"1\"");
+              if (requests.size() == 1) {
+                exchange.sendResponseHeaders(200, 6);
+                exchange.getResponseBody().write(new byte[] {'a', 'b', 'c'});
+                exchange.getResponseBody().flush();
+                throw new IOException("closes the connection");
+              }
+              boolean isBusy = requests.size() <= S3Bucket.SHORT_ATTEMPTS;
+              reply(
+                  exchange,
+                  isBusy ? 503 : 206,
+                  isBusy ? "<Error><Code>SlowDown</Code></Error>" : "def");
+            });
+    assertThat(storage.withLongRetries(log::add).read("file"))
+        .asString(StandardCharsets.US_ASCII)
+        .isEqualTo("abcdef");
+    assertThat(log).singleElement().asString().contains("retrying", "SlowDown");
+  }
+
+  @Test
+  void anExhaustedQuotaIsRecognized() throws IOException {
+    BackupStorage storage =
+        storage(exchange -> reply(exchange, 403, "<Error><Code>QuotaExceeded</Code></Error>"));
+    assertThatThrownBy(() -> storage.write("file", new byte[1]))
+        .isInstanceOf(StorageFullException.class);
   }
 
   @Test
@@ -151,28 +186,6 @@ class S3StorageTest {
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageNotContaining("secret");
     }
-  }
-
-  @Test
-  void credentialsComeFromTheSelectedProfile(@TempDir Path directory) throws IOException {
-    Path file = directory.resolve("credentials");
-    Files.writeString(
-        file,
-        "[default]\naws_access_key_id=a\naws_secret_access_key=b\naws_session_token=c\n"
-            + "[backup]\naws_access_key_id = d\naws_secret_access_key = e=\n");
-    S3Account account =
-        new S3Account(
-            Map.of("AWS_SHARED_CREDENTIALS_FILE", file.toString(), "AWS_PROFILE", "backup"));
-    assertThat(account.keys()).isEqualTo(new S3Account.Keys("d", "e=", ""));
-    assertThatThrownBy(new S3Account(Map.of())::keys).hasMessageContaining("AWS_ACCESS_KEY_ID");
-  }
-
-  @Test
-  void theEndpointOmitsADefaultPortAndRejectsAPassword() throws IOException {
-    assertThat(new S3Account(Map.of("AWS_ENDPOINT_URL", "https://localhost:443/")).bucketUrl("b"))
-        .isEqualTo("https://localhost/b");
-    S3Account account = new S3Account(Map.of("AWS_ENDPOINT_URL", "http://a:secret@localhost"));
-    assertThatThrownBy(() -> account.bucketUrl("b")).hasMessageNotContaining("secret");
   }
 
   @Test
@@ -194,7 +207,7 @@ class S3StorageTest {
               String body =
                   switch (exchange.getRequestMethod() + " " + key) {
                     case "POST own" -> "<UploadId>own</UploadId>";
-                    case "GET " -> uploads;
+                    case "GET ", "GET bucket" -> uploads;
                     case "GET active" ->
                         String.format(Locale.ROOT, part, old)
                             + String.format(Locale.ROOT, part, Instant.now());

@@ -6,6 +6,12 @@ package io.vedette.backup.archive.catalog;
  * @param slots the slot ranges that the shard owns
  * @param hidesOtherSlots whether keys of other slots are leftovers of a migration
  * @param streamStart the offset from which the stream was archived without a gap
+ * @param isRestoring whether the shard has the marker of an unfinished restore
  */
 public record ArchivedShard(
-    String name, String history, String slots, boolean hidesOtherSlots, long streamStart) {}
+    String name,
+    String history,
+    String slots,
+    boolean hidesOtherSlots,
+    long streamStart,
+    boolean isRestoring) {}

@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
  *
  * <pre>
  * vedette-cuts 1
- * shard NAME HISTORY SLOTS HIDES-OTHER-SLOTS STREAM-START     for the following cuts
+ * shard NAME HISTORY SLOTS HIDES-OTHER-SLOTS STREAM-START [RESTORING]  for the following cuts
  * flush COMMAND SHARD HISTORY OFFSET                          before the next cut
  * gap REASON                                                  before the next cut
  * cut TIME UNTIL PREVIOUS OFFSET...
@@ -40,7 +40,8 @@ public final class CutLog {
               s.history(),
               s.slots(),
               s.hidesOtherSlots(),
-              s.streamStart());
+              s.streamStart(),
+              s.isRestoring());
         }
       }
       for (ArchivedFlush flush : cut.flushes()) {
@@ -107,7 +108,12 @@ public final class CutLog {
 
   private static ArchivedShard shard(String[] words) {
     return new ArchivedShard(
-        words[1], words[2], words[3], Boolean.parseBoolean(words[4]), Long.parseLong(words[5]));
+        words[1],
+        words[2],
+        words[3],
+        Boolean.parseBoolean(words[4]),
+        Long.parseLong(words[5]),
+        words.length > 6 && Boolean.parseBoolean(words[6]));
   }
 
   private static ArchivedCut cut(

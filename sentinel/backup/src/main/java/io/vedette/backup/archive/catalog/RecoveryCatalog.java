@@ -1,6 +1,7 @@
 package io.vedette.backup.archive.catalog;
 
 import io.vedette.backup.BackupException;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,10 +18,18 @@ import java.util.stream.Stream;
 /**
  * Decides which times an archive can restore, and from which files. Not thread-safe.
  *
- * <p>A cut is restorable if it has no discarded writes, and each shard has a snapshot and an
- * unbroken stream up to it. Restorable cuts form ranges, which gaps separate.
+ * <p>A cut is restorable if it has no discarded writes, no restore was unfinished, and each shard
+ * has a snapshot and an unbroken stream up to it. Restorable cuts form ranges, which gaps separate.
  */
 public final class RecoveryCatalog {
+  /** Cuts that are restorable only on request. */
+  public enum Inclusion {
+    /** Cuts with writes that a failover or a restart discarded. */
+    DISCARDED,
+    /** Cuts during an unfinished restore. */
+    PARTIAL
+  }
+
   /** A period in which every time can be restored. Both ends are included. */
   public record Range(long fromMs, long toMs) {}
 
@@ -40,13 +49,18 @@ public final class RecoveryCatalog {
 
   private static final String NO_CUTS = "no cut was recorded; a shard or the archiver was down";
 
+  /** A flush is recorded with the first cut after it, so the cut before it is a recent one. */
+  private static final int MAX_RECENT_CUTS = 1_024;
+
+  private final CutSequence cuts;
   private final Timelines timelines;
   private final List<BaseSnapshot> bases;
   private final List<StreamRun> runs;
   private final long prunedBeforeMs;
   private final boolean includesDiscarded;
+  private final boolean includesPartial;
   private final Map<String, ArchivedStream> streams = new HashMap<>();
-  private final NavigableMap<Long, ArchivedCut> restorable = new TreeMap<>();
+  private final NavigableMap<Long, ArchivedCut> recent = new TreeMap<>();
   private final List<Range> ranges = new ArrayList<>();
   private final List<Gap> gaps = new ArrayList<>();
   private final List<Flush> flushes = new ArrayList<>();
@@ -54,34 +68,44 @@ public final class RecoveryCatalog {
   /**
    * Builds the catalog.
    *
-   * @param cuts in any order and with duplicates, as overlapping archivers record them
    * @param prunedBeforeMs older cuts may have lost their snapshots to the retention
-   * @param includesDiscarded whether cuts with writes that a failover discarded are restorable
    */
   public RecoveryCatalog(
-      List<ArchivedCut> cuts,
+      CutSequence cuts,
       Timelines timelines,
       List<BaseSnapshot> bases,
       List<StreamRun> runs,
       long prunedBeforeMs,
-      boolean includesDiscarded) {
+      Set<Inclusion> included)
+      throws IOException {
+    this.cuts = cuts;
     this.timelines = timelines;
     this.bases = bases;
     this.runs = runs.stream().sorted(Comparator.comparingLong(StreamRun::from)).toList();
     this.prunedBeforeMs = prunedBeforeMs;
-    this.includesDiscarded = includesDiscarded;
-    classify(cuts.stream().sorted(Comparator.comparingLong(ArchivedCut::timeMs)).toList());
+    this.includesDiscarded = included.contains(Inclusion.DISCARDED);
+    this.includesPartial = included.contains(Inclusion.PARTIAL);
+    Classifier classifier = new Classifier();
+    cuts.forEach(classifier::add);
+    classifier.finish();
   }
 
   /** Why a cut is not restorable. Only lost data is a gap regardless of its duration. */
   private record Obstacle(String reason, boolean isLoss) {}
 
-  private void classify(List<ArchivedCut> cuts) {
-    Set<ArchivedFlush> seenFlushes = new HashSet<>();
-    Obstacle obstacle = null;
-    long previousMs = 0;
-    long endMs = 0;
-    for (ArchivedCut cut : cuts) {
+  /** Builds the ranges, gaps and flushes in one pass over the cuts. */
+  private final class Classifier {
+    private final Set<ArchivedFlush> seenFlushes = new HashSet<>();
+
+    /** The obstacle since the last restorable cut; null if there is none. */
+    private Obstacle obstacle;
+
+    private long firstMs;
+    private long previousMs;
+    private long endMs;
+
+    void add(ArchivedCut cut) {
+      firstMs = firstMs == 0 ? cut.timeMs() : firstMs;
       cut.flushes().stream().filter(seenFlushes::add).forEach(flush -> addFlush(flush, cut));
       if (cut.previousMs() > previousMs) {
         obstacle = worse(obstacle, new Obstacle("a log of cuts is missing or damaged", true));
@@ -99,10 +123,13 @@ public final class RecoveryCatalog {
       previousMs = cut.timeMs();
       endMs = Math.max(endMs, cut.untilMs());
     }
-    if (obstacle != null && ranges.isEmpty()) {
-      gaps.add(new Gap(cuts.getFirst().timeMs(), endMs, obstacle.reason));
-    } else if (obstacle != null && isGap(obstacle, endMs)) {
-      gaps.add(new Gap(ranges.getLast().toMs, endMs, obstacle.reason));
+
+    void finish() {
+      if (obstacle != null && ranges.isEmpty()) {
+        gaps.add(new Gap(firstMs, endMs, obstacle.reason));
+      } else if (obstacle != null && isGap(obstacle, endMs)) {
+        gaps.add(new Gap(ranges.getLast().toMs, endMs, obstacle.reason));
+      }
     }
   }
 
@@ -116,7 +143,10 @@ public final class RecoveryCatalog {
   }
 
   private void addRestorable(ArchivedCut cut, Obstacle obstacle) {
-    restorable.put(cut.timeMs(), cut);
+    recent.put(cut.timeMs(), cut);
+    if (recent.size() > MAX_RECENT_CUTS) {
+      recent.pollFirstEntry();
+    }
     if (ranges.isEmpty() || isGap(obstacle, cut.timeMs())) {
       if (!ranges.isEmpty()) {
         String reason = obstacle == null ? NO_CUTS : obstacle.reason;
@@ -133,6 +163,9 @@ public final class RecoveryCatalog {
     if (!includesDiscarded && timelines.hasDiscardedWrites(cut)) {
       return Optional.of(
           new Obstacle("a failover or restart discarded writes of this time", false));
+    }
+    if (!includesPartial && cut.shards().stream().anyMatch(ArchivedShard::isRestoring)) {
+      return Optional.of(new Obstacle("a restore was unfinished (see --allow-partial)", true));
     }
     Obstacle obstacle = null;
     for (int i = 0; i < cut.shards().size(); i++) {
@@ -187,7 +220,7 @@ public final class RecoveryCatalog {
   private long lastTimeWithout(ArchivedFlush flush, ArchivedCut flushed) {
     StreamPosition at = flush.position();
     long limitMs = flushed.timeMs() - 1;
-    for (ArchivedCut cut : restorable.descendingMap().values()) {
+    for (ArchivedCut cut : recent.descendingMap().values()) {
       if (cut.positions().stream()
           .noneMatch(p -> p.offset() >= at.offset() && timelines.contains(p.history(), at))) {
         return Math.min(cut.untilMs(), limitMs);
@@ -222,9 +255,9 @@ public final class RecoveryCatalog {
    *
    * @throws BackupException if the time is in a gap or outside the archive
    */
-  public ArchivedCut cutAt(long timeMs) throws BackupException {
+  public ArchivedCut cutAt(long timeMs) throws IOException, BackupException {
     if (ranges.stream().anyMatch(range -> range.fromMs <= timeMs && timeMs <= range.toMs)) {
-      return restorable.floorEntry(timeMs).getValue();
+      return cuts.last(timeMs, cut -> obstacleOf(cut).isEmpty()).orElseThrow();
     }
     if (ranges.isEmpty()) {
       throw new BackupException(
@@ -242,7 +275,10 @@ public final class RecoveryCatalog {
         .filter(range -> range.toMs < timeMs)
         .findFirst()
         .ifPresent(range -> nearest.add("the last restorable time before it is " + at(range.toMs)));
-    Optional.ofNullable(restorable.higherKey(timeMs))
+    ranges.stream()
+        .map(Range::fromMs)
+        .filter(fromMs -> fromMs > timeMs)
+        .findFirst()
         .ifPresent(nextMs -> nearest.add("the first restorable time after it is " + at(nextMs)));
     throw new BackupException(at(timeMs) + problem + "; " + String.join("; ", nearest));
   }
@@ -251,16 +287,19 @@ public final class RecoveryCatalog {
     return Instant.ofEpochMilli(timeMs);
   }
 
-  /** Returns how to rebuild each shard of a cut that {@link #cutAt} has returned. */
-  public List<ShardReplay> replays(ArchivedCut cut) {
-    List<ShardReplay> replays = new ArrayList<>();
-    for (int i = 0; i < cut.shards().size(); i++) {
-      ArchivedShard shard = cut.shards().get(i);
-      long offset = cut.offsets().get(i);
-      BaseSnapshot base = streamOf(shard).baseFor(offset).orElseThrow();
-      replays.add(
-          new ShardReplay(shard, base, streamOf(shard).parts(base.position().offset(), offset)));
-    }
-    return replays;
+  /** Returns the ways to rebuild one shard of a cut from {@link #cutAt}, the shortest first. */
+  public List<ShardReplay> replays(ArchivedCut cut, int shardIndex) {
+    ArchivedShard shard = cut.shards().get(shardIndex);
+    long offset = cut.offsets().get(shardIndex);
+    ArchivedStream stream = streamOf(shard);
+    return bases.reversed().stream()
+        .filter(base -> timelines.contains(shard.history(), base.position()))
+        .filter(
+            base ->
+                base.position().offset() <= offset
+                    && stream.reachFrom(base.position().offset()) >= offset)
+        .sorted(Comparator.comparingLong(base -> -base.position().offset()))
+        .map(base -> new ShardReplay(shard, base, stream.parts(base.position().offset(), offset)))
+        .toList();
   }
 }

@@ -3,16 +3,21 @@ package io.vedette.backup.archive.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RecoveryCatalogTest {
   private static final List<ArchivedShard> SHARDS =
       List.of(
-          new ArchivedShard("shard-0", "a", "0-99", false, 0),
-          new ArchivedShard("shard-1", "b", "100-16383", true, 0));
+          new ArchivedShard("shard-0", "a", "0-99", false, 0, false),
+          new ArchivedShard("shard-1", "b", "100-16383", true, 0, false));
 
   private final List<ArchivedCut> cuts = new ArrayList<>();
   private final List<HistoryBranch> branches = new ArrayList<>();
@@ -29,16 +34,31 @@ class RecoveryCatalogTest {
     return new ArchivedFlush("FLUSHALL", SHARDS.get(shard).name(), at);
   }
 
-  private RecoveryCatalog catalog() {
+  private record CutList(List<ArchivedCut> cuts) implements CutSequence {
+    @Override
+    public void forEach(Consumer<ArchivedCut> action) {
+      cuts.forEach(action);
+    }
+
+    @Override
+    public Optional<ArchivedCut> last(long timeMs, Predicate<ArchivedCut> test) {
+      return cuts.reversed().stream()
+          .filter(cut -> cut.timeMs() <= timeMs)
+          .filter(test)
+          .findFirst();
+    }
+  }
+
+  private RecoveryCatalog catalog() throws IOException {
     return new RecoveryCatalog(
-        CutLog.decode(CutLog.encode(cuts)).orElseThrow(),
+        new CutList(CutLog.decode(CutLog.encode(cuts)).orElseThrow()),
         new Timelines(branches),
         Stream.of("a", "b")
             .map(id -> new BaseSnapshot("", id, 0, new StreamPosition(id, 0)))
             .toList(),
         Stream.of("a", "b").map(id -> new StreamRun(id, id, 0, storedBytes)).toList(),
         0,
-        false);
+        Set.of());
   }
 
   @Test
@@ -69,7 +89,7 @@ class RecoveryCatalogTest {
   }
 
   @Test
-  void aFlushOnBothSidesOfACutIsListedOnceWithATimeBeforeAllOfIt() {
+  void aFlushOnBothSidesOfACutIsListedOnceWithATimeBeforeAllOfIt() throws IOException {
     cut(1_000, 5_000, 10);
     cut(5_500, 5_500, 20, flush(1, 15));
     cut(6_000, 6_000, 30, flush(0, 25));
@@ -90,7 +110,7 @@ class RecoveryCatalogTest {
   }
 
   @Test
-  void aFlushThatAFailoverDiscardedIsNotListed() {
+  void aFlushThatAFailoverDiscardedIsNotListed() throws IOException {
     cut(1_000, 1_000, 10);
     cut(1_500, 1_500, 20, flush(0, 15));
     branches.add(new HistoryBranch(2_000, "a", "c", 12));

@@ -1,0 +1,65 @@
+package io.vedette.cli.recovery;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.VMOption;
+import io.vedette.backup.BackupException;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The memory for the server that replays a shard.
+ *
+ * @param totalBytes the memory of the machine or the container
+ * @param availableBytes the part of it that other processes do not use
+ */
+record ReplayMemory(long totalBytes, long availableBytes) {
+  private static final long MIB = 1 << 20;
+
+  /** What an empty server needs. */
+  private static final long SERVER_BYTES = 200 * MIB;
+
+  static ReplayMemory ofThisMachine() throws IOException {
+    long totalBytes =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    VMOption maxRam =
+        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class).getVMOption("MaxRAM");
+    if (maxRam.getOrigin() != VMOption.Origin.DEFAULT
+        && maxRam.getOrigin() != VMOption.Origin.ERGONOMIC) {
+      totalBytes = Math.min(totalBytes, Long.parseLong(maxRam.getValue()));
+    }
+    Path meminfo = Path.of("/proc/meminfo");
+    Matcher available =
+        Pattern.compile("MemAvailable: *(\\d+) kB")
+            .matcher(Files.isReadable(meminfo) ? Files.readString(meminfo) : "");
+    return new ReplayMemory(
+        totalBytes,
+        available.find()
+            ? Math.min(totalBytes, Long.parseLong(available.group(1)) << 10)
+            : totalBytes);
+  }
+
+  /** Refuses a shard whose data does not fit, with a quarter more for garbage collection. */
+  void require(String shard, long dataBytes) throws BackupException {
+    long neededBytes = dataBytes + dataBytes / 4 + SERVER_BYTES;
+    if (neededBytes > availableBytes) {
+      throw new BackupException(
+          String.format(
+              Locale.ROOT,
+              "replaying %s needs about %,d MB of memory, but only %,d MB are available; run the restore on a larger machine, or use --skip-memory-check",
+              shard,
+              neededBytes / MIB,
+              availableBytes / MIB));
+    }
+  }
+
+  /** The launcher sizes the heap for this memory. The JVM's default would be a quarter of it. */
+  String jvmOptions() {
+    return "-XX:MaxRAM=" + totalBytes + " -XX:+ExitOnOutOfMemoryError";
+  }
+}

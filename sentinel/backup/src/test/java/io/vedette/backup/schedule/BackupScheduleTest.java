@@ -1,0 +1,128 @@
+package io.vedette.backup.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.backup.BackupInventory.Entry;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class BackupScheduleTest {
+  private final SimDestination sim = new SimDestination(1);
+
+  private boolean hasArchive() {
+    return sim.store.files.keySet().stream().anyMatch(path -> path.startsWith("archive/streams/"));
+  }
+
+  @Test
+  void aShortenedRetentionWaitsForTheGracePeriodAcrossATakeover() throws IOException {
+    sim.configure(10, 1_000, 60, true);
+    sim.runFor(50);
+    sim.configure(1_000, 1, 60, true);
+    sim.runFor(30);
+    sim.takeOver();
+    sim.runFor(30);
+    assertThat(sim.goodBackups()).hasSize(5);
+    assertThat(sim.schedule.retentionNotice())
+        .contains("1m applies from 2026-01-01T02:00:00Z", "4 of 5 backups", "archive before");
+    sim.runFor(10);
+    assertThat(sim.goodBackups()).hasSize(1);
+    assertThat(sim.schedule.retentionNotice()).isEmpty();
+  }
+
+  @Test
+  void aDestinationOfAnEarlierReleaseGetsTheGracePeriodToo() throws IOException {
+    sim.configure(10, 1_000, 60, false);
+    sim.runFor(50);
+    sim.store.files.remove("vedette-retention");
+    sim.takeOver();
+    sim.configure(1_000, 1, 60, false);
+    sim.runFor(60);
+    assertThat(sim.goodBackups()).hasSize(5);
+  }
+
+  @Test
+  void partialBackupsAreReportedAndAGoodOneFollowsTheRestoreAtOnce() throws IOException {
+    sim.configure(30, 30, 0, false);
+    sim.runFor(10);
+    long goodMs = sim.nowMs;
+    sim.database.setRestoring(true);
+    sim.runFor(120);
+    assertThat(sim.goodBackups()).extracting(Entry::startMs).containsExactly(goodMs);
+    assertThat(sim.schedule.lastGoodMs()).isEqualTo(goodMs);
+    assertThat(sim.schedule.problem()).contains("unfinished restore");
+    sim.database.setRestoring(false);
+    sim.runFor(10);
+    assertThat(sim.schedule.lastGoodMs()).isEqualTo(sim.nowMs);
+    assertThat(sim.schedule.problem()).isEmpty();
+  }
+
+  @Test
+  void aCorruptBackupReplacesNoOlderOneAndIsMarkedForOtherProcesses() throws IOException {
+    sim.configure(30, 10, 0, false);
+    sim.runFor(40);
+    List<Entry> backups = sim.goodBackups();
+    sim.store.files.get(backups.getLast().path() + "shard-1.rdb")[0] ^= 1;
+    sim.runFor(10);
+    assertThat(sim.goodBackups())
+        .extracting(Entry::path)
+        .containsExactly(backups.getFirst().path());
+    assertThat(sim.warnings).anyMatch(warning -> warning.contains("is damaged"));
+  }
+
+  private void fillWithTheArchive() {
+    sim.configure(100, 1_000, 1_000, true);
+    sim.runFor(90);
+    sim.capacityBytes = sim.usedBytes();
+    sim.runFor(60);
+    assertThat(sim.runPass()).isFalse();
+    assertThat(hasArchive()).isTrue();
+  }
+
+  @Test
+  void aFullDestinationRecoversWhenTheArchiveIsTurnedOffButNotWhileAShardIsDown() {
+    fillWithTheArchive();
+    sim.configure(100, 1_000, 1_000, false);
+    sim.isDown = true;
+    sim.runFor(20);
+    assertThat(hasArchive()).isTrue();
+    sim.isDown = false;
+    sim.runFor(20);
+    assertThat(sim.schedule.lastGoodMs()).isEqualTo(sim.nowMs);
+  }
+
+  @Test
+  void aFullDestinationRecoversWhenTheRetentionIsLowered() {
+    fillWithTheArchive();
+    long fullMs = sim.nowMs;
+    sim.configure(100, 10, 1_000, true);
+    sim.runFor(20);
+    assertThat(sim.schedule.lastGoodMs()).isGreaterThan(fullMs);
+  }
+
+  @Test
+  void aFullDestinationLosesOnlyAsManyBackupsAsItMust() throws IOException {
+    sim.configure(10, 1_000, 1_000, false);
+    sim.runFor(80);
+    sim.capacityBytes = sim.usedBytes();
+    sim.configure(10, 1, 1_000, false);
+    sim.runFor(30);
+    assertThat(sim.schedule.lastGoodMs()).isEqualTo(sim.nowMs);
+    assertThat(sim.goodBackups()).hasSize(7);
+  }
+
+  @Test
+  void theGapsOfSuccessiveArchiversAddUp() {
+    GapCounter gaps = new GapCounter();
+    assertThat(
+            Stream.of("a 1", "a 1", " 0", "a 1", "b 1", "b 2", "b 0", "b 1")
+                .map(report -> report.split(" "))
+                .map(
+                    report ->
+                        BackupStatus.parse(
+                            "backup_sentinel:" + report[0] + "\nbackup_archive_gaps:" + report[1]))
+                .map(status -> gaps.update(status).archiveGaps()))
+        .containsExactly(1L, 1L, 1L, 1L, 2L, 3L, 3L, 4L);
+  }
+}
