@@ -123,6 +123,8 @@ tests:
       - {series: 'vedette_backup_interval_seconds{job="healthy", instance="s"}', values: '600x90'}
       - {series: 'vedette_backup_age_seconds{job="vedette", instance="s"}', values: '1200+60x90'}
       - {series: 'vedette_backup_age_seconds{job="healthy", instance="s"}', values: '300x90'}
+      - {series: 'vedette_backup_retention_pending{job="vedette", instance="s"}', values: '1x90'}
+      - {series: 'vedette_backup_retention_pending{job="healthy", instance="s"}', values: '0x90'}
       - {series: 'vedette_backup_archive_enabled{job="vedette", instance="s"}', values: '1x90'}
       - {series: 'vedette_backup_archive_enabled{job="healthy", instance="s"}', values: '1x90'}
       - {series: 'vedette_backup_archive_lag_seconds{job="vedette", instance="s"}', values: '-1x90'}
@@ -144,6 +146,13 @@ tests:
             exp_annotations:
               summary: 'There is no good backup from the last two intervals'
               description: 'Run "vedette status". If it shows no error, the destination hangs or a backup takes longer than backup-interval.'
+      - alertname: VedetteRetentionShortened
+        eval_time: 80m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: vedette}
+            exp_annotations:
+              summary: 'A shortened backup-retention is about to delete backups'
+              description: 'Run "vedette status" to see what will be deleted and when. If it is a mistake, raise backup-retention again.'
       - alertname: VedetteArchiveLags
         eval_time: 80m
         exp_alerts:

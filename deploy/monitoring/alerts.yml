@@ -110,6 +110,12 @@ groups:
         annotations:
           summary: 'There is no good backup from the last two intervals'
           description: 'Run "vedette status". If it shows no error, the destination hangs or a backup takes longer than backup-interval.'
+      - alert: VedetteRetentionShortened
+        expr: max by (job) (vedette_backup_retention_pending) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: 'A shortened backup-retention is about to delete backups'
+          description: 'Run "vedette status" to see what will be deleted and when. If it is a mistake, raise backup-retention again.'
       - alert: VedetteArchiveLags
         expr: max by (job) (vedette_backup_archive_lag_seconds) > 60 or (max by (job) (vedette_backup_archive_lag_seconds) == -1 and max by (job) (vedette_backup_archive_enabled) == 1)
         for: 10m

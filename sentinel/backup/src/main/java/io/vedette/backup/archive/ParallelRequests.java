@@ -33,6 +33,10 @@ final class ParallelRequests {
   static <T, R> void run(
       List<T> items, int maxParallel, Request<T, R> request, Receiver<T, R> receiver)
       throws IOException {
+    if (items.size() == 1) {
+      receiver.accept(items.getFirst(), request.send(items.getFirst()));
+      return;
+    }
     Deque<FutureTask<R>> running = new ArrayDeque<>();
     Iterator<T> waiting = items.iterator();
     try {

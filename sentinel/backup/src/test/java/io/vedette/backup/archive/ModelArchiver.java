@@ -37,6 +37,7 @@ public final class ModelArchiver {
     String history;
     String data = "";
     int stored;
+    int branchedAt;
   }
 
   /** Each shard's data at the recorded cuts, by time. */
@@ -80,6 +81,7 @@ public final class ModelArchiver {
     shard.history = history;
     shard.data = shard.data.substring(0, shared);
     shard.stored = Math.min(shard.stored, shared);
+    shard.branchedAt = shard.stored;
   }
 
   public Cut takeCut() {
@@ -128,8 +130,11 @@ public final class ModelArchiver {
       String name = "shard-" + described.size();
       while (shard.stored < shard.data.length()) {
         int end = Math.min(shard.stored + 8, shard.data.length());
-        byte[] bytes = shard.data.substring(shard.stored, end).getBytes(StandardCharsets.US_ASCII);
-        files.writeSegment(name, shard.history, shard.stored, bytes, bytes.length);
+        // Some segments repeat earlier ones of the same history.
+        int from =
+            Math.max(shard.branchedAt, shard.stored - random.nextInt(3) * random.nextInt(10));
+        byte[] bytes = shard.data.substring(from, end).getBytes(StandardCharsets.US_ASCII);
+        files.writeSegment(name, shard.history, from, bytes, bytes.length);
         shard.stored = end;
       }
       described.add(new ArchivedShard(name, shard.history, "0-1", false, 0, isRestoring));

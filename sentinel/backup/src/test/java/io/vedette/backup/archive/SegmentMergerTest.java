@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.vedette.backup.archive.catalog.ShardReplay;
+import io.vedette.backup.archive.catalog.StreamPosition;
 import io.vedette.backup.archive.catalog.StreamRun;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.ByteArrayOutputStream;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,5 +109,24 @@ class SegmentMergerTest {
               }
             });
     assertThat(copy(slow)).isEqualTo(stream.toString());
+  }
+
+  @Test
+  void aRestoreReadsFewOfTheSmallSegmentsThatAreNotMergedYet() throws IOException {
+    storage.files.clear();
+    stream.setLength(0);
+    SegmentBuffer buffer = new SegmentBuffer(files, "shard-0", new StreamPosition("a", 0));
+    for (int i = 0; i < 127; i++) {
+      String writes = ("SET key:" + i + " value\r\n").repeat(i == 70 ? 10_000 : 50);
+      stream.append(writes);
+      buffer.append(writes.getBytes(StandardCharsets.US_ASCII), writes.length(), 1 << 20);
+      buffer.store();
+      assertThat(buffer.storedOffset()).isEqualTo(stream.length());
+    }
+    AtomicInteger reads = new AtomicInteger();
+    assertThat(copy(storage.observedBy((_, _, _) -> reads.incrementAndGet())))
+        .isEqualTo(stream.toString());
+    assertThat(storage.files).hasSize(127);
+    assertThat(reads).hasValueLessThan(12);
   }
 }
