@@ -201,7 +201,7 @@ public final class BackupWriter {
       throws IOException, BackupException {
     String name = (shard.equals(BackupFile.NONE) ? "dump" : shard) + ".rdb";
     try (BackupStorage.Upload upload = storage.create(name)) {
-      OutputStream out = SnapshotSize.announcingTo(upload);
+      OutputStream out = SnapshotHeader.announcingTo(upload);
       SnapshotFetch.Fetched fetched =
           isInBackground
               ? fetch.copyUnparsedTo(out)

@@ -2,7 +2,7 @@ package io.vedette.backup.archive;
 
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupInventory;
-import io.vedette.backup.SnapshotSize;
+import io.vedette.backup.SnapshotHeader;
 import io.vedette.backup.StoredBackup;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.BaseSnapshot;
@@ -85,7 +85,7 @@ public final class StoredArchive {
   public long memoryBytes(ArchivedCut cut, int shardIndex) throws IOException {
     BaseSnapshot base = catalog.replays(cut, shardIndex).getFirst().base();
     try (InputStream in = files.directory(base.directory()).open(base.file())) {
-      return SnapshotSize.memoryBytes(in);
+      return SnapshotHeader.memoryBytes(in);
     } catch (NoSuchFileException _) {
       return 0;
     }

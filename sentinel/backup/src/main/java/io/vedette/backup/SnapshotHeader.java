@@ -13,11 +13,11 @@ import java.io.OutputStream;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Finds the size of a snapshot's data in memory, which the first bytes of an RDB file state. */
-public final class SnapshotSize {
+public final class SnapshotHeader {
   /** The field {@code used-mem} is among the first auxiliary fields. */
   private static final int HEADER_BYTES = 512;
 
-  private SnapshotSize() {}
+  private SnapshotHeader() {}
 
   /** Reads the beginning of an RDB file, and returns its {@code used-mem}; 0 if it has none. */
   public static long memoryBytes(InputStream rdb) throws IOException {
