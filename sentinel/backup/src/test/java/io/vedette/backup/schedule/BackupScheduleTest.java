@@ -3,8 +3,12 @@ package io.vedette.backup.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.backup.BackupInventory.Entry;
+import io.vedette.backup.archive.ModelArchiver;
+import io.vedette.backup.archive.StoredArchive;
+import io.vedette.backup.archive.catalog.ArchivedCut;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +73,20 @@ class BackupScheduleTest {
         .extracting(Entry::path)
         .containsExactly(backups.getFirst().path());
     assertThat(sim.warnings).anyMatch(warning -> warning.contains("is damaged"));
+  }
+
+  @Test
+  void aBackupOfADiscardedHistoryDoesNotReplaceTheBaseOfTheArchive() throws Exception {
+    sim.configure(60, 20, 0, true);
+    sim.runFor(70);
+    sim.database.restart(3);
+    sim.runFor(40);
+    StoredArchive archive = new StoredArchive(sim.store, Set.of());
+    ArchivedCut latest = archive.catalog().cutAt(sim.nowMs);
+    assertThat(
+            List.of(
+                ModelArchiver.replay(archive, latest, 0), ModelArchiver.replay(archive, latest, 1)))
+        .isEqualTo(sim.database.cuts.get(sim.nowMs));
   }
 
   private void fillWithTheArchive() {
