@@ -8,9 +8,9 @@ import io.vedette.backup.schedule.RunnerChoice;
 import io.vedette.backup.schedule.RunnerChoice.State;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.control.BackupQueries;
-import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.view.SentinelViews;
@@ -181,7 +181,13 @@ public final class BackupSupervisor {
       own = new Report(State.INELIGIBLE, BackupStatus.OFF, 0);
       return;
     }
-    State next = RunnerChoice.next(own.state(), refreshDatabase(), pollPeers());
+    SentinelViews state = views.get().join();
+    List<Endpoint> others =
+        state.group().voters().stream()
+            .map(SentinelGroup.Member::control)
+            .filter(voter -> !voter.equals(config.control()))
+            .toList();
+    State next = RunnerChoice.next(own.state(), refreshDatabase(state, others), pollPeers(others));
     unopposedRounds = next == State.RUNNING ? unopposedRounds + 1 : 0;
     if (next == State.RUNNING && unopposedRounds < START_ROUNDS) {
       next = State.STANDBY;
@@ -204,8 +210,7 @@ public final class BackupSupervisor {
   }
 
   /** Updates the job's view of the database, and returns whether this sentinel may run the job. */
-  private boolean refreshDatabase() {
-    SentinelViews state = views.get().join();
+  private boolean refreshDatabase(SentinelViews state, List<Endpoint> others) {
     source.setTopology(state.topology());
     if (state.topology().isNone()) {
       return false;
@@ -213,16 +218,16 @@ public final class BackupSupervisor {
     state
         .sentinels(state.topology().shards().getFirst().name())
         .ifPresent(all -> all.forEach(peer -> source.addSentinel(peer.get("runid"))));
-    long reachable =
-        state.processes().stream().filter(p -> p.role() == Role.SENTINEL && p.alive()).count();
+    boolean isVoter = others.size() < state.group().voters().size();
     // After a restart, the stored settings may have an outdated destination or retention.
-    return reachable >= config.majority()
-        && (config.peers().isEmpty() || wire.settings().hasCompared());
+    return isVoter
+        && state.group().hasMajority()
+        && (others.isEmpty() || wire.settings().hasCompared());
   }
 
   /** Returns the answers to earlier rounds, so that a silent sentinel delays nothing. */
-  private List<RunnerChoice.Peer> pollPeers() {
-    for (Endpoint peer : config.peers()) {
+  private List<RunnerChoice.Peer> pollPeers(List<Endpoint> others) {
+    for (Endpoint peer : others) {
       wire.queries()
           .ask(peer, BackupQueries.STATUS, "")
           .thenAccept(text -> peers.put(peer, Report.parse(text)));

@@ -86,16 +86,6 @@ public record SentinelConfig(
     }
   }
 
-  /** Votes and acceptances needed to decide. */
-  public int majority() {
-    return sentinels.size() / 2 + 1;
-  }
-
-  /** The other sentinels. */
-  public List<Endpoint> peers() {
-    return sentinels.stream().filter(sentinel -> !sentinel.equals(control)).toList();
-  }
-
   /** How often each copy is checked: five times within down-after, at least five times a second. */
   public int checkIntervalMs() {
     return Math.min(downAfterMs / 5, 200);

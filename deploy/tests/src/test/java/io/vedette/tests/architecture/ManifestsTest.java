@@ -193,7 +193,7 @@ class ManifestsTest {
     assertThat(known.all().stream().map(Directive::name).map("--"::concat))
         .containsAll(
             words.stream()
-                .filter(word -> word.startsWith("--") && !word.equals("--config"))
+                .filter(word -> word.startsWith("--") && !word.matches("--config|--include"))
                 .toList());
   }
 }

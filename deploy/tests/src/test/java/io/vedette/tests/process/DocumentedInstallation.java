@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -212,8 +213,13 @@ final class DocumentedInstallation implements AutoCloseable {
     wrapper.addAll(List.of("bash", directory.resolve("start").toString()));
     int port = port(role);
     String local =
-        "--name %s-1 --bind 127.0.0.1 --http-port %d --control-port %d --sentinels 127.0.0.1:%d "
-                .formatted(role, port + 1, port + 2, port("sentinel") + 2)
+        String.format(
+                Locale.ROOT,
+                "--name %s-1 --bind 127.0.0.1 --http-port %d --control-port %d --sentinels 127.0.0.1:%d ",
+                role,
+                port + 1,
+                port + 2,
+                port("sentinel") + 2)
             + switch (role) {
               case "node" ->
                   "--announce-host 127.0.0.1 --port-base " + port + " --proxy-port " + (port + 3);

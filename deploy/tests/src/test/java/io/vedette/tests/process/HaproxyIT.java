@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -41,8 +42,12 @@ class HaproxyIT {
       Running first = cluster.state().members(ProcessRole.PROXY).getFirst();
       int port = Servers.ports(4);
       String own =
-          "--name proxy-2 --port %d --http-port %d --control-port %d"
-              .formatted(port + 1, port + 2, port + 3);
+          String.format(
+              Locale.ROOT,
+              "--name proxy-2 --port %d --http-port %d --control-port %d",
+              port + 1,
+              port + 2,
+              port + 3);
       ProcessId second =
           Launcher.ofCheckout()
               .start(
