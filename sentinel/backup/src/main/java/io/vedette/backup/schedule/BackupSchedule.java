@@ -39,6 +39,9 @@ final class BackupSchedule {
   /** The interval at which the destination is checked between backups. */
   private static final long CHECK_MS = 60_000;
 
+  /** Deleting frees nothing in a versioned bucket, or on a disk that another program fills. */
+  static final int MAX_EARLY_DELETIONS = 2;
+
   private final Actions actions;
   private final BackupStorage storage;
   private final BackupDestination destination;
@@ -49,6 +52,9 @@ final class BackupSchedule {
   private final Consumer<String> warn;
   private volatile long lastGoodMs;
   private long lastIntactMs;
+
+  /** How many backups were deleted to make room since the last successful one. */
+  private int earlyDeletions;
 
   /** Whether the archive was deleted to make room, which the next backup must get first. */
   private boolean needsBackup;
@@ -91,8 +97,9 @@ final class BackupSchedule {
 
   /** Does what is due, and returns the time until the next pass. */
   long runPass(BackupSettings settings) throws IOException, BackupException {
+    // A failed claim must not make room, because the files may be another database's.
+    claim();
     try {
-      claim();
       if (actions.takeArchiveFull()) {
         makeRoom(settings);
       }
@@ -120,6 +127,7 @@ final class BackupSchedule {
       }
       backUp();
       needsBackup = false;
+      earlyDeletions = 0;
       claim();
       actions.startArchiver();
       findLastBackups();
@@ -178,7 +186,7 @@ final class BackupSchedule {
     long nowMs = clockMs.getAsLong();
     boolean hasFreed =
         !settings.isArchiving() && deleteArchive()
-            || retention.deleteOldest(settings, nowMs)
+            || deleteOldestBackup(settings, nowMs)
             || settings.isArchiving()
                 && ArchivePruner.endMs(storage) < nowMs - settings.retention().toMillis()
                 && deleteArchive();
@@ -187,7 +195,25 @@ final class BackupSchedule {
     return hasFreed;
   }
 
+  private boolean deleteOldestBackup(BackupSettings settings, long nowMs) throws IOException {
+    if (earlyDeletions >= MAX_EARLY_DELETIONS) {
+      return false;
+    }
+    // Counted first, because a write can fail after the backup is already gone.
+    earlyDeletions++;
+    boolean hasDeleted = retention.deleteOldest(settings, nowMs);
+    if (!hasDeleted) {
+      earlyDeletions--;
+    }
+    return hasDeleted;
+  }
+
   private boolean deleteArchive() throws IOException {
+    // Without a good backup, the archive holds the only snapshots.
+    findLastBackups();
+    if (lastGoodMs == 0) {
+      return false;
+    }
     // While a shard is down, the archive may hold the only copy of its latest writes.
     actions.takeCut();
     actions.stopArchiver();

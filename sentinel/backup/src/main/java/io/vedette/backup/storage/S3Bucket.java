@@ -147,7 +147,7 @@ final class S3Bucket {
         code.isEmpty() ? "" : " " + code + ": " + reply.awsErrorDetails().errorMessage();
     String problem = "HTTP " + reply.statusCode() + detail;
     String message = location + ": " + problem + advice;
-    return FULL.matcher(problem).find()
+    return reply.statusCode() != 429 && FULL.matcher(problem).find()
         ? new StorageFullException(message, null)
         : new IOException(message);
   }

@@ -131,6 +131,17 @@ class BackupScheduleTest {
   }
 
   @Test
+  void deletionsThatFreeNoRoomStopDuringTheGracePeriod() throws IOException {
+    sim.configure(10, 1_000, 1_000, false);
+    sim.runFor(80);
+    int backups = sim.goodBackups().size();
+    sim.capacityBytes = 0;
+    sim.configure(10, 1, 1_000, false);
+    sim.runFor(200);
+    assertThat(sim.goodBackups()).hasSize(backups - BackupSchedule.MAX_EARLY_DELETIONS);
+  }
+
+  @Test
   void theGapsOfSuccessiveArchiversAddUp() {
     GapCounter gaps = new GapCounter();
     assertThat(

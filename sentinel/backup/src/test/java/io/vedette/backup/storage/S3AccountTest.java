@@ -27,6 +27,7 @@ import software.amazon.awssdk.http.SdkHttpClient;
 /** One mock on loopback plays S3, STS, and the metadata services of containers and instances. */
 class S3AccountTest {
   private static final String CONTAINER_URI = "aws.containerCredentialsFullUri";
+  private static final String CONTAINER_HOST = "aws.containerServiceEndpoint";
   private static final String INSTANCE_URI = "aws.ec2MetadataServiceEndpoint";
   private static final String EXPIRY = "2200-01-01T00:00:00Z";
 
@@ -44,6 +45,7 @@ class S3AccountTest {
     server.start();
     String url = "http://127.0.0.1:" + server.getAddress().getPort();
     System.setProperty(CONTAINER_URI, url + "/container");
+    System.setProperty(CONTAINER_HOST, url);
     System.setProperty(INSTANCE_URI, url);
     environment.put("AWS_EC2_METADATA_SERVICE_ENDPOINT", url);
     environment.put("AWS_ENDPOINT_URL", url);
@@ -53,6 +55,7 @@ class S3AccountTest {
   void stop() {
     server.stop(0);
     System.clearProperty(CONTAINER_URI);
+    System.clearProperty(CONTAINER_HOST);
     System.clearProperty(INSTANCE_URI);
     System.clearProperty("aws.defaultsMode");
   }
