@@ -83,9 +83,9 @@
           <!-- Lettuce supports only Netty's older native transports, so it uses NIO. -->
           <argLine>${test.jvm.flags} -Dio.lettuce.core.epoll=false -Dio.lettuce.core.iouring=false</argLine>
           <groups>${it.groups}</groups>
-          <!-- System tests spend much of their time waiting, so three classes run at a time. -->
-          <forkCount>3</forkCount>
-          <!-- Starts the longest class, ApplicationsIT, first, so that the forks finish together. -->
+          <!-- Two classes run at a time. On two cores, a third one saves no time and starves the others. -->
+          <forkCount>2</forkCount>
+          <!-- Starts the longest class, ApplicationsIT, first, so that both forks finish together. -->
           <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
@@ -94,8 +94,8 @@
             <LANGUAGE>en</LANGUAGE>
             <!-- Applies to every process that tests start, except those of TestServer.start. -->
             <VEDETTE_JVM_OPTS>${test.compiler}</VEDETTE_JVM_OPTS>
-            <!-- Each fork has its own ports, so that it cannot take the port of a process that another one restarts. -->
-            <VEDETTE_PORTS>${surefire.forkNumber}0000-${surefire.forkNumber}2699</VEDETTE_PORTS>
+            <!-- Each fork has its own ports, so that it cannot take the port of a process that the other one restarts. -->
+            <VEDETTE_PORTS>${surefire.forkNumber}1000-${surefire.forkNumber}5999</VEDETTE_PORTS>
           </environmentVariables>
           <!-- Stops a hung run. This is twice the duration of the tests on a slow machine. -->
           <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>

@@ -66,6 +66,8 @@ final class MonitoringAssertions {
         dashboard, ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON));
     named.addAll(metrics(dashboard));
     assertThat(named).hasSizeGreaterThan(20);
+    // Only a process with TLS has this metric; see SecuredClusterIT.
+    assertThat(named.remove("vedette_tls_certificate_days_left")).isTrue();
     assertThat(metrics(told.toString())).containsAll(named);
   }
 

@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -194,6 +196,9 @@ class SecuredClusterIT {
                     .hasSize(members().size())
                     .allSatisfy((_, days) -> assertThat(days).isEqualTo(19)));
     assertThat(cluster.view().warnings()).singleElement().asString().startsWith("renew the TLS");
+    for (ClusterMember member : members()) {
+      assertThat(metricsAt(member.httpPort())).contains("vedette_tls_certificate_days_left 19.");
+    }
 
     Path secretFile = cluster.cluster().dir().resolve("config/control.secret");
     String retired = Files.readString(secretFile).strip();
@@ -213,6 +218,17 @@ class SecuredClusterIT {
                     TIMEOUT_MS,
                     new ClientAccess(List.of(new Login("", "second")), Optional.of(retiredClient))))
         .isInstanceOf(IOException.class);
+  }
+
+  private static String metricsAt(int port) throws IOException {
+    HttpsURLConnection connection =
+        (HttpsURLConnection)
+            URI.create("https://127.0.0.1:" + port + "/metrics").toURL().openConnection();
+    connection.setSSLSocketFactory(client);
+    connection.setReadTimeout(TIMEOUT_MS);
+    try (InputStream in = connection.getInputStream()) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
   }
 
   private static ClientAccess access(String password) {
