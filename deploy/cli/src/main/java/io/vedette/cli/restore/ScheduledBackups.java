@@ -40,14 +40,15 @@ final class ScheduledBackups {
     List<BackupInventory.Entry> candidates =
         new BackupInventory(destination)
             .list().reversed().stream()
-                .filter(entry -> entry.isPast(nowMs))
                 .sorted(
                     Comparator.comparing(
                         entry -> !unfinished.equals(Optional.of(nameOf.apply(entry)))))
                 .toList();
     for (BackupInventory.Entry entry : candidates) {
       String problem = "it " + entry.problem() + (entry.isIntact() ? " (see --allow-partial)" : "");
-      if (entry.isGood() || allowsPartial && entry.isIntact()) {
+      if (!entry.isPast(nowMs)) {
+        problem = "it is dated in the future";
+      } else if (entry.isGood() || allowsPartial && entry.isIntact()) {
         try {
           attempt.restore(RestoreInput.of(entry.backup().orElseThrow(), log));
           return;

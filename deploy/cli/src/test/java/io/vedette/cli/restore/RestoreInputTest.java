@@ -46,6 +46,7 @@ class RestoreInputTest {
     backup("backups/before-upgrade");
     backup("backups/29990101T000000.000Z");
     assertThat(restoreNewest(Optional.empty(), "")).isEqualTo(newer);
+    assertThat(log).anyMatch(line -> line.matches("warning: .*29990101.* is dated in the future"));
     assertThat(restoreNewest(Optional.of("elsewhere"), "")).isEqualTo(newer);
     assertThat(restoreNewest(Optional.of(older), "")).isEqualTo(older);
   }

@@ -72,6 +72,10 @@ final class BackupDestination {
     }
   }
 
+  boolean isOwnedBy(Set<String> sentinelIds) throws IOException {
+    return root.list().contains(OWNER) && !Collections.disjoint(readOwners(), sentinelIds);
+  }
+
   private List<String> readOwners() throws IOException {
     return new String(root.read(OWNER), StandardCharsets.UTF_8).lines().toList();
   }

@@ -116,7 +116,8 @@ final class BackupRetention {
     while (true) {
       inventory.forget();
       BackupPlan plan = planner(settings, nowMs).plan(windowMs);
-      if (plan.obsolete().stream().noneMatch(Entry::isGood)) {
+      boolean replacesData = plan.expiredBackups() > 0 || settings.isArchiving();
+      if (plan.base().isEmpty() || !replacesData) {
         return plan;
       }
       if (plan.keepFromMs() == verifiedMs || inventory.verify(plan.base().orElseThrow())) {

@@ -97,9 +97,8 @@ final class BackupSchedule {
 
   /** Does what is due, and returns the time until the next pass. */
   long runPass(BackupSettings settings) throws IOException, BackupException {
-    // A failed claim must not make room, because the files may be another database's.
-    claim();
     try {
+      claim();
       if (actions.takeArchiveFull()) {
         makeRoom(settings);
       }
@@ -183,6 +182,9 @@ final class BackupSchedule {
 
   /** Frees as little as possible of what the settings no longer cover. Returns whether it did. */
   private boolean makeRoom(BackupSettings settings) throws IOException {
+    if (!destination.isOwnedBy(actions.sentinelIds())) {
+      return false;
+    }
     long nowMs = clockMs.getAsLong();
     boolean hasFreed =
         !settings.isArchiving() && deleteArchive()

@@ -142,6 +142,28 @@ class BackupScheduleTest {
   }
 
   @Test
+  void aFullDestinationRecoversAfterASentinelHasJoined() {
+    sim.configure(10, 1_000, 1_000, false);
+    sim.runFor(80);
+    sim.capacityBytes = sim.usedBytes();
+    sim.sentinelIds = Set.of("a", "b");
+    sim.configure(10, 1, 1_000, false);
+    sim.runFor(50);
+    assertThat(sim.schedule.lastGoodMs()).isEqualTo(sim.nowMs);
+  }
+
+  @Test
+  void aCorruptBackupDoesNotReplaceTheIntactSnapshotsOfADamagedOne() throws IOException {
+    sim.configure(30, 10, 0, false);
+    sim.runFor(40);
+    List<Entry> backups = sim.goodBackups();
+    sim.store.files.remove(backups.getFirst().path() + "shard-0.rdb");
+    sim.store.files.get(backups.getLast().path() + "shard-1.rdb")[0] ^= 1;
+    sim.runFor(10);
+    assertThat(sim.store.files).containsKey(backups.getFirst().path() + "shard-1.rdb");
+  }
+
+  @Test
   void theGapsOfSuccessiveArchiversAddUp() {
     GapCounter gaps = new GapCounter();
     assertThat(

@@ -38,6 +38,7 @@ final class SimDestination implements BackupSchedule.Actions {
   volatile int failurePercent;
   volatile String deniedOperation = "";
   boolean isDown;
+  Set<String> sentinelIds = Set.of("a");
   BackupSettings settings;
   BackupSchedule schedule;
 
@@ -135,7 +136,7 @@ final class SimDestination implements BackupSchedule.Actions {
 
   @Override
   public Set<String> sentinelIds() {
-    return Set.of("a");
+    return sentinelIds;
   }
 
   @Override
