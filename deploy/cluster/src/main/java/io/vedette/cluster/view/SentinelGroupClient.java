@@ -79,8 +79,13 @@ public final class SentinelGroupClient {
         SentinelReport.newest(reports)
             .orElseThrow(() -> new ClusterException("no sentinel responds"));
     for (; ; reports = reports()) {
-      if (reports.stream()
-          .anyMatch(it -> SentinelReport.AGE.compare(it, first) > 0 && isDone.test(it))) {
+      // One report is not enough, because it may be that of the sentinel that is about to stop.
+      long done =
+          reports.stream()
+              .filter(it -> SentinelReport.AGE.compare(it, first) > 0)
+              .filter(isDone)
+              .count();
+      if (2 * done > reports.size()) {
         return;
       }
       long waitedMs = nowMs() - startMs;
