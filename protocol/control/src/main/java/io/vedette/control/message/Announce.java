@@ -78,47 +78,31 @@ public record Announce(
   }
 
   public Announce withLeaving(boolean now) {
-    return with(now, trouble, capacityBytes, clientAddress, zone, stored);
+    return with(now, trouble, capacityBytes, clientAddress, zone, stored, notices);
   }
 
   public Announce withTrouble(String newTrouble) {
-    return with(leaving, newTrouble, capacityBytes, clientAddress, zone, stored);
+    return with(leaving, newTrouble, capacityBytes, clientAddress, zone, stored, notices);
   }
 
   public Announce withCapacity(long bytes) {
-    return with(leaving, trouble, bytes, clientAddress, zone, stored);
+    return with(leaving, trouble, bytes, clientAddress, zone, stored, notices);
   }
 
   public Announce withClientAddress(Optional<AnnouncedAddress> address) {
-    return with(leaving, trouble, capacityBytes, address, zone, stored);
+    return with(leaving, trouble, capacityBytes, address, zone, stored, notices);
   }
 
   public Announce withZone(String newZone) {
-    return with(leaving, trouble, capacityBytes, clientAddress, newZone, stored);
+    return with(leaving, trouble, capacityBytes, clientAddress, newZone, stored, notices);
   }
 
   public Announce withStored(TopologyStamp stamp) {
-    return with(leaving, trouble, capacityBytes, clientAddress, zone, Optional.of(stamp));
+    return with(leaving, trouble, capacityBytes, clientAddress, zone, Optional.of(stamp), notices);
   }
 
   public Announce withNotices(Notices newNotices) {
-    return new Announce(
-        from,
-        database,
-        role,
-        name,
-        incarnation,
-        host,
-        port,
-        pid,
-        known,
-        leaving,
-        trouble,
-        capacityBytes,
-        clientAddress,
-        zone,
-        stored,
-        newNotices);
+    return with(leaving, trouble, capacityBytes, clientAddress, zone, stored, newNotices);
   }
 
   private Announce with(
@@ -127,7 +111,8 @@ public record Announce(
       long bytes,
       Optional<AnnouncedAddress> address,
       String newZone,
-      Optional<TopologyStamp> newStored) {
+      Optional<TopologyStamp> newStored,
+      Notices newNotices) {
     return new Announce(
         from,
         database,
@@ -144,6 +129,6 @@ public record Announce(
         address,
         newZone,
         newStored,
-        notices);
+        newNotices);
   }
 }

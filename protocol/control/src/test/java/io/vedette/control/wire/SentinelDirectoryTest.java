@@ -15,20 +15,7 @@ import org.junit.jupiter.api.Test;
 class SentinelDirectoryTest {
   private static final Endpoint SELF = new Endpoint("node", 1);
 
-  private final LwwStore store =
-      new LwwStore() {
-        private List<String> saved = List.of();
-
-        @Override
-        public List<String> load() {
-          return saved;
-        }
-
-        @Override
-        public void save(List<String> lines) {
-          saved = lines;
-        }
-      };
+  private final LwwStore store = new MemoryStore();
 
   private static List<Endpoint> sentinels(int... ports) {
     return IntStream.of(ports).mapToObj(port -> new Endpoint("s", port)).toList();

@@ -31,20 +31,6 @@ class SettingsReplicationTest {
   private final MemoryStore[] stores = new MemoryStore[PROCESSES];
   private final Set<Integer> isolated = new HashSet<>();
 
-  private static final class MemoryStore implements LwwStore {
-    private List<String> lines = List.of();
-
-    @Override
-    public List<String> load() {
-      return lines;
-    }
-
-    @Override
-    public void save(List<String> newLines) {
-      lines = newLines;
-    }
-  }
-
   SettingsReplicationTest() {
     startCluster();
   }
