@@ -56,6 +56,7 @@ tests:
       - {series: 'redis_memory_used_bytes{job="vedette", instance="b"}', values: '97x60'}
       - {series: 'redis_memory_max_bytes{job="vedette", instance="b"}', values: '0x60'}
       - {series: 'redis_aof_delayed_fsync{job="vedette", instance="b"}', values: '0x30 1x30'}
+      - {series: 'vedette_confirm_master_alone{job="vedette", instance="b", shard="shard-0"}', values: '1x60'}
       - {series: 'vedette_confirm_fallback_active{job="vedette", instance="b", shard="shard-0"}', values: '0x30 1x30'}
       - {series: 'vedette_lost_writes_total{job="vedette", instance="b", shard="shard-0"}', values: '0x30 7x30'}
       - {series: 'vedette_lost_writes_total{job="vedette", instance="a", shard="shard-0"}', values: '0x60'}
@@ -74,6 +75,13 @@ tests:
             exp_annotations:
               summary: b confirms writes to shard-0 with a weaker policy than requested
               description: 'confirm-fallback is in effect, so acknowledged writes can be lost. Restore the missing replicas, or check for slow disks.'
+      - alertname: VedetteNoRedundancy
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: vedette, instance: b, shard: shard-0}
+            exp_annotations:
+              summary: Only b has the latest writes to shard-0
+              description: 'All replicas are out of sync, so none can replace this master. Start or replace them.'
       - alertname: VedetteWritesLost
         eval_time: 6m
         exp_alerts:

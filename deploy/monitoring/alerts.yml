@@ -57,6 +57,13 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} confirms writes to {{ $labels.shard }} with a weaker policy than requested'
           description: 'confirm-fallback is in effect, so acknowledged writes can be lost. Restore the missing replicas, or check for slow disks.'
+      - alert: VedetteNoRedundancy
+        expr: vedette_confirm_master_alone > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Only {{ $labels.instance }} has the latest writes to {{ $labels.shard }}'
+          description: 'All replicas are out of sync, so none can replace this master. Start or replace them.'
       - alert: VedetteWritesLost
         expr: increase(vedette_lost_writes_total[1h]) > 0 or increase(vedette_lost_writes_missing_bytes_total[1h]) > 0
         labels: {severity: warning}

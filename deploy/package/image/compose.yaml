@@ -19,7 +19,7 @@ services:
     hostname: node-1
     command: [node, --config, /etc/vedette/node.conf, --name, node-1, --announce-host, node-1, --bind, "*",
               --include, /dev/shm/vedette-password.conf, --proxy-port, "6379", --proxy-protected-mode, "yes",
-              --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
+              --confirm-writes, in-sync, --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     ports: ["6379:6379"]
     volumes: ["node-1:/var/lib/vedette"]
   node-2:
@@ -27,7 +27,7 @@ services:
     hostname: node-2
     command: [node, --config, /etc/vedette/node.conf, --name, node-2, --announce-host, node-2, --bind, "*",
               --include, /dev/shm/vedette-password.conf, --proxy-port, "6379", --proxy-protected-mode, "yes",
-              --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
+              --confirm-writes, in-sync, --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     ports: ["6380:6379"]
     volumes: ["node-2:/var/lib/vedette"]
   node-3:
@@ -35,7 +35,7 @@ services:
     hostname: node-3
     command: [node, --config, /etc/vedette/node.conf, --name, node-3, --announce-host, node-3, --bind, "*",
               --include, /dev/shm/vedette-password.conf, --proxy-port, "6379", --proxy-protected-mode, "yes",
-              --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
+              --confirm-writes, in-sync, --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     ports: ["6381:6379"]
     volumes: ["node-3:/var/lib/vedette"]
   sentinel-1:

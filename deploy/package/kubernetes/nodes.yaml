@@ -52,6 +52,8 @@ spec:
             - /dev/shm/vedette-password.conf
             - --proxy-protected-mode
             - "yes"
+            - --confirm-writes
+            - in-sync
             - --maxmemory
             - 512mb
             - --proxy-port

@@ -55,7 +55,8 @@ nodes:
     # For all copies on a node. See "Memory" in docs/LIMITS.md for the memory limit that it needs.
     maxmemory: 512mb
   persistence:
-    # true: an append-only file on a persistent volume. false: data is in memory only.
+    # true: an append-only file on a persistent volume, and `confirm-writes in-sync` in a new release.
+    # false: a cache in memory, with asynchronous replication.
     enabled: true
     size: 10Gi
     # Empty: the default storage class.

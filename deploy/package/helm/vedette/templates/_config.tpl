@@ -40,6 +40,11 @@ proxy-port 6379
 protected-mode no
 {{- if .Values.nodes.persistence.enabled }}
 appendonly yes
+{{- /* An upgrade keeps the policy that the release was installed with. */}}
+{{- $installed := lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-nodes" (include "vedette.name" .)) | dig "data" "node.conf" "" }}
+{{- if or .Release.IsInstall (contains "\nconfirm-writes in-sync" $installed) }}
+confirm-writes in-sync
+{{- end }}
 {{- else }}
 save ""
 {{- end }}

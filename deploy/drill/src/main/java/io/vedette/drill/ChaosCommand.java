@@ -64,9 +64,9 @@ final class ChaosCommand implements Callable<Integer> {
       paramLabel = "POLICY",
       defaultValue = "",
       description =
-          "Write confirmation policy for the drill's connections: majority or"
+          "Write confirmation policy for the drill's connections: in-sync, majority or"
               + " majority-disk (default: majority-disk if the database confirms writes on disk,"
-              + " otherwise majority).")
+              + " in-sync if it uses that, otherwise majority).")
   private String confirm;
 
   @Option(

@@ -145,11 +145,16 @@ public final class Drill {
 
   private DrillReport run(ClusterView before, ShardView target, Address proxy)
       throws IOException, InterruptedException {
-    if (!options.databaseConfirms()) {
-      return underLoad(before, target, proxy);
-    }
     ClientAccess access = before.inventory().access();
-    String former = confirmWrites(proxy, access, options.confirmWrites());
+    String former;
+    try (RespClient client = RespClient.connect(proxy, READ_BACK_TIMEOUT_MS, access)) {
+      former = policy(client);
+    }
+    if (!options.databaseConfirms()) {
+      return new Drill(cluster, hand, options.under(former), progress)
+          .underLoad(before, target, proxy);
+    }
+    confirmWrites(proxy, access, options.confirmWrites());
     String atTheEnd = "";
     try {
       DrillReport report = underLoad(before, target, proxy);
@@ -173,13 +178,18 @@ public final class Drill {
   private static String confirmWrites(Address proxy, ClientAccess access, String policy)
       throws IOException {
     try (RespClient client = RespClient.connect(proxy, READ_BACK_TIMEOUT_MS, access)) {
-      String former = client.call("CONFIG", "GET", CONFIRM_WRITES).items().get(1).text();
+      String former = policy(client);
       Reply reply = client.call("CONFIG", "SET", CONFIRM_WRITES, policy);
       if (!reply.is("OK")) {
         throw new ClusterException(CONFIRM_WRITES + " " + policy + ": " + reply.text());
       }
       return former;
     }
+  }
+
+  private static String policy(RespClient client) throws IOException {
+    List<Reply> items = client.call("CONFIG", "GET", CONFIRM_WRITES).items();
+    return items.size() < 2 ? "" : items.get(1).text();
   }
 
   private DrillReport underLoad(ClusterView before, ShardView target, Address proxy)

@@ -92,9 +92,9 @@ public final class MasterDrillCommand implements Callable<Integer> {
       paramLabel = "POLICY",
       defaultValue = "",
       description =
-          "Set confirm-writes for the duration of the drill: replica, majority, disk or"
-              + " majority-disk. Without this option the policy is unchanged, and half of the"
-              + " drill's writers send WAIT after each write.")
+          "Set confirm-writes for the duration of the drill: in-sync, replica, majority,"
+              + " disk or majority-disk. Without this option the policy is unchanged; if it can"
+              + " lose writes, half of the drill's writers send WAIT after each write.")
   private String confirm;
 
   /** The faults' names. */

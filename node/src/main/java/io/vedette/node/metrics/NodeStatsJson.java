@@ -50,6 +50,8 @@ public final class NodeStatsJson {
               (long) copy.number("lost_writes"),
               "confirmsLess",
               copy.number("confirm_fallback_active") > 0,
+              "isAlone",
+              copy.number("confirm_master_alone") > 0,
               "backlogMs",
               backlogs(copy)));
     }

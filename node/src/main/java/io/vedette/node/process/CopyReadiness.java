@@ -27,6 +27,9 @@ final class CopyReadiness {
     for (Shard shard : topology.shardsOn(node)) {
       if (copies.stream().noneMatch(copy -> copy.shard().equals(shard.name()))) {
         problems.add(shard.name() + " has not started");
+      } else if (shard.voters().outOfSync().contains(node)) {
+        // A rolling restart must not stop the master before this copy can replace it.
+        problems.add(shard.name() + " is out of sync");
       }
     }
     return problems;

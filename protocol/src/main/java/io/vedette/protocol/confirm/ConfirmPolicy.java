@@ -19,7 +19,9 @@ public enum ConfirmPolicy {
   /** The disk of this copy. */
   DISK,
   /** The disks of more than half of the shard's copies, that of this one among them. */
-  MAJORITY_DISK;
+  MAJORITY_DISK,
+  /** More than half of the voters, from which the sentinels exclude copies that do not answer. */
+  IN_SYNC;
 
   /** The one of this name, in any case of letters; empty if there is none. */
   public static Optional<ConfirmPolicy> of(String word) {
@@ -33,6 +35,11 @@ public enum ConfirmPolicy {
 
   /** Whether it counts the shard's copies, which only a cluster knows. */
   public boolean countsCopies() {
+    return this == IN_SYNC || countsAllMembers();
+  }
+
+  /** Returns whether the copies that are out of sync still count toward the size of a majority. */
+  public boolean countsAllMembers() {
     return this == MAJORITY || this == MAJORITY_DISK;
   }
 
@@ -45,7 +52,7 @@ public enum ConfirmPolicy {
     return other == this
         || other == NO
         || this == MAJORITY_DISK
-        || this == MAJORITY && other == REPLICA;
+        || this == MAJORITY && (other == REPLICA || other == IN_SYNC);
   }
 
   /**
@@ -57,7 +64,7 @@ public enum ConfirmPolicy {
     return switch (this) {
       case NO, DISK -> 0;
       case REPLICA -> 1;
-      case MAJORITY, MAJORITY_DISK -> copies / 2;
+      case MAJORITY, MAJORITY_DISK, IN_SYNC -> copies / 2;
     };
   }
 

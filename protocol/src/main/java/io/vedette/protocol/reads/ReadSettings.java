@@ -50,7 +50,8 @@ public record ReadSettings(
         database.word(),
         Long.toString(maxStalenessMs),
         Boolean.toString(confirmsReads),
-        confirmPolicy.word(),
+        // Proxies of earlier releases do not know in-sync. Both allow the same replica reads.
+        (confirmPolicy == ConfirmPolicy.IN_SYNC ? ConfirmPolicy.MAJORITY : confirmPolicy).word(),
         String.join(" ", USERS_TYPE.format(users)));
   }
 

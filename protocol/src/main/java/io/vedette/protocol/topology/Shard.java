@@ -49,7 +49,7 @@ public record Shard(
           name + ": the master " + master + " is not one of the shard's copies");
     }
     if (!voters.isStaying(master)
-        || !nodes.containsAll(voters.nodes())
+        || !nodes.containsAll(voters.members())
         || !nodes.containsAll(voters.next())) {
       throw new IllegalArgumentException(
           name + ": " + voters + " must include the master, and only copies of the shard");
@@ -154,12 +154,10 @@ public record Shard(
     return with(copies, now);
   }
 
-  /** Ends the change of the voters. The copies that no longer vote are removed. */
+  /** Ends the change of the voters. The copies that are no longer members are removed. */
   public Shard withVotersChanged() {
     List<CopyLocation> now =
-        copies.stream()
-            .filter(copy -> !voters.contains(copy.node()) || voters.isStaying(copy.node()))
-            .toList();
+        copies.stream().filter(copy -> !voters.isRemoving(copy.node())).toList();
     return with(now, voters.changed());
   }
 

@@ -41,7 +41,7 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
       return Verdict.WAIT;
     }
     List<CopyFailureDetector> absent = absent(answers, nowMs);
-    if (absent.isEmpty()) {
+    if (absent.isEmpty() && !hasOnlyOutOfSyncData(answers)) {
       return Verdict.ALL_COPIES;
     }
     // A copy that is loading or busy will answer.
@@ -52,6 +52,18 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
                 && isOverdue(nowMs)
                 && answers.size() >= shard.voters().half();
     return areAllDown && mayGiveUp ? Verdict.TIMED_OUT : Verdict.WAIT;
+  }
+
+  /**
+   * Returns whether the voters have no data to offer, while a copy that is out of sync has some.
+   * Promoting either would lose confirmed writes. Such a copy is elected only if it has caught up
+   * with the data of a voter.
+   */
+  public boolean hasOnlyOutOfSyncData(List<Answer> answers) {
+    List<String> holders =
+        answers.stream().filter(it -> it.progress.appliedOffset() > 0).map(Answer::node).toList();
+    return holders.stream().noneMatch(shard.voters()::contains)
+        && holders.stream().anyMatch(shard.voters()::isMember);
   }
 
   private long trusted(List<Answer> answers) {

@@ -5,7 +5,6 @@ import io.vedette.control.message.FenceAck;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.sentinel.failover.FailoverState.Recovery;
 import io.vedette.sentinel.failover.FailoverState.Selected;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +26,8 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
               .map(
                   best ->
                       new Selected(best.node(), best.incarnation(), released, Optional.empty()));
-      case ALL_COPIES ->
-          ReplicaSelector.select(answers).map(best -> recover(best, Set.of(), knownLoss(best)));
-      case TIMED_OUT ->
-          ReplicaSelector.select(answers).map(best -> recover(best, Set.of(), possibleLoss(best)));
+      case ALL_COPIES -> newest().map(best -> recover(best, Set.of(), knownLoss(best)));
+      case TIMED_OUT -> newest().map(best -> recover(best, Set.of(), possibleLoss(best)));
     };
   }
 
@@ -52,6 +49,16 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
         .filter(ack -> isAsSeen && ack.node().equals(request.node()))
         .findAny()
         .map(chosen -> recover(chosen, lost, forcedLoss(chosen)));
+  }
+
+  /** Among copies with the same data, a voter is preferred. */
+  private Optional<FenceAck> newest() {
+    return ReplicaSelector.select(answers)
+        .map(
+            best ->
+                ReplicaSelector.select(voters())
+                    .filter(voter -> !best.progress().isAheadOf(voter.progress()))
+                    .orElse(best));
   }
 
   private static Selected recover(FenceAck best, Set<String> forgotten, String dataLoss) {
@@ -82,7 +89,7 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
   }
 
   private String forcedLoss(FenceAck chosen) {
-    List<String> others = new ArrayList<>(absentNodes());
+    Set<String> others = absentNodes();
     answers.stream()
         .filter(ack -> ack.progress().isAheadOf(chosen.progress()))
         .forEach(ack -> others.add(ack.node()));
@@ -91,8 +98,8 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
         : describe(chosen, "on an operator's command, " + without(others));
   }
 
-  private static String without(List<String> nodes) {
-    return "without the writes that only " + String.join(" or ", new TreeSet<>(nodes)) + " had";
+  private static String without(Set<String> nodes) {
+    return "without the writes that only " + String.join(" or ", nodes) + " had";
   }
 
   private String describe(FenceAck master, String how) {
@@ -100,8 +107,14 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
     return master.node() + state + " became master in epoch " + epoch + " " + how;
   }
 
-  private List<String> absentNodes() {
-    return quorum.absent(asAnswers(), nowMs).stream().map(copy -> copy.copy().node()).toList();
+  /** Returns the nodes whose data the election has not seen. */
+  private Set<String> absentNodes() {
+    Set<String> nodes = new TreeSet<>();
+    quorum.absent(asAnswers(), nowMs).forEach(copy -> nodes.add(copy.copy().node()));
+    if (quorum.hasOnlyOutOfSyncData(asAnswers())) {
+      nodes.addAll(quorum.shard().voters().nodes());
+    }
+    return nodes;
   }
 
   private boolean hasAnswered(String node) {

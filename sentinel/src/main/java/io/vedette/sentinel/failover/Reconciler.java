@@ -32,6 +32,9 @@ public final class Reconciler {
   /** How often to look for changes of copies and voters. */
   private static final int PLACE_MS = 200;
 
+  /** The same interval while writes may be waiting for the exclusion of a voter. */
+  private static final int URGENT_PLACE_MS = 40;
+
   /**
    * A requested handover.
    *
@@ -190,9 +193,13 @@ public final class Reconciler {
         monitor.electorate().forced().or(() -> nextGroup));
   }
 
-  /** No client waits for these changes, so they are not planned at every tick. */
+  /** Planning reads the state of every copy, so it does not run at every tick. */
   private void lookAtCopies(Topology committed, long nowMs) {
-    if (committed == placedIn && nowMs - placedAtMs < PLACE_MS) {
+    long passedMs = nowMs - placedAtMs;
+    if (committed == placedIn
+        && passedMs < PLACE_MS
+        && (passedMs < URGENT_PLACE_MS
+            || committed.shards().stream().noneMatch(monitor::lacksInSyncMajority))) {
       return;
     }
     CopyPlacement.Plan plan =

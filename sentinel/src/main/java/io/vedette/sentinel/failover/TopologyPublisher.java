@@ -89,8 +89,10 @@ public final class TopologyPublisher {
     for (CopyLocation copy : former.copies()) {
       if (shard.copy(copy.node()).isEmpty()) {
         out.emit("-slave", MemberNames.replica(shard, copy));
-      } else if (shard.voters().contains(copy.node()) && !former.voters().contains(copy.node())) {
-        out.emit("+voter", MemberNames.copy(shard, copy));
+      } else if (shard.voters().contains(copy.node()) != former.voters().contains(copy.node())) {
+        out.emit(
+            shard.voters().contains(copy.node()) ? "+voter" : "-voter",
+            MemberNames.copy(shard, copy));
       }
     }
     if (!shard.dataLoss().isEmpty() && !shard.dataLoss().equals(former.dataLoss())) {

@@ -1,10 +1,12 @@
 package io.vedette.sentinel.monitor;
 
 import io.vedette.control.message.Announce;
+import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.HeartbeatReply;
+import io.vedette.control.message.InSyncReport;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.protocol.topology.CopyLocation;
@@ -164,6 +166,18 @@ public final class HealthMonitor {
             .anyMatch(peer -> peer.last().filter(last -> !last.knowsVoters()).isPresent())
         || members.nodes().stream()
             .anyMatch(node -> node.isFresh(nowMs) && node.announce().stored().isEmpty());
+  }
+
+  /** Returns whether the master uses {@code in-sync}, and reports too few voters that keep up. */
+  public boolean lacksInSyncMajority(Shard shard) {
+    InSyncReport report =
+        liveReport(shard, shard.master())
+            .flatMap(HealthReport::condition)
+            .map(CopyCondition::inSync)
+            .orElse(InSyncReport.NONE);
+    return report.minCopies() > 0
+        && report.caughtUp().stream().filter(shard.voters()::contains).count()
+            < shard.voters().nodes().size() / 2;
   }
 
   /** Returns whether this sentinel has verified that the appointed master process is dead. */
@@ -378,6 +392,7 @@ public final class HealthMonitor {
         areWell &= copy.isWell(config.checkIntervalMs(), nowMs);
       }
     }
+    areWell = areWell && ledger.committed().shards().stream().noneMatch(this::lacksInSyncMajority);
     checks.sendRound(copies, isIdle && areWell, nowMs, out);
     return areWell;
   }

@@ -5,7 +5,6 @@ import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Voters;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import java.util.Comparator;
@@ -143,8 +142,7 @@ public final class CopyPlacement {
       boolean hasRemoval = false;
       for (Shard shard : topology.shards()) {
         Shard next = changes.next(shard, topology.version());
-        Voters voters = next.voters();
-        boolean isRemoval = voters.isChanging() && !voters.next().containsAll(voters.nodes());
+        boolean isRemoval = next.voters().hasRemoval();
         if (next != shard && !(isRemoval && hasRemoval)) {
           changed.put(shard.name(), next);
           hasRemoval |= isRemoval;
@@ -213,7 +211,8 @@ public final class CopyPlacement {
     /** A leaving master hands over once its shard has enough other voters. */
     private Optional<HandOver> handover(Set<String> changing) {
       return steadyShards(changing)
-          .filter(shard -> !copies.isStaying(shard, shard.master()) && shard.isSettled())
+          .filter(shard -> !copies.isStaying(shard, shard.master()))
+          .filter(shard -> shard.voters().members().size() == shard.copies().size())
           .filter(shard -> copies.staying(shard).size() >= copies.wanted())
           .flatMap(shard -> successor(shard).map(node -> new HandOver(shard.name(), node)).stream())
           .findFirst();
@@ -224,6 +223,7 @@ public final class CopyPlacement {
       ToLongFunction<String> masters =
           node -> topology.shards().stream().filter(s -> s.master().equals(node)).count();
       return copies.staying(shard).stream()
+          .filter(copy -> shard.voters().contains(copy.node()))
           .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream())
           .filter(it -> it.linkUp() && it.priority() != 0 && it.progress().isSyncedWith(shard))
           .map(HealthReport::node)

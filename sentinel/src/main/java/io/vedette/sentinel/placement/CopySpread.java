@@ -60,7 +60,7 @@ final class CopySpread {
       Voters voters = shard.voters();
       shard.copies().stream()
           .map(CopyLocation::node)
-          .filter(node -> !voters.contains(node) || voters.isStaying(node))
+          .filter(node -> !voters.isRemoving(node))
           .forEach(node -> copiesByNode.merge(node, 1, Integer::sum));
     }
   }

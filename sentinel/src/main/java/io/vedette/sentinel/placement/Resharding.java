@@ -228,7 +228,7 @@ public final class Resharding {
   private boolean hasItsCopies(Topology topology, SlotMove move) {
     Shard from = topology.shard(move.from()).orElseThrow();
     Shard to = topology.shard(move.to()).orElseThrow();
-    int wanted = Math.min(from.voters().nodes().size(), monitor.desiredState().replicas() + 1);
+    int wanted = Math.min(from.voters().members().size(), monitor.desiredState().replicas() + 1);
     return to.voters().nodes().size() >= wanted;
   }
 

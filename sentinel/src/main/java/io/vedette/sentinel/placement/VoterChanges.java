@@ -3,6 +3,7 @@ package io.vedette.sentinel.placement;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.InSyncReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -11,12 +12,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Starts, finishes and cancels changes of a shard's {@link Voters}. Adding, removing and replacing
  * a voter are the same change, and so is replacing several lost ones. It needs a serving master and
  * a majority of the new voters, but none of those that it removes.
+ *
+ * <p>Under {@code confirm-writes in-sync}, the same change excludes the unavailable voters when the
+ * others are no majority, and readmits them when they have caught up.
  *
  * @param forgotten nodes whose copies are to go even if nothing replaces them
  */
@@ -42,18 +48,49 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
           ? shard
           : shard.withVoters(voters.changingTo(Set.of()));
     }
-    Set<String> target = target(shard);
+    InSyncReport inSync = inSync(master);
+    Set<String> available = new TreeSet<>(voters.nodes());
+    available.removeIf(node -> !node.equals(shard.master()) && !isAvailable(shard, inSync, node));
+    if (inSync.minCopies() > 0
+        && available.size() >= inSync.minCopies()
+        && 2 * available.size() <= voters.nodes().size()
+        && hasMajority(shard, master, available)) {
+      return shard.withVoters(voters.shrinkingTo(available));
+    }
+    Set<String> members = target(shard);
     for (CopyLocation copy : shard.replicas()) {
-      if (!voters.contains(copy.node()) && isNeedless(shard, copy.node(), target)) {
+      if (!voters.contains(copy.node()) && isNeedless(shard, copy.node(), members)) {
         return shard.withoutCopy(copy.node());
       }
     }
-    return target.equals(voters.nodes()) || !hasMajority(shard, master, target)
+    Set<String> next = new TreeSet<>(members);
+    voters.outOfSync().stream()
+        .filter(node -> !inSync.caughtUp().contains(node) || !isUsable(shard, node))
+        .forEach(next::remove);
+    return next.equals(voters.nodes()) || !hasMajority(shard, master, next)
         ? shard
-        : shard.withVoters(voters.changingTo(target));
+        : shard.withVoters(voters.changingTo(next));
+  }
+
+  private static InSyncReport inSync(HealthReport master) {
+    return master.condition().map(CopyCondition::inSync).orElse(InSyncReport.NONE);
+  }
+
+  /**
+   * The master's view comes first, so that a sentinel that is cut off from a replica excludes
+   * nothing. A failed disk counts because cross-shard commits wait for it.
+   */
+  private boolean isAvailable(Shard shard, InSyncReport inSync, String node) {
+    return !hasDisk(shard, node, disk -> disk == DiskHealth.FAILED)
+        && (inSync.caughtUp().contains(node)
+            || !inSync.lagging().contains(node) && !copies.isDown(shard, node));
   }
 
   private boolean isNeedless(Shard shard, String learner, Set<String> target) {
+    if (shard.voters().isMember(learner)) {
+      // The replacement must vote first, or the policy majority would count fewer copies.
+      return !target.contains(learner) && shard.voters().members().containsAll(target);
+    }
     if (!copies.isStaying(shard, learner) || forgotten.contains(learner)) {
       return true;
     }
@@ -62,13 +99,13 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
         && (copies.isDown(shard, learner) || isRejected && !copies.hasSyncingCopy(shard));
   }
 
-  /** Returns the voters that the shard should have, of the copies that can be voters now. */
+  /** Returns the members that the shard should have, of the copies that can be members now. */
   private Set<String> target(Shard shard) {
     Shard candidates = shard;
     for (CopyLocation copy : shard.replicas()) {
       String node = copy.node();
       boolean isEligible =
-          shard.voters().contains(node)
+          shard.voters().isMember(node)
               || copies.isStaying(shard, node) && copies.hasData(shard, node);
       if (!isEligible || forgotten.contains(node)) {
         candidates = candidates.withoutCopy(node);
@@ -79,7 +116,7 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
     while (candidates.copies().size() > limit) {
       Optional<CopyLocation> surplus = surplus(candidates);
       if (surplus.isEmpty()) {
-        return shard.voters().nodes();
+        return shard.voters().members();
       }
       candidates = candidates.withoutCopy(surplus.get().node());
     }
@@ -92,7 +129,11 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
         Comparator.comparing((CopyLocation copy) -> !copies.isStaying(shard, copy.node()))
             .thenComparing(copy -> copies.isDown(shard, copy.node()));
     return shard.replicas().stream()
-        .filter(copy -> !copies.isStaying(shard, copy.node()) || copies.isDown(shard, copy.node()))
+        .filter(
+            copy ->
+                !copies.isStaying(shard, copy.node())
+                    || copies.isDown(shard, copy.node())
+                    || shard.voters().outOfSync().contains(copy.node()))
         .max(uselessness)
         .or(() -> copies.hasSyncingCopy(shard) ? Optional.empty() : spread.surplus(shard));
   }
@@ -101,17 +142,25 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
   private boolean hasMajority(Shard shard, HealthReport master, Set<String> nodes) {
     List<String> followers = master.condition().map(CopyCondition::followers).orElse(List.of());
     long replicas =
-        nodes.stream().filter(followers::contains).filter(it -> isUsable(shard, it)).count();
+        nodes.stream()
+            .filter(followers::contains)
+            .filter(it -> !inSync(master).lagging().contains(it))
+            .filter(it -> isUsable(shard, it))
+            .count();
     return isUsable(shard, shard.master()) && replicas >= nodes.size() / 2;
   }
 
   private boolean isUsable(Shard shard, String node) {
-    return copies.hasData(shard, node)
-        && copies
-            .monitor()
-            .liveReport(shard, node)
-            .flatMap(HealthReport::condition)
-            .filter(condition -> condition.disk() != DiskHealth.FAILED)
-            .isPresent();
+    return copies.hasData(shard, node) && hasDisk(shard, node, disk -> disk != DiskHealth.FAILED);
+  }
+
+  private boolean hasDisk(Shard shard, String node, Predicate<DiskHealth> test) {
+    return copies
+        .monitor()
+        .liveReport(shard, node)
+        .flatMap(HealthReport::condition)
+        .map(CopyCondition::disk)
+        .filter(test)
+        .isPresent();
   }
 }

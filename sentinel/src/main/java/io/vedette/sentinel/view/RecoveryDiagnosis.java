@@ -79,6 +79,14 @@ final class RecoveryDiagnosis {
     List<CopyFailureDetector> absent = quorum.absent(answers, nowMs);
     if (ready.isEmpty()) {
       block(shard, false, "no copy is ready: " + describe(copies(shard).toList()));
+    } else if (absent.isEmpty() && quorum.hasOnlyOutOfSyncData(answers)) {
+      block(
+          shard,
+          false,
+          "only copies that are out of sync have data; restore the directory of "
+              + String.join(" or ", shard.voters().nodes())
+              + ", or "
+              + RECOVER);
     } else if (quorum.judge(answers, nowMs) == FenceQuorum.Verdict.WAIT) {
       boolean isLoading = absent.stream().allMatch(CopyFailureDetector::isRunning);
       block(
@@ -103,17 +111,23 @@ final class RecoveryDiagnosis {
   private void checkVoters(Shard shard) {
     List<CopyFailureDetector> down =
         copies(shard)
-            .filter(copy -> shard.voters().contains(copy.copy().node()) && copy.isAbsent())
+            .filter(copy -> shard.voters().isMember(copy.copy().node()) && copy.isAbsent())
             .toList();
-    int voters = shard.voters().nodes().size();
-    if (down.size() >= shard.voters().half() && monitor.servingMaster(shard).isPresent()) {
-      block(
-          shard,
-          true,
-          "confirmed and cross-shard writes have no majority without "
-              + describe(down)
-              + "; if the copies are lost for good, "
-              + RECOVER);
+    int voters = shard.voters().members().size();
+    List<CopyFailureDetector> outOfSync =
+        copies(shard).filter(it -> shard.voters().outOfSync().contains(it.copy().node())).toList();
+    String exclusion =
+        (shard.voters().isMasterAlone() ? "no redundancy: " : "")
+            + "writes are confirmed without "
+            + describe(outOfSync);
+    if (2 * down.size() >= voters && monitor.servingMaster(shard).isPresent()) {
+      String reason =
+          outOfSync.containsAll(down)
+              ? exclusion
+              : "confirmed and cross-shard writes have no majority without " + describe(down);
+      block(shard, true, reason + "; if the copies are lost for good, " + RECOVER);
+    } else if (!outOfSync.isEmpty()) {
+      problems.add(shard.name() + ": " + exclusion);
     } else if (voters < shard.copies().size()
         && voters - down.size() <= monitor.desiredState().replicas()) {
       problems.add(shard.name() + ": a new copy does not vote yet");

@@ -16,6 +16,7 @@ import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
+import io.vedette.control.message.InSyncReport;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.control.message.Role;
@@ -427,7 +428,8 @@ final class LargeCluster {
                       shard.voters().isChanging(),
                       shard.replicas().stream().map(CopyLocation::node).toList(),
                       0,
-                      1)));
+                      1,
+                      InSyncReport.NONE)));
     }
 
     private List<SlotMoveProgress> moves() {

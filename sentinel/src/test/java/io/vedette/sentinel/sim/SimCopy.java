@@ -8,6 +8,7 @@ import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.InSyncReport;
 import io.vedette.control.message.ReplicaReport;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.control.message.SlotBand;
@@ -244,7 +245,8 @@ final class SimCopy {
         role == CopyRole.MASTER && voters.isChanging() && isOnMajority(voters.next(), changeBegan),
         followers(),
         soloOffset,
-        log.size());
+        log.size(),
+        InSyncReport.NONE);
   }
 
   private boolean isOnMajority(Set<String> voters, int length) {

@@ -2,6 +2,7 @@ package io.vedette.cli.command;
 
 import io.vedette.cli.hosts.HostPlan;
 import io.vedette.cli.hosts.HostWriter;
+import io.vedette.cluster.local.DurabilityPreset;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -48,6 +49,9 @@ final class InitCommand implements Callable<Integer> {
   @Option(names = "--tls", description = "Generate certificates and use TLS for all connections.")
   private boolean tls;
 
+  @Option(names = "--cache", description = DurabilityPreset.CACHE_HELP)
+  private boolean isCache;
+
   @Option(
       names = "--dir",
       paramLabel = "DIR",
@@ -77,7 +81,14 @@ final class InitCommand implements Callable<Integer> {
     new SecureRandom().nextBytes(password);
     HostPlan plan =
         new HostPlan(
-            hosts, shards, tls, HexFormat.of().formatHex(password), installed, data, zones);
+            hosts,
+            shards,
+            tls,
+            HexFormat.of().formatHex(password),
+            installed,
+            data,
+            zones,
+            isCache ? DurabilityPreset.CACHE : DurabilityPreset.SAFE);
     System.out.print(new HostWriter(dir).write(plan));
     System.out.println("written to " + dir);
     return 0;

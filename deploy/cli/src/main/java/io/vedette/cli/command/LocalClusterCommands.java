@@ -8,6 +8,7 @@ import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.local.PreviousCluster;
 import io.vedette.cluster.local.PreviousCluster.Shape;
@@ -80,6 +81,9 @@ public final class LocalClusterCommands {
                 + " requirepass to all processes. Repeatable.")
     private List<String> settings = new ArrayList<>();
 
+    @Option(names = "--cache", description = DurabilityPreset.CACHE_HELP)
+    private boolean isCache;
+
     @Option(
         names = "--delete-data",
         description = "Delete the data in the cluster directory and start empty.")
@@ -114,7 +118,8 @@ public final class LocalClusterCommands {
     private int revive(LocalCluster cluster) {
       System.out.println("a cluster is already running in " + cluster.dir() + ":");
       if (Stream.of(nodes, shards, replicas, sentinels, zones, port).anyMatch(Objects::nonNull)
-          || !settings.isEmpty()) {
+          || !settings.isEmpty()
+          || isCache) {
         tell("ignoring the cluster options; to change them, run 'vedette down' first");
       }
       ClusterStateFile state = cluster.restartStopped(timeout(), Up::tell);
@@ -126,7 +131,7 @@ public final class LocalClusterCommands {
     private int start(LocalCluster cluster) {
       PrintStream out = System.out;
       Optional<PreviousCluster> former = PreviousCluster.in(cluster.dir());
-      ClusterOptions options = options(former);
+      ClusterOptions options = options(former).withDefaults(durability(former));
       long start = System.nanoTime();
       ClusterStateFile state = cluster.up(options, timeout(), Up::tell);
       long readyNs = System.nanoTime();
@@ -175,6 +180,12 @@ public final class LocalClusterCommands {
           port != null,
           settings.stream().map(Setting::parse).toList(),
           or(zones, former.map(PreviousCluster::zones), usual.zones()));
+    }
+
+    private List<Setting> durability(Optional<PreviousCluster> former) {
+      return isCache
+          ? DurabilityPreset.CACHE.settings()
+          : former.map(PreviousCluster::durability).orElse(DurabilityPreset.SAFE.settings());
     }
 
     private static int or(Integer said, Optional<Integer> former, int usual) {

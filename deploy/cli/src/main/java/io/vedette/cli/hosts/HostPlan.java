@@ -2,6 +2,7 @@ package io.vedette.cli.hosts;
 
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.protocol.topology.Zones;
 import io.vedette.runtime.config.ConfigTokenizer;
@@ -30,7 +31,8 @@ public record HostPlan(
     String password,
     String installed,
     String data,
-    List<String> zones) {
+    List<String> zones,
+    DurabilityPreset durability) {
   static final int PROXY_PORT = 6379;
   static final int COPY_PORT = 7000;
   static final int SENTINEL_PORT = 26379;
@@ -121,9 +123,8 @@ public record HostPlan(
     }
     lines.add("port-base " + COPY_PORT);
     lines.add("dir " + quoted(of(data, host).resolve("node")));
-    lines.add(
-        "# Log every write to the append-only file, which is synced to disk once per second.");
-    lines.add("appendonly yes");
+    lines.add("# Where a write is stored before the reply. Use the same values on all nodes.");
+    durability.settings().forEach(it -> lines.add(it.directive() + " " + it.value()));
     lines.add("# Memory limit for data (default: a quarter of the machine's memory).");
     lines.add("# maxmemory 4gb");
     lines.add("# Allow 'vedette drill' to inject faults into this node. For test clusters only.");

@@ -24,7 +24,7 @@ public final class ImportConfirmation {
 
   /** Returns the argument for CLIENT CONFIRM; empty to keep the target's {@code confirm-writes}. */
   Optional<String> policy(String targetPolicy) {
-    return hasFallenBack() || targetPolicy.startsWith("majority")
+    return hasFallenBack() || targetPolicy.startsWith("majority") || targetPolicy.equals("in-sync")
         ? Optional.empty()
         : Optional.of(targetPolicy.equals("disk") ? "majority-disk" : "majority");
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.local.DurabilityPreset;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,12 +20,14 @@ class HostPlanTest {
   @TempDir private Path directory;
 
   private static HostPlan plan(boolean tls, String... hosts) {
-    return new HostPlan(List.of(hosts), 1, tls, "pass", INSTALLED, DATA, List.of());
+    return new HostPlan(
+        List.of(hosts), 1, tls, "pass", INSTALLED, DATA, List.of(), DurabilityPreset.SAFE);
   }
 
   private static HostPlan inZones(String... zones) {
     List<String> hosts = List.of("h1", "h2", "h3", "h4", "h5");
-    return new HostPlan(hosts, 1, false, "pass", INSTALLED, DATA, List.of(zones));
+    return new HostPlan(
+        hosts, 1, false, "pass", INSTALLED, DATA, List.of(zones), DurabilityPreset.SAFE);
   }
 
   @Test
@@ -78,7 +81,10 @@ class HostPlanTest {
     assertRefused("not a valid", "db 1");
     assertRefused("cannot reach", "localhost", "db2");
     assertRefused("cannot reach", "127.0.0.1", "db2");
-    assertThatThrownBy(() -> new HostPlan(List.of("a"), 0, false, "", INSTALLED, DATA, List.of()))
+    assertThatThrownBy(
+            () ->
+                new HostPlan(
+                    List.of("a"), 0, false, "", INSTALLED, DATA, List.of(), DurabilityPreset.SAFE))
         .hasMessageContaining("--shards");
   }
 

@@ -179,6 +179,15 @@ public record ClusterOptions(
     return new ClusterOptions(nodes, shards, replicas, sentinels, port, portFixed, all, zones);
   }
 
+  /** Returns these options with each of the settings whose directive is not set yet. */
+  public ClusterOptions withDefaults(List<Setting> defaults) {
+    ClusterOptions options = this;
+    for (Setting setting : defaults) {
+      options = options.withDefault(setting);
+    }
+    return options;
+  }
+
   /** Whether all connections are to be encrypted. */
   boolean isClosed() {
     return settings.contains(CLOSED);

@@ -23,9 +23,14 @@ import java.util.stream.Stream;
  * @param members the configured processes, by name
  * @param hasData whether any node has a shard file
  * @param zones the number of availability zones; 0 for none
+ * @param durability the settings of a {@link DurabilityPreset}, which the next start keeps
  */
 public record PreviousCluster(
-    Shape shape, Map<String, ClusterMember> members, boolean hasData, int zones) {
+    Shape shape,
+    Map<String, ClusterMember> members,
+    boolean hasData,
+    int zones,
+    List<ClusterOptions.Setting> durability) {
   private static final String CONFIG = ".conf";
 
   /** What cannot change while the data stay: the sentinels' journals hold it as well. */
@@ -98,6 +103,12 @@ public record PreviousCluster(
     if (sentinels.isEmpty()) {
       return Optional.empty();
     }
+    List<ClusterOptions.Setting> durability =
+        configurations.values().stream()
+            .map(DurabilityPreset::settingsIn)
+            .filter(it -> !it.isEmpty())
+            .findFirst()
+            .orElse(List.of());
     Map<String, String> told = configurations.get(sentinels.getFirst());
     try {
       Shape shape =
@@ -107,7 +118,8 @@ public record PreviousCluster(
               Integer.parseInt(told.get("replicas")),
               sentinels.size());
       return Optional.of(
-          new PreviousCluster(shape, members, hasData, LocalZones.count(configurations.values())));
+          new PreviousCluster(
+              shape, members, hasData, LocalZones.count(configurations.values()), durability));
     } catch (NullPointerException | NumberFormatException e) {
       throw new ClusterException(
           "config/"

@@ -61,7 +61,14 @@ public final class StartupCacheTraining {
     // Training runs in the background, so it must leave the default ports to the user.
     LocalCluster cluster = new LocalCluster(dir, launcher, FreePorts.search().block(1));
     ClusterOptions small =
-        new ClusterOptions(2, 2, 1, 2, ClusterOptions.defaults().port() + 10_000, false, List.of());
+        new ClusterOptions(
+            2,
+            2,
+            1,
+            2,
+            ClusterOptions.defaults().port() + 10_000,
+            false,
+            DurabilityPreset.SAFE.settings());
     ClusterStateFile state = cluster.up(small, Timeout.atMost(START), System.out::println);
     try {
       warm(state.proxy());

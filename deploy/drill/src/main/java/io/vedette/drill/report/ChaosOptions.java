@@ -12,7 +12,7 @@ import java.util.Set;
  * @param seed determines the fault schedule and the clients' choices
  * @param seconds the time in which faults start
  * @param ratePerSecond the limit for the operations of all clients together
- * @param confirm the clients' policy; empty for majority, or the database's stronger policy
+ * @param confirm the clients' policy; empty for the database's, or majority if that can lose writes
  * @param recoverySeconds how long the cluster may take to recover from one fault
  */
 public record ChaosOptions(
@@ -25,6 +25,7 @@ public record ChaosOptions(
   public static final String MAJORITY = "majority";
   public static final String MAJORITY_DISK = "majority-disk";
 
+  private static final String IN_SYNC = "in-sync";
   private static final int MIN_SECONDS = 5;
   private static final int MAX_SECONDS = 86_400;
   private static final int MIN_RATE = 100;
@@ -34,9 +35,9 @@ public record ChaosOptions(
     requireRange("--seconds", seconds, MIN_SECONDS, MAX_SECONDS);
     requireRange("--rate", ratePerSecond, MIN_RATE, MAX_RATE);
     requireRange("--recovery-timeout", recoverySeconds, 1, MAX_SECONDS);
-    if (!Set.of("", MAJORITY, MAJORITY_DISK).contains(confirm)) {
+    if (!Set.of("", IN_SYNC, MAJORITY, MAJORITY_DISK).contains(confirm)) {
       throw new ClusterException(
-          "--confirm must be majority or majority-disk: a weaker policy allows lost writes");
+          "--confirm must be in-sync, majority or majority-disk: a weaker policy allows lost writes");
     }
     if (faults.isEmpty()) {
       throw new ClusterException("--faults must name at least one fault");
@@ -59,6 +60,9 @@ public record ChaosOptions(
   public String policy(String databasePolicy) {
     if (!confirm.isEmpty()) {
       return confirm;
+    }
+    if (databasePolicy.equals(IN_SYNC)) {
+      return IN_SYNC;
     }
     return databasePolicy.endsWith("disk") ? MAJORITY_DISK : MAJORITY;
   }

@@ -2,6 +2,7 @@ package io.vedette.drill.report;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.drill.fault.MasterFault;
+import io.vedette.protocol.confirm.ConfirmPolicy;
 
 /**
  * The settings of a single-fault drill.
@@ -39,6 +40,13 @@ public record DrillOptions(
   /** Whether the database confirms every write, and no client has to ask. */
   public boolean databaseConfirms() {
     return !confirmWrites.isEmpty();
+  }
+
+  /** Returns options that rely on the database's policy, if that promises to survive a failover. */
+  public DrillOptions under(String policy) {
+    return ConfirmPolicy.of(policy).filter(ConfirmPolicy::countsCopies).isPresent()
+        ? new DrillOptions(fault, shard, ratePerSecond, seconds, policy)
+        : this;
   }
 
   /** What confirms writes, as a reader knows it. */

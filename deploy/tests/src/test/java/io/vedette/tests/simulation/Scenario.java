@@ -19,6 +19,7 @@ record Scenario(
     String appendFsync,
     int nodes,
     int shards,
+    int replicas,
     int maxNetworkLatencyUs,
     int maxDiskLatencyUs,
     List<SimFault> faults) {
@@ -38,7 +39,8 @@ record Scenario(
                 .toList());
     String policy =
         scheduler.pick(
-            SimSeeds.choices("sim.policies", List.of("no", "majority", "majority-disk")));
+            SimSeeds.choices(
+                "sim.policies", List.of("no", "in-sync", "majority", "majority-disk")));
     boolean needsDisk = policy.equals("majority-disk") || DISK_FAULTS.containsAll(mix);
     String appendFsync =
         needsDisk || scheduler.random().nextBoolean()
@@ -57,6 +59,7 @@ record Scenario(
         appendFsync,
         scheduler.pick(List.of(3, 3, 4)),
         scheduler.pick(List.of(2, 3, 3)),
+        policy.equals("in-sync") ? scheduler.pick(List.of(1, 2)) : 2,
         scheduler.pick(List.of(200, 1_000, 4_000)),
         scheduler.pick(List.of(500, 3_000, 10_000)),
         Stream.generate(() -> scheduler.pick(mix)).limit(FAULTS_PER_RUN).toList());
@@ -85,7 +88,7 @@ record Scenario(
     directives.addAll(List.of("protected-mode", "no"));
     // Both features start actors, which the simulation does not have.
     directives.addAll(List.of("save", "", "lost-writes-max-bytes", "0"));
-    return new SimClusterLayout(nodes, shards, directives, maxDiskLatencyUs);
+    return new SimClusterLayout(nodes, shards, replicas, directives, maxDiskLatencyUs);
   }
 
   /** Whether a fault checks keys that no transaction locks, so that such keys must exist. */

@@ -8,6 +8,9 @@ enum SimFault {
   CRASH,
   /** A master is cut off from its replicas, continues to serve, and then crashes. */
   LOST_TAIL,
+  /** All replicas of a shard freeze for so long that {@code in-sync} excludes them. */
+  FROZEN_REPLICAS,
+
   /** A planned failover. */
   HANDOVER,
   /** All machines, or all but one node, lose power. Requires {@code appendonly}. */

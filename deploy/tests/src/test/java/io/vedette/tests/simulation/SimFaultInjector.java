@@ -67,6 +67,7 @@ final class SimFaultInjector {
       case NONE -> runBetween(100, 500);
       case CRASH -> crash();
       case LOST_TAIL -> loseTail();
+      case FROZEN_REPLICAS -> freezeReplicas();
       case HANDOVER -> handOver();
       case POWER_LOSS -> losePower();
       case ZONE_LOSS -> loseZone();
@@ -335,6 +336,17 @@ final class SimFaultInjector {
     runBetween(50, 1_500);
     note("thaw " + node.host());
     node.thaw();
+  }
+
+  private void freezeReplicas() {
+    isLossless &= scenario.confirmsWrites();
+    List<SimNode> nodes =
+        randomShard().replicas().stream().map(it -> cluster.node(it.node())).toList();
+    note("freeze " + hosts(nodes));
+    nodes.forEach(SimNode::freeze);
+    runBetween(400, 2_000);
+    note("thaw " + hosts(nodes));
+    nodes.forEach(SimNode::thaw);
   }
 
   private void freezeProxy() {

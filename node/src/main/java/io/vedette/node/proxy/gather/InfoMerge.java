@@ -40,6 +40,7 @@ public final class InfoMerge {
           "client_recent_max_input_buffer",
           "client_recent_max_output_buffer",
           "confirm_fallback_active",
+          "confirm_master_alone",
           "loading_start_time",
           "loading_eta_seconds",
           "aof_rewrites_consecutive_failures",

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.confirm;
 
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.confirm.UserPoliciesType;
+import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.runtime.config.Directive;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +34,13 @@ public final class ConfirmDirectives {
   static final Directive<ExactlyOnceMode> EXACTLY_ONCE =
       Directive.choice("exactly-once", ExactlyOnceMode.AUTO);
 
+  /** The fewest voters, including the master, with which {@code in-sync} accepts writes. */
+  static final Directive<Long> MIN_IN_SYNC =
+      Directive.number("min-in-sync-copies", 1, 1, DatabaseSize.MAX_REPLICAS + 1);
+
   private ConfirmDirectives() {}
 
   static List<Directive<?>> all() {
-    return List.of(WRITES, USERS, READS, TIMEOUT, FALLBACK, EXACTLY_ONCE);
+    return List.of(WRITES, USERS, READS, TIMEOUT, FALLBACK, EXACTLY_ONCE, MIN_IN_SYNC);
   }
 }

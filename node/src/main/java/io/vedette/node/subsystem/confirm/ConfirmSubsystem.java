@@ -44,6 +44,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   /** A tick comes ten times a second, unless this process gets to run too seldom. */
   private static final long MAX_PER_TICK_MS = 200;
 
+  /** The extra time that {@code in-sync} gives the sentinels to exclude replicas that fail. */
+  private static final long EXCLUSION_MS = 3_000;
+
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final String NO_REPLICAS = "NOREPLICAS Not enough good replicas to write.";
 
@@ -64,6 +67,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
 
   private boolean guardsReads;
   private long timeoutMs;
+  private int minInSyncCopies;
 
   /** Whether any reply may have to wait. */
   private boolean isWanted;
@@ -119,6 +123,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
                 ConfirmDirectives.READS,
                 ConfirmDirectives.TIMEOUT,
                 ConfirmDirectives.FALLBACK,
+                ConfirmDirectives.MIN_IN_SYNC,
                 ConfirmDirectives.EXACTLY_ONCE),
             this::configure);
   }
@@ -126,6 +131,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   private void configure() {
     guardsReads = copy.settings().get(ConfirmDirectives.READS);
     timeoutMs = copy.settings().get(ConfirmDirectives.TIMEOUT);
+    minInSyncCopies = copy.settings().get(ConfirmDirectives.MIN_IN_SYNC).intValue();
     ConfirmPolicy before = policyResolver.writePolicy(null);
     ConfirmPolicy wanted = copy.settings().get(ConfirmDirectives.WRITES);
     fallbacks.setFallbackPolicy(copy.settings().get(ConfirmDirectives.FALLBACK));
@@ -201,6 +207,15 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     askWhereAwaited();
   }
 
+  /** Returns {@code min-in-sync-copies}; 0 if no client uses the policy {@code in-sync}. */
+  public int minInSyncCopies() {
+    return policyResolver.isWanted(ConfirmPolicy.IN_SYNC) ? minInSyncCopies : 0;
+  }
+
+  public boolean hasWaitingReplies() {
+    return held.unconfirmed() > 0;
+  }
+
   /** Returns whether a client without a policy of its own waits for a replica. */
   public boolean waitsForReplicas() {
     return replication.quorum().minReplicas(policyResolver.writePolicy(null)) > 0;
@@ -235,10 +250,20 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     }
     askWhereAwaited();
     for (ConfirmedOffset each : thresholds) {
-      if (each.policy != ConfirmPolicy.NO && held.hasTimedOut(each.policy, timeoutMs)) {
-        timeouts += held.refuseLate(each.policy, timeoutMs, late(each.policy));
+      long limitMs = timeoutMs(each.policy);
+      if (each.policy != ConfirmPolicy.NO && held.hasTimedOut(each.policy, limitMs)) {
+        timeouts += held.refuseLate(each.policy, limitMs, late(each.policy));
       }
     }
+  }
+
+  /** A master without a lease cannot expect the sentinels to exclude its replicas. */
+  private long timeoutMs(ConfirmPolicy policy) {
+    return policy == ConfirmPolicy.IN_SYNC
+            && policyResolver.isWanted(policy)
+            && copy.state().mayAcknowledge()
+        ? timeoutMs + EXCLUSION_MS
+        : timeoutMs;
   }
 
   /** Goes on with less where that is preferred to errors, and asks when it need not any more. */
@@ -248,7 +273,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
       wanted.ask();
     } else if (fallbacks.canActivate(policy)
         && policyResolver.isWanted(policy)
-        && (wanted.isLacking(timeoutMs) || held.isLate(policy, timeoutMs))) {
+        && (wanted.isLacking(timeoutMs(policy)) || held.isLate(policy, timeoutMs(policy)))) {
       fallbacks.activate(policy);
       ConfirmPolicy weaker = fallbacks.inForce(policy);
       LOG.warn(
@@ -256,7 +281,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
               + " the policy was not met within {} ms. Acknowledged writes may be lost.",
           policy.word(),
           weaker.word(),
-          timeoutMs);
+          timeoutMs(policy));
       held.move(policy, weaker, _ -> true);
       wanted.ask();
     }
@@ -266,7 +291,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     return "confirm-writes ("
         + policy.word()
         + ") was not met within "
-        + timeoutMs
+        + timeoutMs(policy)
         + " ms. Its writes may be lost.";
   }
 
@@ -382,7 +407,13 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
           + "', but the number of shard copies is unknown. This policy requires a cluster;"
           + " on a standalone server use 'replica' or 'disk'.";
     }
-    return thresholds[policy.ordinal()].isLacking(timeoutMs) ? NO_REPLICAS : null;
+    ConfirmedOffset confirmed = thresholds[policy.ordinal()];
+    boolean isLacking =
+        policy == ConfirmPolicy.IN_SYNC
+            ? confirmed.isLacking(timeoutMs + EXCLUSION_MS)
+                || replication.quorum().size() < minInSyncCopies
+            : confirmed.isLacking(timeoutMs);
+    return isLacking ? NO_REPLICAS : null;
   }
 
   /**

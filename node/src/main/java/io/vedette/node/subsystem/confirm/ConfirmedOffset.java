@@ -67,12 +67,16 @@ final class ConfirmedOffset {
     }
   }
 
+  private boolean needsOwnDisk() {
+    return replication.quorum().needsOwnDisk(policy, disk);
+  }
+
   private final class Question implements WaitRequest {
     void ask(int replicas) {
       long offset = replication.writtenOffset();
       long nowMs = copy.clock().monotonicMs();
       replication.on(
-          policy.wantsDisk()
+          needsOwnDisk()
               ? new ReplicationMessage.AwaitFsync(this, offset, 1, replicas, 0)
               : new ReplicationMessage.AwaitReplicas(this, offset, replicas, 0),
           nowMs);
@@ -112,7 +116,7 @@ final class ConfirmedOffset {
 
   /** Looks at what replicas and disk have said; answers whether more is confirmed than before. */
   boolean advance() {
-    long local = policy.wantsDisk() ? disk.durableOffset() : replication.log().offset();
+    long local = needsOwnDisk() ? disk.durableOffset() : replication.log().offset();
     long reached = Math.min(local, replication.quorum().heldOffset(policy));
     boolean more = reached > confirmedOffset;
     confirmedOffset = Math.max(confirmedOffset, reached);

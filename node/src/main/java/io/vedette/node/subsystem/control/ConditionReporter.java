@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.control;
 
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.DiskHealth;
+import io.vedette.control.message.InSyncReport;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
@@ -29,6 +30,8 @@ public final class ConditionReporter implements Subsystem {
   private static final String METRICS =
       """
       disk_failed vedette_disk_failed 1 Whether the copy's disk hangs or its last write failed
+      confirm_master_alone vedette_confirm_master_alone 1 \
+      Whether this master confirms writes alone, because all its replicas are out of sync
       """;
 
   public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
@@ -47,6 +50,9 @@ public final class ConditionReporter implements Subsystem {
 
   /** Covers the writes that were confirmed without the next voters; null unless they change. */
   private Checkpoint voterChange;
+
+  /** Null unless this copy is the master. */
+  private InSyncTracker inSync;
 
   public ConditionReporter(
       ShardCopyContext copy,
@@ -67,12 +73,19 @@ public final class ConditionReporter implements Subsystem {
   void follow(Shard now, boolean isMaster) {
     Shard before = shard;
     shard = now;
+    if (!isMaster) {
+      inSync = null;
+    } else if (inSync == null || before.epoch() != now.epoch()) {
+      inSync = new InSyncTracker(replication, confirm, copy.clock().monotonicMs());
+    }
     if (before != null && before.epoch() == now.epoch() && before.voters().equals(now.voters())) {
       return;
     }
     replication.quorum().follow(now.voters());
     voterChange =
-        isMaster && now.voters().isChanging() ? Checkpoint.ofNextVoters(copy, replication) : null;
+        isMaster && now.voters().isChanging()
+            ? Checkpoint.ofNextVoters(copy, replication, now.voters())
+            : null;
     if (voterChange != null) {
       voterChange.tick();
     }
@@ -85,11 +98,14 @@ public final class ConditionReporter implements Subsystem {
       voterChange.tick();
     }
     long nowMs = copy.clock().monotonicMs();
+    if (inSync != null) {
+      inSync.tick(shard, nowMs);
+    }
     ReplicaQuorum quorum = replication.quorum();
     boolean isMaster = replication.isMaster() && replication.epoch() > 0;
     isolation.onReplicas(
         !isMaster || quorum.isMajority(replica -> isInContact(replica, nowMs)),
-        isMaster ? quorum.heldOffset(ConfirmPolicy.MAJORITY) : Long.MAX_VALUE,
+        isMaster ? quorum.heldOffset(ConfirmPolicy.IN_SYNC) : Long.MAX_VALUE,
         nowMs);
     isolation.onWrites(
         copy.stats().changes(), replication.writtenOffset(), confirm.waitsForReplicas());
@@ -119,7 +135,8 @@ public final class ConditionReporter implements Subsystem {
         voterChange != null && voterChange.isComplete(),
         followers(),
         isolation.soloOffset(),
-        replication.writtenOffset());
+        replication.writtenOffset(),
+        inSync == null ? InSyncReport.NONE : inSync.report());
   }
 
   private List<String> followers() {
@@ -145,6 +162,8 @@ public final class ConditionReporter implements Subsystem {
   public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.PERSISTENCE) {
       out.flag("disk_failed", diskHealth() == DiskHealth.FAILED);
+    } else if (section == InfoSection.CLIENTS) {
+      out.flag("confirm_master_alone", inSync != null && shard.voters().isMasterAlone());
     }
   }
 }

@@ -124,7 +124,7 @@ public final class ProxyHandlers {
     ProxyWait wait = new ProxyWait(x.session(), id, false);
     if (replicas == ProxyCommands.AS_MANY_AS_FOLLOW) {
       int follow = replication.replicas().goodReplicaCount(clock.monotonicMs());
-      wait.needed = Math.min(follow, replication.quorum().minReplicas(ConfirmPolicy.MAJORITY));
+      wait.needed = Math.min(follow, replication.quorum().minReplicas(ConfirmPolicy.IN_SYNC));
       replicas = wait.needed;
     }
     replication.on(

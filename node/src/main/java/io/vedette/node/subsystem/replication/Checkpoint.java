@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.protocol.topology.Voters;
 import java.util.function.Predicate;
 
 /**
@@ -18,6 +19,7 @@ public final class Checkpoint {
   private final ShardCopyContext copy;
   private final Predicate<Predicate<ReplicaProgress>> isMajority;
   private final ShardPersistence persistence;
+  private final boolean savesSnapshots;
   private final long offset;
   private final long startedMs;
   private long requestAtMs;
@@ -25,20 +27,27 @@ public final class Checkpoint {
 
   /** Creates a checkpoint at the master's last write. */
   public Checkpoint(ShardCopyContext copy, Replication replication) {
-    this(copy, replication, replication.quorum()::isMajority);
+    this(copy, replication, replication.quorum()::isMajority, true);
   }
 
-  /** Creates a checkpoint that the voters being removed need not reach. */
-  public static Checkpoint ofNextVoters(ShardCopyContext copy, Replication replication) {
-    return new Checkpoint(copy, replication, replication.quorum()::isNextMajority);
+  /**
+   * Creates a checkpoint that the voters being removed need not reach. Excluding or readmitting a
+   * copy deletes no files and must be quick, so it waits for no snapshot.
+   */
+  public static Checkpoint ofNextVoters(
+      ShardCopyContext copy, Replication replication, Voters voters) {
+    return new Checkpoint(
+        copy, replication, replication.quorum()::isNextMajority, !voters.keepsMembers());
   }
 
   private Checkpoint(
       ShardCopyContext copy,
       Replication replication,
-      Predicate<Predicate<ReplicaProgress>> isMajority) {
+      Predicate<Predicate<ReplicaProgress>> isMajority,
+      boolean savesSnapshots) {
     this.copy = copy;
     this.isMajority = isMajority;
+    this.savesSnapshots = savesSnapshots;
     this.persistence = replication.persistence();
     this.offset = replication.writtenOffset();
     this.startedMs = copy.clock().monotonicMs();
@@ -52,7 +61,7 @@ public final class Checkpoint {
 
   /** An existing snapshot must be replaced too: it may hold outdated keys of the moving slots. */
   private boolean needsSnapshot() {
-    return isSnapshotRequired || persistence.isInUse();
+    return isSnapshotRequired || savesSnapshots && persistence.isInUse();
   }
 
   /** Sends or repeats the requests. */

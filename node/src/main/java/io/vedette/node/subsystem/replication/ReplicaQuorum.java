@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
+import io.vedette.node.engine.Durability;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.Voters;
 import java.util.Set;
@@ -34,6 +35,10 @@ public final class ReplicaQuorum {
   /** The same as {@link #current} unless the voters are changing. */
   private Group next = current;
 
+  /** Includes the copies that are out of sync; the same as {@link #current} if there are none. */
+  private Group members = current;
+
+  private boolean isMasterAlone;
   private boolean wasAwaited;
 
   ReplicaQuorum(ConnectedReplicas replicas) {
@@ -47,6 +52,21 @@ public final class ReplicaQuorum {
   public void follow(Voters voters) {
     current = Group.of(voters.nodes(), true);
     next = voters.isChanging() ? Group.of(voters.next(), false) : current;
+    members = voters.outOfSync().isEmpty() ? current : Group.of(voters.members(), true);
+    isMasterAlone = voters.isMasterAlone() && !voters.isChanging();
+  }
+
+  /**
+   * Returns whether the policy waits for the master's own fsync. Under {@code in-sync}, the disk
+   * replaces the missing replicas, so that a crash of the master does not lose the write.
+   */
+  public boolean needsOwnDisk(ConfirmPolicy policy, Durability disk) {
+    return policy.wantsDisk()
+        || policy == ConfirmPolicy.IN_SYNC && isMasterAlone && disk.isEnabled();
+  }
+
+  private Group widest(ConfirmPolicy policy) {
+    return policy.countsAllMembers() ? members : current;
   }
 
   /** Records that a client relies on the replicas, through WAIT or a confirmation policy. */
@@ -64,9 +84,14 @@ public final class ReplicaQuorum {
     return current.size > 0;
   }
 
+  /** Returns the number of voters, including the master. */
+  public int size() {
+    return current.size;
+  }
+
   /** Returns how many replicas the policy needs at least. */
   public int minReplicas(ConfirmPolicy policy) {
-    return policy.replicas(Math.max(current.size, next.size));
+    return policy.replicas(Math.max(widest(policy).size, next.size));
   }
 
   /**
@@ -74,10 +99,13 @@ public final class ReplicaQuorum {
    * Long#MAX_VALUE} if it needs none.
    */
   public long heldOffset(ConfirmPolicy policy) {
-    long offset = heldOffset(current, policy.replicas(current.size), policy.wantsDisk());
-    return next == current
-        ? offset
-        : Math.min(offset, heldOffset(next, policy.replicas(next.size), policy.wantsDisk()));
+    long offset = heldOffset(current, policy);
+    offset = next == current ? offset : Math.min(offset, heldOffset(next, policy));
+    return widest(policy) == current ? offset : Math.min(offset, heldOffset(members, policy));
+  }
+
+  private long heldOffset(Group group, ConfirmPolicy policy) {
+    return heldOffset(group, policy.replicas(group.size), policy.wantsDisk());
   }
 
   private long heldOffset(Group group, int needed, boolean onDisk) {
@@ -99,17 +127,19 @@ public final class ReplicaQuorum {
 
   /** Returns whether the replicas that pass the test are enough for the policy. */
   public boolean isMet(ConfirmPolicy policy, Predicate<ReplicaProgress> test) {
-    return isMet(current, policy, test) && (next == current || isMet(next, policy, test));
+    return isMet(current, policy, test)
+        && (next == current || isMet(next, policy, test))
+        && (widest(policy) == current || isMet(members, policy, test));
   }
 
-  /** Returns whether they are a majority together with the master. */
+  /** Returns whether they are a majority of the voters together with the master. */
   public boolean isMajority(Predicate<ReplicaProgress> test) {
-    return isMet(ConfirmPolicy.MAJORITY, test);
+    return isMet(ConfirmPolicy.IN_SYNC, test);
   }
 
   /** Like {@link #isMajority}, but disregards the voters that are being removed. */
   public boolean isNextMajority(Predicate<ReplicaProgress> test) {
-    return isMet(next, ConfirmPolicy.MAJORITY, test);
+    return isMet(next, ConfirmPolicy.IN_SYNC, test);
   }
 
   private boolean isMet(Group group, ConfirmPolicy policy, Predicate<ReplicaProgress> test) {

@@ -47,7 +47,7 @@ final class DurabilityWaits {
   private record RecordWait(long offset, Runnable action) {}
 
   private record ReplyWait(
-      long offset, ConfirmPolicy policy, boolean needsDisk, long deadlineMs, Runnable action) {}
+      long offset, ConfirmPolicy policy, boolean fsyncsAlways, long deadlineMs, Runnable action) {}
 
   private final ShardCopyContext copy;
   private final Replication replication;
@@ -96,9 +96,9 @@ final class DurabilityWaits {
    * @param wrote whether {@code appendfsync always} applies too
    */
   Runnable afterPolicy(ConfirmPolicy policy, boolean wrote, long deadlineMs, Runnable action) {
-    boolean needsDisk = policy.wantsDisk() || wrote && copy.state().holdsReplies();
+    boolean fsyncsAlways = wrote && copy.state().holdsReplies();
     ReplyWait wait =
-        new ReplyWait(replication.writtenOffset(), policy, needsDisk, deadlineMs, action);
+        new ReplyWait(replication.writtenOffset(), policy, fsyncsAlways, deadlineMs, action);
     return () -> {
       if (isMet(wait)) {
         action.run();
@@ -139,8 +139,12 @@ final class DurabilityWaits {
     return first != null && first.offset <= majorityOffset();
   }
 
+  private boolean needsDisk(ReplyWait wait) {
+    return wait.fsyncsAlways || quorum.needsOwnDisk(wait.policy, disk);
+  }
+
   private boolean isMet(ReplyWait wait) {
-    return (!wait.needsDisk || disk.durableOffset() >= wait.offset)
+    return (!needsDisk(wait) || disk.durableOffset() >= wait.offset)
         && quorum.heldOffset(wait.policy) >= wait.offset;
   }
 
@@ -148,7 +152,7 @@ final class DurabilityWaits {
   private long majorityOffset() {
     return disk.isEnabled()
         ? quorum.fsyncedByMajority(disk.durableOffset())
-        : quorum.heldOffset(ConfirmPolicy.MAJORITY);
+        : quorum.heldOffset(ConfirmPolicy.IN_SYNC);
   }
 
   // ---- admission
@@ -196,11 +200,11 @@ final class DurabilityWaits {
       return;
     }
     mustAsk = false;
-    int needed = records.isEmpty() ? 0 : quorum.minReplicas(ConfirmPolicy.MAJORITY);
+    int needed = records.isEmpty() ? 0 : quorum.minReplicas(ConfirmPolicy.IN_SYNC);
     boolean needsDisk = !records.isEmpty() && disk.isEnabled();
     for (ReplyWait wait : replies) {
       needed = Math.max(needed, quorum.minReplicas(wait.policy));
-      needsDisk |= wait.needsDisk;
+      needsDisk |= needsDisk(wait);
     }
     Question applied =
         new Question(quorum, needed == 0 ? ConfirmPolicy.NO : ConfirmPolicy.MAJORITY);

@@ -408,6 +408,7 @@ class ConfirmSubsystemTest {
   private static Voters voters(String... nodes) {
     return new Voters(
         Stream.of(nodes).collect(Collectors.toMap(node -> node, _ -> Voters.ANY_PROCESS)),
+        Set.of(),
         Set.of());
   }
 

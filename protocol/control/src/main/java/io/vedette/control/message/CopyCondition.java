@@ -25,7 +25,8 @@ public record CopyCondition(
     boolean nextVotersReady,
     List<String> followers,
     long soloOffset,
-    long writtenOffset) {
+    long writtenOffset,
+    InSyncReport inSync) {
 
   public CopyCondition {
     followers = List.copyOf(followers);
@@ -40,6 +41,7 @@ public record CopyCondition(
     out.writeList(condition.followers, WireWriter::writeString);
     out.writeLong(condition.soloOffset);
     out.writeLong(condition.writtenOffset);
+    condition.inSync.write(out);
   }
 
   static CopyCondition read(WireReader in) {
@@ -51,6 +53,7 @@ public record CopyCondition(
         in.readBoolean(),
         in.readList(WireReader::readString),
         in.readLong(),
-        in.readLong());
+        in.readLong(),
+        InSyncReport.read(in));
   }
 }

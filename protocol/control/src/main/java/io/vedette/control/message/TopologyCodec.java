@@ -25,6 +25,10 @@ public final class TopologyCodec {
   /** Begins a topology whose slots move, or have moved. */
   private static final long EXTENDED = -1;
 
+  // The flags of a copy. Earlier formats have a boolean for the first one in the same byte.
+  private static final int NEXT_VOTER = 1;
+  private static final int OUT_OF_SYNC = 2;
+
   private TopologyCodec() {}
 
   public static void write(WireWriter out, Endpoint endpoint) {
@@ -139,7 +143,9 @@ public final class TopologyCodec {
     for (Shard shard : topology.shards()) {
       Voters voters = shard.voters();
       for (CopyLocation copy : shard.copies()) {
-        out.writeBoolean(voters.next().contains(copy.node()));
+        out.writeByte(
+            (voters.next().contains(copy.node()) ? NEXT_VOTER : 0)
+                | (voters.outOfSync().contains(copy.node()) ? OUT_OF_SYNC : 0));
         out.writeBoolean(voters.contains(copy.node()));
         if (voters.contains(copy.node())) {
           out.writeLong(voters.current().get(copy.node()));
@@ -160,9 +166,14 @@ public final class TopologyCodec {
     for (Shard shard : topology.shards()) {
       Map<String, Long> current = new HashMap<>();
       Set<String> next = new HashSet<>();
+      Set<String> outOfSync = new HashSet<>();
       for (CopyLocation copy : shard.copies()) {
-        if (in.readBoolean()) {
+        int flags = in.readByte();
+        if ((flags & NEXT_VOTER) != 0) {
           next.add(copy.node());
+        }
+        if ((flags & OUT_OF_SYNC) != 0) {
+          outOfSync.add(copy.node());
         }
         if (in.readBoolean()) {
           current.put(copy.node(), in.readLong());
@@ -170,7 +181,7 @@ public final class TopologyCodec {
       }
       shards.add(
           shard
-              .withVoters(new Voters(current, next))
+              .withVoters(new Voters(current, next, outOfSync))
               .withRetention(MemberMessages.constant(Retention.values(), in.readByte()))
               .withDataLoss(in.readString()));
     }

@@ -124,7 +124,11 @@ final class Samples {
 
   /** Makes node-1 a learner that is about to vote in the first shard. */
   private Topology withVoters(Topology topology) {
-    Voters voters = new Voters(Map.of("node-2", random.nextLong()), Set.of("node-1", "node-2"));
+    Voters voters =
+        new Voters(
+            Map.of("node-2", random.nextLong()),
+            Set.of("node-1", "node-2"),
+            random.nextBoolean() ? Set.of("node-1") : Set.of());
     Shard shard = topology.shards().getFirst();
     return topology
         .with(shard.withVoters(voters).withRetention(Retention.MEMORY).withDataLoss(text()))
@@ -162,7 +166,8 @@ final class Samples {
         random.nextBoolean(),
         List.of(text()),
         number(),
-        number());
+        number(),
+        new InSyncReport(random.nextInt(3), List.of(text()), List.of(text(), text())));
   }
 
   /** Migrates slots from the first shard to the second, and plans a migration back. */

@@ -61,13 +61,15 @@ function memory(news) {
 
 function copy(shard, copy, use) {
   const isMaster = copy.node === shard.master;
-  const kind = copy.down ? 'down' : copy.trouble ? 'warn' : isMaster ? 'master' : 'replica';
+  const kind = copy.down ? 'down' : copy.trouble || use?.isAlone ? 'warn' : isMaster ? 'master' : 'replica';
   const lag = copy.lag > 0 ? bytes(copy.lag) + ' behind' : 'in sync';
   const text = copy.down ? (isMaster ? 'master, down' : 'down')
     : copy.trouble || (isMaster ? shard.doing || 'master' : lag);
   return make('li', {class: kind}, make('b', {}, copy.node), make('span', {}, text,
     use?.lostWrites ? make('small', {title: 'Use vedette lost-writes to inspect or replay them'},
       ', ' + number(use.lostWrites) + ' lost writes saved') : undefined,
+    use?.isAlone ? make('small', {title: 'All replicas are out of sync, so only this copy has the latest writes'},
+      ', no redundancy') : undefined,
     use?.confirmsLess ? make('small', {title: 'Too few replicas or disks are responding, so the confirm-fallback policy applies'},
       ', write confirmation degraded') : undefined));
 }

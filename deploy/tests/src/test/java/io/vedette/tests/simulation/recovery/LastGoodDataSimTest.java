@@ -93,10 +93,10 @@ class LastGoodDataSimTest {
         });
   }
 
-  /** Runs a script on three nodes with one shard and the default {@code confirm-writes}. */
+  /** Runs a script on three nodes with one shard and {@code confirm-writes no}. */
   private void run(Persistence persistence, Runnable script) {
     RecoveryScenario scenario =
-        new RecoveryScenario(persistence, "no", "everysec", "", 3, 1, List.of());
+        new RecoveryScenario(persistence, "no", "everysec", "", 3, 1, 2, List.of());
     simulation = new RecoverySimulation(SEED, _ -> scenario);
     scheduler = simulation.scheduler();
     cluster = simulation.cluster();

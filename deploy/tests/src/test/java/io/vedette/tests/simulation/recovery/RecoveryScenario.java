@@ -20,6 +20,7 @@ record RecoveryScenario(
     String savePoints,
     int nodes,
     int shards,
+    int replicas,
     List<List<RecoveryFault>> rounds) {
   private static final int ROUNDS = 2;
   private static final int MAX_DISK_LATENCY_US = 5_000;
@@ -39,7 +40,9 @@ record RecoveryScenario(
     String policy =
         scheduler.pick(
             SimSeeds.choices(
-                "sim.policies", List.of("no", "no", "majority", "majority", "majority-disk")));
+                "sim.policies",
+                List.of(
+                    "no", "no", "in-sync", "in-sync", "majority", "majority", "majority-disk")));
     List<String> modes =
         SimSeeds.choices(
             "sim.persistence", List.of("AOF", "AOF", "SNAPSHOTS", "SNAPSHOTS", "NONE"));
@@ -54,6 +57,7 @@ record RecoveryScenario(
         persistence == Persistence.SNAPSHOTS ? scheduler.pick(List.of("", "3600 1", "2 1")) : "",
         scheduler.pick(List.of(3, 3, 4)),
         scheduler.pick(List.of(1, 1, 2)),
+        policy.equals("in-sync") ? scheduler.pick(List.of(1, 2)) : 2,
         Stream.generate(() -> drawRound(scheduler)).limit(ROUNDS).toList());
   }
 
@@ -81,6 +85,6 @@ record RecoveryScenario(
     directives.addAll(List.of("protected-mode", "no"));
     // The file of lost writes needs an actor, which the simulation does not have.
     directives.addAll(List.of("lost-writes-max-bytes", "0"));
-    return new SimClusterLayout(nodes, shards, directives, MAX_DISK_LATENCY_US);
+    return new SimClusterLayout(nodes, shards, replicas, directives, MAX_DISK_LATENCY_US);
   }
 }

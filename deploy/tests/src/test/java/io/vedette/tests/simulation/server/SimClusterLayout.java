@@ -11,13 +11,18 @@ import java.util.stream.IntStream;
  * @param maxDiskLatencyUs the longest time that an fsync takes
  */
 public record SimClusterLayout(
-    int nodes, int shards, List<String> directives, int maxDiskLatencyUs) {
+    int nodes, int shards, int replicas, List<String> directives, int maxDiskLatencyUs) {
   static final String DATABASE = "sim";
-  static final int REPLICAS = 2;
+
   static final int PROXIES = 2;
 
   private static final List<Endpoint> SENTINELS =
       IntStream.rangeClosed(1, 3).mapToObj(i -> new Endpoint("sentinel-" + i, 1)).toList();
+
+  /** Creates a layout with three copies of each shard. */
+  public SimClusterLayout(int nodes, int shards, List<String> directives, int maxDiskLatencyUs) {
+    this(nodes, shards, 2, directives, maxDiskLatencyUs);
+  }
 
   /** Assigns the processes of each role to three zones, by the numbers in their host names. */
   public static String zoneOf(String host) {

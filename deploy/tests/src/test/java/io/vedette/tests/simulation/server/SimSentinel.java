@@ -135,7 +135,7 @@ public final class SimSentinel extends SimStatefulProcess {
             layout.sentinels().size() / 2 + 1,
             layout.nodes(),
             layout.shards(),
-            SimClusterLayout.REPLICAS,
+            layout.replicas(),
             DOWN_AFTER_MS,
             FAILOVER_TIMEOUT_MS,
             0,

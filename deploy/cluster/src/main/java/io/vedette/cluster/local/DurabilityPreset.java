@@ -1,0 +1,41 @@
+package io.vedette.cluster.local;
+
+import io.vedette.cluster.local.ClusterOptions.Setting;
+import java.util.List;
+import java.util.Map;
+
+/** The durability settings with which {@code up} and {@code init} create a cluster. */
+public enum DurabilityPreset {
+  /** No failover loses an acknowledged write. */
+  SAFE("in-sync", "yes"),
+  /** Asynchronous replication without an append-only file. */
+  CACHE("no", "no");
+
+  /** The description of the option that selects {@link #CACHE}. */
+  public static final String CACHE_HELP =
+      "Replicate asynchronously and keep no append-only file. This is faster, but a"
+          + " failure can lose acknowledged writes.";
+
+  private final List<Setting> settings;
+
+  DurabilityPreset(String confirmWrites, String appendOnly) {
+    settings =
+        List.of(
+            new Setting("confirm-writes", confirmWrites), new Setting("appendonly", appendOnly));
+  }
+
+  public List<Setting> settings() {
+    return settings;
+  }
+
+  /**
+   * Returns the values that a node's configuration has for the directives of a preset; none if an
+   * earlier release wrote it without a preset.
+   */
+  static List<Setting> settingsIn(Map<String, String> directives) {
+    List<String> names = SAFE.settings.stream().map(Setting::directive).toList();
+    return directives.keySet().containsAll(names)
+        ? names.stream().map(name -> new Setting(name, directives.get(name))).toList()
+        : List.of();
+  }
+}

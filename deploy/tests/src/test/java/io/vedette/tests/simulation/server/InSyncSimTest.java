@@ -1,0 +1,198 @@
+package io.vedette.tests.simulation.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.client.Reply;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.tests.simulation.QuietServerLogs;
+import io.vedette.tests.simulation.workload.SimRespConnection;
+import io.vedette.tests.simulation.world.Scheduler;
+import io.vedette.tests.simulation.world.SimNetwork;
+import io.vedette.tests.simulation.world.SimProcess;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Scripted failures of one shard under {@code confirm-writes in-sync}. */
+@ExtendWith(QuietServerLogs.class)
+class InSyncSimTest {
+  private static final long SEED = Long.getLong("vedette.seed", 1);
+  private static final long TIMEOUT_MS = 30_000;
+  private static final long OUTAGE_MS = 10_000;
+  private static final long MAX_STALL_MS = 1_200;
+
+  private final Scheduler scheduler = new Scheduler(SEED);
+  private final SimNetwork network = new SimNetwork(scheduler, 500);
+  private SimCluster cluster;
+  private SimRespConnection client;
+  private int counter;
+
+  @ParameterizedTest
+  @CsvSource({"2,kill", "2,freeze", "2,partition", "3,kill", "3,freeze", "3,partition"})
+  void theMasterContinuesAloneAndTheReplicasRejoin(int copies, String fault) {
+    start(copies);
+    List<SimNode> replicas = replicas();
+    switch (fault) {
+      case "kill" -> replicas.forEach(SimNode::kill);
+      case "freeze" -> replicas.forEach(SimNode::freeze);
+      default -> replicas.forEach(replica -> network.block(master(), replica));
+    }
+    assertThat(timeIncrementMs()).isLessThan(MAX_STALL_MS);
+    assertThat(shard().voters().nodes()).containsExactly(shard().master());
+    assertThat(problems()).anyMatch(it -> it.contains("no redundancy"));
+
+    network.heal();
+    replicas.stream().filter(SimNode::isAlive).forEach(SimNode::thaw);
+    heal();
+    master().kill();
+    assertThat(timeIncrementMs()).isLessThan(MAX_STALL_MS);
+  }
+
+  @Test
+  void aMinorityOfMissingVotersIsNotExcluded() {
+    start(3);
+    replicas().getFirst().kill();
+    scheduler.runFor(OUTAGE_MS);
+    increment();
+    assertThat(shard().isSettled()).isTrue();
+  }
+
+  @Test
+  void anExcludedCopyIsNotPromotedAndTheLoneMasterLosesNothing() {
+    SimNode replica = startAndExcludeReplica();
+    SimNode master = master();
+    master.powerOff();
+    replica.thaw();
+    scheduler.runFor(OUTAGE_MS);
+    assertThat(master()).isSameAs(master);
+    heal();
+    increment();
+  }
+
+  @Test
+  void anEmptyMasterAndAnExcludedCopyWaitForTheOperator() {
+    SimNode replica = startAndExcludeReplica();
+    long epoch = shard().epoch();
+    master().powerOff();
+    master().wipeDirectory();
+    master().start();
+    replica.thaw();
+    scheduler.runFor(OUTAGE_MS);
+    assertThat(shard().epoch()).isEqualTo(epoch);
+    assertThat(problems())
+        .anyMatch(it -> it.contains("only copies that are out of sync have data"));
+
+    cluster
+        .sentinels()
+        .getFirst()
+        .requestRecovery(new RecoveryRequest.Promote(shard().name(), replica.host(), Set.of()));
+    heal();
+    assertThat(master()).isSameAs(replica);
+    assertThat(shard().dataLoss()).contains("on an operator's command");
+  }
+
+  @Test
+  void majorityStillCountsTheExcludedCopies() {
+    startAndExcludeReplica();
+    call("CLIENT CONFIRM majority");
+    assertThat(call("SET other 1")).isInstanceOf(Reply.Failure.class);
+  }
+
+  @Test
+  void theVotersDoNotShrinkBelowTheMinimum() {
+    start(5, "min-in-sync-copies", "2");
+    replicas().subList(0, 3).forEach(SimNode::kill);
+    assertThat(timeIncrementMs()).isLessThan(MAX_STALL_MS);
+    assertThat(shard().voters().nodes()).hasSize(2);
+    replicas().getLast().kill();
+    scheduler.runFor(OUTAGE_MS);
+    assertThat(call("INCR counter").toString()).contains("NOREPLICAS");
+    heal();
+    increment();
+  }
+
+  @Test
+  void anExcludedCopyCanBeReplaced() {
+    SimNode replica = startAndExcludeReplica();
+    cluster.removeNode(replica);
+    SimNode added = cluster.addNode();
+    added.start();
+    assertThat(
+            scheduler.runUntil(
+                () -> cluster.requestLeave(cluster.sentinels().getFirst(), replica), TIMEOUT_MS))
+        .isTrue();
+    heal();
+    assertThat(replicas()).containsExactly(added);
+    master().kill();
+    increment();
+  }
+
+  private void start(int copies, String... more) {
+    List<String> directives = new ArrayList<>(List.of(more));
+    directives.addAll(List.of("confirm-writes", "in-sync", "appendonly", "yes", "save", ""));
+    directives.addAll(List.of("protected-mode", "no", "lost-writes-max-bytes", "0"));
+    cluster =
+        new SimCluster(network, new SimClusterLayout(copies, 1, copies - 1, directives, 3_000));
+    SimProcess host = new SimProcess(network, "client");
+    host.start();
+    heal();
+    client = new SimRespConnection(host, cluster.proxies().getFirst().address());
+    increment();
+    // Idle sentinels react most slowly.
+    scheduler.runFor(5_000);
+  }
+
+  private SimNode startAndExcludeReplica() {
+    start(2);
+    SimNode replica = replicas().getFirst();
+    replica.freeze();
+    network.reset(socket -> socket.owner() == replica);
+    increment();
+    increment();
+    return replica;
+  }
+
+  private void heal() {
+    cluster.startAll();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("healthy with seed %d", SEED).isTrue();
+  }
+
+  /** The reply shows any lost or repeated write. */
+  private void increment() {
+    assertThat(call("INCR counter"))
+        .as("counter with seed %d", SEED)
+        .isEqualTo(new Reply.Number(++counter));
+  }
+
+  private long timeIncrementMs() {
+    long startMs = scheduler.nowMs();
+    increment();
+    System.out.println("STALL " + (scheduler.nowMs() - startMs));
+    return scheduler.nowMs() - startMs;
+  }
+
+  private Reply call(String command) {
+    return client.call(List.of(List.of(command.split(" "))), TIMEOUT_MS).orElseThrow().getFirst();
+  }
+
+  private List<String> problems() {
+    return cluster.sentinels().getFirst().recoveryReport().problems();
+  }
+
+  private Shard shard() {
+    return cluster.topology().shards().getFirst();
+  }
+
+  private SimNode master() {
+    return cluster.node(shard().master());
+  }
+
+  private List<SimNode> replicas() {
+    return shard().replicas().stream().map(copy -> cluster.node(copy.node())).toList();
+  }
+}

@@ -1,0 +1,83 @@
+package io.vedette.node.subsystem.control;
+
+import io.vedette.control.message.InSyncReport;
+import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
+import io.vedette.node.subsystem.replication.ReplicaProgress;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Builds the {@link InSyncReport} of one appointment as master. Confined to the shard's thread. */
+final class InSyncTracker {
+  /** The time that replicas have to connect to a new master, unless a client needs them earlier. */
+  private static final long CONNECT_MS = 1_500;
+
+  private static final long MAX_TICK_MS = 200;
+
+  private final Replication replication;
+  private final ConfirmSubsystem confirm;
+  private final Map<String, ReplicaLagDetector> detectors = new TreeMap<>();
+  private final long startOffset;
+  private final long startMs;
+  private long tickedMs;
+
+  InSyncTracker(Replication replication, ConfirmSubsystem confirm, long nowMs) {
+    this.replication = replication;
+    this.confirm = confirm;
+    this.startOffset = replication.writtenOffset();
+    this.startMs = nowMs;
+    this.tickedMs = nowMs;
+  }
+
+  void tick(Shard shard, long nowMs) {
+    long writtenOffset = replication.writtenOffset();
+    boolean isNeeded =
+        writtenOffset != startOffset
+            || confirm.hasWaitingReplies()
+            || nowMs - startMs >= CONNECT_MS;
+    long passedMs = isNeeded ? Math.min(nowMs - tickedMs, MAX_TICK_MS) : 0;
+    tickedMs = nowMs;
+    // Copies must be able to return after the operator has chosen another policy.
+    if (confirm.minInSyncCopies() == 0 && shard.voters().outOfSync().isEmpty()) {
+      detectors.clear();
+      return;
+    }
+    detectors.keySet().removeIf(node -> shard.copy(node).isEmpty());
+    boolean needsAckRequest = false;
+    for (CopyLocation replica : shard.replicas()) {
+      ReplicaLagDetector detector =
+          detectors.computeIfAbsent(replica.node(), _ -> new ReplicaLagDetector());
+      detector.tick(ackedOffset(replica.node()), writtenOffset, passedMs);
+      needsAckRequest |= detector.needsAckRequest();
+    }
+    if (needsAckRequest) {
+      replication.persistence().requestAck();
+    }
+  }
+
+  private long ackedOffset(String node) {
+    for (ReplicaProgress replica : replication.replicas().attached()) {
+      if (replica.node().equals(node) && replica.state() == ReplicaProgress.State.ONLINE) {
+        return replica.appliedOffset();
+      }
+    }
+    return ReplicaLagDetector.DISCONNECTED;
+  }
+
+  InSyncReport report() {
+    return detectors.isEmpty()
+        ? InSyncReport.NONE
+        : new InSyncReport(
+            confirm.minInSyncCopies(),
+            nodes(ReplicaLagDetector::isLagging),
+            nodes(ReplicaLagDetector::isCaughtUp));
+  }
+
+  private List<String> nodes(Predicate<ReplicaLagDetector> test) {
+    return detectors.keySet().stream().filter(node -> test.test(detectors.get(node))).toList();
+  }
+}

@@ -1,0 +1,33 @@
+package io.vedette.control.message;
+
+import java.util.List;
+
+/**
+ * What a master knows about its replicas, from which the sentinels choose the voters under {@code
+ * confirm-writes in-sync}. A replica that has only just connected or disconnected is in neither
+ * list.
+ *
+ * @param minCopies the smallest allowed number of voters; 0 if no voter may be excluded
+ * @param lagging the nodes whose replicas are overdue with an acknowledgment
+ * @param caughtUp the nodes whose replicas are connected and acknowledge in time
+ */
+public record InSyncReport(int minCopies, List<String> lagging, List<String> caughtUp) {
+  /** The report of a replica, and of a master that does not use the policy. */
+  public static final InSyncReport NONE = new InSyncReport(0, List.of(), List.of());
+
+  public InSyncReport {
+    lagging = List.copyOf(lagging);
+    caughtUp = List.copyOf(caughtUp);
+  }
+
+  void write(WireWriter out) {
+    out.writeLong(minCopies);
+    out.writeList(lagging, WireWriter::writeString);
+    out.writeList(caughtUp, WireWriter::writeString);
+  }
+
+  static InSyncReport read(WireReader in) {
+    return new InSyncReport(
+        in.readInt(), in.readList(WireReader::readString), in.readList(WireReader::readString));
+  }
+}
