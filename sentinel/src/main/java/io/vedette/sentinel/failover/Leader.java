@@ -128,8 +128,11 @@ public final class Leader {
   }
 
   public void onFenceAck(FenceAck ack, long nowMs, Outbox out) {
-    machine(ack.shard()).ifPresent(machine -> machine.onFenceAck(ack, nowMs, out));
-    slotHandovers.forEach(handover -> handover.onFenceAck(ack, nowMs, out));
+    // The answer to a change of master does not say that the shard's slots are free of locks.
+    machine(ack.shard())
+        .ifPresentOrElse(
+            machine -> machine.onFenceAck(ack, nowMs, out),
+            () -> slotHandovers.forEach(handover -> handover.onFenceAck(ack, nowMs, out)));
   }
 
   public void onCaughtUp(CaughtUp caughtUp) {

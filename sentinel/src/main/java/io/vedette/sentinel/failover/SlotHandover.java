@@ -92,7 +92,7 @@ final class SlotHandover {
     askedMs = nowMs;
     if (state == State.FENCING) {
       out.toNode(
-          from.masterCopy().control(), new Fence(config.control(), from.name(), epoch, true));
+          from.masterCopy().control(), new Fence(config.control(), from.name(), epoch, true, true));
     } else if (state == State.CATCHING_UP) {
       out.toNode(
           to.masterCopy().control(),

@@ -17,6 +17,7 @@ import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +39,7 @@ final class SimFaultInjector {
   private final Scheduler scheduler;
   private final SimNetwork network;
   private final SimFaultLog log;
+  private final Set<SimNode> slowDisks = new HashSet<>();
   private boolean isLossless = true;
   private boolean areClocksJumping;
 
@@ -296,6 +298,11 @@ final class SimFaultInjector {
     awaitHealthy();
     isLossless &= scenario.confirmsWrites();
     SimNode master = cluster.node(randomShard().master());
+    // A disk that has hung takes no master for a while, and every shard needs one that does.
+    if (!slowDisks.contains(master) && slowDisks.size() == scenario.replicas()) {
+      return;
+    }
+    slowDisks.add(master);
     note("hang the disk of " + master.host());
     master.setDiskHung(true);
     runBetween(3_000, 5_000);

@@ -249,7 +249,7 @@ public final class ControlSubsystem implements Subsystem {
       }
       case Fence fence -> {
         // It is repeated.
-        if (!fence.handover() || slots.mayHandOver()) {
+        if (!fence.handover() || slots.mayHandOver(fence.mayMoveSlots())) {
           FenceAck ack = control.onFence(fence);
           // A copy that has released its data reloads its files first, and answers a later fence.
           if (!replication.isReloadPending()) {

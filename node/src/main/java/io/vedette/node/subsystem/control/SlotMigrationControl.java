@@ -23,7 +23,7 @@ public interface SlotMigrationControl {
         }
 
         @Override
-        public boolean mayHandOver() {
+        public boolean mayHandOver(boolean withSlots) {
           return true;
         }
 
@@ -44,8 +44,8 @@ public interface SlotMigrationControl {
   /** Slots are about to change hands. */
   void onCatchUp(CatchUp asked);
 
-  /** Whether slots that leave may do so now: all of their keys are here. */
-  boolean mayHandOver();
+  /** Returns whether running transactions allow a handover of the master, or of leaving slots. */
+  boolean mayHandOver(boolean withSlots);
 
   /** How far the copy is, if it is a master. */
   List<SlotMoveProgress> progress();

@@ -334,8 +334,8 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   }
 
   @Override
-  public boolean mayHandOver() {
-    return commandPath.drainTransactions(migrationState.leaving());
+  public boolean mayHandOver(boolean withSlots) {
+    return commandPath.drainTransactions(withSlots ? migrationState.leaving() : SlotSet.NONE);
   }
 
   @Override

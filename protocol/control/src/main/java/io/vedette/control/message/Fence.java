@@ -16,6 +16,13 @@ import io.vedette.protocol.topology.Endpoint;
  * @param handover true for a planned switch from a live master: replicas stay connected until the
  *     topology changes, and the master keeps streaming the writes that it has accepted. If false, a
  *     replica disconnects from its master before it replies.
+ * @param mayMoveSlots whether slots may change their owner behind this fence. The master then
+ *     answers only when no transaction has locked their keys
  */
-public record Fence(Endpoint from, String shard, long epoch, boolean handover)
-    implements ToMember {}
+public record Fence(Endpoint from, String shard, long epoch, boolean handover, boolean mayMoveSlots)
+    implements ToMember {
+  /** Creates a fence for a change of master. */
+  public Fence(Endpoint from, String shard, long epoch, boolean handover) {
+    this(from, shard, epoch, handover, false);
+  }
+}

@@ -182,10 +182,12 @@ final class MemberMessages {
     out.writeString(m.shard());
     out.writeLong(m.epoch());
     out.writeBoolean(m.handover());
+    out.writeBoolean(m.mayMoveSlots());
   }
 
   static Fence readFence(Endpoint from, WireReader in) {
-    return new Fence(from, in.readString(), in.readLong(), in.readBoolean());
+    return new Fence(
+        from, in.readString(), in.readLong(), in.readBoolean(), !in.hasMore() || in.readBoolean());
   }
 
   static void write(WireWriter out, FenceAck m) {

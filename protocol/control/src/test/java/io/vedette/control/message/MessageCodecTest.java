@@ -104,6 +104,7 @@ class MessageCodecTest {
         out.writeLong(m.progress().syncedEpoch());
         m.condition().ifPresent(condition -> CopyCondition.write(out, condition));
       }
+      case Fence m -> out.writeBoolean(m.mayMoveSlots());
       case FenceAck m -> out.writeLong(m.progress().syncedEpoch());
       case DownVotes m -> {
         out.writeBoolean(m.knowsVoters());

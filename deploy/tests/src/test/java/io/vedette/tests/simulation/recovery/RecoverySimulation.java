@@ -144,6 +144,11 @@ final class RecoverySimulation {
       if (round.size() > 1 && round.contains(RecoveryFault.LOST_NODE)) {
         recoverFromLostNodes(round);
       }
+      if (scenario.policy().equals("in-sync")
+          && awaitHealthy(TIMEOUT_MS).isPresent()
+          && operator.seesOnlyOutOfSyncData()) {
+        operator.recover();
+      }
       checkRecovery();
       if (!violations.isEmpty()) {
         return;

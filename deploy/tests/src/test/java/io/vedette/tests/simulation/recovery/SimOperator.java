@@ -84,6 +84,12 @@ final class SimOperator {
     }
   }
 
+  /** Returns whether a shard waits because its voters have lost their data. */
+  boolean seesOnlyOutOfSyncData() {
+    return cluster.sentinels().getFirst().recoveryReport().problems().stream()
+        .anyMatch(problem -> problem.contains("only copies that are out of sync have data"));
+  }
+
   private static boolean isDown(RecoveryReport.CopyHolding copy) {
     return copy.state().equals("stopped") || copy.state().equals("unreachable");
   }

@@ -39,8 +39,8 @@ final class CachedWeight implements SlotMigrationControl {
   }
 
   @Override
-  public boolean mayHandOver() {
-    return slots.mayHandOver();
+  public boolean mayHandOver(boolean withSlots) {
+    return slots.mayHandOver(withSlots);
   }
 
   @Override

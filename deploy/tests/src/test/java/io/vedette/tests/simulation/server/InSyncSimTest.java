@@ -172,7 +172,7 @@ class InSyncSimTest {
   private long timeIncrementMs() {
     long startMs = scheduler.nowMs();
     increment();
-    System.out.println("STALL " + (scheduler.nowMs() - startMs));
+
     return scheduler.nowMs() - startMs;
   }
 
