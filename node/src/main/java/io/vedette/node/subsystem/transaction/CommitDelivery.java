@@ -42,8 +42,8 @@ final class CommitDelivery {
     /** See {@link Commit#finished}. */
     private long finished;
 
-    /** The result that a proxy may ask for, if the record is inherited; otherwise null. */
-    private AwaitedResult awaited;
+    /** The results that a proxy may ask for, if the record is inherited; otherwise null. */
+    private List<AwaitedResult> awaited;
 
     private boolean isDurable;
     private long resendAtMs;
@@ -124,19 +124,23 @@ final class CommitDelivery {
   /** Takes a participant's replies for a transaction that an earlier master coordinated. */
   void onCommitted(String participant, PeerMessage.Committed message) {
     Delivery delivery = deliveries.get(message.id());
-    AwaitedResult awaited = delivery == null ? null : delivery.awaited;
-    if (awaited == null) {
-      return;
+    if (delivery != null && delivery.awaited != null) {
+      delivery.awaited.removeIf(awaited -> tryComplete(awaited, participant, message));
     }
+  }
+
+  private boolean tryComplete(
+      AwaitedResult awaited, String participant, PeerMessage.Committed message) {
     Optional<byte[]> result = awaited.result.complete(participant, message.replies());
     if (result.isPresent()) {
-      delivery.awaited = null;
+
       RecordedReply reply = new RecordedReply(awaited.number, awaited.number, result.get());
       context
           .commands
           .replyRecorder()
           .recordResult(awaited.sequenceId, reply, context.commands.mayWrite());
     }
+    return result.isPresent();
   }
 
   void onAcknowledged(String participant, String id) {
@@ -181,7 +185,7 @@ final class CommitDelivery {
         records.all().stream().filter(record -> !deliveries.containsKey(record.id())).toList();
     if (!inherited.isEmpty() && context.commands.mayWrite()) {
       context.logBarrier();
-      Map<String, AwaitedResult> awaited = awaitedResults();
+      Map<String, List<AwaitedResult>> awaited = awaitedResults();
       inherited.forEach(record -> inherit(record, awaited.get(record.id())));
     }
     long nowMs = context.nowMs();
@@ -195,25 +199,27 @@ final class CommitDelivery {
     }
   }
 
-  private void inherit(CommitRecord record, AwaitedResult awaited) {
+  private void inherit(CommitRecord record, List<AwaitedResult> awaited) {
     if (awaited == null) {
       start(record, RESP2, ConfirmPolicy.NO, Commit.NO_RECORD, () -> {});
     } else {
-      start(record, awaited.result.protocol(), awaited.result.policy(), 0, () -> {});
+      PartialResult first = awaited.getFirst().result;
+      start(record, first.protocol(), first.policy(), 0, () -> {});
       deliveries.get(record.id()).awaited = awaited;
     }
   }
 
   /** Returns the recorded results that lack the participants' replies, by transaction. */
-  private Map<String, AwaitedResult> awaitedResults() {
-    Map<String, AwaitedResult> all = new HashMap<>();
+  private Map<String, List<AwaitedResult>> awaitedResults() {
+    Map<String, List<AwaitedResult>> all = new HashMap<>();
     ReplyTable table = context.copy.keyspace().replies();
     for (long id : table.ids()) {
       for (RecordedReply reply : table.get(id).unsent()) {
         PartialResult.in(reply.reply())
             .ifPresent(
                 result ->
-                    all.put(result.transactionId(), new AwaitedResult(id, reply.number(), result)));
+                    all.computeIfAbsent(result.transactionId(), _ -> new ArrayList<>())
+                        .add(new AwaitedResult(id, reply.number(), result)));
       }
     }
     return all;

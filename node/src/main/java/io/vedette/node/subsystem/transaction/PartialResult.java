@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.transaction;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.store.reply.RecordedReply;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -20,12 +21,22 @@ public record PartialResult(
   /** Starts the encoded form, and no RESP reply. */
   private static final byte MARK = '?';
 
+  private static final String SKIP = "+";
+
   /**
    * One shard's part of a client's command.
    *
    * @param reply empty until that shard has sent it
    */
-  record Step(int command, String shard, byte[] reply) {}
+  record Step(int command, String shard, byte[] reply) {
+    /**
+     * Returns the entry for a participant's first replies, which belong to other members of the
+     * batch. A release without batches never completes it, and so returns no wrong reply.
+     */
+    static Step skipping(String shard, int replies) {
+      return new Step(replies, SKIP + shard, RecordedReply.NO_REPLY);
+    }
+  }
 
   /** Returns the partial result in a recorded reply; empty if that is an ordinary reply. */
   public static Optional<PartialResult> in(byte[] recorded) {
@@ -58,19 +69,24 @@ public record PartialResult(
 
   /** Adds a participant's replies, and returns the whole result if they were the last. */
   Optional<byte[]> complete(String shard, List<byte[]> replies) {
-    Iterator<byte[]> next = replies.iterator();
+    int skipped =
+        steps.stream()
+            .filter(step -> step.shard.equals(SKIP + shard))
+            .mapToInt(Step::command)
+            .sum();
+    Iterator<byte[]> next = replies.listIterator(Math.min(skipped, replies.size()));
     steps.replaceAll(
         step ->
             step.reply.length == 0 && step.shard.equals(shard) && next.hasNext()
                 ? new Step(step.command, shard, next.next())
                 : step);
-    if (steps.stream().anyMatch(step -> step.reply.length == 0)) {
+    List<Step> own = steps.stream().filter(step -> !step.shard.startsWith(SKIP)).toList();
+    if (own.stream().anyMatch(step -> step.reply.length == 0)) {
       return Optional.empty();
     }
     ReplyBuffer out = new ReplyBuffer();
     out.raw(head);
-    TransactionSteps.merge(
-        steps.stream().map(Step::reply).toList(), i -> steps.get(i).command, out);
+    TransactionSteps.merge(own.stream().map(Step::reply).toList(), i -> own.get(i).command, out);
     return Optional.of(out.toByteArray());
   }
 }

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.transaction;
 import io.vedette.node.engine.WriteConfirmation;
 import io.vedette.node.subsystem.transaction.PeerMessage.Acknowledged;
 import io.vedette.node.subsystem.transaction.PeerMessage.Inquire;
+import io.vedette.node.subsystem.transaction.TransactionBatch.Member;
 import io.vedette.node.subsystem.transaction.TransactionCoordinator.Event;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.TransactionRequest;
@@ -26,7 +27,7 @@ final class RunningTransactions {
   final TransactionContext context;
   final CommitDelivery delivery;
   final OperationRunner runner;
-  final ProxyResults results;
+  private final ProxyResults results;
   private final WriteConfirmation confirmation;
 
   private final Map<String, TransactionCoordinator> running = new LinkedHashMap<>();
@@ -37,6 +38,7 @@ final class RunningTransactions {
   /** Makes ids unique across shards and restarts. */
   private final long sequenceId;
 
+  private final TransactionBatcher batcher;
   private long lastId;
 
   RunningTransactions(
@@ -51,6 +53,7 @@ final class RunningTransactions {
     this.results = results;
     this.confirmation = confirmation;
     this.sequenceId = context.copy.random().nextLong();
+    this.batcher = new TransactionBatcher(context::post, this::start);
   }
 
   /** Handles {@code VEDETTE TRANSACT}. */
@@ -85,19 +88,28 @@ final class RunningTransactions {
             proxy.protocol(),
             steps.isWrite() ? confirmation.writePolicy(proxy) : confirmation.readPolicy(proxy),
             request);
-    start(call, steps);
+    Member member = new Member(call, steps);
+    if (!batcher.tryAdd(member)) {
+      startAlone(member);
+    }
     x.reply().simple(ProxyCommands.WAITING);
   }
 
-  private void start(ClientCall call, TransactionSteps steps) {
-    TransactionCoordinator transaction = new TransactionCoordinator(this, call, steps);
+  void startAlone(Member member) {
+    start(List.of(member), () -> {});
+  }
+
+  private void start(List<Member> members, Runnable lockingEnded) {
+    TransactionCoordinator transaction =
+        new TransactionCoordinator(
+            this, new TransactionBatch(context, results, members), lockingEnded);
     context.post(() -> transaction.on(new Event.Start()));
   }
 
   /** Starts a refused transaction again as a read. It fails with the refusal if a script writes. */
   void restartAsRead(ClientCall call, TransactionSteps steps, String refusal) {
     steps.refuseScriptWrites(refusal);
-    start(call.withPolicy(confirmation.readPolicy(call.proxy())), steps);
+    startAlone(new Member(call.withPolicy(confirmation.readPolicy(call.proxy())), steps));
   }
 
   private static TransactionRequest decode(Execution x) {
@@ -161,6 +173,11 @@ final class RunningTransactions {
     } else if (message instanceof Inquire) {
       delivery.onInquire(participant, message.id());
     }
+  }
+
+  void tick() {
+    broadcast(new Event.Tick());
+    batcher.tick();
   }
 
   /** Passes an event to every running transaction. */

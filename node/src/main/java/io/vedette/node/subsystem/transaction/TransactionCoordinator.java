@@ -8,27 +8,23 @@ import io.vedette.node.subsystem.transaction.PeerMessage.Commit;
 import io.vedette.node.subsystem.transaction.PeerMessage.Committed;
 import io.vedette.node.subsystem.transaction.PeerMessage.Prepared;
 import io.vedette.node.subsystem.transaction.PeerMessage.Refused;
+import io.vedette.node.subsystem.transaction.TransactionBatch.Outcome;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ProxyCommands;
-import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Session;
-import io.vedette.store.reply.NumberedCommands;
-import io.vedette.store.reply.RecordedReply;
 import io.vedette.store.transaction.CommitRecord;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.Operation;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -42,6 +38,9 @@ import java.util.Set;
  * LOCKING, EXECUTING --refusal, timeout, handover--> DONE        aborted: no effect anywhere
  * COMMITTING, COLLECTING --timeout, demotion--> DONE             the client gets UNKNOWN
  * </pre>
+ *
+ * <p>A shared {@link TransactionBatch} that does not reach COMMITTING is aborted, and its members
+ * start again alone, so that no client gets the error of another.
  *
  * <p>From COMMITTING on, the outcome of a writing transaction is fixed by its commit record, which
  * {@link CommitDelivery} delivers independently of this object. A read-only transaction has no
@@ -65,6 +64,9 @@ final class TransactionCoordinator {
 
   /** How long whole shards stay locked while one shard does not answer. There is no retry. */
   private static final long WHOLE_SHARD_TIMEOUT_MS = 1_000;
+
+  /** How long the members of a batch wait for a lock that only some of them may need. */
+  private static final long BATCH_TIMEOUT_MS = 300;
 
   private enum State {
     NEW,
@@ -107,6 +109,8 @@ final class TransactionCoordinator {
 
   private final RunningTransactions coordinator;
   private final TransactionContext context;
+  private final TransactionBatch batch;
+  private final Runnable lockingEnded;
   private final ClientCall call;
   private final TransactionSteps steps;
   private final Set<DatabaseKey> undeclared = new LinkedHashSet<>();
@@ -135,19 +139,19 @@ final class TransactionCoordinator {
 
   private CommitRecord.Current record;
 
-  /** The result that was recorded with the commit; null if nothing was recorded. */
-  private byte[] recordedResult;
-
   private int rounds;
   private boolean mayPrefetch = true;
   private long deadlineMs;
 
-  TransactionCoordinator(RunningTransactions coordinator, ClientCall call, TransactionSteps steps) {
+  TransactionCoordinator(
+      RunningTransactions coordinator, TransactionBatch batch, Runnable lockingEnded) {
     this.coordinator = coordinator;
     this.context = coordinator.context;
-    this.call = call;
+    this.batch = batch;
+    this.lockingEnded = lockingEnded;
+    this.call = batch.call();
     this.memory = new MemoryReservation(context.memory);
-    this.steps = steps;
+    this.steps = batch.steps();
     call.request()
         .undeclaredKeys()
         .forEach(key -> undeclared.add(new DatabaseKey(call.database(), key)));
@@ -185,9 +189,7 @@ final class TransactionCoordinator {
         && TransactionErrors.mayAdmitRead(error)) {
       // Scripts often only read, so they get a second attempt as a read if writes are refused.
       locks.releaseExcept(List.of());
-      state = State.DONE;
-      coordinator.unregister(id);
-      memory.release();
+      finish();
       coordinator.restartAsRead(call, steps, error);
     } else {
       fail(error);
@@ -197,11 +199,11 @@ final class TransactionCoordinator {
   private void enter(State next) {
     state = next;
     long transferMs = record == null ? 0 : record.payloadBytes() / PeerLinks.MIN_BYTES_PER_MS;
-    boolean blocksShards = next == State.LOCKING && steps.needsAllShards();
-    deadlineMs =
-        blocksShards
-            ? context.nowMs() + WHOLE_SHARD_TIMEOUT_MS
-            : context.stepDeadlineMs() + transferMs;
+    if (next == State.LOCKING && (batch.isShared() || steps.needsAllShards())) {
+      deadlineMs = context.nowMs() + (batch.isShared() ? BATCH_TIMEOUT_MS : WHOLE_SHARD_TIMEOUT_MS);
+    } else {
+      deadlineMs = context.stepDeadlineMs() + transferMs;
+    }
   }
 
   // ---- locking
@@ -213,7 +215,7 @@ final class TransactionCoordinator {
       coordinator.unregister(id);
     }
     id = coordinator.register(this);
-    locks = new TransactionLocks(context, id, call);
+    locks = new TransactionLocks(context, id, batch);
     beginRound();
   }
 
@@ -377,32 +379,11 @@ final class TransactionCoordinator {
         && steps.isWrite()
         && execution.result().isComplete()
         && context.stream.log().mark().commands() > 0) {
-      recordCommit();
+      List<String> shards = new ArrayList<>(List.of(context.shard()));
+      shards.addAll(execution.operations().keySet());
+      batch.recordCommit(id, outcome(shards));
     }
     endTiming.run();
-  }
-
-  /** Lets a later master tell the proxy that this transaction has committed. */
-  private void recordCommit() {
-    List<String> shards = new ArrayList<>(List.of(context.shard()));
-    shards.addAll(execution.operations().keySet());
-    recordedResult = hasAllReplies() ? mergedResult(shards) : partialResult(shards).encode();
-    context.commands.replyRecorder().recordCommit(call.number(), recordedResult);
-  }
-
-  private PartialResult partialResult(List<String> shards) {
-    ReplyBuffer head = result(shards);
-    steps.writeHead(call.request().isMulti(), head);
-    List<PartialResult.Step> parts = new ArrayList<>();
-    for (int i = 0; i < execution.replies().length; i++) {
-      TransactionStep step = steps.all().get(i);
-      byte[] reply = execution.replies()[i];
-      parts.add(
-          reply == null
-              ? new PartialResult.Step(step.command(), step.shard(), RecordedReply.NO_REPLY)
-              : new PartialResult.Step(step.command(), context.shard(), reply));
-    }
-    return new PartialResult(id, call.protocol(), call.policy(), head.toByteArray(), parts);
   }
 
   private void onExecuted() {
@@ -426,6 +407,10 @@ final class TransactionCoordinator {
   }
 
   private void onMissing(List<DatabaseKey> missing, KeyQuery query) {
+    if (batch.isShared()) {
+      split();
+      return;
+    }
     boolean hasNewQuery = query != null && steps.addQuery(query);
     boolean hasNewKeys = undeclared.addAll(missing);
     // A script that reads one listed key probably reads all, and may fail at each placeholder.
@@ -452,6 +437,7 @@ final class TransactionCoordinator {
 
   private void commit() {
     enter(State.COMMITTING);
+    lockingEnded.run();
     // A read lock is not durable, so every participant must confirm that it still held its lock.
     awaited.addAll(steps.isWrite() ? execution.operations().keySet() : locks.participants());
     locks.releaseExcept(awaited);
@@ -460,7 +446,7 @@ final class TransactionCoordinator {
             call.policy(), !writtenShards.isEmpty(), deadlineMs, () -> on(new Event.Durable()));
     if (record != null) {
       writtenShards.addAll(awaited);
-      long finished = recordedResult == null ? Commit.NO_RECORD : coordinator.finishedNumber();
+      long finished = batch.isRecorded() ? coordinator.finishedNumber() : Commit.NO_RECORD;
       coordinator.delivery.start(record, call.protocol(), call.policy(), finished, durable);
     } else if (!context.copy.state().mayAcknowledge()) {
       giveUp(context.shard() + " lost its lease");
@@ -519,70 +505,48 @@ final class TransactionCoordinator {
   }
 
   private void answer() {
-    if (hasAllReplies()) {
-      finish(mergedResult(writtenShards));
-    } else {
-      giveUp("a shard did not return its replies");
-    }
+    finish();
+    batch.answer(outcome(writtenShards), errorAfterExecution("a shard did not return its replies"));
   }
 
-  private boolean hasAllReplies() {
-    return Arrays.stream(execution.replies()).allMatch(Objects::nonNull);
-  }
-
-  private byte[] mergedResult(List<String> shards) {
-    ReplyBuffer out = result(shards);
-    steps.merge(execution.replies(), call.request().isMulti(), out);
-    return out.toByteArray();
-  }
-
-  /** Writes the head of a result; the client's reply follows. */
-  private ReplyBuffer result(List<String> shards) {
-    ReplyBuffer out = new ReplyBuffer();
-    out.protocol(call.protocol());
-    out.array(3);
-    out.integer(undeclared.isEmpty() && steps.queries().isEmpty() ? 0 : 1);
-    out.array(shards.size());
-    shards.forEach(out::bulk);
-    return out;
+  private Outcome outcome(List<String> shards) {
+    return new Outcome(
+        execution == null ? null : execution.replies(),
+        shards,
+        !undeclared.isEmpty() || !steps.queries().isEmpty());
   }
 
   /** Ends a transaction that has run, without its reply. */
   private void giveUp(String reason) {
-    fail(steps.isWrite() ? TransactionErrors.unknown(reason) : TransactionErrors.retry(reason));
+    fail(errorAfterExecution(reason));
+  }
+
+  private String errorAfterExecution(String reason) {
+    return steps.isWrite() ? TransactionErrors.unknown(reason) : TransactionErrors.retry(reason);
   }
 
   private void fail(String error) {
+    if (batch.isShared() && (execution == null || !execution.result().isComplete())) {
+      split();
+      return;
+    }
     if (record == null && locks != null) {
       locks.releaseExcept(List.of());
     }
-    boolean isNull = error.equals(TransactionErrors.WATCH_BROKEN);
-    ReplyBuffer out = isNull ? result(writtenShards) : new ReplyBuffer();
-    if (isNull) {
-      out.nullArray();
-    } else {
-      out.error(error);
-    }
-    finish(out.toByteArray());
+    finish();
+    batch.fail(outcome(writtenShards), error);
   }
 
-  private void finish(byte[] result) {
+  private void split() {
+    locks.releaseExcept(List.of());
+    finish();
+    batch.members().forEach(coordinator::startAlone);
+  }
+
+  private void finish() {
     memory.release();
     state = State.DONE;
     coordinator.unregister(id);
-    if (recordedResult != null) {
-      recordResult(result[0] == '-' ? recordedResult : result);
-    }
-    coordinator.results.send(call.proxy(), call.waitId(), result);
-  }
-
-  private void recordResult(byte[] result) {
-    NumberedCommands source = call.number().source();
-    RecordedReply reply =
-        new RecordedReply(call.number().number(), source.deferredPosition(), result);
-    context
-        .commands
-        .replyRecorder()
-        .recordResult(source.sequenceId(), reply, context.commands.mayWrite());
+    lockingEnded.run();
   }
 }

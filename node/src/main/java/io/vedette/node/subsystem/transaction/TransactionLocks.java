@@ -35,6 +35,7 @@ final class TransactionLocks {
   private final TransactionContext context;
   private final String id;
   private final ClientCall call;
+  private final int members;
   private final ArrayDeque<String> remaining = new ArrayDeque<>();
   private final Set<String> participants = new LinkedHashSet<>();
   private final RemoteKeyspace remote = new RemoteKeyspace();
@@ -54,10 +55,11 @@ final class TransactionLocks {
   /** The shard whose lock is being acquired; null between rounds. */
   private String awaited;
 
-  TransactionLocks(TransactionContext context, String id, ClientCall call) {
+  TransactionLocks(TransactionContext context, String id, TransactionBatch batch) {
     this.context = context;
     this.id = id;
-    this.call = call;
+    this.call = batch.call();
+    this.members = batch.members().size();
   }
 
   /** Begins a round that acquires what the plan needs and this attempt does not have yet. */
@@ -154,7 +156,7 @@ final class TransactionLocks {
     Share own = plan.shareOf(context.shard());
     long ownBytes =
         own == null ? 0 : ValueShipping.memoryBytes(context.copy.keyspace(), own.values().keySet());
-    return Math.max(MIN_REDIRECT_BYTES, ownBytes);
+    return Math.max(members * MIN_REDIRECT_BYTES, ownBytes);
   }
 
   private void lockOwn(LockScope scope) {

@@ -101,6 +101,21 @@ final class TransactionSteps {
     }
   }
 
+  /** Concatenates the steps of a {@link TransactionBatch}. Each part merges its own replies. */
+  TransactionSteps(List<TransactionSteps> parts) {
+    topology = parts.getFirst().topology;
+    actor = parts.getFirst().actor;
+    isMulti = true;
+    commands = new CommandBatch();
+    commandCount = 0;
+    hasWriteCommand = true;
+    for (TransactionSteps part : parts) {
+      steps.addAll(part.steps);
+      runsScript |= part.runsScript;
+      hasUndeclaredKeys |= part.hasUndeclaredKeys;
+    }
+  }
+
   private CommandBatch unwrap(CommandBatch batch, Commands commands) {
     CommandBatch plain = new CommandBatch();
     for (int i = 0; i < batch.size(); i++) {

@@ -247,7 +247,7 @@ public final class TransactionSubsystem implements Subsystem {
     if (context.isMaster()) {
       context.locks.tick();
       context.durability.tick();
-      coordinator.broadcast(new Event.Tick());
+      coordinator.tick();
       participant.tick();
       recover();
     }
