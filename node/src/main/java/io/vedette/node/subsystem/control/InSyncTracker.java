@@ -54,8 +54,8 @@ final class InSyncTracker {
       detector.tick(ackedOffset(replica.node()), writtenOffset, passedMs);
       needsAckRequest |= detector.needsAckRequest();
     }
-    if (needsAckRequest) {
-      replication.persistence().requestAck();
+    if (needsAckRequest && replication.isMaster()) {
+      replication.requestAcks();
     }
   }
 

@@ -15,7 +15,6 @@ public final class ShardPersistence {
   /** Starts the argument of GETACK that requests a snapshot; the offset to cover follows. */
   static final String SAVE_PREFIX = "SAVE:";
 
-  private static final byte[] ACK = CommandText.of("REPLCONF", "GETACK", "*");
   private static final byte[] FSYNC = CommandText.of("REPLCONF", "GETACK", "FSYNC");
 
   private final Replication replication;
@@ -68,11 +67,6 @@ public final class ShardPersistence {
       disk().requestSync(offset);
     }
     appendAside(FSYNC);
-  }
-
-  /** Requests an acknowledgment from every replica, without any disk work. */
-  public void requestAck() {
-    appendAside(ACK);
   }
 
   /**
