@@ -355,6 +355,8 @@
             <LC_ALL>C.UTF-8</LC_ALL>
             <LANGUAGE>en</LANGUAGE>
           </environmentVariables>
+          <!-- No test may contact a metadata service. -->
+          <excludedEnvironmentVariables>VEDETTE_S3_ROLE</excludedEnvironmentVariables>
         </configuration>
         <executions>
           <execution>

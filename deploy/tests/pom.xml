@@ -97,6 +97,8 @@
             <!-- Each fork has its own ports, so that it cannot take the port of a process that the other one restarts. -->
             <VEDETTE_PORTS>${surefire.forkNumber}1000-${surefire.forkNumber}5999</VEDETTE_PORTS>
           </environmentVariables>
+          <!-- No test may contact a metadata service. -->
+          <excludedEnvironmentVariables>VEDETTE_S3_ROLE</excludedEnvironmentVariables>
           <!-- Stops a hung run. This is twice the duration of the tests on a slow machine. -->
           <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
         </configuration>

@@ -1,8 +1,13 @@
 package io.vedette.backup;
 
 import io.vedette.backup.storage.BackupStorage;
+import io.vedette.protocol.rdb.CutFields;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -30,6 +35,15 @@ public final class BackupInventory {
 
   /** An empty file with this suffix records that the file of the same name has a wrong checksum. */
   public static final String DAMAGE_SUFFIX = ".damaged";
+
+  /** An empty file that marks a backup as partial although its manifest does not. */
+  public static final String PARTIAL_MARK = "backup.partial";
+
+  /** The start of the restore marker's RDB entry: the string type, the key's length and the key. */
+  private static final String MARKER_ENTRY =
+      "\0" + (char) CutFields.RESTORE_MARKER.length() + CutFields.RESTORE_MARKER;
+
+  private static final int BUFFER_BYTES = 64 * 1024;
 
   public static final String PARTIAL_PROBLEM =
       "was taken during an unfinished restore and may lack keys";
@@ -70,6 +84,11 @@ public final class BackupInventory {
       return state == State.GOOD;
     }
 
+    /** Whether only the content shows if it is partial, as in a backup of an earlier release. */
+    public boolean mayBePartial() {
+      return isGood() && backup.orElseThrow().manifest().partial().isEmpty();
+    }
+
     /** Whether the backup has no missing or damaged file. */
     public boolean isIntact() {
       return state == State.GOOD || state == State.PARTIAL;
@@ -86,10 +105,8 @@ public final class BackupInventory {
   /** Older backups that were seen with a manifest, so that a listing needs few requests. */
   private final Map<String, Entry> known = new ConcurrentHashMap<>();
 
-  /**
-   * The paths of the files that {@link #verify} has rejected. A full storage cannot record them.
-   */
-  private final Set<String> damaged = ConcurrentHashMap.newKeySet();
+  /** The paths of the marks that {@link #verify} has set. A full storage cannot record them. */
+  private final Set<String> marks = ConcurrentHashMap.newKeySet();
 
   public BackupInventory(BackupStorage destination) {
     this.destination = destination;
@@ -170,7 +187,8 @@ public final class BackupInventory {
     for (String name : backup.checksums().keySet()) {
       if (!sizes.containsKey(name)) {
         faults.put(name, name + " is missing");
-      } else if (sizes.containsKey(name + DAMAGE_SUFFIX) || damaged.contains(path + name)) {
+      } else if (sizes.containsKey(name + DAMAGE_SUFFIX)
+          || marks.contains(path + name + DAMAGE_SUFFIX)) {
         faults.put(name, name + " has a wrong checksum");
       }
     }
@@ -183,26 +201,58 @@ public final class BackupInventory {
       return new Entry(path, startMs, State.DAMAGED, problem, Optional.of(backup), intact);
     }
     return backup.manifest().isPartial()
+            || sizes.containsKey(PARTIAL_MARK)
+            || marks.contains(path + PARTIAL_MARK)
         ? new Entry(path, startMs, State.PARTIAL, PARTIAL_PROBLEM, Optional.of(backup), intact)
         : new Entry(path, startMs, State.GOOD, "", Optional.of(backup), intact);
   }
 
   /**
-   * Reads a good backup in constant memory, and returns whether all checksums match. Otherwise the
-   * backup counts as damaged from now on, also for other processes.
+   * Reads a good backup in constant memory, and returns whether it really is good. Otherwise it
+   * counts as damaged or partial from now on, also for other processes. A file that cannot be
+   * opened causes an exception and no mark, because it may return.
    */
   public boolean verify(Entry entry) throws IOException {
     StoredBackup backup = entry.backup.orElseThrow();
-    for (String name : backup.checksums().keySet()) {
-      try {
-        backup.copy(name, OutputStream.nullOutputStream());
-      } catch (BackupException _) {
-        damaged.add(entry.path + name);
-        forget();
-        backup.storage().write(name + DAMAGE_SUFFIX, new byte[0]);
+    boolean isPartial = false;
+    for (Map.Entry<String, String> file : backup.checksums().entrySet()) {
+      MessageDigest digest = Sha256.begin();
+      try (InputStream in = new DigestInputStream(backup.storage().open(file.getKey()), digest)) {
+        isPartial |= entry.mayBePartial() && hasRestoreMarker(in);
+        in.transferTo(OutputStream.nullOutputStream());
+      }
+      if (!Sha256.end(digest).equals(file.getValue())) {
+        mark(entry.path + file.getKey() + DAMAGE_SUFFIX);
         return false;
       }
     }
-    return true;
+    if (isPartial) {
+      mark(entry.path + PARTIAL_MARK);
+    }
+    return !isPartial;
+  }
+
+  /**
+   * Searches the bytes, because parsing needs memory for the largest value. A false match keeps an
+   * older backup for longer.
+   */
+  private static boolean hasRestoreMarker(InputStream rdb) throws IOException {
+    byte[] buffer = new byte[BUFFER_BYTES];
+    String window = "";
+    for (int length; (length = rdb.read(buffer)) > 0; ) {
+      window =
+          window.substring(Math.max(0, window.length() - MARKER_ENTRY.length()))
+              + new String(buffer, 0, length, StandardCharsets.ISO_8859_1);
+      if (window.contains(MARKER_ENTRY)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void mark(String path) throws IOException {
+    marks.add(path);
+    forget();
+    destination.write(path, new byte[0]);
   }
 }

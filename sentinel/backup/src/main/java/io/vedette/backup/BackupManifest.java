@@ -17,20 +17,21 @@ import java.util.TreeMap;
  * @param cutTime the instant that all files show; empty if they were taken one after another
  * @param files the RDB files
  * @param attachments the SHA-256 of each other file, by name
- * @param isPartial whether a restore into the database was unfinished at the cut
+ * @param partial whether a restore into the database was unfinished at the cut; empty if the writer
+ *     did not record that
  */
 public record BackupManifest(
     Optional<Instant> cutTime,
     List<BackupFile> files,
     Map<String, String> attachments,
-    boolean isPartial) {
+    Optional<Boolean> partial) {
   /** The manifest's file name in the backup directory. */
   public static final String NAME = "backup.manifest";
 
   /** Format 1 has only {@code file} lines, without {@code importing}. */
   private static final List<String> HEADERS = List.of("vedette-backup 1\n", "vedette-backup 2\n");
 
-  private static final String PARTIAL = " partial yes";
+  private static final String PARTIAL = " partial ";
   private static final String TRAILER = "sha256-of-the-above ";
 
   public BackupManifest {
@@ -41,13 +42,18 @@ public record BackupManifest(
   /** Creates the manifest of a backup that is not known to be partial. */
   public BackupManifest(
       Optional<Instant> cutTime, List<BackupFile> files, Map<String, String> attachments) {
-    this(cutTime, files, attachments, false);
+    this(cutTime, files, attachments, Optional.empty());
+  }
+
+  public boolean isPartial() {
+    return partial.orElse(false);
   }
 
   public byte[] toBytes() {
     StringBuilder text = new StringBuilder(HEADERS.getLast());
     // Earlier releases reject an unknown line, but ignore an unknown name within a line.
-    cutTime.ifPresent(time -> text.append("cut " + time + (isPartial ? PARTIAL : "") + "\n"));
+    String flag = partial.map(isPartial -> PARTIAL + (isPartial ? "yes" : "no")).orElse("");
+    cutTime.ifPresent(time -> text.append("cut " + time + flag + "\n"));
     for (BackupFile file : files) {
       text.append("file ").append(file.name());
       text.append(" shard ").append(file.shard());
@@ -78,7 +84,7 @@ public record BackupManifest(
       throw new BackupException("the manifest is damaged: its SHA-256 checksum does not match");
     }
     Instant cutTime = null;
-    boolean isPartial = false;
+    Optional<Boolean> partial = Optional.empty();
     List<BackupFile> files = new ArrayList<>();
     Map<String, String> attachments = new HashMap<>();
     for (String line : body.lines().skip(1).toList()) {
@@ -87,7 +93,9 @@ public record BackupManifest(
         switch (words[0]) {
           case "cut" -> {
             cutTime = Instant.parse(value(words, "cut"));
-            isPartial = line.contains(PARTIAL);
+            if (line.contains(PARTIAL)) {
+              partial = Optional.of(line.contains(PARTIAL + "yes"));
+            }
           }
           case "attachment" ->
               attachments.put(plainName(value(words, "attachment")), value(words, "sha256"));
@@ -97,7 +105,7 @@ public record BackupManifest(
         throw new BackupException("invalid line in the manifest: " + line);
       }
     }
-    return new BackupManifest(Optional.ofNullable(cutTime), files, attachments, isPartial);
+    return new BackupManifest(Optional.ofNullable(cutTime), files, attachments, partial);
   }
 
   private static BackupFile file(String[] words) throws BackupException {

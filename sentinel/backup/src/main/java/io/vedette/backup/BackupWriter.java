@@ -256,7 +256,8 @@ public final class BackupWriter {
       storage.write(attachment.getKey(), content);
       checksums.put(attachment.getKey(), Sha256.of(content));
     }
-    BackupManifest manifest = new BackupManifest(cutTime, files, checksums, isPartial);
+    BackupManifest manifest =
+        new BackupManifest(cutTime, files, checksums, cutTime.map(_ -> isPartial));
     storage.write(BackupManifest.NAME, manifest.toBytes());
     return manifest;
   }

@@ -137,6 +137,24 @@ final class KeyWriter implements Closeable {
     }
   }
 
+  /** Executes idempotent commands as one transaction. Returns false if the target refuses it. */
+  boolean tryTransaction(int database, List<byte[][]> commands) {
+    List<byte[][]> batch = new ArrayList<>(commands);
+    batch.addFirst(Latin1.command(List.of("MULTI")));
+    batch.addLast(Latin1.command(List.of("EXEC")));
+    RetryTimer retries = new RetryTimer();
+    while (true) {
+      List<Reply> replies = new ArrayList<>(execute(database, batch));
+      List<Reply> results = replies.getLast().items();
+      replies.addAll(results);
+      List<Reply> failures = replies.stream().filter(Reply.Failure.class::isInstance).toList();
+      if (failures.isEmpty() || !isRetryable(failures.getFirst())) {
+        return failures.isEmpty() && results.size() == commands.size();
+      }
+      retries.backOff(target + " rejected a transaction: " + failures.getFirst().text());
+    }
+  }
+
   private List<Reply> execute(int database, List<byte[][]> commands) {
     List<byte[][]> batch = new ArrayList<>(commands.size() + 1);
     batch.add(TargetPipeline.select(database));

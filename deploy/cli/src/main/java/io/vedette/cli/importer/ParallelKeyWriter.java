@@ -94,6 +94,15 @@ public final class ParallelKeyWriter implements AutoCloseable {
     connections.getFirst().writer.executeIdempotent(database, command);
   }
 
+  /**
+   * Executes idempotent commands atomically, after all queued writes. Returns false if the target
+   * refuses that.
+   */
+  public boolean tryTransaction(int database, List<byte[][]> commands) {
+    drain();
+    return connections.getFirst().writer.tryTransaction(database, commands);
+  }
+
   /** Returns when the target has executed all queued writes. */
   public void drain() {
     connections.forEach(Connection::flush);

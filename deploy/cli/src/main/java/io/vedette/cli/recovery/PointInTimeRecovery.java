@@ -93,7 +93,7 @@ public final class PointInTimeRecovery implements AutoCloseable {
     }
     List<RdbSource> files = new ArrayList<>();
     for (int i = 0; i < cut.shards().size(); i++) {
-      files.add(replay(archive, cut, i, memory));
+      files.add(replay(archive, cut, i, memory, checksMemory));
     }
     String name = destination + " --until " + RecoveryTime.format(cut.timeMs());
     // Users and settings are not in the stream, so they come from the last backup before the time.
@@ -141,14 +141,18 @@ public final class PointInTimeRecovery implements AutoCloseable {
   }
 
   private RdbSource replay(
-      StoredArchive archive, ArchivedCut cut, int shardIndex, ReplayMemory memory)
+      StoredArchive archive,
+      ArchivedCut cut,
+      int shardIndex,
+      ReplayMemory memory,
+      boolean checksMemory)
       throws IOException, BackupException {
     ArchivedShard shard = cut.shards().get(shardIndex);
     try (ReplayServer started = new ReplayServer(spool.resolve("server"), memory)) {
       server = started;
       BackupStorage result = new DirectoryStorage(Files.createTempDirectory(spool, "shard-"));
       archive.copy(cut, shardIndex, started::openSnapshot, started::openStream, log);
-      StoredBackup rebuilt = started.replay(shard, result);
+      StoredBackup rebuilt = started.replay(shard, result, checksMemory);
       RdbSource file = RdbSource.of(rebuilt, rebuilt.manifest().files().getFirst());
       return shard.hidesOtherSlots() ? file.only(SlotSet.parse(shard.slots())) : file;
     }

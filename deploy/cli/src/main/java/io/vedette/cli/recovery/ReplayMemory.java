@@ -24,7 +24,9 @@ record ReplayMemory(long totalBytes, long availableBytes) {
   /** What an empty server needs. */
   private static final long SERVER_BYTES = 200 * MIB;
 
-  static ReplayMemory ofThisMachine() throws IOException {
+  private static final long RESERVE_BYTES = 100 * MIB;
+
+  static ReplayMemory ofThisMachine() {
     long totalBytes =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     VMOption maxRam =
@@ -33,15 +35,29 @@ record ReplayMemory(long totalBytes, long availableBytes) {
         && maxRam.getOrigin() != VMOption.Origin.ERGONOMIC) {
       totalBytes = Math.min(totalBytes, Long.parseLong(maxRam.getValue()));
     }
-    Path meminfo = Path.of("/proc/meminfo");
-    Matcher available =
-        Pattern.compile("MemAvailable: *(\\d+) kB")
-            .matcher(Files.isReadable(meminfo) ? Files.readString(meminfo) : "");
+
+    Matcher available = Pattern.compile("MemAvailable: *(\\d+) kB").matcher(readMeminfo());
     return new ReplayMemory(
         totalBytes,
         available.find()
             ? Math.min(totalBytes, Long.parseLong(available.group(1)) << 10)
             : totalBytes);
+  }
+
+  private static String readMeminfo() {
+    try {
+      return Files.readString(Path.of("/proc/meminfo"));
+    } catch (IOException _) {
+      return "";
+    }
+  }
+
+  /**
+   * Whether a replay must stop before the kernel kills a process. The size of a stream does not
+   * predict how much it adds to its snapshot, so {@link #require} cannot rule this out.
+   */
+  boolean isExhausted() {
+    return availableBytes < RESERVE_BYTES;
   }
 
   /** Refuses a shard whose data does not fit, with a quarter more for garbage collection. */

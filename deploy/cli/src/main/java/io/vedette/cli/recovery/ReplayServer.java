@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -76,18 +77,25 @@ final class ReplayServer implements AutoCloseable {
   }
 
   /** Replays the snapshot and the stream, and writes the keys as a backup with one file. */
-  StoredBackup replay(ArchivedShard shard, BackupStorage result)
+  StoredBackup replay(ArchivedShard shard, BackupStorage result, boolean checksMemory)
       throws IOException, BackupException {
     Files.writeString(
         aofFile("appendonly.aof.manifest"),
         "file " + BASE + " seq 1 type b\nfile " + INCREMENT + " seq 1 type i\n");
     Path log = directory.resolve("server.log");
     start(log);
-    Optional<String> problem = awaitLoad(this::loadedBytes, process::isAlive, STALL_TIMEOUT);
+    AtomicBoolean isExhausted = new AtomicBoolean();
+    BooleanSupplier canContinue =
+        () -> {
+          isExhausted.compareAndSet(
+              false, checksMemory && ReplayMemory.ofThisMachine().isExhausted());
+          return process.isAlive() && !isExhausted.get();
+        };
+    Optional<String> problem = awaitLoad(this::loadedBytes, canContinue, STALL_TIMEOUT);
     if (problem.isPresent()) {
       throw new BackupException(
           "the temporary server "
-              + problem.get()
+              + (isExhausted.get() ? "used up the available memory" : problem.get())
               + " while it replayed "
               + shard.name()
               + "; if it lacks memory, use a larger machine, and check -Xmx in VEDETTE_JVM_OPTS. Its log ends with:\n"
@@ -109,7 +117,9 @@ final class ReplayServer implements AutoCloseable {
           stallTimeout,
           () ->
               !isAlive.getAsBoolean()
-                  || latest.accumulateAndGet(loadedBytes.getAsLong(), Math::max) > before)) {
+                  || latest.accumulateAndGet(
+                          loadedBytes.getAsLong(), (last, now) -> now < 0 ? last : now)
+                      != before)) {
         return Optional.of("made no progress for " + stallTimeout.toSeconds() + " s");
       }
       if (!isAlive.getAsBoolean()) {

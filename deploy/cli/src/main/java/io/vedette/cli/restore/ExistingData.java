@@ -57,8 +57,13 @@ final class ExistingData {
     return !target.call("FUNCTION", "LIST").items().isEmpty();
   }
 
-  void delete(ParallelKeyWriter writer, Consumer<String> log) {
+  /**
+   * Writes the marker no later than the first deletion, so that no backup of the emptied database
+   * counts as good. A target that is out of memory accepts the marker only afterwards.
+   */
+  void delete(ParallelKeyWriter writer, RestoreMarker marker, Consumer<String> log) {
     if (pattern.isPresent()) {
+      writer.tryTransaction(0, List.<byte[][]>of(marker.command()));
       // A scan can miss keys during a failover, so only a pass that finds none is conclusive.
       for (int pass = 1; deleteMatchingKeys(writer); pass++) {
         if (pass == MAX_DELETE_PASSES) {
@@ -68,7 +73,10 @@ final class ExistingData {
       }
       return;
     }
-    writer.executeIdempotent(0, Latin1.bytes("FLUSHALL"));
+    byte[][] flush = {Latin1.bytes("FLUSHALL")};
+    if (!writer.tryTransaction(0, List.of(flush, marker.command()))) {
+      writer.executeIdempotent(0, flush);
+    }
     if (hasLibraries()) {
       writer.executeIdempotent(0, Latin1.command(List.of("FUNCTION", "FLUSH")));
     }

@@ -145,7 +145,7 @@ public final class Restore implements AutoCloseable {
 
     try (ParallelKeyWriter writer = newWriter(limits)) {
       if (options.has(Flag.REPLACE)) {
-        existing.delete(writer, log);
+        existing.delete(writer, marker, log);
       }
       marker.write(writer);
       long evictedKeys = evictedKeys();

@@ -30,8 +30,12 @@ record RestoreMarker(String fingerprint, String input) {
   }
 
   void write(ParallelKeyWriter writer) {
+    writer.executeIdempotent(0, command());
+  }
+
+  byte[][] command() {
     byte[] value = (fingerprint + " " + input).getBytes(StandardCharsets.UTF_8);
-    writer.executeIdempotent(0, Latin1.bytes("SET"), Latin1.bytes(KEY), value);
+    return new byte[][] {Latin1.bytes("SET"), Latin1.bytes(KEY), value};
   }
 
   static void delete(ParallelKeyWriter writer) {

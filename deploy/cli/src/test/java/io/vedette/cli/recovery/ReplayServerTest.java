@@ -33,7 +33,23 @@ class ReplayServerTest {
   void aShardThatDoesNotFitIsRefused() throws BackupException {
     ReplayMemory memory = new ReplayMemory(4L << 30, 1L << 30);
     memory.require("shard-0", 600L << 20);
+    assertThat(memory.isExhausted()).isFalse();
+    assertThat(new ReplayMemory(4L << 30, 50L << 20).isExhausted()).isTrue();
     assertThatThrownBy(() -> memory.require("shard-0", 800L << 20))
         .hasMessageContaining("shard-0 needs about 1,200 MB of memory, but only 1,024 MB");
+  }
+
+  @Test
+  void aCounterThatRestartsWithTheNextFileIsProgress() {
+    long startNs = System.nanoTime();
+    AtomicLong polls = new AtomicLong();
+    LongSupplier restarting =
+        () -> {
+          if (System.nanoTime() - startNs > 4 * STALL.toNanos()) {
+            return Long.MAX_VALUE;
+          }
+          return polls.incrementAndGet() == 1 ? 1L << 50 : polls.get();
+        };
+    assertThat(ReplayServer.awaitLoad(restarting, () -> true, STALL)).isEmpty();
   }
 }

@@ -64,7 +64,8 @@ class RestoreInputTest {
     write("backups/20260105T000000.000Z/backup.manifest", new byte[1]);
     write(
         "backups/20260106T000000.000Z/backup.manifest",
-        new BackupManifest(Optional.of(Instant.EPOCH), List.of(), Map.of(), true).toBytes());
+        new BackupManifest(Optional.of(Instant.EPOCH), List.of(), Map.of(), Optional.of(true))
+            .toBytes());
     assertThat(restoreNewest(Optional.empty(), corrupt)).isEqualTo(good);
     assertThat(log).filteredOn(line -> line.startsWith("warning: skipping")).hasSize(5);
     assertThat(String.join("\n", log))

@@ -136,6 +136,25 @@ class RestoreIT {
       assertThat(client.call("ACL", "GETUSER", "ann")).isEqualTo(ann);
       assertThat(client.call("CONFIG", "GET", "slowlog-max-len").items().getLast().text())
           .isEqualTo("77");
+      assertAnInterruptedReplaceLeavesTheMarker(cluster.proxy(), proxy);
+      assertAnInterruptedReplaceLeavesTheMarker(server.address(), client);
+    }
+  }
+
+  /** Fails the restore at its first step after the keys are deleted. */
+  private void assertAnInterruptedReplaceLeavesTheMarker(Address address, RespClient target)
+      throws IOException {
+    target.require(
+        "FUNCTION", "LOAD", "#!lua name=old\nredis.register_function('old', function() end)");
+    target.require("ACL", "SETUSER", "default", "-function|flush");
+    try {
+      assertThatThrownBy(() -> restore(address, input(EARLIER_BACKUP), null, Flag.REPLACE))
+          .hasMessageContaining("NOPERM");
+      assertThat(target.call("KEYS", "*").items())
+          .extracting(Reply::text)
+          .containsExactly("vedette:restore");
+    } finally {
+      target.require("ACL", "SETUSER", "default", "+@all");
     }
   }
 

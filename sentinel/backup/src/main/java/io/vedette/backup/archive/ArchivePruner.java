@@ -8,6 +8,7 @@ import io.vedette.backup.archive.catalog.HistoryBranch;
 import io.vedette.backup.archive.catalog.StreamSegment;
 import io.vedette.backup.archive.catalog.Timelines;
 import io.vedette.backup.storage.BackupStorage;
+import io.vedette.backup.storage.StorageFullException;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -63,7 +64,20 @@ public final class ArchivePruner {
    */
   public static void prune(BackupStorage destination, long keepFromMs) throws IOException {
     ArchiveFiles files = new ArchiveFiles(destination);
+    try {
+      files.markPrunedBefore(keepFromMs);
+    } catch (IOException e) {
+      if (!StorageFullException.isCauseOf(e)) {
+        throw e;
+      }
+    }
+    deleteExpired(destination, files, keepFromMs);
+    // A full destination has room for the mark only now.
     files.markPrunedBefore(keepFromMs);
+  }
+
+  private static void deleteExpired(BackupStorage destination, ArchiveFiles files, long keepFromMs)
+      throws IOException {
     List<HistoryBranch> branches = files.branches();
     List<BaseSnapshot> bases = files.bases();
     ArchiveRetention retention = new ArchiveRetention(keepFromMs, new Timelines(branches), bases);

@@ -31,7 +31,8 @@ final class BackupDestination {
       Pattern.compile(
           "(shard-\\d+\\.rdb|users\\.acl|settings\\.conf|backup\\.manifest)("
               + Pattern.quote(BackupInventory.DAMAGE_SUFFIX)
-              + ")?");
+              + ")?|"
+              + Pattern.quote(BackupInventory.PARTIAL_MARK));
   private static final Pattern BACKUP_PATH =
       Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}Z/(" + BACKUP_FILE + ")");
 

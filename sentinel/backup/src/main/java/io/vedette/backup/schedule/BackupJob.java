@@ -58,7 +58,13 @@ public final class BackupJob {
     this.database = database;
     this.storage = storage;
     this.schedule =
-        new BackupSchedule(new DatabaseActions(), storage, System::currentTimeMillis, log, warn);
+        new BackupSchedule(
+            new DatabaseActions(),
+            storage,
+            System::currentTimeMillis,
+            () -> System.nanoTime() / 1_000_000,
+            log,
+            warn);
     this.settings = settings;
     this.log = log;
     this.warn = warn;

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
@@ -22,6 +23,7 @@ final class BackupRetention {
   private final BackupStorage storage;
   private final BackupDestination destination;
   private final BackupInventory inventory;
+  private final LongSupplier monotonicMs;
   private final Consumer<String> log;
   private final Consumer<String> warn;
 
@@ -29,6 +31,7 @@ final class BackupRetention {
   private RetentionGrace grace;
 
   private RetentionGrace storedGrace;
+  private long graceUpdatedMs;
   private long prunedFromMs;
 
   /**
@@ -36,6 +39,7 @@ final class BackupRetention {
    */
   private long verifiedMs;
 
+  private long verifiedNewestMs;
   private boolean isCleanupFailing;
   private volatile String notice = "";
 
@@ -43,11 +47,14 @@ final class BackupRetention {
       BackupStorage storage,
       BackupDestination destination,
       BackupInventory inventory,
+      LongSupplier monotonicMs,
       Consumer<String> log,
       Consumer<String> warn) {
     this.storage = storage;
     this.destination = destination;
     this.inventory = inventory;
+    this.monotonicMs = monotonicMs;
+    this.graceUpdatedMs = monotonicMs.getAsLong();
     this.log = log;
     this.warn = warn;
   }
@@ -73,6 +80,46 @@ final class BackupRetention {
       destination.writeRetention(grace);
       storedGrace = grace;
     }
+    if (planner.entries.stream().anyMatch(Entry::mayBePartial)) {
+      verifyNewest(Entry::mayBePartial, nowMs);
+    }
+  }
+
+  /**
+   * Reads the newest good backup in full if it is in doubt, and older ones while that check fails.
+   * Returns whether a good backup remains.
+   */
+  boolean verifyNewest(Predicate<Entry> isInDoubt, long nowMs) throws IOException {
+    for (Entry entry : inventory.list().reversed()) {
+      if (entry.isGood() && entry.isPast(nowMs)) {
+        if (!isInDoubt.test(entry)) {
+          return true;
+        }
+        if (entry.startMs() == verifiedNewestMs || verify(entry)) {
+          verifiedNewestMs = entry.startMs();
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private boolean verify(Entry entry) throws IOException {
+    boolean isGood = inventory.verify(entry);
+    if (!isGood) {
+      warn.accept(
+          "The backup "
+              + destination.backup(entry.startMs())
+              + " "
+              + inventory.inspect(entry.path(), entry.startMs()).problem()
+              + "; keeping older data");
+    }
+    return isGood;
+  }
+
+  boolean isInGracePeriod(BackupSettings settings, long nowMs) throws IOException {
+    updateGrace(settings, planner(settings, nowMs));
+    return grace.isPending();
   }
 
   /**
@@ -120,14 +167,10 @@ final class BackupRetention {
       if (plan.base().isEmpty() || !replacesData) {
         return plan;
       }
-      if (plan.keepFromMs() == verifiedMs || inventory.verify(plan.base().orElseThrow())) {
+      if (plan.keepFromMs() == verifiedMs || verify(plan.base().orElseThrow())) {
         verifiedMs = plan.keepFromMs();
         return plan;
       }
-      warn.accept(
-          "The backup "
-              + destination.backup(plan.keepFromMs())
-              + " is damaged; keeping an older one");
     }
   }
 
@@ -158,9 +201,11 @@ final class BackupRetention {
                   : RetentionGrace.inForce(wantedMs));
     }
     RetentionGrace before = grace;
-    grace = grace.next(settings, planner.nowMs);
+    long elapsedMs = monotonicMs.getAsLong() - graceUpdatedMs;
+    graceUpdatedMs += elapsedMs;
+    grace = grace.next(settings, elapsedMs);
     notice = grace.isPending() ? describe(settings, wanted, planner) : "";
-    if (grace.isPending() && !grace.equals(before)) {
+    if (grace.isPending() && grace.wantedMs() != before.wantedMs()) {
       warn.accept(notice);
     }
   }
@@ -171,7 +216,7 @@ final class BackupRetention {
         Locale.ROOT,
         "the shorter backup-retention %s applies from %s; it would now delete %d of %d backups%s",
         BackupSettings.format(settings.retention()),
-        Instant.ofEpochSecond(grace.endMs(settings) / 1000),
+        Instant.ofEpochSecond((planner.nowMs + grace.remainingMs(settings)) / 1000),
         wanted.expiredBackups(),
         planner.entries.stream().filter(entry -> entry.backup().isPresent()).count(),
         cutsArchive

@@ -63,13 +63,14 @@ final class BackupSchedule {
       Actions actions,
       BackupStorage storage,
       LongSupplier clockMs,
+      LongSupplier monotonicMs,
       Consumer<String> log,
       Consumer<String> warn) {
     this.actions = actions;
     this.storage = storage;
     this.destination = new BackupDestination(storage);
     this.inventory = new BackupInventory(storage);
-    this.retention = new BackupRetention(storage, destination, inventory, log, warn);
+    this.retention = new BackupRetention(storage, destination, inventory, monotonicMs, log, warn);
     this.clockMs = clockMs;
     this.log = log;
     this.warn = warn;
@@ -186,34 +187,34 @@ final class BackupSchedule {
       return false;
     }
     long nowMs = clockMs.getAsLong();
-    boolean hasFreed =
-        !settings.isArchiving() && deleteArchive()
-            || deleteOldestBackup(settings, nowMs)
-            || settings.isArchiving()
-                && ArchivePruner.endMs(storage) < nowMs - settings.retention().toMillis()
-                && deleteArchive();
+    boolean hasFreed = !settings.isArchiving() && deleteArchive() || deleteOldest(settings, nowMs);
     // The archiver's failures up to now are no reason to delete more.
     actions.takeArchiveFull();
     return hasFreed;
   }
 
-  private boolean deleteOldestBackup(BackupSettings settings, long nowMs) throws IOException {
-    if (earlyDeletions >= MAX_EARLY_DELETIONS) {
+  /**
+   * Deletes the oldest expired backup with the part of the archive that depends on it. The last
+   * good backup stays, so the final step deletes only the archive.
+   */
+  private boolean deleteOldest(BackupSettings settings, long nowMs) throws IOException {
+    if (earlyDeletions >= MAX_EARLY_DELETIONS && retention.isInGracePeriod(settings, nowMs)) {
       return false;
     }
     // Counted first, because a write can fail after the backup is already gone.
     earlyDeletions++;
-    boolean hasDeleted = retention.deleteOldest(settings, nowMs);
-    if (!hasDeleted) {
-      earlyDeletions--;
+    if (retention.deleteOldest(settings, nowMs)) {
+      return true;
     }
-    return hasDeleted;
+    earlyDeletions--;
+    return settings.isArchiving()
+        && ArchivePruner.endMs(storage) < nowMs - settings.retention().toMillis()
+        && deleteArchive();
   }
 
   private boolean deleteArchive() throws IOException {
     // Without a good backup, the archive holds the only snapshots.
-    findLastBackups();
-    if (lastGoodMs == 0) {
+    if (!retention.verifyNewest(_ -> true, clockMs.getAsLong())) {
       return false;
     }
     // While a shard is down, the archive may hold the only copy of its latest writes.

@@ -10,24 +10,26 @@ import java.util.regex.Pattern;
  *
  * @param appliedMs the retention that is in force
  * @param wantedMs the configured retention
- * @param sinceMs the Unix time at which it was shortened; 0 if it is in force
+ * @param waitedMs how long it has waited, by monotonic clocks, so that a wrong date cannot end the
+ *     wait
  */
-record RetentionGrace(long appliedMs, long wantedMs, long sinceMs) {
+record RetentionGrace(long appliedMs, long wantedMs, long waitedMs) {
   /** Keeps everything, for a destination whose earlier retention is unknown. */
   static final RetentionGrace UNKNOWN = inForce(Long.MAX_VALUE);
 
   private static final Pattern FORMAT =
-      Pattern.compile("applied-ms (\\d+)\nwanted-ms (\\d+)\nsince-ms (\\d+)\n");
+      Pattern.compile("applied-ms (\\d+)\nwanted-ms (\\d+)\nwaited-ms (\\d+)\n");
 
   static RetentionGrace inForce(long retentionMs) {
     return new RetentionGrace(retentionMs, retentionMs, 0);
   }
 
-  RetentionGrace next(BackupSettings settings, long nowMs) {
+  RetentionGrace next(BackupSettings settings, long elapsedMs) {
     long configuredMs = settings.retention().toMillis();
     RetentionGrace next =
-        configuredMs == wantedMs ? this : new RetentionGrace(appliedMs, configuredMs, nowMs);
-    return configuredMs >= appliedMs || nowMs >= next.endMs(settings)
+        new RetentionGrace(
+            appliedMs, configuredMs, configuredMs == wantedMs ? waitedMs + elapsedMs : 0);
+    return configuredMs >= appliedMs || next.remainingMs(settings) <= 0
         ? inForce(configuredMs)
         : next;
   }
@@ -36,12 +38,12 @@ record RetentionGrace(long appliedMs, long wantedMs, long sinceMs) {
     return wantedMs < appliedMs;
   }
 
-  long endMs(BackupSettings settings) {
-    return sinceMs + settings.retentionGrace().toMillis();
+  long remainingMs(BackupSettings settings) {
+    return settings.retentionGrace().toMillis() - waitedMs;
   }
 
   String encode() {
-    return "applied-ms " + appliedMs + "\nwanted-ms " + wantedMs + "\nsince-ms " + sinceMs + "\n";
+    return "applied-ms " + appliedMs + "\nwanted-ms " + wantedMs + "\nwaited-ms " + waitedMs + "\n";
   }
 
   /** Returns empty for a damaged text. */

@@ -120,7 +120,8 @@ public final class ModelArchiver {
     }
     Optional<Instant> time = Optional.of(Instant.ofEpochMilli(clockMs.getAsLong()));
     backup.write(
-        BackupManifest.NAME, new BackupManifest(time, written, Map.of(), isRestoring).toBytes());
+        BackupManifest.NAME,
+        new BackupManifest(time, written, Map.of(), Optional.of(isRestoring)).toBytes());
   }
 
   /** Stores the streams in small segments, and then records a cut. */

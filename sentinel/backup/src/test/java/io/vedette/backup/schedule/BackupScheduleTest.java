@@ -2,12 +2,18 @@ package io.vedette.backup.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.backup.BackupFile;
 import io.vedette.backup.BackupInventory.Entry;
+import io.vedette.backup.BackupManifest;
+import io.vedette.backup.Sha256;
+import io.vedette.backup.archive.ArchivePruner;
 import io.vedette.backup.archive.ModelArchiver;
 import io.vedette.backup.archive.StoredArchive;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -175,5 +181,89 @@ class BackupScheduleTest {
                             "backup_sentinel:" + report[0] + "\nbackup_archive_gaps:" + report[1]))
                 .map(status -> gaps.update(status).archiveGaps()))
         .containsExactly(1L, 1L, 1L, 1L, 2L, 3L, 3L, 4L);
+  }
+
+  @Test
+  void aFullDestinationKeepsTheArchiveOfItsNewerBackupsUntilTheGracePeriodEnds() throws Exception {
+    sim.configure(20, 1_000, 300, true);
+    sim.runFor(120);
+    long lastCutMs = sim.nowMs;
+    sim.capacityBytes = 0;
+    sim.configure(20, 1, 300, true);
+    sim.runFor(200);
+    assertThat(hasArchive()).isTrue();
+    assertThat(new StoredArchive(sim.store, Set.of()).catalog().cutAt(lastCutMs).timeMs())
+        .isEqualTo(lastCutMs);
+    sim.runFor(200);
+    assertThat(hasArchive()).isFalse();
+  }
+
+  @Test
+  void theArchiveIsNotDeletedIfTheOnlyBackupIsCorrupt() throws IOException {
+    fillWithTheArchive();
+    sim.store.files.get(sim.goodBackups().getLast().path() + "shard-1.rdb")[0] ^= 1;
+    sim.configure(100, 1_000, 1_000, false);
+    sim.runFor(20);
+    assertThat(hasArchive()).isTrue();
+  }
+
+  @Test
+  void pruningNeedsNoFreeSpace() throws IOException {
+    sim.configure(20, 1_000, 0, true);
+    sim.runFor(120);
+    long usedBytes = sim.usedBytes();
+    sim.capacityBytes = usedBytes - 1;
+    ArchivePruner.prune(sim.faulty, sim.goodBackups().getLast().startMs());
+    assertThat(sim.usedBytes()).isLessThan(usedBytes);
+  }
+
+  @Test
+  void aClockJumpDoesNotEndTheGracePeriod() throws IOException {
+    sim.configure(10, 1_000, 60, false);
+    sim.runFor(50);
+    sim.configure(1_000, 1, 60, false);
+    sim.runFor(10);
+    sim.clockJumpMs = 120 * SimDestination.MINUTE_MS;
+    sim.nowMs += sim.clockJumpMs;
+    sim.runFor(10);
+    sim.takeOver();
+    sim.runFor(40);
+    assertThat(sim.goodBackups()).hasSize(5);
+    sim.runFor(10);
+    assertThat(sim.goodBackups()).hasSize(1);
+  }
+
+  @Test
+  void aBrieflyMissingFileIsNotMarkedAsDamaged() throws IOException {
+    sim.configure(30, 10, 0, false);
+    sim.runFor(40);
+    sim.missingPath = sim.goodBackups().getLast().path() + "shard-1.rdb";
+    sim.runFor(10);
+    assertThat(sim.goodBackups()).hasSize(2);
+  }
+
+  @Test
+  void aPartialBackupOfAnEarlierReleaseReplacesNoGoodOne() throws IOException {
+    sim.configure(30, 10, 0, false);
+    sim.runFor(40);
+    List<Entry> backups = sim.goodBackups();
+    Entry newest = backups.getLast();
+    // The key spans two reads.
+    byte[] rdb =
+        ("x".repeat(65_530) + "\0\17vedette:restore\3a b").getBytes(StandardCharsets.US_ASCII);
+    BackupFile file =
+        new BackupFile("shard-0.rdb", "shard-0", "-", rdb.length, Sha256.of(rdb), "id", 0, false);
+    sim.store.write(newest.path() + file.name(), rdb);
+    sim.store.write(
+        newest.path() + BackupManifest.NAME,
+        new BackupManifest(
+                newest.backup().orElseThrow().manifest().cutTime(), List.of(file), Map.of())
+            .toBytes());
+    sim.runFor(10);
+    assertThat(sim.goodBackups())
+        .extracting(Entry::path)
+        .containsExactly(backups.getFirst().path());
+    sim.runFor(30);
+    assertThat(sim.store.files.keySet()).noneMatch(path -> path.startsWith(newest.path()));
   }
 }

@@ -8,6 +8,7 @@ import io.vedette.backup.cut.Cut;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.backup.storage.StorageFullException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,12 +39,19 @@ final class SimDestination implements BackupSchedule.Actions {
   volatile int failurePercent;
   volatile String deniedOperation = "";
   boolean isDown;
+
+  /** The part of {@link #nowMs} that the monotonic clock has not counted. */
+  long clockJumpMs;
+
+  /** A file that is listed but cannot be opened. */
+  volatile String missingPath = "";
+
   Set<String> sentinelIds = Set.of("a");
   BackupSettings settings;
   BackupSchedule schedule;
 
   private final long seed;
-  private final BackupStorage faulty = store.observedBy(this::injectFault);
+  final BackupStorage faulty = store.observedBy(this::injectFault);
   private boolean isArchiverRunning;
   private boolean wasArchiveFull;
 
@@ -67,6 +75,9 @@ final class SimDestination implements BackupSchedule.Actions {
       throw new StorageFullException("no space for " + path, null);
     }
     if (operation.equals("get")) {
+      if (path.equals(missingPath)) {
+        throw new NoSuchFileException(path);
+      }
       read.add(path);
     }
   }
@@ -95,7 +106,9 @@ final class SimDestination implements BackupSchedule.Actions {
 
   /** Replaces the sentinel, which loses everything that is not in the destination. */
   void takeOver() {
-    schedule = new BackupSchedule(this, faulty, () -> nowMs, _ -> {}, warnings::add);
+    schedule =
+        new BackupSchedule(
+            this, faulty, () -> nowMs, () -> nowMs - clockJumpMs, _ -> {}, warnings::add);
   }
 
   /** Lets time pass, writes to the database, and archives the writes. */
