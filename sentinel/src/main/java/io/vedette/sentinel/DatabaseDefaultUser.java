@@ -68,7 +68,7 @@ final class DatabaseDefaultUser {
    * Follows changes of the user, and asks every node and proxy that connects. Call this before the
    * control port opens.
    */
-  void follow(ControlTransport control, List<Endpoint> sentinels) {
+  void follow(ControlTransport control, List<Endpoint> sentinels, Consumer<Endpoint> onConnection) {
     control.users().subscribe(this::onUsersChanged);
     // Without a reply, a sentinel that does not know this one would take it for an old node.
     control
@@ -77,6 +77,7 @@ final class DatabaseDefaultUser {
             ConfiguredDefaultUser.SUBJECT, _ -> CompletableFuture.completedFuture(SENTINEL_REPLY));
     control.setConnectionListener(
         peer -> {
+          onConnection.accept(peer);
           if (!sentinels.contains(peer)) {
             ask(control, peer, false);
           }
@@ -131,6 +132,12 @@ final class DatabaseDefaultUser {
               .map(hashes -> parse("on ~* &* +@all" + hashes))
               .ifPresent(listener);
         });
+  }
+
+  /** Records the passwords that another sentinel knows the database to have had. */
+  synchronized void onHistory(SentinelPassword password, List<String> hashes) {
+    password.addHistory(hashes);
+    notifyListeners();
   }
 
   synchronized void onUsersChanged(Map<String, String> rules) {

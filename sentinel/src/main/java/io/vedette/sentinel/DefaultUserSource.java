@@ -2,12 +2,17 @@ package io.vedette.sentinel;
 
 import io.vedette.auth.acl.User;
 import io.vedette.auth.login.LoginDirectives;
+import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.LwwStore;
 import io.vedette.http.WebUsers;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.api.SentinelPort;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
@@ -16,6 +21,8 @@ import java.util.function.Consumer;
  * @param password empty if the sentinel has no {@code requirepass}
  */
 record DefaultUserSource(DatabaseDefaultUser database, Optional<SentinelPassword> password) {
+  private static final String HISTORY_SUBJECT = "password-history";
+
   static DefaultUserSource of(SentinelSettings settings, Path dir) {
     return new DefaultUserSource(
         new DatabaseDefaultUser(
@@ -23,6 +30,38 @@ record DefaultUserSource(DatabaseDefaultUser database, Optional<SentinelPassword
         Optional.of(settings.get(LoginDirectives.REQUIREPASS))
             .filter(it -> !it.isEmpty())
             .map(it -> new SentinelPassword(it, LwwStore.in(dir.resolve("shared-password")))));
+  }
+
+  /**
+   * Follows the database's user. Sentinels also exchange its earlier passwords, so that one with an
+   * empty directory recognizes a retired password in its file. Call this before the control port
+   * opens.
+   */
+  void follow(ControlTransport control, List<Endpoint> sentinels) {
+    password.ifPresent(
+        own ->
+            control
+                .queries()
+                .answer(
+                    HISTORY_SUBJECT,
+                    _ -> CompletableFuture.completedFuture(String.join("\n", own.history()))));
+    database.follow(
+        control, sentinels, peer -> password.ifPresent(own -> askForHistory(control, peer, own)));
+  }
+
+  private void askForHistory(ControlTransport control, Endpoint peer, SentinelPassword own) {
+    control
+        .queries()
+        .ask(peer, HISTORY_SUBJECT, "")
+        .whenComplete(
+            (reply, failure) -> {
+              if (failure == null) {
+                database.onHistory(own, reply.lines().toList());
+              } else if (failure instanceof TimeoutException
+                  && control.openPeers().contains(peer)) {
+                askForHistory(control, peer, own);
+              }
+            });
   }
 
   void connect(SentinelPort port) {

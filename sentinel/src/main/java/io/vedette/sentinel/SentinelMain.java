@@ -127,7 +127,7 @@ public final class SentinelMain {
     ControlTransport wire = ControlTransport.create(config.control(), incarnation, peerAuth);
     DefaultUserSource defaultUser = DefaultUserSource.of(settings, directory.path());
     SentinelDirectory sentinels = new SentinelDirectory(config.sentinels());
-    defaultUser.database().follow(wire, config.sentinels());
+    defaultUser.follow(wire, config.sentinels());
     SharedConfiguration.registerQuery(wire.queries(), config.control().host(), settings.file());
     wire.listen(settings.get(SentinelSettings.BIND));
     wire.users()

@@ -4,6 +4,8 @@ import io.vedette.auth.acl.PasswordHash;
 import io.vedette.auth.acl.User;
 import io.vedette.control.wire.LwwStore;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Decides whether a sentinel's {@code requirepass} is the database's password. If it is, or once
@@ -14,29 +16,38 @@ import java.util.List;
 final class SentinelPassword {
   private final PasswordHash configured;
   private final LwwStore store;
-  private boolean isShared;
+
+  /** The hashes of all passwords that the database is known to have had. */
+  private final Set<String> history;
 
   /**
    * @param requirePass one char per byte; not empty
-   * @param store remembers the decision, because the database forgets a retired password
+   * @param store keeps the history, because the database forgets a retired password
    */
   SentinelPassword(String requirePass, LwwStore store) {
     this.configured = PasswordHash.of(requirePass);
     this.store = store;
-    this.isShared = store.load().contains(configured.toString());
+    this.history = new TreeSet<>(store.load());
   }
 
   /** Takes note of a definition of the database's user, at run time or in a configuration. */
   synchronized void compareWith(User databaseUser) {
-    if (!isShared
-        && !databaseUser.needsNoPassword()
-        && databaseUser.passwords().contains(configured)) {
-      isShared = true;
-      store.save(List.of(configured.toString()));
+    if (!databaseUser.needsNoPassword()) {
+      addHistory(databaseUser.passwords().stream().map(PasswordHash::toString).toList());
     }
   }
 
+  synchronized void addHistory(List<String> hashes) {
+    if (history.addAll(hashes)) {
+      store.save(history());
+    }
+  }
+
+  synchronized List<String> history() {
+    return List.copyOf(history);
+  }
+
   synchronized boolean isShared() {
-    return isShared;
+    return history.contains(configured.toString());
   }
 }

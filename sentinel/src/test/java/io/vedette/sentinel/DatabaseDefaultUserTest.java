@@ -132,4 +132,17 @@ class DatabaseDefaultUserTest {
     user.onUsersChanged(Map.of(User.DEFAULT, rules("new")));
     assertThat(current).isNull();
   }
+
+  @Test
+  void aNewSentinelLearnsFromAnotherThatItsPasswordIsRetired() {
+    new SentinelPassword("own", store).compareWith(Users.withPassword("old").defaultUser().user());
+    SentinelPassword password = new SentinelPassword("old", LwwStore.NONE);
+    DatabaseDefaultUser user = new DatabaseDefaultUser("", LwwStore.NONE);
+    user.subscribeIfShared(password, now -> current = now);
+    user.onReport(A, proxy("new"), BOTH);
+    user.onUsersChanged(Map.of(User.DEFAULT, rules("new")));
+    assertThat(current).isNull();
+    user.onHistory(password, new SentinelPassword("new", store).history());
+    assertPassword("new");
+  }
 }

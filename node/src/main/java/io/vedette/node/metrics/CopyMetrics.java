@@ -9,6 +9,7 @@ import io.vedette.node.stats.ReplicaPosition;
 import io.vedette.runtime.RedisVersion;
 import io.vedette.runtime.config.ConfigTokenizer;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -167,7 +168,11 @@ public final class CopyMetrics {
 
   private void replicas(CopyStatsSnapshot copy) {
     double offset = copy.number("master_repl_offset");
-    for (ReplicaPosition replica : copy.replicas()) {
+    // Replicas behind NAT can have the same labels. The one that lags most is then reported.
+    for (ReplicaPosition replica :
+        copy.replicas().stream()
+            .sorted(Comparator.comparingLong(ReplicaPosition::offset))
+            .toList()) {
       String[] labels =
           labels(
               copy,

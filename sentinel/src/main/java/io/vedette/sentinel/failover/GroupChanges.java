@@ -81,7 +81,8 @@ public final class GroupChanges {
       return Optional.of(
           "ERR " + nameOrAddress + " is the only voting sentinel: add another one first");
     }
-    Optional<String> obstacle = obstacle(without(group, found.getFirst()), nowMs);
+    Optional<String> obstacle =
+        conflict(nowMs).or(() -> obstacle(without(group, found.getFirst()), nowMs));
     if (obstacle.isPresent()) {
       return Optional.of(
           (isStarting(nowMs) ? "TRYAGAIN" : "ERR")
@@ -151,7 +152,9 @@ public final class GroupChanges {
           leaving.isPresent()
               || running.stream().anyMatch(peer -> !group.contains(peer.from()))
               || running.size() == group.members().size() - 1;
-      return isDue && !isStarting(nowMs) ? Optional.of(group) : Optional.empty();
+      return isDue && !isStarting(nowMs) && conflict(nowMs).isEmpty()
+          ? Optional.of(group)
+          : Optional.empty();
     }
     if (!group.equals(committed)) {
       return Optional.of(group);
@@ -164,6 +167,12 @@ public final class GroupChanges {
     return Stream.concat(leaving.stream().map(member -> without(group, member)), admissions)
         .filter(next -> obstacle(next, nowMs).isEmpty())
         .findFirst();
+  }
+
+  private Optional<String> conflict(long nowMs) {
+    return ledger.committed().sentinels().isNone()
+        ? monitor.sentinels().configurationConflict(nowMs)
+        : Optional.empty();
   }
 
   private Optional<SentinelGroup> admit(SentinelGroup group, DownVotes peer, long nowMs) {

@@ -72,7 +72,10 @@ final class DownVoteSender {
             true,
             Optional.of(
                 new DownVotes.Standing(
-                    ledger.committed().databaseId(), asksToJoin, AgreedSetting.allOf(config))));
+                    ledger.committed().databaseId(),
+                    asksToJoin,
+                    AgreedSetting.allOf(config),
+                    config.sentinels())));
     peers.recipients(nowMs).forEach(peer -> out.toSentinel(peer, votes));
   }
 

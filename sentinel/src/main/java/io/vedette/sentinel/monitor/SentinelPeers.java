@@ -59,6 +59,27 @@ public final class SentinelPeers {
         || (observed.containsKey(sentinel) && observed.get(sentinel).isFresh(nowMs));
   }
 
+  /**
+   * Describes why the configured sentinels cannot become the first group; empty if they can. Files
+   * with different lists could each find a majority for their own.
+   */
+  public Optional<String> configurationConflict(long nowMs) {
+    Set<Endpoint> own = Set.copyOf(config.sentinels());
+    for (DownVotes peer : running(nowMs)) {
+      List<Endpoint> theirs =
+          peer.standing().map(DownVotes.Standing::configured).orElse(config.sentinels());
+      if (own.contains(peer.from()) && !own.equals(Set.copyOf(theirs))) {
+        return Optional.of(
+            "the voting sentinels cannot be recorded, because 'sentinels' differs between "
+                + config.name()
+                + " and "
+                + peer.name()
+                + "; list the same sentinels in both files, and restart the one that you change");
+      }
+    }
+    return Optional.empty();
+  }
+
   public boolean hasOldRelease(Endpoint sentinel) {
     return Optional.ofNullable(observed.get(sentinel))
         .flatMap(PeerObservation::last)

@@ -38,7 +38,11 @@ public record GroupReport(
         monitor.sentinels().isMajorityRunning(electorate.votersOf(electorate.accepted()), nowMs);
     if (group.isNone()) {
       List<Member> configured = config.sentinels().stream().map(it -> new Member(it, "")).toList();
-      return new GroupReport(configured, hasMajority, List.of(), List.of());
+      return new GroupReport(
+          configured,
+          hasMajority,
+          List.of(),
+          monitor.sentinels().configurationConflict(nowMs).stream().toList());
     }
     Map<Member, Map<String, Integer>> files = new LinkedHashMap<>();
     files.put(new Member(config.control(), config.name()), AgreedSetting.allOf(config));

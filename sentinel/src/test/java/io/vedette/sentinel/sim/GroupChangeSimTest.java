@@ -297,4 +297,25 @@ class GroupChangeSimTest {
     sentinel(1).receive(new TopologyUpdate(sentinel(3).control, stripped));
     assertThat(sentinel(1).core.ledger().accepted()).isEqualTo(changed);
   }
+
+  @Test
+  void anUpgradeRecordsTheGroupOnlyWhenTheFilesAgree() {
+    cluster = new Cluster(1, 3, 3, 2, 2);
+    cluster.quorum = 1;
+    cluster.node("node-1").awaitsUpgrade = true;
+    cluster.startAll();
+    cluster.world.runFor(5_000);
+    SimSentinel odd = sentinel(1);
+    odd.crash();
+    odd.config = cluster.configure("sentinel-1", odd.control, cluster.contacts.subList(0, 2), 2);
+    odd.start();
+    cluster.world.runFor(2_000);
+    cluster.node("node-1").awaitsUpgrade = false;
+    cluster.world.runFor(15_000);
+    assertThat(voters()).isEmpty();
+    assertThat(report(2).warnings()).singleElement().asString().contains("'sentinels' differs");
+    assertThat(remove(2, "sentinel-3").orElseThrow()).contains("'sentinels' differs");
+    restartWithReplicas(1, 2);
+    assertThat(voters()).hasSize(3);
+  }
 }

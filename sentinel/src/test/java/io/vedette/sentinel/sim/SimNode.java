@@ -51,6 +51,9 @@ final class SimNode extends Process {
   String zone = "";
   boolean missesTopologies;
 
+  /** Whether it announces itself like a release without sentinel groups. */
+  boolean awaitsUpgrade;
+
   /** Whether about half of its processes do not understand heartbeats. */
   boolean mixesReleases;
 
@@ -160,9 +163,8 @@ final class SimNode extends Process {
                 1,
                 known.version())
             .withCapacity(cluster.roomBytes)
-            .withZone(zone)
-            .withStored(stored.stamp());
-    return announce;
+            .withZone(zone);
+    return awaitsUpgrade ? announce : announce.withStored(stored.stamp());
   }
 
   /** Asks one sentinel to have its masters handed over. */

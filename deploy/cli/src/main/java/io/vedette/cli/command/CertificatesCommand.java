@@ -63,7 +63,7 @@ final class CertificatesCommand implements Callable<Integer> {
       names = "--installed",
       paramLabel = "DIR",
       description =
-          "Directory where the files will be installed on each host (default: /etc/vedette).")
+          "Directory where the files will be installed on each host; {host} is replaced by the host name (default: /etc/vedette).")
   private Path installed;
 
   @Option(

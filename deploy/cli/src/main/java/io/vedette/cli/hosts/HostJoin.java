@@ -139,7 +139,7 @@ public final class HostJoin {
         throw new ClusterException(
             "cannot copy the " + role + " configuration: the cluster has no running " + role);
       }
-      String name = role + "-" + number;
+      String name = role.equals(SENTINEL) ? sentinelName(host) : role + "-" + number;
       names.add(name);
       configurations.add(
           new JoinedConfiguration(
@@ -164,6 +164,14 @@ public final class HostJoin {
             .filter(one -> one.role().equals("sentinel"))
             .map(one -> new Address(one.endpoint().host(), one.endpoint().port()))
             .toList());
+  }
+
+  /**
+   * Names a sentinel after its host. A free number could be given out twice before either sentinel
+   * starts, and a sentinel replaces a silent voter of the same name.
+   */
+  static String sentinelName(String host) {
+    return SENTINEL + "-" + host.replace(':', '-');
   }
 
   List<String> roles() {

@@ -1,5 +1,6 @@
 package io.vedette.cli.hosts;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,5 +41,11 @@ class HostJoinTest {
     Files.createDirectory(data.resolve("shard-0"));
     assertThatThrownBy(() -> HostJoin.requireUnused(configuration, examples))
         .hasMessageContaining(data + " contains data");
+  }
+
+  @Test
+  void aSentinelIsNamedAfterItsHost() {
+    assertThat(HostJoin.sentinelName("db4")).isEqualTo("sentinel-db4");
+    assertThat(HostJoin.sentinelName("fd00::4")).isEqualTo("sentinel-fd00--4");
   }
 }

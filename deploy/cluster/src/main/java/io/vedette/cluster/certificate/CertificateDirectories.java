@@ -71,15 +71,16 @@ public record CertificateDirectories(
               + FORMER_SECRET
               + ", so that a copy cannot undo a rotation; rename it back if the host has no secret yet");
     }
-    if (!isRenewal || installed.isPresent()) {
-      Files.write(configuration, configuration(installed.orElse(DEFAULT_INSTALLED)));
+    Optional<Path> target =
+        installed.map(
+            path -> Path.of(path.toString().replace("{host}", own.getFileName().toString())));
+    if (!isRenewal || target.isPresent()) {
+      Files.write(configuration, configuration(target.orElse(DEFAULT_INSTALLED)));
     }
     notice.accept(
         own
             + ": copy its contents to "
-            + installed
-                .map(path -> path + " on ")
-                .orElse(isRenewal ? "" : DEFAULT_INSTALLED + " on ")
+            + target.map(path -> path + " on ").orElse(isRenewal ? "" : DEFAULT_INSTALLED + " on ")
             + "that host"
             + (Files.exists(secret) ? "" : ", which keeps its " + SECRET));
   }

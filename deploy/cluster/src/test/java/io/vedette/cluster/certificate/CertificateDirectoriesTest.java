@@ -145,4 +145,11 @@ class CertificateDirectoriesTest {
     Files.delete(directory.resolve("ca.key"));
     assertThatThrownBy(() -> make(30, "db2")).hasMessageContaining("ca.key is missing");
   }
+
+  @Test
+  void theInstalledDirectoryCanNameTheHost() throws Exception {
+    new CertificateDirectories(directory, Path.of("/srv/{host}"), Duration.ofDays(1))
+        .make(List.of("db1,10.0.0.1"));
+    assertThat(directory.resolve("db1/closed.conf")).content().contains("/srv/db1/host.key");
+  }
 }

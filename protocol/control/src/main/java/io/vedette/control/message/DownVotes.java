@@ -45,8 +45,13 @@ public record DownVotes(
    * @param databaseId that of the sender's committed topology
    * @param asksToJoin whether the sender is not a voter, and is ready to become one
    * @param settings the database-wide values of the sender's configuration, by directive
+   * @param configured the sentinels in the sender's configuration
    */
-  public record Standing(long databaseId, boolean asksToJoin, Map<String, Integer> settings) {}
+  public record Standing(
+      long databaseId,
+      boolean asksToJoin,
+      Map<String, Integer> settings,
+      List<Endpoint> configured) {}
 
   public DownVotes {
     down = List.copyOf(down);

@@ -165,6 +165,7 @@ public final class MessageCodec {
         out.writeFixedLong(m.standing().get().databaseId());
         out.writeBoolean(m.standing().get().asksToJoin());
         TopologyCodec.writeSettings(out, m.standing().get().settings());
+        out.writeList(m.standing().get().configured(), TopologyCodec::write);
       }
     }
   }
@@ -229,7 +230,10 @@ public final class MessageCodec {
         in.hasMore()
             ? Optional.of(
                 new DownVotes.Standing(
-                    in.readFixedLong(), in.readBoolean(), TopologyCodec.readSettings(in)))
+                    in.readFixedLong(),
+                    in.readBoolean(),
+                    TopologyCodec.readSettings(in),
+                    in.readList(TopologyCodec::readEndpoint)))
             : Optional.empty());
   }
 

@@ -111,6 +111,7 @@ class MessageCodecTest {
         out.writeFixedLong(standing.databaseId());
         out.writeBoolean(standing.asksToJoin());
         TopologyCodec.writeSettings(out, standing.settings());
+        out.writeList(standing.configured(), TopologyCodec::write);
       }
       case Propose m -> writeAfterZones(out, m.topology());
       case TopologyUpdate m -> writeAfterZones(out, m.topology());

@@ -14,21 +14,27 @@ import io.vedette.http.WebResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
  * Builds the response to one Prometheus scrape. Samples of the same metric may be added in any
  * order, for example from several shard copies. Not thread-safe.
  *
- * <p>Labels are passed as alternating names and values.
+ * <p>Labels are passed as alternating names and values. Of several samples with the same name and
+ * labels, only the first is reported, because a duplicate would fail the whole scrape.
  */
 public final class MetricSet {
   private static final PrometheusTextFormatWriter FORMAT = PrometheusTextFormatWriter.create();
   private static final String TOTAL = "_total";
 
   private final Map<String, MetricSnapshot.Builder<?>> byName = new LinkedHashMap<>();
+  private final Set<Series> series = new HashSet<>();
+
+  private record Series(String name, Labels labels) {}
 
   private <B extends MetricSnapshot.Builder<B>> B of(
       Class<B> kind, Supplier<B> builder, String name, String help) {
@@ -38,12 +44,12 @@ public final class MetricSet {
 
   /** Something that goes up and down. */
   public void gauge(String name, String help, double value, String... labels) {
+    Labels key = Labels.of(labels);
+    if (!series.add(new Series(name, key))) {
+      return;
+    }
     of(GaugeSnapshot.Builder.class, GaugeSnapshot::builder, name, help)
-        .dataPoint(
-            GaugeSnapshot.GaugeDataPointSnapshot.builder()
-                .value(value)
-                .labels(Labels.of(labels))
-                .build());
+        .dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder().value(value).labels(key).build());
   }
 
   /** Something that only grows while the process runs; its name ends in {@code _total}. */
@@ -51,23 +57,28 @@ public final class MetricSet {
     if (!name.endsWith(TOTAL)) {
       throw new IllegalArgumentException(name);
     }
+    Labels key = Labels.of(labels);
+    if (!series.add(new Series(name, key))) {
+      return;
+    }
     String base = name.substring(0, name.length() - TOTAL.length());
     of(CounterSnapshot.Builder.class, CounterSnapshot::builder, base, help)
         .dataPoint(
-            CounterSnapshot.CounterDataPointSnapshot.builder()
-                .value(value)
-                .labels(Labels.of(labels))
-                .build());
+            CounterSnapshot.CounterDataPointSnapshot.builder().value(value).labels(key).build());
   }
 
   /** How often something was done, and how long it took in all. */
   public void summary(String name, String help, long count, double sum, String... labels) {
+    Labels key = Labels.of(labels);
+    if (!series.add(new Series(name, key))) {
+      return;
+    }
     of(SummarySnapshot.Builder.class, SummarySnapshot::builder, name, help)
         .dataPoint(
             SummarySnapshot.SummaryDataPointSnapshot.builder()
                 .count(count)
                 .sum(sum)
-                .labels(Labels.of(labels))
+                .labels(key)
                 .build());
   }
 
@@ -79,6 +90,10 @@ public final class MetricSet {
    */
   public void histogram(
       String name, String help, double[] highest, long[] counts, double sum, String... labels) {
+    Labels key = Labels.of(labels);
+    if (!series.add(new Series(name, key))) {
+      return;
+    }
     ClassicHistogramBuckets.Builder buckets = ClassicHistogramBuckets.builder();
     for (int i = 0; i < counts.length; i++) {
       buckets.bucket(i < highest.length ? highest[i] : Double.POSITIVE_INFINITY, counts[i]);
@@ -88,7 +103,7 @@ public final class MetricSet {
             HistogramSnapshot.HistogramDataPointSnapshot.builder()
                 .classicHistogramBuckets(buckets.build())
                 .sum(sum)
-                .labels(Labels.of(labels))
+                .labels(key)
                 .build());
   }
 
