@@ -8,7 +8,7 @@ public final class DeployMain {
   private DeployMain() {}
 
   public static void main(String[] arguments) {
-    // Libraries format and change case as well: they too shall not follow the machine's locale.
+    // Libraries also format text and convert case, and must not depend on the system locale.
     Locale.setDefault(Locale.ROOT);
     System.exit(VedetteCommand.execute(arguments));
   }

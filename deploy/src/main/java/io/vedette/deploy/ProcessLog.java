@@ -27,7 +27,8 @@ import java.util.Map;
 public final class ProcessLog extends ContextAwareBase implements Configurator {
   private static final Map<String, Level> LIBRARIES =
       Map.of(
-          // A peer that is down is reported by the sentinels; these would say so at every attempt.
+          // The sentinels report unreachable peers; these loggers would log every reconnect
+          // attempt.
           "akka.remote", Level.ERROR,
           "akka.cluster", Level.ERROR,
           "akka.stream.scaladsl.RestartWithBackoffFlow", Level.ERROR,

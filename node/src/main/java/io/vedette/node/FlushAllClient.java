@@ -18,9 +18,9 @@ record FlushAllClient(String password) {
       List.of("FLUSHALL", "FUNCTION FLUSH", "SCRIPT FLUSH");
 
   /**
-   * Says so on a new connection.
+   * Sends the commands on a new connection.
    *
-   * @throws IOException if the server refuses; the message is its word
+   * @throws IOException with the server's error if it rejects one
    */
   void by(Socket socket) throws IOException {
     List<String> commands = new ArrayList<>(COMMANDS);
@@ -31,7 +31,7 @@ record FlushAllClient(String password) {
       request.append(password).append("\r\n");
     }
     COMMANDS.forEach(command -> request.append(command).append("\r\n"));
-    // A password is one char a byte, as the configuration has it.
+    // The configuration stores the password with one char per byte.
     socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.ISO_8859_1));
     BufferedReader replies =
         new BufferedReader(

@@ -22,9 +22,9 @@ import java.util.Optional;
 public final class NodeMain {
   private NodeMain() {}
 
-  /** Starts what the first argument names; ends the process with status 1 if it cannot start. */
+  /** Starts the role that the first argument names. Exits with status 1 on failure. */
   public static void main(String[] args) {
-    // Libraries format and change case as well: they too shall not follow the machine's locale.
+    // Libraries also format text and convert case, and must not depend on the system locale.
     Locale.setDefault(Locale.ROOT);
     NegativeDnsCache.applyCommandLine();
     ProcessSignals.installServerHandlers();

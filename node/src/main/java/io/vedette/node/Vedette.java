@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class Vedette implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Vedette.class);
 
-  /** Nothing is said that the application did not ask for, and nobody is kept waiting. */
+  /** Keeps Akka from logging, and from delaying or forcing the JVM's exit. */
   private static final String QUIET =
       """
       akka.loggers = []
@@ -52,10 +52,10 @@ public final class Vedette implements AutoCloseable {
       akka.jvm-exit-on-fatal-error = off
       """;
 
-  /** Many tests are over by then, and needed nobody but the copy itself. */
+  /** The actor system starts late, because many tests finish without needing it. */
   private static final long ACTORS_AFTER_MS = 1_000;
 
-  /** For what its event loops still do when it ends. */
+  /** How long shutdown waits for pending event loop tasks. */
   private static final long LAST_TASKS_MS = 1_000;
 
   private final ConfigSet config;
@@ -95,15 +95,15 @@ public final class Vedette implements AutoCloseable {
     }
   }
 
-  /** Starts a server; returns when it serves. */
+  /** Starts a server and waits until it is ready. */
   public static Vedette start() {
     return new VedetteOptions().start();
   }
 
   /**
-   * Options for a server, by the directives of redis.conf.
+   * Returns server options with one redis.conf directive.
    *
-   * @param values as they stand behind the directive's name
+   * @param values the directive's arguments
    */
   public static VedetteOptions with(String directive, String... values) {
     return new VedetteOptions().with(directive, values);
@@ -117,12 +117,12 @@ public final class Vedette implements AutoCloseable {
     return config.get(ServerDirectives.PORT);
   }
 
-  /** Where it is, as clients take it: {@code redis://127.0.0.1:41234}. */
+  /** Returns the connection URI, such as {@code redis://127.0.0.1:41234}. */
   public String uri() {
     return "redis://" + host() + ":" + port();
   }
 
-  /** Forgets all data, functions and scripts, by commands like everybody's. */
+  /** Deletes all keys, functions and scripts, using ordinary client commands. */
   public void flush() {
     try (Socket socket = new Socket(host(), port())) {
       new FlushAllClient(config.get(LoginDirectives.REQUIREPASS)).by(socket);
@@ -131,7 +131,7 @@ public final class Vedette implements AutoCloseable {
     }
   }
 
-  /** Returns when it has loaded what its files hold. */
+  /** Waits until the data files are loaded. */
   Vedette awaitServing() {
     try {
       serves.join();
@@ -143,8 +143,8 @@ public final class Vedette implements AutoCloseable {
   }
 
   /**
-   * Ends the server, after it has saved if it has save points; closes its clients' connections and
-   * leaves no thread and no file behind, but those that it was told to keep.
+   * Stops the server, saving first if it has save points. Closes all connections, stops its threads
+   * and deletes its temporary files.
    */
   @Override
   public void close() {
@@ -174,7 +174,7 @@ public final class Vedette implements AutoCloseable {
     }
   }
 
-  /** The server goes, the process stays. */
+  /** Stops the server without exiting the JVM. */
   private final class Exit implements GracefulShutdown.Exit {
     @Override
     public void proceedToExit() {
@@ -187,7 +187,7 @@ public final class Vedette implements AutoCloseable {
       fail(new IOException(reason));
     }
 
-    /** At its start the server fails those who started it; later only the log can tell. */
+    /** A startup failure is thrown to the caller; a later one is only logged. */
     @Override
     public void fail(Throwable cause) {
       if (!serves.completeExceptionally(cause)) {

@@ -45,7 +45,7 @@ public final class VedetteOptions {
 
   private final List<String> arguments;
 
-  /** None: a server as {@link Vedette#start} gives it. */
+  /** Creates the default options, as used by {@link Vedette#start}. */
   public VedetteOptions() {
     this(List.of());
   }
@@ -55,9 +55,9 @@ public final class VedetteOptions {
   }
 
   /**
-   * The same and one directive more.
+   * Returns a copy with one more directive.
    *
-   * @param values as they stand behind the directive's name
+   * @param values the directive's arguments
    */
   public VedetteOptions with(String directive, String... values) {
     List<String> more = new ArrayList<>(arguments);
@@ -67,11 +67,10 @@ public final class VedetteOptions {
   }
 
   /**
-   * Starts a server; returns when it serves.
+   * Starts a server and waits until it is ready.
    *
-   * @throws IllegalArgumentException if a directive is unknown, has a wrong value, or concerns the
-   *     process
-   * @throws IllegalStateException if the server cannot start: the message says why
+   * @throws IllegalArgumentException if a directive is unknown, invalid or process-wide
+   * @throws IllegalStateException if the server cannot start
    */
   public Vedette start() {
     ConfigSet config = new ConfigSet(CopyDirectives.with(ServerDirectives.all()));

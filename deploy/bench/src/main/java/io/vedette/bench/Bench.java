@@ -36,8 +36,8 @@ public final class Bench {
   private final Launcher launcher = Launcher.ofCheckout();
 
   /**
-   * @param quick a fifth of the commands, for a first impression
-   * @param rounds how often each workload runs against each side; the medians count
+   * @param quick whether to run only a fifth of the commands
+   * @param rounds runs per workload and server; the median is reported
    */
   public Bench(boolean quick, int rounds, Consumer<String> progress) {
     if (rounds < 1) {
@@ -55,7 +55,7 @@ public final class Bench {
     this.progress = progress;
   }
 
-  /** Runs everything: server beside redis-server, then proxy beside direct port. */
+  /** Compares the server with redis-server, then the proxy with a direct connection. */
   public BenchReport run() {
     try (BenchDirectory scratch = new BenchDirectory(launcher, progress)) {
       List<BenchReport.Row> server = compareServers(scratch);

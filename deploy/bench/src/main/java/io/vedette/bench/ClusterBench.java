@@ -41,8 +41,8 @@ public final class ClusterBench {
       "vedette:bench:" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + ":";
 
   /**
-   * @param quick a fifth of the commands, for a first impression
-   * @param rounds how often each workload runs
+   * @param quick whether to run only a fifth of the commands
+   * @param rounds runs per workload
    */
   public ClusterBench(
       ClusterInventory roster, boolean quick, int rounds, Consumer<String> progress) {
@@ -55,7 +55,7 @@ public final class ClusterBench {
     this.progress = progress;
   }
 
-  /** What one workload gave; times are of a whole pipeline. */
+  /** The result of one workload. Latencies are per pipeline, not per command. */
   record Row(
       String command,
       int pipeline,
@@ -65,9 +65,8 @@ public final class ClusterBench {
       double p99Ms,
       double maxMs) {}
 
-  /** A measurement's rows. */
   public record Report(List<Row> rows) {
-    /** A table for people, with a line end. */
+    /** Formats the results as a table that ends with a newline. */
     public String text() {
       List<List<String>> table = new ArrayList<>();
       table.add(List.of(CLIENTS + " CONNECTIONS", "VIA", "OPS/s", "P50 ms", "P99 ms", "MAX ms"));
@@ -102,7 +101,7 @@ public final class ClusterBench {
     }
   }
 
-  /** Runs everything through a proxy; and at the master itself where one shard has all keys. */
+  /** Runs the workloads through a proxy, and also on the master if there is only one shard. */
   public Report run() {
     ClusterView view = ClusterView.look(roster);
     Map<String, Address> ways = new LinkedHashMap<>();
@@ -178,7 +177,7 @@ public final class ClusterBench {
         latencies.maxMs());
   }
 
-  /** What one client does; tells how long each of its pipelines took. */
+  /** Runs one client's load and returns the latency of each pipeline. */
   private long[] work(RespClient client, String command, int pipeline, int firstKey)
       throws IOException {
     String value = "v".repeat(VALUE_BYTES);

@@ -17,13 +17,13 @@ final class CommandSuite {
   private static final int CONNECTIONS = 50;
   private static final int PIPELINE = 16;
 
-  /** What a round is cut into: a machine changes its speed within a second. */
+  /** Alternations between the servers per round; machine speed can drift within a second. */
   private static final int TURNS = 9;
 
-  /** So many more commands are sent with a pipeline, so that a turn does not become too short. */
+  /** Multiplies the command count when pipelining, so that a run is long enough to measure. */
   private static final int MORE_WITH_PIPELINE = 8;
 
-  /** The suite's numbers are fixed unless asked otherwise. */
+  /** Makes {@code __rand_int__} constant, as in the default suite. */
   private static final int NO_RANGE = 1;
 
   private static final String VALUE = "xxx";

@@ -19,19 +19,19 @@ import java.util.Locale;
  * filters out the latter.
  */
 enum GrowingTable {
-  /** The table of all keys. */
+  /** The keyspace's hash table. */
   KEYS("%,d keys are added", "SET", "key:__rand_int__", "value"),
-  /** That of one hash. */
+  /** The field table of one hash. */
   FIELDS("%,d fields are added to a hash", "HSET", "hash", "field:__rand_int__", "value");
 
   private static final int CONNECTIONS = 4;
   private static final int PIPELINE = 16;
   private static final int STEPS = 20;
 
-  /** Entries that are added and flushed before, so that no code runs for the first time. */
+  /** Entries that are added and flushed first, to warm up the JIT compiler. */
   private static final int WARM_UP = 500_000;
 
-  /** So wide that of 10 million numbers but one in 400 is drawn twice. */
+  /** Large enough that only one in 400 of 10 million random numbers is a duplicate. */
   private static final int RANGE = 2_000_000_000;
 
   private final String title;
@@ -46,10 +46,7 @@ enum GrowingTable {
     return String.format(Locale.ROOT, title, size);
   }
 
-  /**
-   * The longest wait of a client while so many are added to an empty server: the longest that a
-   * step took in the median of the rounds.
-   */
+  /** Fills an empty server and returns the maximum latency, using each step's median. */
   double longestWaitMs(BenchServer server, int size, int rounds) throws IOException {
     longestWaitsMs(server, WARM_UP);
     List<List<Double>> all = new ArrayList<>();
@@ -73,7 +70,7 @@ enum GrowingTable {
     return longestMs;
   }
 
-  /** Of rounds with equally many steps. */
+  /** All rounds must have the same number of steps. */
   static double longestOfMediansMs(List<List<Double>> rounds) {
     double longestMs = 0;
     for (int i = 0; i < rounds.getFirst().size(); i++) {

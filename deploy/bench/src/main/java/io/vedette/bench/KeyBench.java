@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 public final class KeyBench {
   private static final List<Integer> SIZES = List.of(100_000, 10_000_000);
 
-  /** Commands of a connection at once, and what server CPU beside redis-server's is aimed at. */
+  /** The target CPU time relative to redis-server, by pipeline depth. */
   private static final Map<Integer, Double> PIPELINES = new LinkedHashMap<>();
 
   static {
@@ -34,7 +34,7 @@ public final class KeyBench {
     PIPELINES.put(64, 0.5);
   }
 
-  /** What is sent, by how many of five commands write. */
+  /** The number of writes per five commands, by workload name. */
   private static final Map<String, Integer> MIXES = new LinkedHashMap<>();
 
   static {
@@ -43,7 +43,7 @@ public final class KeyBench {
     MIXES.put("4 GET, 1 SET", 1);
   }
 
-  /** A machine changes its speed within a second: short turns, and many. */
+  /** The servers alternate often, because machine speed can drift within a second. */
   private static final int TURNS = 9;
 
   private static final int WARM_UP_TURNS = 4;
@@ -86,9 +86,8 @@ public final class KeyBench {
     this.progress = progress;
   }
 
-  /** Runs everything. */
   public ResultTable run() {
-    // Those of the last turn may not be gone yet.
+    // The previous run's connections may still be open.
     String[] limit = {"--maxclients", Integer.toString(2 * connections + KeyLoad.CONNECTIONS)};
     try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress)) {
       for (int keys : sizes) {
@@ -135,7 +134,7 @@ public final class KeyBench {
     }
   }
 
-  /** What commands wait while both servers get half of what redis-server can do. */
+  /** Compares latencies at half of redis-server's maximum throughput. */
   private void compareWaits(BenchServer vedette, BenchServer redis, int keys) throws IOException {
     Load load = new Load(keys, 1, 1);
     long startedNanos = System.nanoTime();
@@ -176,7 +175,7 @@ public final class KeyBench {
     double cpuMicros(BenchServer server) throws IOException {
       try (KeyLoad load =
           new KeyLoad(server.at(), connections, keys, pipeline, writesOfFive, ++seed)) {
-        // Until each was answered once, the server is busy with accepting them.
+        // Get one reply per connection first, so that accepting them is not measured.
         load.run(connections * pipeline);
         long before = server.process().cpuNanos();
         load.run(commands);

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 final class LargeValues {
   private static final int SET_MEMBERS = 10_000;
 
-  /** The first second or two of a command are those in which it is compiled. */
+  /** JIT compilation of a command takes a second or two. */
   private static final int WARM_UP_ROUNDS = 3;
 
   private final BenchServer vedette;
@@ -83,7 +83,7 @@ final class LargeValues {
             Bound.ratioAtMost(1)));
   }
 
-  /** Microseconds for each command, where the server is what limits. */
+  /** Returns the microseconds per command on a saturated server. */
   private double round(BenchServer server, int weight, int count, List<String> command) {
     int connections = weight > 1 ? 1 : 50;
     int pipeline = weight > 1 ? 1 : 16;

@@ -17,7 +17,7 @@ enum Layer {
 
   private record Owner(String prefix, Layer layer) {}
 
-  /** By the beginning of a class's name; the first that fits counts. */
+  /** Maps class name prefixes to layers. The first match wins. */
   private static final List<Owner> OWNERS =
       List.of(
           new Owner("io.netty.", TRANSPORT),
@@ -45,11 +45,10 @@ enum Layer {
   }
 
   /**
-   * The layer of a sample: of the innermost frame that belongs to one, so that what the class
-   * library does counts for its caller.
+   * Returns the layer of the innermost frame that has one, so JDK code counts toward its caller.
    *
-   * @param classes of the frames, innermost first
-   * @param inKernel whether the innermost frame is a call out of Java
+   * @param classes the classes of the frames, innermost first
+   * @param inKernel whether the innermost frame is a native call
    */
   static Layer of(List<String> classes, boolean inKernel) {
     if (inKernel) {

@@ -35,12 +35,12 @@ public final class LayerBench {
   }
 
   /**
-   * Microseconds a command.
+   * CPU time per command, in microseconds.
    *
-   * @param loads by their names: what each layer takes, by its label, and the sum
+   * @param loads the time of each layer and the total, by workload name
    */
   public record Report(Map<String, Map<String, Double>> loads) {
-    /** A table for people, with a line end. */
+    /** Formats the results as a table that ends with a newline. */
     public String text() {
       List<List<String>> table = new ArrayList<>();
       List<String> header = new ArrayList<>(List.of("CPU us/op"));
@@ -57,7 +57,6 @@ public final class LayerBench {
     }
   }
 
-  /** Runs everything. */
   public Report run() {
     Map<String, Map<String, Double>> loads = new LinkedHashMap<>();
     Launcher launcher = Launcher.ofCheckout().withJvmOptions(LayerSamples.JVM_OPTIONS);

@@ -19,7 +19,7 @@ import jdk.jfr.consumer.RecordingFile;
 
 /** Samples where a server thread spends CPU time, using the profiler of the server's JVM. */
 final class LayerSamples {
-  /** Has the profiler name inlined methods too. */
+  /** Lets the profiler attribute samples to inlined methods. */
   static final String JVM_OPTIONS = "-XX:+UnlockDiagnosticVMOptions -XX:+DebugNonSafepoints";
 
   private static final String EVENT = "jdk.CPUTimeSample";

@@ -26,7 +26,7 @@ public final class MemoryBench {
   private static final long RESIDENT_BYTES = 200 * MIB;
   private static final int KEYS = 10_000_000;
 
-  /** For each MiB of the limit, so that about a third of all keys find room. */
+  /** Keys per MiB of the limit, chosen so that about a third of them fit. */
   private static final int PAGES_PER_MIB = 10_000;
 
   private final int seconds;
@@ -37,9 +37,9 @@ public final class MemoryBench {
   private String plot = "";
 
   /**
-   * @param seconds that each server is loaded with values of all sizes
+   * @param seconds duration of the mixed-size load on each server
    * @param limitMib {@code maxmemory}
-   * @param rounds how often the cost of eviction is measured on each side
+   * @param rounds measurements of the eviction cost per server
    */
   public MemoryBench(int seconds, int limitMib, int rounds, Consumer<String> progress) {
     if (seconds < 1 || limitMib < 1 || rounds < 1) {
@@ -51,7 +51,6 @@ public final class MemoryBench {
     this.progress = progress;
   }
 
-  /** Runs everything. */
   public ResultTable run() {
     try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress)) {
       String[] limit = {"--maxmemory", limitMib + "mb", "--maxmemory-policy", "allkeys-lru"};
@@ -70,7 +69,7 @@ public final class MemoryBench {
     }
   }
 
-  /** Resident memory over time, once it has {@link #run}. */
+  /** Returns the plot of resident memory over time. Valid after {@link #run}. */
   public String plot() {
     return plot;
   }

@@ -36,7 +36,7 @@ public final class PersistenceBench {
   private static final int CLIENTS = 50;
   private static final int VALUE_BYTES = 64;
 
-  /** What is measured is a server that has run for a while: a million commands. */
+  /** Warm-up runs, a million commands in total. */
   private static final int WARM_UPS = 5;
 
   private final int rounds;
@@ -50,9 +50,9 @@ public final class PersistenceBench {
   private BenchDirectory scratch;
 
   /**
-   * @param quick few commands, for a first impression
-   * @param keys in the data set that is saved and loaded
-   * @param rounds how often each measurement is made on each side
+   * @param quick whether to run fewer commands
+   * @param keys the size of the data set that is saved and loaded
+   * @param rounds measurements per server
    */
   public PersistenceBench(boolean quick, int keys, int rounds, Consumer<String> progress) {
     if (rounds < 1 || keys < 1) {
@@ -66,7 +66,6 @@ public final class PersistenceBench {
     this.progress = progress;
   }
 
-  /** Runs everything. */
   public ResultTable run() {
     try (BenchDirectory directory = new BenchDirectory(launcher, progress)) {
       scratch = directory;
@@ -113,7 +112,7 @@ public final class PersistenceBench {
     }
   }
 
-  /** Redis 7.0 has no WAITAOF, so these are Vedette's alone. */
+  /** Measures only Vedette, because Redis 7.0 has no WAITAOF. */
   private void measureDurableWrites() throws IOException {
     for (String policy : List.of("everysec", "always")) {
       progress.accept("WAITAOF 1 1 0, " + policy);
@@ -195,7 +194,7 @@ public final class PersistenceBench {
         throw new ClusterException("DEBUG POPULATE: " + filled.text());
       }
     }
-    // One to warm up.
+    // Warm-up run.
     SnapshotCost.measure(server, keys);
     for (int i = 0; i < rounds; i++) {
       costs.add(SnapshotCost.measure(server, keys));

@@ -24,16 +24,16 @@ public final class ScriptBench {
   private static final int CONNECTIONS = 50;
   private static final int PIPELINE = 16;
 
-  /** What a round is cut into: a machine changes its speed within a second. */
+  /** Alternations between the servers per round; machine speed can drift within a second. */
   private static final int TURNS = 5;
 
-  /** Keys, and moments that the rate limiter is told. */
+  /** The range of random keys and of the timestamps passed to the rate limiter. */
   private static final int RANGE = 10_000;
 
-  /** A method is compiled for good after some ten thousand calls or loops. */
+  /** The JIT compiler fully optimizes a method after tens of thousands of calls or iterations. */
   private static final int WARM_UP_CALLS = 15;
 
-  /** The compiler's own threads count as well. */
+  /** The measured CPU time includes the JIT compiler's threads. */
   private static final int WARM_UP_ROUNDS = 8;
 
   private static final int JSON_RECORDS = 1_000;
@@ -71,7 +71,7 @@ public final class ScriptBench {
   private final Consumer<String> progress;
   private final List<Row> rows = new ArrayList<>();
 
-  /** What was never sent before is a new script. */
+  /** A counter that makes each script unique, so that it misses the script cache. */
   private int scripts;
 
   /**
@@ -87,7 +87,6 @@ public final class ScriptBench {
     this.progress = progress;
   }
 
-  /** Runs everything. */
   public ResultTable run() {
     try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress);
         BenchServer vedette = scratch.vedette("scripts");
@@ -139,7 +138,7 @@ public final class ScriptBench {
       throws IOException {
     progress.accept(name);
     int requests = (quick ? 20_000 : 100_000) * (pipeline > 1 ? 4 : 1);
-    // Both get as many calls: the rate limiter's keys fill with them.
+    // Both servers get the same number of calls, because each call grows the rate limiter's keys.
     for (int i = 0; i < WARM_UP_ROUNDS; i++) {
       cpuMicros(vedette, pipeline, requests, call);
       cpuMicros(redis, pipeline, requests, call);
@@ -188,7 +187,7 @@ public final class ScriptBench {
     return (System.nanoTime() - before) / 1e6;
   }
 
-  /** An array of records as applications keep them, some 100 kB. */
+  /** Returns a JSON array of typical application records, about 100 kB. */
   private static String json() {
     StringBuilder text = new StringBuilder("[");
     for (int i = 0; i < JSON_RECORDS; i++) {
@@ -219,7 +218,7 @@ public final class ScriptBench {
             Bound.atMost(2)));
   }
 
-  /** The average of some. */
+  /** Returns the mean latency of the first call over several new scripts. */
   private double firstCallMs(RespClient client) throws IOException {
     double sum = 0;
     for (int i = 0; i < NEW_SCRIPTS; i++) {

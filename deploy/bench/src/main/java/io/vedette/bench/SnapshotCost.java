@@ -24,7 +24,7 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
   private static final long MEMORY_EVERY_NS = 50_000_000;
   private static final int VALUE_BYTES = 64;
 
-  /** Measures one BGSAVE of so many keys {@code key:0}, {@code key:1} ... that exist. */
+  /** Measures one BGSAVE. The keys {@code key:0}, {@code key:1} ... must already exist. */
   static SnapshotCost measure(BenchServer server, int keys) throws IOException {
     try (Writers _ = new Writers(server, keys);
         RespClient probe = server.connect()) {
@@ -44,7 +44,7 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
                 });
         double tookMs = (System.nanoTime() - start) / 1e6;
         checkSaved(admin);
-        // A fork's copies belong to two processes; redis-server counts them itself.
+        // Redis forks, so use the copy-on-write size that it reports.
         long added =
             server.name().equals("redis")
                 ? server.info(admin, "rdb_last_cow_size")

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  * measurements each server runs alone. Blocking; stops the processes that it starts.
  */
 public final class TypeBench {
-  /** How often memory is measured: a heap is counted in parts of 2 MiB. */
+  /** Memory is measured several times, because heap usage has a granularity of 2 MiB. */
   private static final int FILLINGS = 3;
 
   private static final int USED_BYTES = 400;
@@ -35,8 +35,8 @@ public final class TypeBench {
   private final List<Row> rows = new ArrayList<>();
 
   /**
-   * @param quick few commands and small values, for a first impression
-   * @param rounds how often each speed is measured on each side
+   * @param quick whether to use fewer commands and smaller values
+   * @param rounds measurements per server
    */
   public TypeBench(boolean quick, int rounds, Consumer<String> progress) {
     if (rounds < 1) {
@@ -47,7 +47,6 @@ public final class TypeBench {
     this.progress = progress;
   }
 
-  /** Runs everything. */
   public ResultTable run() {
     try (BenchDirectory scratch = new BenchDirectory(launcher, progress)) {
       try (BenchServer vedette = scratch.vedette("speed");

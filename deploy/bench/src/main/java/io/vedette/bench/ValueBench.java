@@ -25,7 +25,7 @@ public final class ValueBench {
   private static final int PIPELINE = 4;
   private static final int[] SIZES = {10_000, 100_000, 1_000_000, 10_000_000};
 
-  /** Sent in one round, whatever the size. */
+  /** The bytes sent per round, regardless of the value size. */
   private static final long ROUND_BYTES = 2_000_000_000;
 
   private static final int MAX_REQUESTS = 50_000;
@@ -36,8 +36,8 @@ public final class ValueBench {
   private final Consumer<String> progress;
 
   /**
-   * @param quick a tenth of the commands, for a first impression
-   * @param rounds how often each speed is measured on each side
+   * @param quick whether to run only a tenth of the commands
+   * @param rounds measurements per server
    */
   public ValueBench(boolean quick, int rounds, Consumer<String> progress) {
     if (rounds < 1) {
@@ -48,7 +48,6 @@ public final class ValueBench {
     this.progress = progress;
   }
 
-  /** Runs everything. */
   public ResultTable run() {
     List<Row> rows = new ArrayList<>();
     try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress);

@@ -11,7 +11,7 @@ import java.util.function.Function;
 public final class Parallel {
   private Parallel() {}
 
-  /** The answers in the order of the asked; returns with the last one. */
+  /** Waits for all calls and returns their results in input order. */
   public static <T, R> List<R> each(List<T> asked, Function<T, R> question) {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<R>> answers =

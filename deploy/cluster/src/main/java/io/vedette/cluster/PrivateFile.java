@@ -15,7 +15,7 @@ public final class PrivateFile {
 
   private PrivateFile() {}
 
-  /** Writes one with a new secret, for {@code control-secret-file}. */
+  /** Writes a file with a new random secret, for {@code control-secret-file}. */
   public static void writeSecret(Path file) throws IOException {
     byte[] random = new byte[SECRET_BYTES];
     new SecureRandom().nextBytes(random);

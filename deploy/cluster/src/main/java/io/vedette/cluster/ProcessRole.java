@@ -8,7 +8,7 @@ public enum ProcessRole {
   SENTINEL,
   PROXY;
 
-  /** The launcher's word for it. */
+  /** Returns the launcher subcommand. */
   public String command() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -15,17 +15,19 @@ public final class Timeout {
     this.quiet = quiet;
   }
 
-  /** Until this time is over, whatever happens meanwhile. */
+  /** Returns a fixed timeout, regardless of progress. */
   public static Timeout atMost(Duration maximum) {
     return new Timeout(maximum, FOREVER);
   }
 
-  /** As long as the processes get on: a slow machine takes the time that it takes. */
+  /** Returns a timeout that expires only when the processes stop making progress. */
   public static Timeout whileProgressing() {
     return new Timeout(FOREVER, QUIET);
   }
 
-  /** Whether to give up. */
+  /**
+   * @param quietMs the time since the last progress
+   */
   public boolean isOver(long waitedMs, long quietMs) {
     return waitedMs >= maximum.toMillis() || quietMs >= quiet.toMillis();
   }

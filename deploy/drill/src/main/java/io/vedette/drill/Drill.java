@@ -48,13 +48,13 @@ public final class Drill {
   private static final int PROXY_CLIENTS = 4;
   private static final int SENTINEL_CLIENTS = 2;
 
-  /** They never hear of another master: what the old one says to them still counts. */
+  /** Clients that stay on the old master. Its replies must still meet the guarantees. */
   private static final int STAYING_CLIENTS = 2;
 
   /** A cluster may just have had another drill. */
   private static final Duration READY_TIMEOUT = Duration.ofSeconds(10);
 
-  /** The victim comes back when it was replaced, however slow the machine is. */
+  /** The old master is restored only after the failover, even on a slow machine. */
   private static final Duration PROMOTION_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(120);
@@ -70,12 +70,12 @@ public final class Drill {
   /** Sets this drill's keys apart from those of other drills on the same database. */
   private final String run = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
 
-  /** On a cluster that {@code up} started here. */
+  /** Creates a drill for a local cluster. */
   public Drill(LocalCluster cluster, DrillOptions options, Consumer<String> progress) {
     this(cluster, FaultInjector.on(Optional.of(cluster)), options, progress);
   }
 
-  /** The same with faults that others carry out. */
+  /** Creates a drill for a local cluster with custom fault injectors. */
   public Drill(
       LocalCluster cluster,
       FaultInjector.Hand hand,
@@ -85,10 +85,10 @@ public final class Drill {
   }
 
   /**
-   * On any cluster.
+   * Creates a drill for any cluster.
    *
-   * @param cluster what it is at the moment
-   * @param hand who can carry out the fault
+   * @param cluster supplies the current inventory
+   * @param hand creates the fault injector
    */
   public Drill(
       Supplier<ClusterInventory> cluster,
@@ -101,10 +101,10 @@ public final class Drill {
     this.progress = progress;
   }
 
-  /** A shard more takes at least this part of each, where there are fewer. */
+  /** Below this shard count, a new shard takes at least 1% of each shard's slots. */
   private static final int MAX_SHARDS = 100;
 
-  /** Runs it. A cluster that is not ready for a drill is a {@link ClusterException}. */
+  /** Runs the drill. Throws {@link ClusterException} if the cluster is not ready. */
   public DrillReport run() {
     AtomicReference<ClusterView> latest = new AtomicReference<>();
     Await.until(
@@ -174,7 +174,7 @@ public final class Drill {
     }
   }
 
-  /** Says what confirms writes from now on; answers what did before. */
+  /** Sets {@code confirm-writes} and returns its previous value. */
   private static String confirmWrites(Address proxy, ClientAccess access, String policy)
       throws IOException {
     try (RespClient client = RespClient.connect(proxy, READ_BACK_TIMEOUT_MS, access)) {
@@ -323,7 +323,7 @@ public final class Drill {
     }
   }
 
-  /** Those that go first when there are more shards. */
+  /** Returns the slots that migrate first when a shard is added. */
   private static String lastSlots(ShardView shard) {
     SlotSet slots = SlotSet.parse(shard.slots());
     return slots.last(Math.max(1, slots.size() / MAX_SHARDS)).toString();
@@ -387,7 +387,7 @@ public final class Drill {
         : Collections.nCopies(PROXY_CLIENTS, allShards(view));
   }
 
-  /** Every shard, and the one that is hit in every other place, so that its silence is seen. */
+  /** Interleaves the target shard with all shards, so that its outage is measured precisely. */
   private List<Integer> allShards(ClusterView view) {
     return IntStream.range(0, view.shards().size())
         .boxed()
@@ -395,7 +395,7 @@ public final class Drill {
         .toList();
   }
 
-  /** When the copy followed a master again; empty if it did not until then. */
+  /** Returns the time at which the copy replicates again; empty on timeout. */
   private static OptionalLong awaitFollowing(ClientAccess access, Address copy, long deadlineNanos)
       throws InterruptedException {
     while (System.nanoTime() < deadlineNanos) {
@@ -407,7 +407,7 @@ public final class Drill {
     return OptionalLong.empty();
   }
 
-  /** When every replica was in sync, without load; empty if that took too long. */
+  /** Returns the time at which all replicas are in sync after the load; empty on timeout. */
   private OptionalLong awaitAllInSync() {
     AtomicReference<List<String>> missing = new AtomicReference<>(List.of());
     boolean isReady =

@@ -130,7 +130,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
     return report.green() ? 0 : 1;
   }
 
-  /** On the cluster that there is. */
+  /** Runs the drill on an existing cluster. */
   private DrillReport inUse(DrillOptions options) {
     return new Drill(
             cluster::inventory,
@@ -140,7 +140,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
         .run();
   }
 
-  /** On one that is made for it. */
+  /** Runs a power loss drill on a temporary cluster. */
   private DrillReport withoutPower(DrillOptions options) {
     if (cluster.isNamed()) {
       throw new ClusterException(

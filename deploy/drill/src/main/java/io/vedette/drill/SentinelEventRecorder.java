@@ -22,9 +22,9 @@ final class SentinelEventRecorder implements Closeable {
   private final List<RespClient> connections = new ArrayList<>();
   private final List<Consumer<Event>> listeners;
 
-  /** A published event, as {@code +switch-master} with its text. */
+  /** A published event, such as {@code +switch-master}, and its payload. */
   record Event(long atNanos, Address sentinel, String channel, String text) {
-    /** Whether the event speaks of this master: its name is one of the words. */
+    /** Returns whether the payload mentions this master. */
     boolean names(String master) {
       return (" " + text + " ").contains(" " + master + " ");
     }
@@ -79,7 +79,7 @@ final class SentinelEventRecorder implements Closeable {
     return events.stream().sorted((a, b) -> Long.compare(a.atNanos(), b.atNanos())).toList();
   }
 
-  /** When the first such event came at or after then. */
+  /** Returns the time of the first matching event at or after {@code fromNanos}. */
   OptionalLong first(long fromNanos, Predicate<Event> which) {
     return events().stream()
         .filter(event -> event.atNanos() >= fromNanos && which.test(event))

@@ -21,10 +21,7 @@ class ImportTest {
   private static final List<Source> SOURCES =
       SourceTree.all().stream().filter(source -> !source.isTest()).toList();
 
-  /**
-   * Shell classes, the top floor that only wires, and the glue that plugs our code into Akka's
-   * extension points.
-   */
+  /** Allows shell classes, top-level wiring, and implementations of Akka's extension points. */
   private static boolean mayUseAkka(Source source) {
     return PurePackages.isShell(source.simpleName())
         || source
@@ -35,7 +32,7 @@ class ImportTest {
             .matches(".*(Dispatcher|Dispatchers|Configurator|Executor|EventLoops|Serializer)");
   }
 
-  /** Packages at the sockets: ports, connections, the choice of transport. */
+  /** Allows the networking packages. */
   private static boolean mayUseNetty(Source source) {
     return source.packageName().matches(".*\\.(socket|loop|proxy|transport|api|wire)(\\..*)?")
         || source.packageName().equals("io.vedette.http")
@@ -71,7 +68,7 @@ class ImportTest {
         .isEmpty();
   }
 
-  /** Where code, and no comment, names something of these packages. */
+  /** Returns the lines that refer to these packages, ignoring comments. */
   private static List<String> linesWith(Predicate<Source> which, String packages) {
     Pattern named = Pattern.compile("^(?! *(/?\\*|//)).*(?<![\\w.\"])(" + packages + ")\\.\\w");
     return SOURCES.stream().filter(which).flatMap(source -> source.linesWith(named)).toList();

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 final class SourceTree {
   private static final Path TOP = Path.of("").toAbsolutePath();
 
-  /** These rules, which the top folder's project runs. */
+  /** The directory of the lint rules, which the root Maven project runs. */
   private static final Path RULES = TOP.resolve("deploy/rules");
 
-  /** As {@code deploy/bench/pom.xml}. */
+  /** Deep enough for {@code deploy/bench/pom.xml}. */
   private static final int MODULE_DEPTH = 3;
 
   private SourceTree() {}
@@ -51,7 +51,7 @@ final class SourceTree {
     }
   }
 
-  /** Folders with a pom.xml; these rules stand for the top of the checkout. */
+  /** Returns the directories with a pom.xml, with {@link #RULES} in place of the root. */
   private static List<Path> modules() throws IOException {
     try (Stream<Path> files =
         Files.find(TOP, MODULE_DEPTH, (file, _) -> file.endsWith("pom.xml"))) {

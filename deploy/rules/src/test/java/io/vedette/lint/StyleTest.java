@@ -33,7 +33,7 @@ class StyleTest {
       Pattern.compile(
           "deploy/tests/src/test/.*/(process|application|differential|network|dashboard|fuzz)/");
 
-  /** Awaitility's own bound, which is ten seconds, and bounds of less than a minute. */
+  /** Matches Awaitility's default timeout of ten seconds, and timeouts below a minute. */
   private static final Pattern IMPATIENT =
       Pattern.compile(
           "await\\(\\)\\s*\\.until|"
@@ -46,7 +46,7 @@ class StyleTest {
   private static final List<Source> SOURCES = SourceTree.all();
   private static final String THIS = "StyleTest";
 
-  /** A report and no failure: a file is split where it has two subjects, not at a number. */
+  /** Only reports them, because length alone is no reason to split a file. */
   @Test
   void reportsLongFiles(TestReporter reporter) {
     for (Source source : SOURCES) {
@@ -66,7 +66,7 @@ class StyleTest {
     assertThat(linesWith(Source::isTest, Pattern.compile("Thread\\.sleep\\("))).isEmpty();
   }
 
-  /** A wait ends when its condition holds; a short bound only fails where the machine is busy. */
+  /** A wait ends when its condition holds, so a short timeout only makes a test flaky. */
   @Test
   void processTestsHaveGenerousTimeouts() {
     assertThat(
@@ -77,7 +77,7 @@ class StyleTest {
         .isEmpty();
   }
 
-  /** A red gate tells of a change: there the property is always the same. */
+  /** CI uses a fixed seed, so that a failure points to a code change. */
   @Test
   void testsTakeTheirSeedFromAProperty() {
     assertThat(linesWith(Source::isTest, Pattern.compile("[sS]eed = System\\.nanoTime"))).isEmpty();

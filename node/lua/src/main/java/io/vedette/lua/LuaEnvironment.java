@@ -35,9 +35,9 @@ public final class LuaEnvironment {
   }
 
   /**
-   * Makes a function of a script.
+   * Compiles a script to a function.
    *
-   * @param chunkName {@code @user_script} is shown in messages as {@code user_script}
+   * @param chunkName {@code @user_script} appears in messages as {@code user_script}
    * @throws LuaError for a syntax error; its value is the message
    */
   public LuaFunction compile(byte[] source, String chunkName) {
@@ -53,10 +53,10 @@ public final class LuaEnvironment {
   }
 
   /**
-   * Calls a function from the host's side; the result is as the function gives it. What the host's
-   * own functions call back while a script runs they may call directly.
+   * Calls a function from the host and returns its results. While a script is running, host
+   * functions may call Lua functions directly instead.
    *
-   * @throws LuaError that no {@code pcall} in the script caught
+   * @throws LuaError if no {@code pcall} in the script catches it
    */
   public Object call(LuaFunction function, Object... arguments) {
     ResourceMeter before = meter.start();
@@ -72,9 +72,8 @@ public final class LuaEnvironment {
   }
 
   /**
-   * Closes the world as Redis does: tables that can be reached from the globals can no longer be
-   * changed by scripts, and access to a global variable that does not exist is an error. The host's
-   * own methods still change everything.
+   * Sandboxes the environment as Redis does: all tables reachable from the globals become read-only
+   * for scripts, and accessing an undefined global is an error. The host can still modify them.
    */
   public void freeze() {
     LuaTable metatable = new LuaTable();

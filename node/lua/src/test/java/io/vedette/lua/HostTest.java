@@ -12,7 +12,7 @@ import io.vedette.lua.runtime.LuaTable;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** What a host and its scripts see of each other. */
+/** Tests the interface between the host and its scripts. */
 class HostTest {
   private final TestEnvironment lua = new TestEnvironment();
 

@@ -7,7 +7,7 @@ import io.vedette.lua.runtime.LuaFunction;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A script can be left and gone on with wherever it is: nothing below it holds the thread. */
+/** Checks that a script can be paused and resumed anywhere without pinning the thread. */
 class PauseTest {
   private static final String WORK =
       "local function work(n) local s = 0 for i = 1, n do s = s + i end return s end ";

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RedisAnswersTest {
   private static final String MARK = "  ==>  ";
 
-  /** In scripts that begin with a question mark, {@code S} makes one text of many values. */
+  /** In scripts that start with a question mark, {@code S} joins its arguments into a string. */
   private static final String SHOW =
       "local t={...} for i=1,select('#',...) do t[i]=tostring(t[i]) end return table.concat(t,'|')";
 
@@ -77,7 +77,7 @@ class RedisAnswersTest {
     }
   }
 
-  /** As Redis turns it into a reply: cut numbers, lists up to the first nil. */
+  /** Converts like Redis: numbers are truncated, and lists end at the first nil. */
   private static String text(Object value) {
     if (value instanceof LuaTable table) {
       StringBuilder list = new StringBuilder("[");

@@ -21,22 +21,22 @@ public final class CopyDirectives {
   private CopyDirectives() {}
 
   /**
-   * Checks what directives say together; to be called when all are loaded.
+   * Validates combinations of directives. Call it after all are loaded.
    *
-   * @throws ConfigException if they contradict each other
+   * @throws ConfigException if they conflict
    */
   public static void check(ConfigSet config) throws ConfigException {
     AccessDirectives.check(config);
   }
 
-  /** For the log: which of the directives that were set need no effect, and why. */
+  /** Returns log messages for the configured directives that have no effect. */
   public static List<String> idle(ConfigSet config) {
     return config.idle().entrySet().stream()
         .map(group -> "Ignoring " + String.join(", ", group.getValue()) + ": " + group.getKey())
         .toList();
   }
 
-  /** These and those that a kind of process adds. */
+  /** Returns the common directives plus those of a process role. */
   public static Directives with(List<Directive<?>> more) {
     List<Directive<?>> all = new ArrayList<>();
     CopySubsystems.all().forEach(subsystem -> all.addAll(subsystem.directives()));

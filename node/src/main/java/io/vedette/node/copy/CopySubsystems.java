@@ -64,12 +64,12 @@ public final class CopySubsystems {
 
   private CopySubsystems() {}
 
-  /** Those of every copy. */
+  /** Returns the descriptors that every shard copy has. */
   static List<SubsystemDescriptor> all() {
     return Stream.of(DATA, COMMANDS).flatMap(List::stream).toList();
   }
 
-  /** What Prometheus gets of every copy's numbers. */
+  /** Returns the Prometheus metric definitions of all subsystems. */
   public static String metrics() {
     return Stream.of(DATA, CLUSTER, COMMANDS)
         .flatMap(List::stream)

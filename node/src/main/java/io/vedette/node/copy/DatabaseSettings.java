@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * database-wide value of the same directive changes or the node restarts. Thread-safe.
  */
 public final class DatabaseSettings {
-  /** What every node has its own of, and what users are told by. */
+  /** Directives that are node-specific or that define users. */
   private static final Set<String> OWN =
       Set.of(
           "bind-source-addr",
@@ -47,8 +47,8 @@ public final class DatabaseSettings {
   private Map<String, String> known = Map.of();
 
   /**
-   * @param config of the node
-   * @param log gets what is not possible here
+   * @param config the node's configuration
+   * @param log receives warnings about settings that cannot be applied
    */
   public DatabaseSettings(ConfigSet config, Consumer<String> log) {
     this.config = config;
@@ -56,9 +56,9 @@ public final class DatabaseSettings {
   }
 
   /**
-   * The proper name of a directive that may hold for the whole database; empty for any other.
+   * Returns the canonical name of a directive that can be database-wide; otherwise empty.
    *
-   * @param name or alias, in any case
+   * @param name a name or alias, case-insensitive
    */
   public static Optional<String> nameOf(String name) {
     return Optional.<Directive<?>>ofNullable(Known.DIRECTIVES.find(name.toLowerCase(Locale.ROOT)))
@@ -73,9 +73,7 @@ public final class DatabaseSettings {
   }
 
   /**
-   * These settings hold.
-   *
-   * @param settings the values by the names of their directives
+   * @param settings the database-wide values by directive name
    */
   public synchronized void applySettings(Map<String, String> settings) {
     settings.forEach(

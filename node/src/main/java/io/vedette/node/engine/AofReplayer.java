@@ -4,16 +4,12 @@ import io.vedette.protocol.resp.CommandBatch;
 
 /** Executes the commands of an append-only file against the keyspace that is being loaded. */
 public interface AofReplayer {
-  /**
-   * Executes a command that changes data.
-   *
-   * @return false if it is not known here
-   */
+  /** Executes a write command. Returns false if the command is unknown. */
   boolean executeIfKnown(CommandBatch batch, int command, int database);
 
-  /** Takes in what the stream tells beside data, by a REPLCONF of three words. */
+  /** Handles stream metadata in the form {@code REPLCONF name value}. */
   default void replconf(CommandBatch batch, int command) {}
 
-  /** Says that these commands are about to be executed. */
+  /** Announces upcoming commands, so that their keys can be prefetched. */
   default void lookAhead(CommandBatch batch, int from, int until, int database) {}
 }

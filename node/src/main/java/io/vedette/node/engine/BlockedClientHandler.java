@@ -26,7 +26,7 @@ import java.util.Set;
  * replication log. Confined to the shard's thread.
  */
 public final class BlockedClientHandler {
-  /** What a waiting client is told when the copy gets another master. */
+  /** The error for blocked clients when the copy's master changes. */
   static final String ROLE_CHANGED =
       "UNBLOCKED force unblock from blocking operation, instance state changed (master ->"
           + " replica?)";
@@ -54,7 +54,7 @@ public final class BlockedClientHandler {
   private final ReplyBuffer reply = ReplyBuffer.limited();
   private final Execution execution;
 
-  /** When the timer was last asked to look for those whose time is up; monotonic milliseconds. */
+  /** The monotonic deadline for which the timer is set. */
   private long armedForMs = Long.MAX_VALUE;
 
   private Runnable disarm = () -> {};
@@ -89,17 +89,15 @@ public final class BlockedClientHandler {
     this.proxied = new ProxiedBlockedClients(blocked, pushes, clients, held);
   }
 
-  /** Who waits. */
   public BlockedClients clients() {
     return blocked;
   }
 
-  /** Those who wait through proxies. */
   public ProxiedBlockedClients proxied() {
     return proxied;
   }
 
-  /** A command asked to wait that came over the connection of a proxy, which goes on. */
+  /** Blocks a proxied command without blocking the shared connection. */
   void blockProxied(
       Session connection,
       long id,
@@ -114,7 +112,7 @@ public final class BlockedClientHandler {
     arm();
   }
 
-  /** A command of a client asked to wait: so do its further ones. */
+  /** Blocks a direct client, including its later commands. */
   void blockClient(
       Session session, CommandBatch batch, int command, CommandSpec spec, KeyWait wait) {
     boolean muted = session.replyMode() != ReplyMode.ON;
@@ -136,7 +134,7 @@ public final class BlockedClientHandler {
     return copy;
   }
 
-  /** Time passed; {@link #serve} follows. */
+  /** Expires overdue offers. Call {@link #serve} afterward. */
   void tick() {
     blocked.offers().tick(clock.monotonicMs());
     blocked.signalPolled();
@@ -148,7 +146,7 @@ public final class BlockedClientHandler {
     return blocked.hasReady() && !serving;
   }
 
-  /** Serves who can be served now; to be called behind each command or transaction. */
+  /** Serves the clients whose keys are ready. Call it after each command or transaction. */
   void serve() {
     if (copy.holdsCommands() || copy.holdsWrites()) {
       return;
@@ -162,7 +160,7 @@ public final class BlockedClientHandler {
     }
   }
 
-  /** Has the next {@link #serve} try the clients again that a lock kept waiting. */
+  /** Makes the next {@link #serve} retry the clients that waited for a lock. */
   void retryLockedOut() {
     if (!lockedOut.isEmpty()) {
       lockedOut.forEach(blocked::signalKeysOf);
@@ -221,7 +219,7 @@ public final class BlockedClientHandler {
     return true;
   }
 
-  /** Gives a client that does not wait any more its reply. */
+  /** Sends the reply to an unblocked client. */
   private void answer(BlockedClient client, boolean wrote, long shown) {
     Session session = client.session();
     long waitedMs = clock.monotonicMs() - client.sinceMs();
@@ -232,7 +230,7 @@ public final class BlockedClientHandler {
     boolean undurable = wrote && (copy.holdsReplies() || awaited.wantsDisk());
     long offset = HeldReplies.offset(wrote, shown, stream.writtenOffset());
     if ((wrote || unconfirmed) && !copy.mayAcknowledge()) {
-      // The process stood still between execution and reply: nobody may hear of this write.
+      // The process was paused after execution, so this write must not be acknowledged.
       session.socket().abort();
     } else if (proxied.has(session)) {
       proxied.answer(session, reply, offset, undurable, awaited);
@@ -249,7 +247,7 @@ public final class BlockedClientHandler {
 
   private static final byte[] NO_REPLY = {};
 
-  /** Answers those whose time is up. */
+  /** Replies to the clients that have timed out. */
   private void endOverdue() {
     armedForMs = Long.MAX_VALUE;
     long nowMs = clock.monotonicMs();
@@ -294,9 +292,9 @@ public final class BlockedClientHandler {
   }
 
   /**
-   * The copy follows a master, or another one: nobody may wait here for what it had.
+   * Unblocks clients with an error, because the copy now follows a new master.
    *
-   * @param guided whether clients hear by {@link #onSlotsLeft} where to wait on
+   * @param guided whether {@link #onSlotsLeft} redirects direct clients instead
    */
   public void roleChanged(boolean guided) {
     for (BlockedClient client : blocked.all()) {
@@ -315,8 +313,8 @@ public final class BlockedClientHandler {
   }
 
   /**
-   * Keys are another shard's from now on, or another copy's: who waits for them is told where they
-   * are, and proxies ask there by themselves.
+   * Redirects the clients blocked on keys that another shard or copy now serves. Proxies retry
+   * there automatically.
    */
   public void onSlotsLeft(SlotGuard guard) {
     for (BlockedClient client : blocked.all()) {

@@ -15,9 +15,9 @@ import java.util.function.Function;
  */
 public final class ChildActorsAdapter {
   /**
-   * An actor at work.
+   * A child actor.
    *
-   * @param <M> what it is told
+   * @param <M> its message type
    */
   @FunctionalInterface
   public interface Child<M> {
@@ -51,12 +51,12 @@ public final class ChildActorsAdapter {
     early.clear();
   }
 
-  /** Starts an actor under a name that no other has. */
+  /** Spawns an actor. The name must be unique. */
   public <M> Child<M> spawn(Behavior<M> behavior, String name, DispatcherSelector where) {
     return begin(actor -> actor.spawn(behavior, name, where));
   }
 
-  /** Starts an actor. */
+  /** Spawns an anonymous actor. */
   public <M> Child<M> spawn(Behavior<M> behavior, DispatcherSelector where) {
     return begin(actor -> actor.spawnAnonymous(behavior, where));
   }

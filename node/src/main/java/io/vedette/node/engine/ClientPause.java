@@ -4,7 +4,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 
-/** CLIENT PAUSE and UNPAUSE: for a time the commands of clients wait. Shard's thread only. */
+/** Implements CLIENT PAUSE and CLIENT UNPAUSE. Confined to the shard's thread. */
 public final class ClientPause {
   private final ShardClock clock;
   private final Runnable resumeAll;
@@ -13,14 +13,13 @@ public final class ClientPause {
   private boolean all;
 
   /**
-   * @param resumeAll goes on with the commands of all clients that had to wait
+   * @param resumeAll resumes all postponed clients
    */
   public ClientPause(ShardClock clock, Runnable resumeAll) {
     this.clock = clock;
     this.resumeAll = resumeAll;
   }
 
-  /** Adds the commands. */
   public void register(Commands commands) {
     commands.register("client|pause", this::pause).register("client|unpause", this::unpause);
   }
@@ -63,7 +62,7 @@ public final class ClientPause {
     }
   }
 
-  /** Time passed. */
+  /** Ends the pause if it has expired. */
   void tick() {
     if (active && clock.monotonicMs() >= untilMs) {
       end();
@@ -75,7 +74,7 @@ public final class ClientPause {
     return active && all;
   }
 
-  /** Whether writes and messages wait. */
+  /** Returns whether writes and Pub/Sub messages are paused. */
   boolean holdsWrites() {
     return active;
   }

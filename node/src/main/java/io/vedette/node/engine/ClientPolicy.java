@@ -5,10 +5,10 @@ public final class ClientPolicy {
   /** {@code maxclients}. */
   public int maxClients = 10_000;
 
-  /** {@code timeout} in milliseconds; 0: idle clients stay. */
+  /** {@code timeout} in milliseconds; 0 disables it. */
   public long timeoutMs;
 
-  /** {@code protected-mode}: without a password, clients of other machines are turned away. */
+  /** {@code protected-mode}: rejects remote clients if no password is set. */
   public boolean protectedMode = true;
 
   /** {@code client-output-buffer-limit}. */

@@ -45,22 +45,21 @@ public final class Clients {
   private Consumer<Session> leaving = session -> {};
   private long evicted;
 
-  /** The master that the copy follows; null: there is no link to one. */
+  /** The session of this copy's master; null if there is no link. */
   private Session master;
 
-  /** Admits and keeps clients as the policy says. */
   public Clients(ClientPolicy policy, Authenticator authenticator, CopyStats stats) {
     this.policy = policy;
     this.authenticator = authenticator;
     this.stats = stats;
   }
 
-  /** Has something done with each client that is to be told nothing any more. */
+  /** Adds a cleanup action for clients that disconnect or are reset. */
   public void onLeave(Consumer<Session> action) {
     leaving = leaving.andThen(action);
   }
 
-  /** The client stays, and hears of nothing that it asked for before. */
+  /** Runs the cleanup actions for a client that stays connected. */
   public void reset(Session session) {
     leaving.accept(session);
   }
@@ -89,10 +88,10 @@ public final class Clients {
   }
 
   /**
-   * Closes the connections of clients that were idle for {@code timeout}, or that leave more
-   * replies untaken than {@code client-output-buffer-limit} allows. To be called every second.
+   * Disconnects clients that exceed {@code timeout} or {@code client-output-buffer-limit}. Call it
+   * every second.
    *
-   * @param nowMs milliseconds since 1970
+   * @param nowMs Unix time
    */
   void closeIdleAndSlow(long nowMs) {
     for (ClientInputQueue client : List.copyOf(byId.values())) {
@@ -139,10 +138,7 @@ public final class Clients {
             .exceeded(limit, client.session().socket().outputBytes(), 0, nowMs);
   }
 
-  /**
-   * The connection has closed; returns the client, for which something may be left to execute: what
-   * it sent before it left is executed all the same.
-   */
+  /** Marks the connection as closed and returns the client. Its pending commands still run. */
   ClientInputQueue onDisconnected(ClientInputQueue client) {
     client.closed();
     if (!client.hasEnded() || client.isGone() || client.isDone()) {
@@ -153,9 +149,8 @@ public final class Clients {
   }
 
   /**
-   * Forgets a client that sends nothing more, or is sent away behind its last reply, if all that
-   * counts of what it sent is executed. Its connection closes when its replies have left, and is
-   * listed until then, but nobody tells it anything more.
+   * Removes a client that has ended its input or must close, once its commands have run. It stays
+   * listed until its replies are sent, but gets no new messages.
    */
   void leaveIfDone(ClientInputQueue client) {
     boolean leaves = client.hasEnded() || client.session().closeAfterReply();
@@ -189,8 +184,8 @@ public final class Clients {
   }
 
   /**
-   * Closes a client's connection, whatever it has not taken yet. It is gone at once and not only
-   * when the connection has closed: what is pushed behind this must not be given to it.
+   * Closes a connection and discards its pending output. The client is removed immediately, so that
+   * later writes do not serve it.
    */
   public void kill(Session session) {
     if (session == master) {
@@ -206,10 +201,10 @@ public final class Clients {
   }
 
   /**
-   * Closes the largest connections until all together take no more than the limit.
+   * Closes the largest connections until their total memory is within the limit.
    *
-   * @param bytes that they take now
-   * @return what they take then
+   * @param bytes their current memory
+   * @return the memory that remains
    */
   public long closeLargest(
       Predicate<Session> which, ToLongFunction<Session> size, long bytes, long limitBytes) {
@@ -243,7 +238,7 @@ public final class Clients {
     }
   }
 
-  /** Answers a waiting client; returns it so that it goes on, or null if it is gone. */
+  /** Replies to a blocked client and returns it for resumption; null if it has disconnected. */
   public ClientInputQueue unblock(Session session, byte[] reply) {
     ClientInputQueue client = byId.get(session.id());
     if (client != null && client.isBlocked()) {
@@ -261,17 +256,16 @@ public final class Clients {
     return byId.get(session.id());
   }
 
-  /** Clients with commands that wait, or waited, though nothing blocks them. */
+  /** Returns the clients that have pending work and are not blocked. */
   List<ClientInputQueue> stalled() {
     return byId.values().stream().filter(ClientInputQueue::isStalled).toList();
   }
 
   /**
-   * Sends all clients away, so that they ask again who is the master; links stay. Proxies are told
-   * who it is, and go by themselves: if their connections were closed, they could not know whether
-   * a write that was on its way has been executed.
+   * Disconnects clients so that they rediscover the master. Replication links stay open. So do
+   * proxy connections, because closing them would leave in-flight writes with an unknown outcome.
    *
-   * @param guided whether clients stay, since what they ask for tells them whom to ask
+   * @param guided whether clients stay connected because they follow redirections
    */
   public void disconnectAll(boolean guided) {
     for (ClientInputQueue client : List.copyOf(byId.values())) {
@@ -303,13 +297,13 @@ public final class Clients {
     return byId.size();
   }
 
-  /** The client of that id, or null if there is none that can be told anything. */
+  /** Returns the session with this ID; null if it can no longer receive messages. */
   Session session(long id) {
     ClientInputQueue client = byId.get(id);
     return client == null || client.isGone() ? null : client.session();
   }
 
-  /** Says whom the copy follows; null: there is no link. */
+  /** Sets the master's session; null if there is no link. */
   public void setMasterSession(Session now) {
     master = now;
   }

@@ -10,10 +10,9 @@ import io.vedette.store.command.Session;
  * Confined to the shard's thread.
  */
 public interface CommandObserver {
-  /** Whether the command's time is to be taken. */
+  /** Returns whether to measure the command's duration. */
   boolean shouldTime(CommandSpec spec);
 
-  /** A command whose time was taken has been executed. */
   void recordDuration(
       CommandSpec spec, Session by, CommandBatch batch, int command, long atMs, long tookNs);
 
@@ -23,21 +22,23 @@ public interface CommandObserver {
   /** Returns how many commands have entered the slow log. */
   long slowCommandCount();
 
-  /** A round of deleting expired keys took so long. */
+  /** Records the duration of an active expiry cycle. */
   void recordExpiryCycle(long atMs, long tookNs);
 
   /** Whether any client is running MONITOR. */
   boolean isMonitored();
 
-  /** Whether it is the turn of a command to be {@link #recordSample}; to be asked once for each. */
+  /**
+   * Returns whether to pass the next command to {@link #recordSample}. Call it once per command.
+   */
   boolean isNextSampled();
 
-  /** Takes a command that was executed for many others. */
+  /** Records a sampled command, which represents many others. */
   void recordSample(CommandSpec spec, CommandBatch batch, int command);
 
-  /** Shows a command that was executed to those who watch. */
+  /** Sends an executed command to MONITOR clients. */
   void feedMonitors(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros);
 
-  /** Shows the command that called a script. */
+  /** Sends the command that called a script to MONITOR clients. */
   void feedMonitorsWithCaller(Execution x, long nowMicros);
 }

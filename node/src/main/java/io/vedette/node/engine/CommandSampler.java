@@ -10,9 +10,7 @@ import io.vedette.protocol.resp.CommandBatch;
 @FunctionalInterface
 public interface CommandSampler {
   /**
-   * A command was executed.
-   *
-   * @param commands for which it stands
+   * @param commands the number of executed commands that this sample represents
    */
   void onSample(CommandSpec spec, CommandBatch batch, int command, int commands);
 }

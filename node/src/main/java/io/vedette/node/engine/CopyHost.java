@@ -5,15 +5,15 @@ package io.vedette.node.engine;
  * Thread-safe.
  */
 public interface CopyHost {
-  /** The copy has loaded what its files hold, and serves. */
+  /** Called when the copy has loaded its files and starts serving. */
   void onServing();
 
   /** The copy has handled {@link ShardMessage.Retire}, so its port may close. */
   void onRetired();
 
-  /** The copy cannot serve, for a reason that the operator reads. */
+  /** Reports a fatal error with a message for the operator. */
   void fail(String reason);
 
-  /** The same where it failed in a way that nobody foresaw, or for want of memory. */
+  /** Reports an unexpected exception or an out-of-memory error. */
   void fail(Throwable cause);
 }

@@ -14,20 +14,19 @@ import java.util.function.Consumer;
  * @param thread runs tasks on the copy's thread
  */
 public record CopySettings(ConfigSet config, Executor thread) {
-  /** The present value. */
   public <T> T get(Directive<T> directive) {
     return config.get(directive);
   }
 
-  /** Hands over the present value and each later one; to be called on the copy's thread. */
+  /** Delivers the current value and every change. Call it on the copy's thread. */
   public <T> void subscribe(Directive<T> directive, Consumer<T> user) {
     followChanges(directive, user);
     user.accept(config.get(directive));
   }
 
   /**
-   * Has several values taken, now and whenever one of them has changed; to be called on the copy's
-   * thread. One function for many costs less at the start than one for each.
+   * Runs the callback now and whenever one of the directives changes. Call it on the copy's thread.
+   * One shared callback costs less startup time than one per directive.
    */
   public void subscribe(List<Directive<?>> directives, Runnable take) {
     for (Directive<?> directive : directives) {
@@ -36,7 +35,7 @@ public record CopySettings(ConfigSet config, Executor thread) {
     take.run();
   }
 
-  /** Hands over each later value. */
+  /** Delivers every change, but not the current value. */
   public <T> void followChanges(Directive<T> directive, Consumer<T> user) {
     config.onChange(directive, value -> thread.execute(() -> user.accept(value)));
   }

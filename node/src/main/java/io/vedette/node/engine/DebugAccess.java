@@ -15,15 +15,12 @@ public enum DebugAccess {
   /** Clients of this machine only. */
   LOCAL;
 
-  /** Who may use DEBUG. */
   public static final Directive<DebugAccess> ENABLE_DEBUG_COMMAND =
       Directive.choice("enable-debug-command", NO).immutable();
 
-  /** Who may set guarded directives. */
   public static final Directive<DebugAccess> ENABLE_PROTECTED_CONFIGS =
       Directive.choice("enable-protected-configs", NO).immutable();
 
-  /** Whether this client may. */
   public boolean allows(Session session) {
     return switch (this) {
       case NO -> false;

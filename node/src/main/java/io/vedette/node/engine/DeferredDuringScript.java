@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
  * reading the replication stream (backpressure).
  */
 final class DeferredDuringScript {
-  /** Bytes of the master's stream at which it is read no further. */
+  /** The amount of queued replication data at which reading pauses. */
   static final long MAX_STREAM_BYTES = 16L << 20;
 
   private final ArrayDeque<ShardMessage> waiting = new ArrayDeque<>();
@@ -29,7 +29,7 @@ final class DeferredDuringScript {
     return next;
   }
 
-  /** Whether no more of the master's stream should come. */
+  /** Returns whether reading from the master should pause. */
   boolean isFull() {
     return streamBytes > MAX_STREAM_BYTES;
   }

@@ -58,7 +58,7 @@ final class ExpiryPropagation implements ExpiryListener {
     try {
       append(database, key, keyspace.lazyFree().expired ? UNLINK : DELETE, key);
     } catch (RuntimeException | VirtualMachineError e) {
-      // Even where a mere read met the key.
+      // This is fatal even if a read command triggered the expiry.
       throw PartialWriteError.of("the deletion of an expired key", e);
     }
   }

@@ -243,7 +243,7 @@ public final class HeldReplies {
     return of(policy).hasWaitedSince(nowMs - longestMs);
   }
 
-  /** Whether {@link #refuseLate} has anything to look at. */
+  /** Returns whether {@link #refuseLate} has entries to handle. */
   public boolean hasTimedOut(ConfirmPolicy policy, long longestMs) {
     return of(policy).hasOverdue() || isLate(policy, longestMs);
   }

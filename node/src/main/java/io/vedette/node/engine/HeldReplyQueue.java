@@ -14,10 +14,10 @@ import java.util.function.Predicate;
  * OrderedSocket#MAX_HELD_BYTES} for each client.
  */
 final class HeldReplyQueue {
-  /** The offset of what is not in the log yet, though the command runs that will write it. */
+  /** The placeholder offset of an entry whose write is not in the log yet. */
   static final long OPEN = Long.MAX_VALUE;
 
-  /** One reply, or what a client is told without having asked. */
+  /** A held reply or push message. */
   static final class Held {
     final ClientInputQueue client;
     final OrderedSocket.Part reply;
@@ -106,7 +106,7 @@ final class HeldReplyQueue {
     return true;
   }
 
-  /** Whether the first may leave. */
+  /** Returns whether the oldest entry can be released. */
   boolean hasSafe(long durableOffset) {
     Held next = overdue.isEmpty() ? waiting.peek() : overdue.peek();
     return next != null
@@ -114,7 +114,7 @@ final class HeldReplyQueue {
         && isConfirmed(next.offset);
   }
 
-  /** Whether the first has waited since then, or for longer. */
+  /** Returns whether the oldest entry that is not overdue was held at or before this time. */
   boolean hasWaitedSince(long ms) {
     Held next = waiting.peek();
     return next != null && next.sinceMs <= ms;
@@ -129,7 +129,7 @@ final class HeldReplyQueue {
     return !overdue.isEmpty();
   }
 
-  /** Lets an entry from {@link #pollLate} wait on. */
+  /** Keeps holding an entry from {@link #pollLate}. */
   void addOverdue(Held held) {
     overdue.add(held);
   }
@@ -157,7 +157,6 @@ final class HeldReplyQueue {
     return first;
   }
 
-  /** Takes all out. */
   List<Held> takeAll() {
     mergeOverdue();
     List<Held> all = List.copyOf(waiting);
@@ -167,7 +166,7 @@ final class HeldReplyQueue {
     return all;
   }
 
-  /** Takes those out that wait for this copy's disk. */
+  /** Removes and returns the entries that wait for a local fsync. */
   List<Held> takeUndurable() {
     mergeOverdue();
     List<Held> taken = waiting.stream().filter(held -> held.untilDurable).toList();
@@ -175,7 +174,7 @@ final class HeldReplyQueue {
     return taken;
   }
 
-  /** Has the replies to some clients wait here no more, but there, for as long as any new one. */
+  /** Moves the selected clients' replies to another queue and restarts their timeouts. */
   void move(HeldReplyQueue to, Predicate<Session> whose, long nowMs) {
     mergeOverdue();
     to.mergeOverdue();

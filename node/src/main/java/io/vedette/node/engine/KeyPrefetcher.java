@@ -10,15 +10,15 @@ import io.vedette.store.keyspace.Database;
  * lookups overlap.
  */
 final class KeyPrefetcher {
-  /** So many keys at once, a power of two: all that is touched stays in the processor's cache. */
+  /** Keys per prefetch: a power of two, small enough to stay in the CPU cache. */
   private static final int KEYS = 16;
 
   private static final int MIN_KEYS_OF_A_COMMAND = 4;
 
-  /** What is touched for more would not stay until it is used. */
+  /** More keys would be evicted from the CPU cache before they are used. */
   private static final int MAX_KEYS_OF_A_COMMAND = 512;
 
-  /** A smaller database lies in the cache as it is. */
+  /** A database with fewer keys already fits in the CPU cache. */
   private static final int MIN_SIZE = 8_000;
 
   private final long[] hashes = new long[KEYS];
@@ -27,14 +27,14 @@ final class KeyPrefetcher {
   /** Keeps the reads from being optimized away. */
   private int touched;
 
-  /** A command of a batch is the next to be executed: looks at those behind it now and then. */
+  /** Called before each command. Periodically prefetches the keys of the next commands. */
   void reached(CommandBatch batch, int command, Database data) {
     if ((command & KEYS - 1) == 0 && batch.size() - command > 1 && data.size() >= MIN_SIZE) {
       touch(batch, command, Math.min(batch.size(), command + KEYS), data);
     }
   }
 
-  /** Of commands of a batch. Takes the first argument for a key: where it is none, no harm done. */
+  /** Prefetches each command's first argument, which is harmless if it is not a key. */
   void touch(CommandBatch batch, int from, int until, Database data) {
     for (int i = from; i < until; i++) {
       if (batch.argumentCount(i) > 1) {
@@ -44,7 +44,7 @@ final class KeyPrefetcher {
     touchAll(data);
   }
 
-  /** Of one command that takes as many keys as are given. */
+  /** Prefetches the keys of a variadic command. */
   void touch(CommandSpec spec, CommandBatch batch, int command, Database data) {
     if (spec.lastKey() != -1 || data.size() < MIN_SIZE) {
       return;
@@ -70,7 +70,7 @@ final class KeyPrefetcher {
     }
   }
 
-  /** The shorter a loop is, the more of its waits the processor has under way at once. */
+  /** Short, separate loops let the CPU overlap more cache misses. */
   private void touchAll(Database data) {
     for (int i = 0; i < count; i++) {
       touched += data.prefetchSlot(hashes[i]);

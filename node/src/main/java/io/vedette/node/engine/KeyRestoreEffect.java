@@ -30,7 +30,6 @@ public final class KeyRestoreEffect {
     stream.appendCommand(database, words(key, untilMs, DumpCommands.payload(entry, Types::value)));
   }
 
-  /** Returns what a key holds. */
   public static KeyValue read(Keyspace keyspace, DatabaseKey key) {
     byte[] name = key.bytes();
     Object entry = keyspace.database(key.database()).peek(name, 0, name.length);

@@ -26,7 +26,7 @@ final class MigrationEffects {
   private final Commands commands;
   private final WriteStream stream;
 
-  /** Null while no slots leave. */
+  /** Null unless slots are migrating away. */
   private SlotStreamFilter slots;
 
   MigrationEffects(Keyspace keyspace, Commands commands, WriteStream stream) {
@@ -35,7 +35,7 @@ final class MigrationEffects {
     this.stream = stream;
   }
 
-  /** Says which slots are copied from here; empty: none are. */
+  /** Sets the slots that are migrating away; empty for none. */
   void setMigratingSlots(SlotSet leaving) {
     slots = leaving.isEmpty() ? null : new SlotStreamFilter(leaving);
   }
@@ -63,7 +63,11 @@ final class MigrationEffects {
     }
   }
 
-  /** Explains what a command has written to the stream: its own words, or these effects. */
+  /**
+   * Appends the values that the migration target needs after a command.
+   *
+   * @param effects the replicated effects; null if the command was replicated verbatim
+   */
   void explain(Execution x, ReplyBuffer effects) {
     if (effects == null) {
       explain(x.session().db(), x.batch(), x.commandIndex(), x.spec());
@@ -87,7 +91,7 @@ final class MigrationEffects {
     return batch;
   }
 
-  /** Explains one command of the stream. */
+  /** Appends the values of the migrating keys if the command also uses other slots. */
   void explain(int database, CommandBatch batch, int command, CommandSpec spec) {
     if (!spec.isWrite() || slots.share(batch, command, spec) != SlotStreamFilter.Share.MIXED) {
       return;

@@ -17,7 +17,7 @@ public final class PartialWriteError extends Error {
     super(command + " may have been only partially executed", cause);
   }
 
-  /** The error to throw; a ready-made one if there is no memory even for that. */
+  /** Creates the error, or returns a preallocated one if memory is exhausted. */
   public static PartialWriteError of(String command, Throwable cause) {
     try {
       return new PartialWriteError(command, cause);
@@ -27,7 +27,7 @@ public final class PartialWriteError extends Error {
   }
 
   /**
-   * What to answer a client whose command failed without an answer of its own.
+   * Returns the error reply for a command that failed unexpectedly.
    *
    * @throws PartialWriteError if it may have changed data
    */

@@ -43,7 +43,7 @@ public final class PausableTask {
               .findStatic(continuation, "yield", MethodType.methodType(boolean.class, scopes))
               .asType(MethodType.methodType(boolean.class, Object.class));
     } catch (Throwable e) {
-      // The process was started without leave to use them.
+      // The JVM was started without the required --add-exports option.
       scope = null;
     }
     SCOPE = scope;
@@ -74,7 +74,7 @@ public final class PausableTask {
     return SCOPE != null;
   }
 
-  /** Runs a task; null if it ended, or what {@link #resume} goes on with. */
+  /** Runs a task. Returns null if it finished, or a handle to {@link #resume} if it paused. */
   public static PausableTask run(Runnable task) {
     if (SCOPE == null) {
       task.run();
@@ -89,7 +89,7 @@ public final class PausableTask {
     return pausable.resume() ? null : pausable;
   }
 
-  /** Nothing may be thrown through the edge of a continuation. */
+  /** Exceptions must not cross the continuation boundary. */
   private void guarded() {
     try {
       task.run();
@@ -98,7 +98,7 @@ public final class PausableTask {
     }
   }
 
-  /** Goes on; says whether the task has ended. */
+  /** Resumes the task and returns whether it has finished. */
   public boolean resume() {
     boolean done;
     try {
@@ -116,7 +116,7 @@ public final class PausableTask {
     return done;
   }
 
-  /** Called within a task: returns when the task is resumed. At once where tasks cannot pause. */
+  /** Suspends the calling task until it is resumed. Does nothing if pausing is unsupported. */
   public static void pause() {
     if (SCOPE != null) {
       try {

@@ -33,13 +33,13 @@ record PostponePolicy(
     boolean holdsWrites = copy.holdsWrites() || awaitsSuccessor;
     return isHeld(session, spec, copy.holdsCommands(), holdsWrites)
             && !isForTheMaster(session, spec)
-        // Who is refused in any case need not wait for the end of a pause to hear of it.
+        // A command that will be rejected anyway need not wait for the pause to end.
         || isHeld(session, spec, pause.holdsAll(), pause.holdsWrites())
             && (pause.holdsAll() || !onlyReads(session, spec, batch, command))
             && preconditions.refusal(spec, session, batch, command) == null;
   }
 
-  /** Whether a command that may write calls scripts only which say that they do not. */
+  /** Returns whether a command that may write calls only scripts declared as read-only. */
   private boolean onlyReads(Session session, CommandSpec spec, CommandBatch batch, int command) {
     Transaction executed = session.transaction();
     if (executed == null || !spec.name().equals(Transaction.EXEC)) {
@@ -56,8 +56,8 @@ record PostponePolicy(
   }
 
   /**
-   * What a replica refuses it refuses at once: a proxy then asks the new master, also where the old
-   * one is about to end.
+   * A replica rejects writes immediately, so that a proxy can retry on the new master even if this
+   * process is about to exit.
    */
   private boolean isForTheMaster(Session session, CommandSpec spec) {
     return copy.isReplica()
@@ -65,7 +65,7 @@ record PostponePolicy(
         && copy.writeRefusal(session) != null;
   }
 
-  /** A replica still says how far it is, or it would be given up. */
+  /** Replicas must still acknowledge their offsets, or they would time out. */
   private static boolean isHeld(Session session, CommandSpec spec, boolean all, boolean writes) {
     return all && session.kind() != ClientKind.REPLICA
         || (all || writes) && CommandPreconditions.mayReplicate(session, spec);

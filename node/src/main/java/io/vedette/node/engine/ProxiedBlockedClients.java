@@ -37,7 +37,7 @@ public final class ProxiedBlockedClients {
     clients.onLeave(this::left);
   }
 
-  /** A session for a command of a proxy's connection that waits under this id. */
+  /** Creates the session for a proxied command that blocks under this ID. */
   Session begin(Session connection, long id) {
     NumberedCommands numbered = connection.numberedCommands();
     PushSocket socket = new PushSocket(connection, id, numbered == null ? null : numbered.defer());
@@ -57,7 +57,7 @@ public final class ProxiedBlockedClients {
     return session;
   }
 
-  /** Whether a session is one of those begun here. */
+  /** Returns whether {@link #begin} created the session. */
   boolean has(Session session) {
     return sockets.containsKey(session);
   }
@@ -68,13 +68,13 @@ public final class ProxiedBlockedClients {
     return socket == null ? null : socket.number;
   }
 
-  /** The proxy's connection over which a session's command came; itself if not begun here. */
+  /** Returns a proxied session's connection; any other session is returned as is. */
   public Session connectionOf(Session session) {
     PushSocket socket = sockets.get(session);
     return socket == null ? session : socket.connection;
   }
 
-  /** What clients who wait at several shards are told of. */
+  /** Returns the offers to clients that block on several shards. */
   public ElementOffers offers() {
     return blocked.offers();
   }
@@ -84,9 +84,9 @@ public final class ProxiedBlockedClients {
   }
 
   /**
-   * Sends what a session's command replied.
+   * Sends the reply of a proxied command.
    *
-   * @param offset up to which all must be safe first, if anything must
+   * @param offset the offset that must be durable or confirmed first, if required
    */
   void answer(
       Session session, ReplyBuffer reply, long offset, boolean undurable, ConfirmPolicy awaited) {
@@ -104,12 +104,12 @@ public final class ProxiedBlockedClients {
     if (waiting != null) {
       held.hold(waiting, frame.bytes(), frame.size(), offset, undurable, awaited);
     } else {
-      // Behind the replies of its own batch, which are held if need be.
+      // The push follows the replies of its own batch, which are held if necessary.
       pushes.push(socket.connection, frame.bytes(), 0, frame.size());
     }
   }
 
-  /** The client is gone: its command waits no more, if it still did. */
+  /** Cancels the blocked command of a disconnected client, if there is one. */
   public void cancelWait(Session connection, long id) {
     Map<Long, Session> ids = byConnection.get(connection);
     Session session = ids == null ? null : ids.get(id);
@@ -119,7 +119,7 @@ public final class ProxiedBlockedClients {
     }
   }
 
-  /** What ends the waiting of a client before its time; null if it does not wait any more. */
+  /** Returns the handle that unblocks a client early; null if it is no longer blocked. */
   public ClientUnblocker unblocker(Session connection, long id) {
     Map<Long, Session> ids = byConnection.get(connection);
     Session session = ids == null ? null : ids.get(id);
@@ -147,7 +147,7 @@ public final class ProxiedBlockedClients {
     }
   }
 
-  /** Where the session ends: at the proxy's connection. */
+  /** Links a proxied session to the proxy's connection. */
   private record PushSocket(Session connection, long id, Deferred number) implements ClientSocket {
     @Override
     public void send(byte[] bytes, int offset, int length) {

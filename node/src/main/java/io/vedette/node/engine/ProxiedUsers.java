@@ -18,7 +18,7 @@ import java.util.Map;
  * on the proxy. Confined to the shard's thread.
  */
 public final class ProxiedUsers {
-  /** Users whose rights need not be read again; the one unused for longest is forgotten. */
+  /** The size of the LRU cache of parsed ACL rules. */
   private static final int REMEMBERED = 256;
 
   private static final String FOR =
@@ -44,8 +44,8 @@ public final class ProxiedUsers {
   }
 
   /**
-   * What is to be executed: the command itself, or the one that it carries, which then stands in
-   * its place and is its user's.
+   * Returns the command to execute. A wrapper is replaced by its inner command, which runs as the
+   * named user.
    */
   CommandSpec effectiveCommand(CommandSpec spec, Session session, CommandBatch batch, int command) {
     if (!isWrapper(spec) || session.proxy() == null) {
@@ -63,12 +63,12 @@ public final class ProxiedUsers {
     return commands.resolveNamed(batch, command);
   }
 
-  /** Whether a command names a user and carries his command. */
+  /** Returns whether the command wraps another one to run it as a given user. */
   public static boolean isWrapper(CommandSpec spec) {
     return spec != null && spec.name().equals(FOR);
   }
 
-  /** Leaves of such a command what it carries; answers its user. */
+  /** Strips the wrapper from a command and returns its user. */
   public static Account unwrap(CommandBatch batch, int command) {
     Account account = Users.with(text(batch, command, NAME), text(batch, command, RIGHTS));
     batch.dropFirst(command, COMMAND);

@@ -14,7 +14,7 @@ import java.util.Queue;
  * client. Confined to the shard's thread.
  */
 public final class PushMessages {
-  /** Bytes that a client has not taken from which on each further push looks at its limit. */
+  /** Above this much pending output, each push checks the client's output buffer limit. */
   private static final long WATCHED_BYTES = 64 * 1024;
 
   private final Clients clients;
@@ -39,7 +39,7 @@ public final class PushMessages {
     this.clock = clock;
   }
 
-  /** Says whose commands are being executed; null: nobody's. */
+  /** Sets the client whose commands are running; null for none. */
   void running(Session session) {
     running = session;
   }
@@ -72,7 +72,7 @@ public final class PushMessages {
     return session == running;
   }
 
-  /** Sends bytes to a client; to the one whose command is executed, after the reply. */
+  /** Sends a push message. The running client receives it after its reply. */
   public void push(Session session, byte[] bytes, int offset, int length) {
     if (unblocking != null) {
       deferred.add(new DeferredPush(session, Arrays.copyOfRange(bytes, offset, offset + length)));
@@ -101,7 +101,7 @@ public final class PushMessages {
     }
   }
 
-  /** Appends what the client whose command was executed is to get behind its reply. */
+  /** Appends the running client's push messages to its reply. */
   void appendOwn(ReplyBuffer reply) {
     if (!own.isEmpty()) {
       reply.raw(own.bytes(), 0, own.size());
@@ -109,7 +109,7 @@ public final class PushMessages {
     }
   }
 
-  /** Whether replies in one piece are over the client's hard limit. */
+  /** Returns whether a batch of replies exceeds the client's hard output limit. */
   boolean isOverLimit(Session session, long bytes) {
     return bytes > WATCHED_BYTES && clients.isOverHardLimit(session, bytes);
   }

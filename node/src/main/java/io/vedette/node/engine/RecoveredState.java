@@ -26,27 +26,27 @@ public record RecoveredState(
     Map<String, String> fields) {
 
   /**
-   * A place in a replication stream.
+   * A position in a replication stream.
    *
-   * @param id of the history; {@link ReplicationHistory#NO_ID} if the files do not say
-   * @param secondId of the history that it continues; {@link ReplicationHistory#NO_ID} for none
-   * @param secondOffset the first offset, counted from 1, that both do not share; -1 for none
-   * @param offsetBytes bytes of the stream that the data contain
-   * @param database that the stream has selected there
+   * @param id the replication ID; {@link ReplicationHistory#NO_ID} if unknown
+   * @param secondId the previous ID; {@link ReplicationHistory#NO_ID} for none
+   * @param secondOffset the first offset, from 1, at which the two diverge; -1 for none
+   * @param offsetBytes the replication offset of the data
+   * @param database the database selected at that offset
    */
   public record History(
       String id, String secondId, long secondOffset, long offsetBytes, int database) {
-    /** Of data that nobody's stream continues. */
+    /** The history of data that belongs to no replication stream. */
     public static final History NONE =
         new History(ReplicationHistory.NO_ID, ReplicationHistory.NO_ID, -1, 0, 0);
 
-    /** Whether a master that has the history can continue from here. */
+    /** Returns whether the replication ID is known, which a partial resync requires. */
     public boolean isKnown() {
       return !id.equals(ReplicationHistory.NO_ID);
     }
   }
 
-  /** The same data, which no append-only file goes on from. */
+  /** Returns a copy without an append-only file to continue. */
   public RecoveredState withoutAof() {
     return new RecoveredState(keyspace, history, epoch, entries, source, Optional.empty(), fields);
   }

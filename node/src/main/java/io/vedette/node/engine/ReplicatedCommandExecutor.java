@@ -13,18 +13,18 @@ public interface ReplicatedCommandExecutor {
     return true;
   }
 
-  /** Executes a command of the master in a database; nobody is answered. */
+  /** Executes a replicated command and discards its reply. */
   void execute(CommandBatch batch, int command, int database);
 
-  /** The commands that follow come from this master; null: the link to it has ended. */
+  /** Sets the master that sends the following commands; null if the link has closed. */
   default void setMaster(Session master) {}
 
   /** Called before the commands of a batch from the master are executed. */
   default void beginBatch() {}
 
-  /** All commands that came together are executed. */
+  /** Called after the last command of a batch. */
   default void endBatch() {}
 
-  /** Takes in what the master tells beside data, by a REPLCONF of three words. */
+  /** Handles stream metadata in the form {@code REPLCONF name value}. */
   default void replconf(CommandBatch batch, int command) {}
 }

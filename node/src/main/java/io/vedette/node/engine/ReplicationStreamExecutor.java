@@ -41,7 +41,7 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
   private Session master = nobody;
   private Consumer<Session> masters = session -> {};
 
-  /** Where commands are counted, and observed; null while files are read. */
+  /** Null while files are being loaded. */
   private CopyStats stats;
 
   private CommandObserver observation;
@@ -71,12 +71,12 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
     this.nobody.kind(ClientKind.MASTER);
   }
 
-  /** Has events told that the stream's commands cause. */
+  /** Enables keyspace notifications for replicated commands. */
   public void events(KeyspaceEvents events) {
     execution.events(events);
   }
 
-  /** Has the stream's commands counted and observed among the copy's. */
+  /** Includes replicated commands in the copy's statistics and monitoring. */
   public void observe(CopyStats counts, CommandObserver observer) {
     stats = counts;
     observation = observer;
@@ -140,7 +140,7 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
     }
   }
 
-  /** The same; no key ends by this copy's own clock meanwhile. */
+  /** Executes a command with local key expiry disabled. */
   public void executeWithoutExpiry(CommandBatch batch, int command, int database) {
     ExpiryPolicy before = keyspace.expiryPolicy(ExpiryPolicy.KEEP);
     try {

@@ -8,15 +8,15 @@ import io.vedette.protocol.resp.CommandBatch;
  * thread.
  */
 public interface RunningScripts {
-  /** Has something done now and then while a script runs long: it may pause the script. */
+  /** Sets an action that runs periodically during a long script and may pause it. */
   void onInterval(Runnable action);
 
-  /** Whether the running script has taken so long that others are to be refused. */
+  /** Returns whether the running script has exceeded {@code busy-reply-threshold}. */
   boolean isBusy();
 
-  /** Why a command may not run while a script is under way; null if it may. */
+  /** Returns the error for a command during a script; null if the command may run. */
   String busyRefusal(CommandSpec spec, CommandBatch batch, int command);
 
-  /** Whether the script or function that a command calls says that it writes nothing. */
+  /** Returns whether the called script or function is declared as read-only. */
   boolean isReadOnlyCall(CommandSpec spec, CommandBatch batch, int command);
 }

@@ -17,7 +17,7 @@ import io.vedette.store.command.Transaction;
  * data may be accessed, expired, replicated or saved.
  */
 public final class ScriptScheduler {
-  /** How long a script runs before others are looked after. */
+  /** How long a script runs before other clients are served. */
   private static final long SLICE_NS = 10_000_000;
 
   /** Stands for any command that a busy script keeps from running. */
@@ -41,7 +41,7 @@ public final class ScriptScheduler {
   private boolean busy;
   private long restAtNs;
 
-  /** Whether commands run that can pause. */
+  /** Whether a pausable task is executing. */
   private boolean running;
 
   public ScriptScheduler(
@@ -60,25 +60,24 @@ public final class ScriptScheduler {
     spare = other;
   }
 
-  /** Whether a command calls a script or function that says that it writes nothing. */
+  /** Returns whether a command calls a script or function that is declared as read-only. */
   boolean isReadOnlyCall(CommandSpec spec, CommandBatch batch, int command) {
     return spec.runsScript() && scripts.isReadOnlyCall(spec, batch, command);
   }
 
   /**
-   * Whether the data stand half way through a script. While its client's commands go on they do
-   * not: what that client sent behind the script meets what the script left.
+   * Returns whether a script is suspended midway. False while its client's commands run, including
+   * those pipelined after the script.
    */
   public boolean isPaused() {
     return paused != null && !running;
   }
 
-  /** Whether it is this client's script. */
   public boolean isRunningFor(ClientInputQueue asked) {
     return paused != null && asked == client;
   }
 
-  /** Whether a command that may call a script does so, and is not only queued. */
+  /** Returns whether the command runs a script now, as opposed to being queued. */
   boolean isNeeded(Session session, CommandSpec spec) {
     Transaction transaction = session.transaction();
     return spec.name().equals(Transaction.EXEC)
@@ -111,7 +110,7 @@ public final class ScriptScheduler {
     core.leave();
     spare = core.switchContext(spare);
     boolean before = busy;
-    // The client may be at another script by now, for whose sake nobody was refused yet.
+    // The client may have started another script, which is not busy yet.
     busy = scripts.isBusy();
     if (busy && !before) {
       if (client.session().proxy() != null) {

@@ -33,23 +33,21 @@ public interface ShardClock {
         }
       };
 
-  /** Milliseconds since 1970; may jump. */
+  /** Returns the Unix time, which may jump. */
   long wallMs();
 
-  /** Nanoseconds since some instant; never goes back. */
   long monotonicNs();
 
-  /** Milliseconds since some instant; never goes back. */
   default long monotonicMs() {
     return monotonicNs() / 1_000_000;
   }
 
-  /** The clock by which leases go: see {@link SuspendAwareClock}. */
+  /** Returns the time for lease checks; see {@link SuspendAwareClock}. */
   default long leaseMs() {
     return monotonicMs();
   }
 
-  /** The same for every command; {@link #leaseMs} has the last word before it is answered. */
+  /** A cheaper lease clock for per-command checks. {@link #leaseMs} is checked before the reply. */
   default long lastLeaseMs() {
     return monotonicMs();
   }

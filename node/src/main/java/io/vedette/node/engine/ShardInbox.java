@@ -3,6 +3,6 @@ package io.vedette.node.engine;
 /** Sends messages to a shard copy from any thread. */
 @FunctionalInterface
 public interface ShardInbox {
-  /** Has the copy handle a message, behind those that it was told before; does not wait. */
+  /** Enqueues a message in order, without blocking. */
   void tell(ShardMessage message);
 }

@@ -48,7 +48,6 @@ public final class ShardMessageHandler {
     endTurn();
   }
 
-  /** Handles a message. */
   void on(ShardMessage message) {
     try {
       if (waitsForScript(message)) {
@@ -63,7 +62,7 @@ public final class ShardMessageHandler {
         handle(next);
       }
     } catch (RuntimeException | Error e) {
-      // A copy that stops leaves its port open, and clients that wait for ever.
+      // Stopping only the copy would leave its port open and its clients waiting forever.
       host.fail(e);
     }
   }
@@ -130,7 +129,7 @@ public final class ShardMessageHandler {
     clients.leaveIfDone(client);
   }
 
-  /** Goes on with the commands of all clients that had to wait. */
+  /** Resumes all postponed clients. */
   void resumeStalled() {
     for (ClientInputQueue client : clients.stalled()) {
       copy.ports().inbox().tell(new ShardMessage.Input(client));

@@ -17,7 +17,7 @@ public final class ShardRunner implements ShardInbox {
   private final ScheduledExecutorService loop;
   private final ChildActorsAdapter children;
   private volatile ShardInbox way = this::tellLoop;
-  // Of the shard's thread.
+  // Confined to the shard's thread.
   private ShardMessageHandler handler;
   private boolean isActor;
 
@@ -25,9 +25,9 @@ public final class ShardRunner implements ShardInbox {
    * Starts a copy.
    *
    * @param loop the event loop of its port
-   * @param assembly puts the copy together, on its thread
-   * @param failed told if that is not possible
-   * @param actorWanted called when something begins that waits for the copy to be an actor
+   * @param assembly builds the copy on its thread
+   * @param failed called if building it fails
+   * @param actorWanted called when a task needs the copy's actor to start
    */
   public ShardRunner(
       ScheduledExecutorService loop,

@@ -9,7 +9,7 @@ import io.vedette.store.command.Session;
  * every command, so it must be cheap. Confined to the shard's thread.
  */
 public interface SlotGuard {
-  /** Every key is this shard's, or nobody minds. */
+  /** A guard that accepts every key. */
   SlotGuard NONE =
       new SlotGuard() {
         @Override
@@ -33,29 +33,26 @@ public interface SlotGuard {
         }
       };
 
-  /** What INFO and HELLO call the copy. */
+  /** Returns the server mode that INFO and HELLO report. */
   default String mode() {
     return redirectsClients() ? "cluster" : "standalone";
   }
 
-  /** Whether there may be anything to refuse. */
+  /** Returns whether the guard can reject any command. */
   boolean isOn();
 
   /**
-   * Whether clients are those of Redis Cluster: they find their way by what is refused, and keep
-   * their connections when the copy's role changes.
+   * Returns whether clients use the Redis Cluster protocol. They follow redirections and stay
+   * connected when the copy's role changes.
    */
   boolean redirectsClients();
 
   /**
-   * Why a client is not served here, code word first, such as {@code MOVED <slot> <host:port>};
-   * null if it is. EXEC counts as all that was queued.
+   * Returns an error such as {@code MOVED <slot> <host:port>}, or null if the command may run here.
+   * For EXEC, it checks all queued commands.
    */
   String refusal(CommandSpec spec, Session session, CommandBatch batch, int command);
 
-  /**
-   * Where the first of a command's keys is that is another shard's, {@code MOVED <slot>
-   * <host:port>}; null if none is.
-   */
+  /** Returns the MOVED error for the first key that another shard owns; null if there is none. */
   String moved(CommandSpec spec, CommandBatch batch, int command);
 }

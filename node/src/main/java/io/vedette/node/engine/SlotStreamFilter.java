@@ -19,13 +19,13 @@ import io.vedette.protocol.topology.SlotSet;
 public final class SlotStreamFilter {
   /** How much of a command concerns the slots. */
   public enum Share {
-    /** Nothing. */
+    /** The command does not affect the slots. */
     NONE,
-    /** All its keys are in these slots: it has the same effect where there are no others. */
+    /** All keys are in the slots, so the command applies unchanged. */
     ALL,
-    /** It does the same to each key, so that it can be executed with some of them. */
+    /** The command treats its keys independently, so it can be reduced to those in the slots. */
     SOME,
-    /** It needs keys of other slots as well; behind it, the stream says what became of these. */
+    /** The command also depends on other slots. The resulting values follow it in the stream. */
     MIXED,
     /** It has no keys, and concerns whole databases or functions: FLUSHALL, SWAPDB ... */
     WHOLE
@@ -41,11 +41,10 @@ public final class SlotStreamFilter {
   }
 
   /**
-   * What is to be executed where only the slots are.
+   * Restricts a command to the slots.
    *
-   * @param spec what the command is
-   * @return null: nothing; the given batch: the command as it is, {@link Share#WHOLE} ones
-   *     included; another batch, valid until the next call: its only command
+   * @return null to skip it; the given batch to run it unchanged, also for {@link Share#WHOLE}; or
+   *     a batch with only the reduced command, valid until the next call
    */
   public CommandBatch filter(CommandBatch batch, int command, CommandSpec spec) {
     return switch (share(batch, command, spec)) {
@@ -91,7 +90,7 @@ public final class SlotStreamFilter {
     return spec.isWrite() && spec.keySpecs().isEmpty();
   }
 
-  /** Messages to subscribers name channels where others have keys. */
+  /** Pub/Sub commands have channels in their key positions. */
   private static boolean changesKeys(CommandSpec spec) {
     return spec.mayReplicate() && !spec.keySpecs().isEmpty() && !isMessage(spec);
   }
@@ -100,7 +99,7 @@ public final class SlotStreamFilter {
     return spec.has(CommandFlag.PUBLISHES);
   }
 
-  /** Those that a proxy cuts as well: DEL, UNLINK, MSET. */
+  /** Returns whether the command can be split by key, like DEL, UNLINK and MSET. */
   private static boolean canBeCut(CommandSpec spec) {
     return spec.requestPolicy().equals("multi_shard");
   }

@@ -12,7 +12,7 @@ import java.util.List;
  *     help text
  */
 public record SubsystemDescriptor(List<Directive<?>> directives, String metrics) {
-  /** Tells no numbers of its own. */
+  /** Creates a descriptor without metrics. */
   public SubsystemDescriptor(List<Directive<?>> directives) {
     this(directives, "");
   }

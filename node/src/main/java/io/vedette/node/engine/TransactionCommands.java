@@ -23,7 +23,6 @@ public final class TransactionCommands {
 
   private TransactionCommands() {}
 
-  /** Adds the handlers. */
   public static void register(Commands commands) {
     commands
         .register("multi", TransactionCommands::multi)
@@ -39,10 +38,10 @@ public final class TransactionCommands {
   }
 
   /**
-   * Notes that a command was refused: a transaction is then lost. Answers the error to send.
+   * Fails any open transaction after a rejected command, and returns the error to send.
    *
-   * @param spec what was refused, null if unknown
-   * @param error code word first
+   * @param spec the rejected command; null if unknown
+   * @param error the message, including its prefix
    */
   public static String recordRejection(CommandSpec spec, Session session, String error) {
     Transaction transaction = session.transaction();

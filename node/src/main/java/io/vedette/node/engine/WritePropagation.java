@@ -19,7 +19,7 @@ final class WritePropagation {
     this.migrationEffects = migrationEffects;
   }
 
-  /** Appends the command's effects or, where it has none of its own, its words. */
+  /** Appends the command's effects, or the command itself if it has no explicit effects. */
   void append(Execution execution) {
     Session session = execution.session();
     if (migrationEffects.hasImporter() && migrationEffects.isSplitMove(execution)) {
@@ -66,9 +66,9 @@ final class WritePropagation {
   }
 
   /**
-   * Inline commands go to the log as arrays, like all others.
+   * Encodes a command as a RESP array, even if it was sent inline.
    *
-   * @param name of the command in logs; null: as the client wrote it
+   * @param name the name to replicate; null for the one that the client sent
    */
   private void encode(CommandBatch batch, int command, String name) {
     encoded.clear();

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code bench}. */
+/** The {@code bench} command. */
 @Command(
     name = "bench",
     description = {

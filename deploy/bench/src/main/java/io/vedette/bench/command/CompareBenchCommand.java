@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench compare}. */
+/** The {@code bench compare} command. */
 @Command(
     name = "compare",
     description =

@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench keys}. */
+/** The {@code bench keys} command. */
 @Command(
     name = "keys",
     description =

@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench layers}. */
+/** The {@code bench layers} command. */
 @Command(
     name = "layers",
     description =

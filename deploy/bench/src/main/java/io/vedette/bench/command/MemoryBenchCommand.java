@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench memory}. */
+/** The {@code bench memory} command. */
 @Command(
     name = "memory",
     description =

@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench persistence}. */
+/** The {@code bench persistence} command. */
 @Command(
     name = "persistence",
     description =

@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench scripts}. */
+/** The {@code bench scripts} command. */
 @Command(
     name = "scripts",
     description =

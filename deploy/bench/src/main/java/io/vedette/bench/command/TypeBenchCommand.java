@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench types}. */
+/** The {@code bench types} command. */
 @Command(
     name = "types",
     description =

@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench values}. */
+/** The {@code bench values} command. */
 @Command(
     name = "values",
     description = "Benchmark SET and GET with values from 10 kB to 10 MB against redis-server.",

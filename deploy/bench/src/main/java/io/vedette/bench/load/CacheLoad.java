@@ -21,7 +21,9 @@ public final class CacheLoad {
 
   private final double[] cumulated;
 
-  /** Requests for so many different keys. */
+  /**
+   * @param keys the number of distinct keys
+   */
   public CacheLoad(int keys) {
     cumulated = new double[keys];
     double sum = 0;
@@ -31,7 +33,7 @@ public final class CacheLoad {
     }
   }
 
-  /** The share of requests that found their key; the same requests for every server. */
+  /** Returns the cache hit ratio. Every server gets the same requests. */
   public double hitRatio(BenchServer server, int requests) throws IOException {
     Random random = new Random(1);
     String value = "v".repeat(VALUE_BYTES);

@@ -21,7 +21,7 @@ public final class Churn {
   private static final int LARGEST_BYTES = 10_000_000;
   private static final int SMALL_BYTES = 2_000;
 
-  /** Small values come in groups of so many, as they outnumber the others. */
+  /** The batch size for small values, which outnumber the large ones. */
   private static final int GROUP = 100;
 
   private static final int KEYS = 5_000_000;
@@ -30,7 +30,7 @@ public final class Churn {
 
   private Churn() {}
 
-  /** Resident memory of a server under the load, in bytes, every quarter of a second. */
+  /** Runs the load and samples the server's resident memory every 250 ms. */
   public static List<Long> residentBytes(BenchServer server, int seconds) throws IOException {
     long until = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
     ClientThreads clients =
@@ -64,7 +64,7 @@ public final class Churn {
     }
   }
 
-  /** Sizes are even in their logarithm: as many from 100 to 200 bytes as from 1 to 2 MB. */
+  /** Value sizes are log-uniform: 100 to 200 bytes is as likely as 1 to 2 MB. */
   private static void send(RespClient client, Random random, int maximum) throws IOException {
     String key = "key:" + random.nextInt(KEYS);
     double logarithm = random.nextDouble() * Math.log((double) maximum / SMALLEST_BYTES);

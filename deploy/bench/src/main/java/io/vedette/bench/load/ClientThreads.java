@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Runs load clients, each on its own thread. A failure in any of them fails the measurement. */
 public final class ClientThreads {
-  /** What one client does. */
+  /** The workload of one client. */
   public interface Work {
     void run(RespClient client, int number) throws IOException;
   }
@@ -20,7 +20,7 @@ public final class ClientThreads {
 
   private ClientThreads() {}
 
-  /** Connects so many clients, numbered from 0, and lets them work. */
+  /** Connects and starts {@code count} clients, numbered from 0. */
   public static ClientThreads start(BenchServer server, Thread.Builder kind, int count, Work work) {
     ClientThreads clients = new ClientThreads();
     for (int i = 0; i < count; i++) {
@@ -38,12 +38,12 @@ public final class ClientThreads {
     }
   }
 
-  /** Whether one of them still works. */
+  /** Returns whether any client is still running. */
   boolean areWorking() {
     return threads.stream().anyMatch(Thread::isAlive);
   }
 
-  /** Waits until all have ended; throws what failed first. */
+  /** Waits for all clients and rethrows the first failure. */
   public void join() {
     try {
       for (Thread thread : threads) {

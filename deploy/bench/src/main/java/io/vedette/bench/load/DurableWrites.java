@@ -17,7 +17,7 @@ public final class DurableWrites {
 
   private DurableWrites() {}
 
-  /** Times of the WAITAOF of one client. */
+  /** Measures the WAITAOF latency of a single client. */
   public static Latencies oneClient(BenchServer master, int pairs) throws IOException {
     Latencies latencies = new Latencies();
     try (RespClient client = master.connect()) {
@@ -40,7 +40,7 @@ public final class DurableWrites {
     }
   }
 
-  /** Pairs a second that so many clients reach together. */
+  /** Measures the total throughput of SET and WAITAOF pairs. */
   public static double pairsPerSecond(BenchServer master, int clients, int seconds) {
     LongAdder pairs = new LongAdder();
     long until = System.nanoTime() + seconds * 1_000_000_000L;

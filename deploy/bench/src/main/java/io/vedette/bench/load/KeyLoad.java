@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Reads and writes random ones of many keys from several connections on the calling thread. The
- * same seed gives the same commands, so that two servers get the same.
+ * Reads and writes random keys over several connections on the calling thread. The seed determines
+ * the commands, so two servers can get the same load.
  */
 public final class KeyLoad implements AutoCloseable {
   /** The default number of connections. */
   public static final int CONNECTIONS = 50;
 
-  /** Values are of 16, 32, ... or 1,024 bytes, each as often. */
+  /** Value sizes are 16, 32, ... 1,024 bytes, with equal probability. */
   private static final int MIN_VALUE_BYTES = 16;
 
   private static final int VALUE_SIZES = 7;
@@ -40,15 +40,13 @@ public final class KeyLoad implements AutoCloseable {
   private final int pipeline;
   private final int writesOfFive;
 
-  /** Number of the next key while they are written in turn, or -1. */
+  /** The next key during a sequential fill; otherwise -1. */
   private int nextInTurn = -1;
 
   /**
-   * Connects.
-   *
-   * @param clients how many connections
-   * @param pipeline commands that a connection sends at once
-   * @param writesOfFive how many of five commands are {@code SET}, the others {@code GET}
+   * @param clients the number of connections
+   * @param pipeline the pipeline depth
+   * @param writesOfFive the number of SETs per five commands; the rest are GETs
    */
   public KeyLoad(Address at, int clients, int keys, int pipeline, int writesOfFive, long seed)
       throws IOException {
@@ -77,7 +75,7 @@ public final class KeyLoad implements AutoCloseable {
     }
   }
 
-  /** Sends so many commands, each group as soon as the last one of its connection is answered. */
+  /** Runs a closed-loop load: a connection sends a batch when its previous one is answered. */
   public void run(int commands) throws IOException {
     int toSend = commands;
     int underWay = 0;
@@ -108,8 +106,8 @@ public final class KeyLoad implements AutoCloseable {
   }
 
   /**
-   * Sends so many commands at an even rate, whatever the server does. What a command waited counts
-   * from when it was due, so that a stall counts for all that came into it.
+   * Sends commands at a fixed rate. Latency counts from the scheduled send time, which avoids
+   * coordinated omission.
    */
   public Latencies runPaced(int commands, double commandsPerSecond) throws IOException {
     Latencies latencies = new Latencies();

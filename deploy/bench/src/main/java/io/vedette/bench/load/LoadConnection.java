@@ -12,8 +12,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 
 /**
- * One connection of a load: sends a group of commands, then counts their replies, which are single
- * lines or strings.
+ * A load connection that sends a batch of commands and counts the replies. It supports only
+ * single-line and bulk string replies.
  */
 final class LoadConnection implements AutoCloseable {
   private static final int INPUT_BYTES = 1 << 16;
@@ -26,12 +26,12 @@ final class LoadConnection implements AutoCloseable {
   private ByteBuffer out;
   private int lineLength;
 
-  /** Bytes of a string and its line end that are still to come. */
+  /** The unread bytes of the current bulk string, including its CRLF. */
   private long missing;
 
   private int awaited;
 
-  /** When the group that is under way was due. */
+  /** The scheduled send time of the batch in flight. */
   private long dueNanos;
 
   LoadConnection(Address at, Selector selector, int outputBytes) throws IOException {
@@ -50,7 +50,7 @@ final class LoadConnection implements AutoCloseable {
     return dueNanos;
   }
 
-  /** An empty buffer for the commands of the next group. */
+  /** Returns the cleared buffer for the next batch. */
   ByteBuffer output() {
     return out.clear();
   }
@@ -69,7 +69,7 @@ final class LoadConnection implements AutoCloseable {
         out.hasRemaining() ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ);
   }
 
-  /** Does what the selector found possible; says whether the last reply of the group came. */
+  /** Handles the socket's ready events. Returns whether the batch's last reply has arrived. */
   boolean proceed() throws IOException {
     if (key.isWritable()) {
       write();

@@ -9,7 +9,7 @@ import java.io.IOException;
  * last batch and leaves the client open.
  */
 public final class LoadPipeline implements AutoCloseable {
-  /** Commands in a group. */
+  /** Commands per batch. */
   static final int GROUP = 100;
 
   private final RespClient client;

@@ -67,7 +67,7 @@ public enum MemoryDataset {
 
   abstract void add(LoadPipeline to, int i) throws IOException;
 
-  /** MiB that so much of it takes of an empty server's memory, garbage not counted. */
+  /** Loads the data set into an empty server and returns its memory use, excluding garbage. */
   public double memoryMib(BenchServer server, int size) throws IOException {
     try (RespClient client = server.connect()) {
       long before = used(server, client);
@@ -81,8 +81,8 @@ public enum MemoryDataset {
   }
 
   /**
-   * The least that is in use in a while after a collection was asked for, which runs beside. The
-   * replication backlog is no part of the data; Redis has none before a replica comes.
+   * Requests a concurrent garbage collection and returns the lowest memory use after it. Excludes
+   * the replication backlog, which Redis allocates only when a replica connects.
    */
   private static long used(BenchServer server, RespClient client) throws IOException {
     client.require("MEMORY", "PURGE");

@@ -19,7 +19,7 @@ public final class RedisBenchmark {
 
   private RedisBenchmark() {}
 
-  /** One round against a server, with the CPU time that its process used for it. */
+  /** Runs one round and measures the server's CPU time. */
   public static Round run(Address at, ProcessId server, BenchWorkload workload) {
     long before = server.cpuNanos();
     double requestsPerSecond = run(at, workload);
@@ -27,17 +27,17 @@ public final class RedisBenchmark {
     return new Round(cpuMicros, requestsPerSecond);
   }
 
-  /** Sets so many random ones of so many keys. */
+  /** Sends {@code keys} SETs to random keys from a range of the same size. */
   public static void fill(Address at, int keys, int valueBytes) {
     List<String> more = List.of("-r", Integer.toString(keys), "-d", Integer.toString(valueBytes));
     run(at, new BenchWorkload("SET", 64, keys, 1), more);
   }
 
   /**
-   * One round of any command.
+   * Runs one round of any command.
    *
-   * @param range {@code __rand_int__} in an argument becomes a number below it
-   * @return what one command took on average: CPU time of the server, and requests a second
+   * @param range the exclusive upper bound of {@code __rand_int__}
+   * @return the server's CPU time per command, and the throughput
    */
   public static Round run(
       Address at,
@@ -69,7 +69,7 @@ public final class RedisBenchmark {
     return servers.stream().mapToLong(ProcessId::cpuNanos).sum();
   }
 
-  /** How long one command of such a round waited at most, in milliseconds. */
+  /** Runs one round and returns the maximum latency. */
   public static double longestWaitMs(
       Address at, int connections, int pipeline, int requests, int range, List<String> command) {
     String[] columns = columns(at, connections, pipeline, requests, range, command);
@@ -85,8 +85,8 @@ public final class RedisBenchmark {
   }
 
   /**
-   * Of the last line of {@code --csv}: name of the test, requests a second, and milliseconds that a
-   * command waited on average, at least, at three percentiles and at most.
+   * Splits the last line of {@code --csv} output: test name, requests per second, and the latency
+   * in milliseconds (mean, minimum, three percentiles, maximum).
    */
   static String[] columns(String csv) {
     String text = csv.stripTrailing();

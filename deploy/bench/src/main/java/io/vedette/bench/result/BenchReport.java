@@ -17,10 +17,7 @@ import java.util.function.Function;
 public record BenchReport(int rounds, List<Row> server, List<Row> proxy) {
   private static final double PROXY_TARGET = 0.85;
 
-  /**
-   * One workload: rounds of the side that is measured, and as many of the one it is compared with,
-   * each taken right after the other side's.
-   */
+  /** One workload's rounds, each paired with the reference round that ran next to it. */
   public record Row(BenchWorkload workload, List<Round> rounds, List<Round> references) {
     public Row {
       rounds = List.copyOf(rounds);
@@ -54,7 +51,7 @@ public record BenchReport(int rounds, List<Row> server, List<Row> proxy) {
     proxy = List.copyOf(proxy);
   }
 
-  /** Tables for people, with a line end. */
+  /** Formats the results as tables. The text ends with a newline. */
   public String text() {
     List<List<String>> rows = new ArrayList<>();
     rows.add(

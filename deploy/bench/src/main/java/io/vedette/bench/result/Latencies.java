@@ -14,7 +14,7 @@ public final class Latencies {
     nanos[count++] = elapsedNs;
   }
 
-  /** The value that a share of all does not exceed, in milliseconds; 0 without any. */
+  /** Returns the latency at a quantile between 0 and 1; 0 if there are no samples. */
   public double percentileMs(double share) {
     if (count == 0) {
       return 0;

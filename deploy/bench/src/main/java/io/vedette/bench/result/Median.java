@@ -15,8 +15,8 @@ public final class Median {
   }
 
   /**
-   * The middle ratio of values to references that were measured right after them. Not the ratio of
-   * the medians: a machine that is a third slower for ten seconds is that for both sides.
+   * Returns the median of the pairwise ratios. Unlike the ratio of the medians, this cancels out
+   * slowdowns of the machine, which affect both values of a pair.
    */
   static double ofRatios(List<Double> values, List<Double> references) {
     return of(

@@ -13,9 +13,9 @@ public final class MemoryPlot {
   private MemoryPlot() {}
 
   /**
-   * Two curves over the same time.
+   * Draws both curves on one time axis.
    *
-   * @param boundBytes drawn as a line
+   * @param boundBytes the limit, drawn as a line
    */
   public static String draw(List<Long> vedette, List<Long> redis, long boundBytes) {
     long top = Math.max(boundBytes, Math.max(max(vedette), max(redis)));
@@ -40,7 +40,7 @@ public final class MemoryPlot {
     return samples.stream().mapToLong(Long::longValue).max().orElse(0);
   }
 
-  /** The most in a column's part of the time. */
+  /** Returns the largest sample in the time span of column {@code x}. */
   private static long at(List<Long> samples, int x) {
     int from = samples.size() * x / WIDTH;
     int to = Math.max(from + 1, samples.size() * (x + 1) / WIDTH);

@@ -27,7 +27,7 @@ public record ResultTable(String title, List<Row> rows) {
       this(name, unit, vedette, redis, vedette / redis, bound);
     }
 
-    /** Measures both sides in turns, so that a machine that drifts drifts for both. */
+    /** Alternates between the servers, so that drift in machine speed affects both equally. */
     public static Row ofTurns(
         String name, String unit, int turns, Measurement vedette, Measurement redis, Bound bound)
         throws IOException {
@@ -40,7 +40,7 @@ public record ResultTable(String title, List<Row> rows) {
       return ofRounds(name, unit, ours, theirs, bound);
     }
 
-    /** The medians of rounds that were taken in turns. */
+    /** Creates a row from the medians of alternating rounds. */
     public static Row ofRounds(
         String name, String unit, List<Double> vedette, List<Double> redis, Bound bound) {
       double ratio = Median.ofRatios(vedette, redis);
@@ -85,7 +85,7 @@ public record ResultTable(String title, List<Row> rows) {
     rows = List.copyOf(rows);
   }
 
-  /** A table for people, with a line end. */
+  /** Formats the results as a table that ends with a newline. */
   public String text() {
     List<List<String>> table = new ArrayList<>();
     table.add(List.of(title, "UNIT", "VEDETTE", "REDIS", "RATIO", "TARGET", ""));

@@ -31,7 +31,7 @@ public final class BenchDirectory implements AutoCloseable {
     return BenchServer.vedette(launcher, resolve(name), directives);
   }
 
-  /** The same with {@code redis-server}. */
+  /** Starts {@code redis-server} in the named subdirectory. */
   public BenchServer redis(String name, String... directives) {
     return peer("redis-server", name, directives);
   }

@@ -147,7 +147,6 @@ public final class BenchServer implements BenchTarget {
     return RespClient.connect(at, TIMEOUT_MS);
   }
 
-  /** Resident memory in bytes. */
   public long residentBytes() throws IOException {
     return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
         .filter(line -> line.startsWith("VmRSS:"))
@@ -156,7 +155,7 @@ public final class BenchServer implements BenchTarget {
         .orElse(0);
   }
 
-  /** A number that INFO tells. */
+  /** Returns a numeric INFO field. */
   public long info(RespClient client, String field) throws IOException {
     String text = client.require("INFO", "everything").text();
     int start = text.indexOf("\n" + field + ":") + field.length() + 2;

@@ -25,12 +25,12 @@ public final class AofCheck {
   private final boolean fix;
   private final long untilUnixSeconds;
 
-  /** Stream offset at which the next file must begin; -1: not known. */
+  /** The stream offset at which the next file must start; -1 if unknown. */
   private long expectedOffset = -1;
 
   /**
-   * @param answers where consent to cutting a file comes from
-   * @param untilUnixSeconds cut what was written later; 0: nothing
+   * @param answers supplies the user's confirmation before a file is truncated
+   * @param untilUnixSeconds the time to truncate to; 0 for none
    */
   public AofCheck(PrintStream out, InputStream answers, boolean fix, long untilUnixSeconds) {
     this.out = out;
@@ -39,11 +39,7 @@ public final class AofCheck {
     this.untilUnixSeconds = untilUnixSeconds;
   }
 
-  /**
-   * Checks an AOF file or a manifest.
-   *
-   * @return whether everything is good now
-   */
+  /** Checks an AOF file or a manifest. Returns whether it is valid after any repairs. */
   public boolean run(Path file) throws IOException {
     try {
       if (!Files.isRegularFile(file)) {

@@ -28,7 +28,7 @@ final class AofLineCounter {
     this.position = from;
   }
 
-  /** Walks a file from a position to its end, or to the first line that is wrong. */
+  /** Scans a file from a position to its end or to the first invalid line. */
   static AofLineCounter walk(Path file, long from) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
       in.skipNBytes(from);
@@ -38,12 +38,12 @@ final class AofLineCounter {
     }
   }
 
-  /** The line it came to, from 1; annotations do not count. */
+  /** Returns the line number reached, starting at 1 and excluding annotations. */
   long lines() {
     return lines;
   }
 
-  /** What is wrong and where; null: nothing. */
+  /** Returns the error and its position; null if there is none. */
   String problem() {
     return problem;
   }
@@ -94,7 +94,7 @@ final class AofLineCounter {
     return arguments >= 0;
   }
 
-  /** The rest of a line that holds a number; -1 if it is none, or if the file ends. */
+  /** Parses the rest of the line as a number; -1 if it is invalid or the file ends. */
   private long number() throws IOException {
     long at = position - 1;
     long number = 0;

@@ -30,7 +30,7 @@ final class IncrAofCheck {
     this.end = end;
   }
 
-  /** The first history of a file. */
+  /** Captures a file's first history annotation. */
   private static final class Head implements AofVisitor {
     private AofAnnotation.History first;
 
@@ -48,8 +48,8 @@ final class IncrAofCheck {
   /**
    * Scans a file.
    *
-   * @param from where commands begin, after an RDB preamble
-   * @param untilUnixSeconds what was written later is to be cut
+   * @param from the position of the first command, after any RDB preamble
+   * @param untilUnixSeconds the time to truncate to
    */
   static IncrAofCheck scan(Path file, long from, long untilUnixSeconds) throws IOException {
     Head head = new Head();
@@ -71,17 +71,17 @@ final class IncrAofCheck {
     return checksummed;
   }
 
-  /** Its head; null unless it is checksummed. */
+  /** Returns the first history annotation; null unless the file is checksummed. */
   AofAnnotation.History head() {
     return head;
   }
 
-  /** Stream offset after its last byte, of a good file. */
+  /** Returns the stream offset at the end of the file, which must be valid. */
   long endOffset() {
     return ((AofScanResult.Complete) end).streamOffset();
   }
 
-  /** Size of the part that is good, without the line that it may need at its end. */
+  /** Returns the size of the valid prefix, excluding any closing line that it needs. */
   long goodBytes() {
     return switch (end) {
       case AofScanResult.Complete complete -> complete.fileBytes();
@@ -95,7 +95,7 @@ final class IncrAofCheck {
     return goodBytes() + closingLine().length;
   }
 
-  /** What is wrong, with its position. */
+  /** Returns the error and its position. */
   String problem() {
     return switch (end) {
       case AofScanResult.Complete _ -> "";
@@ -114,7 +114,7 @@ final class IncrAofCheck {
     };
   }
 
-  /** Cuts the file after its good part. */
+  /** Truncates the file after its valid prefix. */
   void cut() throws IOException {
     DurableFile.cut(file, goodBytes(), closingLine());
   }

@@ -37,8 +37,8 @@ public final class RdbFileCheck {
   /**
    * Checks a file.
    *
-   * @param name how the file is called in what is printed
-   * @return whether all of it could be loaded
+   * @param name the file's name in the output
+   * @return whether the whole file can be loaded
    */
   public boolean run(Path file, String name) throws IOException {
     out.printf(Locale.ROOT, "[offset 0] Checking RDB file %s%n", name);

@@ -8,6 +8,6 @@ import java.util.List;
  */
 @FunctionalInterface
 public interface CommandChannel {
-  /** Has all commands executed in a database, in their order; replies may be errors. */
+  /** Executes the commands in order. Replies may be errors. */
   List<Reply> ask(int database, List<List<String>> commands);
 }

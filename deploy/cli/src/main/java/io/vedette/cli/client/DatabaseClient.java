@@ -25,7 +25,7 @@ public final class DatabaseClient implements CommandChannel, Closeable {
     this.client = client;
   }
 
-  /** Through a proxy, or at a server. */
+  /** Connects to a proxy or a server. */
   public static DatabaseClient connect(Address at, ClientAccess access) {
     try {
       return new DatabaseClient(
@@ -35,7 +35,6 @@ public final class DatabaseClient implements CommandChannel, Closeable {
     }
   }
 
-  /** Sends them all before it reads the replies. */
   @Override
   public List<Reply> ask(int database, List<List<String>> commands) {
     try {
@@ -58,7 +57,7 @@ public final class DatabaseClient implements CommandChannel, Closeable {
     try {
       client.close();
     } catch (IOException _) {
-      // Everything was answered.
+      // No replies are outstanding.
     }
   }
 }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code backup}. */
+/** The {@code backup} command. */
 @Command(
     name = "backup",
     description =

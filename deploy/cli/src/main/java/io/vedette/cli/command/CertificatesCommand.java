@@ -19,7 +19,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code certificates}. */
+/** The {@code certificates} command. */
 @Command(
     name = "certificates",
     description = {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code check-aof}. */
+/** The {@code check-aof} command. */
 @Command(
     name = "check-aof",
     description =

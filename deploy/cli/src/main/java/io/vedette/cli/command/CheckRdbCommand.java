@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code check-rdb}. */
+/** The {@code check-rdb} command. */
 @Command(
     name = "check-rdb",
     description = "Check that an RDB file is complete and can be loaded.",

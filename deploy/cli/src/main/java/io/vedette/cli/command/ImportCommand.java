@@ -57,7 +57,7 @@ final class ImportCommand implements Callable<Integer> {
       description = "Target proxy or server (default: the cluster's proxy).")
   private String to;
 
-  /** At most one of them. */
+  /** Mutually exclusive options for ending the import. */
   private static final class Finish {
     @Option(
         names = "--once",

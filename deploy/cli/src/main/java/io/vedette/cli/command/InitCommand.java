@@ -12,7 +12,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code init}. */
+/** The {@code init} command. */
 @Command(
     name = "init",
     description = {

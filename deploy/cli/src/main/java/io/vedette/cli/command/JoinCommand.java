@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code join}. */
+/** The {@code join} command. */
 @Command(
     name = "join",
     description = {

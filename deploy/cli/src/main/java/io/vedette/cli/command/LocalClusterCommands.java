@@ -163,7 +163,7 @@ public final class LocalClusterCommands {
       return 0;
     }
 
-    /** What was not said is as it was last time. */
+    /** Omitted options keep their values from the previous start. */
     private ClusterOptions options(Optional<PreviousCluster> former) {
       Optional<Shape> shape = former.map(PreviousCluster::shape);
       ClusterOptions usual = ClusterOptions.defaults();

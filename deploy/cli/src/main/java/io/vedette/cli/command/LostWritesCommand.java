@@ -37,7 +37,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code lost-writes}. */
+/** The {@code lost-writes} command. */
 @Command(
     name = "lost-writes",
     description = {
@@ -115,7 +115,7 @@ final class LostWritesCommand implements Callable<Integer> {
     }
   }
 
-  /** Which writes are meant, and the database that lacks them. */
+  /** The options that select the lost writes and their database. */
   static final class Choice {
     @Parameters(
         paramLabel = "FILE",
@@ -153,7 +153,7 @@ final class LostWritesCommand implements Callable<Integer> {
       return LostWritesFile.distinct(chosen);
     }
 
-    /** The database, and who can tell what has been written since. */
+    /** The running database, and the lookup of keys written since the failover. */
     private record Present(DatabaseClient database, NewerWrites newer) {}
 
     private LostWritesReport survey(Optional<Present> present) {
@@ -258,7 +258,7 @@ final class LostWritesCommand implements Callable<Integer> {
       return 0;
     }
 
-    /** Files can be read while nothing runs. */
+    /** Returns empty if the database is unreachable; the files can still be read. */
     private Optional<Choice.Present> present() {
       try {
         return Optional.of(choice.connect());
@@ -312,7 +312,7 @@ final class LostWritesCommand implements Callable<Integer> {
       return json;
     }
 
-    /** JSON has no bytes: what is no text says so. */
+    /** Returns a string, or a base64 object if the bytes are not valid UTF-8. */
     private static Object text(String bytes) {
       String text = EscapedText.utf8(bytes);
       return text != null

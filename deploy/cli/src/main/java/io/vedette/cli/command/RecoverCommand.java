@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The {@code recover} command: gets a cluster going that waits for data which will not return. */
+/** The {@code recover} command: unblocks a cluster that waits for permanently lost data. */
 @Command(
     name = "recover",
     description =

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
     description = "Change the number of shards, or rebalance slots, without downtime.",
     mixinStandardHelpOptions = true)
 final class ReshardCommand implements Callable<Integer> {
-  /** One of them. */
+  /** The mutually exclusive options that select the operation. */
   private static final class Wish {
     @Option(names = "--shards", paramLabel = "N", description = "New number of shards.")
     private int shards;

@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code restore}. */
+/** The {@code restore} command. */
 @Command(
     name = "restore",
     description = {

@@ -38,10 +38,10 @@ public final class HostJoin {
   private static final String DIR = "dir ";
 
   /**
-   * What was written.
+   * The result of configuring the host.
    *
-   * @param names of the new processes
-   * @param sentinels where the Sentinel API is
+   * @param names the names of the new processes
+   * @param sentinels the addresses of the Sentinel API
    */
   public record Joined(String host, List<String> names, List<Address> sentinels) {}
 
@@ -50,7 +50,7 @@ public final class HostJoin {
   private final List<String> roles;
 
   /**
-   * @param directory with the shared secret, and a certificate if the others have one
+   * @param directory contains the shared secret, and a certificate if the cluster uses TLS
    * @param isSentinel whether to add a sentinel instead of a node and a proxy
    */
   public HostJoin(Path directory, String database, boolean isSentinel) {
@@ -60,11 +60,10 @@ public final class HostJoin {
   }
 
   /**
-   * Asks the member, and writes the configuration files.
+   * Queries a member and writes the configuration files.
    *
    * @param member HOST, or HOST:PORT of its control port
-   * @param said by which the others reach this machine; empty: the address from which it reaches
-   *     them
+   * @param said the address to announce; empty for the local address on the route to the member
    * @param zone this machine's availability zone; empty for none
    */
   public Joined write(String member, Optional<String> said, String zone) {
@@ -178,7 +177,7 @@ public final class HostJoin {
     return roles;
   }
 
-  /** The configuration of a process of this host. */
+  /** Returns the path of a role's configuration file. */
   public Path file(String role) {
     return directory.resolve(role + ".conf");
   }
@@ -194,7 +193,7 @@ public final class HostJoin {
     return PeerAuthentication.of(secret.toString(), Openness.NO, database, List.of("127.0.0.1"));
   }
 
-  /** Nothing is sent: the system only looks up the way. */
+  /** Finds the local address by a route lookup, without sending a packet. */
   private static String ownAddress(Endpoint member) throws IOException {
     InetSocketAddress there = new InetSocketAddress(member.host(), member.port());
     if (there.isUnresolved()) {
@@ -250,7 +249,7 @@ public final class HostJoin {
     }
   }
 
-  /** For the user alone to whom the secret belongs, since it has passwords. */
+  /** The file contains passwords, so only the owner of the shared secret may read it. */
   private void own(Path file, List<String> lines) throws IOException {
     PrivateFile.write(file, lines);
     PosixFileAttributes secret =

@@ -13,14 +13,14 @@ final class HostNames {
   private static final int MAX_HOSTS = 64;
   private static final String NAME = "[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_])?";
 
-  /** Of an address that was mistyped, perhaps. */
+  /** Matches anything that resembles an IPv4 address, including a mistyped one. */
   private static final String DIGITS = "[0-9.]+";
 
   private static final String FOUR_NUMBERS = "\\d+(\\.\\d+){3}";
 
   private HostNames() {}
 
-  /** The same as they are written in configurations; refuses what cannot be meant. */
+  /** Validates the hosts and normalizes them for configuration files. */
   static List<String> parse(List<String> said) {
     List<String> hosts = new ArrayList<>();
     Set<Object> known = new HashSet<>();
@@ -46,7 +46,7 @@ final class HostNames {
     return hosts;
   }
 
-  /** Whether it is an address, in which case nobody has to look it up. */
+  /** Returns whether the host is an IP address literal. */
   static boolean isAddress(String host) {
     if (host.indexOf('%') >= 0 || host.matches(DIGITS) && !host.matches(FOUR_NUMBERS)) {
       return false;

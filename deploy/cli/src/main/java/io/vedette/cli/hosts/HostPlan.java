@@ -37,10 +37,10 @@ public record HostPlan(
   static final int COPY_PORT = 7000;
   static final int SENTINEL_PORT = 26379;
 
-  /** Where monitoring asks nodes; proxies and sentinels have the next ones. */
+  /** The HTTP port of nodes. Proxies and sentinels use the following ports. */
   static final int HTTP_PORT = 9121;
 
-  /** Members speak to each other so many ports above that for clients. */
+  /** The offset from a client port to the control port. */
   static final int CONTROL = 10_000;
 
   static final String SECRET = "control.secret";
@@ -95,7 +95,7 @@ public record HostPlan(
     return Math.min(MAX_REPLICAS, hosts.size() - 1);
   }
 
-  /** Whether the others go on with all data when any one fails. */
+  /** Returns whether the cluster survives the loss of any one host with all its data. */
   boolean mayOneFail() {
     return sentinels() > 2;
   }
@@ -178,7 +178,7 @@ public record HostPlan(
       String own = host.indexOf(':') < 0 ? "127.0.0.1" : "::1";
       lines.add("bind " + host + (host.equals(own) ? "" : " " + own));
     } else {
-      // Its own name may lead a host to a loopback address.
+      // A host may resolve its own name to a loopback address.
       lines.add("bind * -::*");
       lines.add(announce + " " + host);
     }

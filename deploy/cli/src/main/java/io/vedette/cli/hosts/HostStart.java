@@ -26,7 +26,7 @@ public final class HostStart {
   private static final Duration START = Duration.ofMinutes(2);
   private static final int POLL_MS = 500;
 
-  /** A copy of much data takes its time, and tells nothing here meanwhile. */
+  /** The timeout without progress. A large full resync reports none while it runs. */
   private static final Duration QUIET = Duration.ofMinutes(10);
 
   private final HostJoin host;
@@ -37,8 +37,8 @@ public final class HostStart {
   private record Started(String role, ProcessId id, Path log) {}
 
   /**
-   * @param directory of the configurations
-   * @param progress gets a line now and then
+   * @param directory contains the configuration files
+   * @param progress receives progress messages
    */
   public HostStart(HostJoin host, Path directory, Consumer<String> progress) {
     this.host = host;
@@ -46,7 +46,7 @@ public final class HostStart {
     this.progress = progress;
   }
 
-  /** As services where the package has made these, else in the background. */
+  /** Starts the systemd services of a package installation, or else background processes. */
   public void start() {
     if (directory.equals(SERVICES) && Files.isDirectory(SYSTEMD)) {
       List<String> services = host.roles().stream().map("vedette-"::concat).toList();

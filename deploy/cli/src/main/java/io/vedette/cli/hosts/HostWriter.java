@@ -24,11 +24,7 @@ public final class HostWriter {
     this.directory = directory;
   }
 
-  /**
-   * Writes all files; those with secrets are readable by their owner alone.
-   *
-   * @return what the operator should know
-   */
+  /** Writes all files and returns a summary. Only the owner can read files with secrets. */
   public String write(HostPlan plan) {
     try {
       refuseOverwriting();

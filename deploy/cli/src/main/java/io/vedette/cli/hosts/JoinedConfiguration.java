@@ -111,7 +111,7 @@ record JoinedConfiguration(
         : ANYWHERE;
   }
 
-  /** What lies beside the configuration lies there on the new host, too. */
+  /** Rewrites paths in the configuration directory for the new host. */
   private String moved(String line) {
     return line.replace(theirs.directory() + "/", directory + "/");
   }

@@ -27,7 +27,7 @@ final class CommandTranslator {
   }
 
   /**
-   * @param name the first word, in lower case
+   * @param name the command's name in lower case
    */
   void translate(String name, byte[][] words) {
     if (name.equals("xadd") || name.equals("xtrim")) {
@@ -66,7 +66,7 @@ final class CommandTranslator {
     for (int at = KEY + 1; at < words.length; ) {
       String word = Latin1.lowerCase(words[at]);
       if (word.equals("*")) {
-        // No id was given out: the master had this entry of the producer already.
+        // No ID was assigned, because the master already had this producer's entry.
         return;
       }
       int length =

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * What all parts of an import share.
+ * The state shared by all parts of an import.
  *
  * @param target the connection for reads from the target
  * @param log receives messages for the operator

@@ -92,7 +92,7 @@ final class ImportVerification {
     return samples.stream().map(selection).flatMap(List::stream).toList();
   }
 
-  /** Returns whether there are any. */
+  /** Reports the differing keys and returns whether there are any. */
   private boolean reportDifferences(List<String> keys) {
     if (!keys.isEmpty()) {
       context.report(

@@ -14,7 +14,7 @@ import java.util.function.Function;
 
 /** Reads the values and TTLs of keys from a server. */
 final class KeyReader {
-  /** The first byte of a payload to which a module has added data. Only RESTORE can judge it. */
+  /** The first byte of a payload with module metadata. Only RESTORE can validate it. */
   private static final byte KEY_METADATA = (byte) 243;
 
   /**

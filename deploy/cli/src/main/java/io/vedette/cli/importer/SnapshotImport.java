@@ -29,7 +29,7 @@ public final class SnapshotImport implements RdbPayloadVisitor {
 
     boolean acceptsKey(int database, Slice key);
 
-    /** Decides about a function library or a cached script. */
+    /** Returns whether to write a function library or a cached script. */
     default boolean acceptsCode(String source) {
       return true;
     }

@@ -31,7 +31,7 @@ public record SourceUrl(
     hosts = List.copyOf(hosts);
   }
 
-  /** Reads one as clients write it. */
+  /** Parses a URL in the format that Redis clients use. */
   public static SourceUrl parse(String text) {
     int colon = text.indexOf("://");
     if (colon < 0) {
@@ -80,7 +80,7 @@ public record SourceUrl(
   /** Parses {@code [[USER]:]PASSWORD}, with percent-encoding as in a URL. */
   public static Login parseLogin(String text) {
     int colon = text.indexOf(':');
-    // As clients read it: a word alone is a password.
+    // As in Redis clients, a value without a colon is a password.
     return new Login(
         colon < 0 ? "" : decoded(text.substring(0, colon)), decoded(text.substring(colon + 1)));
   }

@@ -32,7 +32,7 @@ final class Spool implements Closeable {
   private IOException end;
 
   /**
-   * @param directory where the file may lie
+   * @param directory the directory of the temporary file
    */
   Spool(Path directory) {
     this(directory, MAX_BYTES_IN_MEMORY);
@@ -108,7 +108,7 @@ final class Spool implements Closeable {
     notifyAll();
   }
 
-  /** Takes the next bytes; 0 if none came in time. */
+  /** Reads the next bytes and returns their count; 0 on timeout. */
   synchronized int read(byte[] into, long timeoutMs) throws IOException, InterruptedException {
     if (waitingBytes() == 0 && end == null) {
       wait(timeoutMs);
@@ -151,7 +151,7 @@ final class Spool implements Closeable {
     return length;
   }
 
-  /** How much was added and not taken yet. */
+  /** Returns the number of unread bytes. */
   synchronized long waitingBytes() {
     return inMemoryBytes + writtenBytes - readBytes;
   }

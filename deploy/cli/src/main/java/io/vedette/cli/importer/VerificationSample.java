@@ -15,7 +15,7 @@ final class VerificationSample {
   private final ImportVerifier comparison;
   private final int database;
 
-  /** Keys that differed at every look, with a hash of what the source had at the first. */
+  /** Keys that differed in every comparison, with a hash of their first source value. */
   private final Map<String, Integer> unequal = new HashMap<>();
 
   private final Set<String> rewritten = new HashSet<>();
@@ -48,7 +48,7 @@ final class VerificationSample {
     return List.copyOf(unequal.keySet());
   }
 
-  /** Those of them that stood still at the source, so that no write on its way explains it. */
+  /** Returns the unequal keys that did not change on the source, which lag cannot explain. */
   List<String> different() {
     return unequal().stream().filter(key -> !rewritten.contains(key)).toList();
   }

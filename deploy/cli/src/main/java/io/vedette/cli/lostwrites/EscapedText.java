@@ -17,7 +17,7 @@ public final class EscapedText {
 
   private EscapedText() {}
 
-  /** A command, long arguments and long lists of them shortened. */
+  /** Formats a command, truncating long arguments and long argument lists. */
   public static String command(List<String> arguments) {
     String shown =
         arguments.stream()
@@ -28,20 +28,20 @@ public final class EscapedText {
     return more > 0 ? shown + " … (" + more + " more)" : shown;
   }
 
-  /** The beginning of a text, and how long it is if that is not all. */
+  /** Truncates a long value and appends its full length. */
   public static String shortened(String bytes) {
     if (bytes.length() <= LONG_ARGUMENT) {
       return of(bytes);
     }
     int end = LONG_ARGUMENT;
     while (end > 0 && (bytes.charAt(end) & 0xC0) == 0x80) {
-      // Inside of a character's UTF-8.
+      // Do not split a UTF-8 sequence.
       end--;
     }
     return of(bytes.substring(0, end)) + "… (" + bytes.length() + " bytes)";
   }
 
-  /** All of a text; in quotes where it would not be one word. */
+  /** Escapes a whole value, quoting it if necessary to keep it one argument. */
   public static String of(String bytes) {
     StringBuilder shown = new StringBuilder();
     String text = utf8(bytes);
@@ -95,7 +95,7 @@ public final class EscapedText {
         };
   }
 
-  /** The text that the bytes are in UTF-8; null if they are none. */
+  /** Decodes the bytes as UTF-8; null if they are invalid. */
   public static String utf8(String bytes) {
     try {
       return StandardCharsets.UTF_8

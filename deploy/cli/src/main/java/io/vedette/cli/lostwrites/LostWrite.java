@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One write that was lost. Texts have one char a byte.
+ * A lost write. Strings hold one byte per char.
  *
- * @param number its place in its file, from 0
- * @param notBeforeSeconds Unix time; negative: not known
- * @param keys those of the arguments that are keys
+ * @param number its index in the file, from 0
+ * @param notBeforeSeconds Unix time; negative if unknown
+ * @param keys the arguments that are keys
  */
 public record LostWrite(
     int number, long notBeforeSeconds, int database, List<String> arguments, List<String> keys) {
@@ -21,7 +21,7 @@ public record LostWrite(
     keys = List.copyOf(keys);
   }
 
-  /** A command of a stream. One that is not as it should be names no keys. */
+  /** Converts a command from a replication stream. A malformed command has no keys. */
   static LostWrite of(
       int number, long notBeforeSeconds, int database, CommandBatch batch, int command) {
     List<String> arguments = new ArrayList<>();
@@ -41,7 +41,7 @@ public record LostWrite(
     return new LostWrite(number, notBeforeSeconds, database, arguments, keys);
   }
 
-  /** Its keys, told apart from those of the same name in other databases. */
+  /** Returns the keys, each prefixed with its database number. */
   List<String> places() {
     return keys.stream().map(key -> database + " " + key).toList();
   }

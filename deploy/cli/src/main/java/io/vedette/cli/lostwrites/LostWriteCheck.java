@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  */
 record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
   /**
-   * What was found.
+   * The result of a check.
    *
-   * @param value that is there today, where it is one; else empty
+   * @param value the current value if it is a single value; otherwise empty
    */
   record Finding(LostWriteStatus today, String value) {
     Finding(LostWriteStatus today) {
@@ -26,7 +26,7 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
     }
   }
 
-  /** For a write that names keys and has enough arguments. */
+  /** The write must have keys and enough arguments. */
   static LostWriteCheck of(LostWrite write) {
     List<String> words = write.arguments();
     String key = words.get(1);
@@ -67,7 +67,7 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
     return write.arguments().getFirst().toUpperCase(Locale.ROOT);
   }
 
-  /** Whether its keys have nothing any more of what they had before. */
+  /** Returns whether the write overwrites or deletes its keys entirely. */
   static boolean replacesAll(LostWrite write) {
     return switch (name(write)) {
       case "SET", "GETSET", "SETEX", "PSETEX", "MSET", "DEL", "UNLINK", "GETDEL" -> true;
@@ -75,12 +75,12 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
     };
   }
 
-  /** Whether it decides if and when its keys expire. */
+  /** Returns whether the write sets or clears the TTL of its keys. */
   static boolean setsExpiry(LostWrite write) {
     return replacesAll(write) || name(write).equals("PEXPIREAT") || name(write).equals("PERSIST");
   }
 
-  /** When what it wrote ends, or ended, in Unix milliseconds; else the end of time. */
+  /** Returns the Unix expiration time that the write sets; {@code Long.MAX_VALUE} if none. */
   static long expiresAtMs(LostWrite write) {
     List<String> words = write.arguments();
     int at =
@@ -124,7 +124,7 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
         : today.is(lost) ? LostWriteStatus.SAME : LostWriteStatus.DIFFERS;
   }
 
-  /** Of several values, some of which may be there. */
+  /** Checks a write of several values, some of which may be present. */
   private static LostWriteCheck values(List<String> lost, List<String> question) {
     return new LostWriteCheck(
         question,
@@ -147,7 +147,7 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
         : each.contains(LostWriteStatus.GONE) ? LostWriteStatus.GONE : LostWriteStatus.SAME;
   }
 
-  /** What was deleted should not be there. */
+  /** Checks that deleted data is absent. */
   private static LostWriteCheck nothing(List<String> question) {
     return new LostWriteCheck(
         question,
@@ -190,7 +190,7 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
                     : reply));
   }
 
-  /** Scores that are equal may be written in several ways. */
+  /** Normalizes scores, because equal scores can be formatted differently. */
   private static List<Reply> spelledAs(List<String> lost, List<Reply> today) {
     List<Reply> spelled = new ArrayList<>(today);
     for (int i = 0; i < Math.min(lost.size(), today.size()); i++) {
@@ -249,7 +249,7 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
         });
   }
 
-  /** Where an XADD names its entry. */
+  /** Returns the index of the ID argument of an XADD. */
   private static int entryId(List<String> words) {
     int id = is(words, 2, "nomkstream") ? 3 : 2;
     if (is(words, id, "maxlen|minid")) {
@@ -260,8 +260,8 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
   }
 
   /**
-   * The command that puts a write back. The stream says to how many entries an XADD trimmed then:
-   * today that would delete others.
+   * Returns the command that replays a write. XADD loses its trim option, which would now delete
+   * different entries.
    */
   static List<String> again(LostWrite write) {
     List<String> words = write.arguments();

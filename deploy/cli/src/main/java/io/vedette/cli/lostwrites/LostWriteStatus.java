@@ -2,29 +2,29 @@ package io.vedette.cli.lostwrites;
 
 /** How the current data relates to a lost write. Determines whether the write is replayed. */
 public enum LostWriteStatus {
-  /** Nothing: the write can be put back and replaces nothing. */
+  /** The value is absent, so a replay overwrites nothing. */
   GONE("gone"),
-  /** A value from before: nobody has written there since. */
+  /** The current value predates the lost write. */
   OLDER("older"),
-  /** Something that was written since, or was deleted again. */
+  /** The key has been written or deleted since the lost write. */
   NEWER("newer"),
-  /** Another value, older or newer. */
+  /** The current value differs, and may be older or newer. */
   DIFFERS("differs"),
-  /** What the write would give it. */
+  /** The current value equals the result of the write. */
   SAME("same"),
-  /** A value that the write adds to, whatever it is. */
+  /** The write adds to the current value instead of replacing it. */
   ADDS("adds"),
-  /** A value that does not tell. */
+  /** The current value does not show whether the write is missing. */
   UNSURE("unsure"),
-  /** What it wrote would have expired since. */
+  /** The written value would have expired by now. */
   EXPIRED("expired"),
-  /** A later one of the lost writes replaces what it wrote. */
+  /** A later lost write overwrites this one. */
   REPLACED("replaced"),
-  /** It was played back before. */
+  /** The write has already been replayed. */
   PLAYED("played"),
-  /** It names no key, so it concerns all of them, or none. */
+  /** The write names no key, so it affects all keys or none. */
   KEYLESS("no key"),
-  /** Nobody was asked. */
+  /** The database was not queried. */
   UNKNOWN("-");
 
   private final String word;
@@ -37,12 +37,12 @@ public enum LostWriteStatus {
     return word;
   }
 
-  /** Whether playing it back is wanted, if need be after a question. */
+  /** Returns whether the write should be replayed, possibly after confirmation. */
   boolean isPlayable() {
     return this == GONE || this == OLDER || this == ADDS || isContested();
   }
 
-  /** Whether playing it back may replace something newer. */
+  /** Returns whether a replay may overwrite newer data. */
   boolean isContested() {
     return this == NEWER || this == DIFFERS || this == UNSURE;
   }

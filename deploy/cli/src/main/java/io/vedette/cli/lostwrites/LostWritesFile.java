@@ -48,7 +48,7 @@ public record LostWritesFile(Path path, LostWritesHeader head) {
         && directory.endsWith(LostWritesHeader.DIRECTORY);
   }
 
-  /** Reads a file's head. */
+  /** Reads a file's header. */
   public static LostWritesFile read(Path path) {
     try (InputStream in = Files.newInputStream(path)) {
       return new LostWritesFile(
@@ -58,7 +58,7 @@ public record LostWritesFile(Path path, LostWritesHeader head) {
     }
   }
 
-  /** Without those whose writes all stand in another as well: several copies may have had them. */
+  /** Drops files contained in another file, since several copies can lose the same writes. */
   public static List<LostWritesFile> distinct(List<LostWritesFile> files) {
     List<LostWritesFile> distinct = new ArrayList<>();
     for (LostWritesFile file : files) {
@@ -85,19 +85,19 @@ public record LostWritesFile(Path path, LostWritesHeader head) {
     return names == 0 ? "/" : directory.subpath(Math.max(0, names - 2), names).toString();
   }
 
-  /** The shard that it is of, where a node has it. */
+  /** Returns the shard's name, if the file is in a node's data directory. */
   public String shard() {
     Path directory = path.toAbsolutePath().normalize().getParent().getParent();
     return directory.getNameCount() == 0 ? "" : directory.getFileName().toString();
   }
 
-  /** Its name without the ending, by which people choose it. */
+  /** Returns the file name without its extension, by which users select the file. */
   public String name() {
     String name = path.getFileName().toString();
     return name.substring(0, name.length() - LostWritesHeader.SUFFIX.length());
   }
 
-  /** Shows the writes in their order. */
+  /** Passes the writes to the listener in order. */
   public void each(Consumer<LostWrite> listener) {
     try (FileChannel channel = FileChannel.open(path)) {
       AofReader.read(

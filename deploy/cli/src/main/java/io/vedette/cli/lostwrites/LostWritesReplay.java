@@ -21,12 +21,12 @@ import java.util.function.Predicate;
  */
 public final class LostWritesReplay {
   /**
-   * What became of them.
+   * The numbers of writes by outcome.
    *
-   * @param played back now
-   * @param failed that the database refused
-   * @param left because of a newer value
-   * @param keyless that concern all keys or none, for people to do by hand
+   * @param played replayed in this run
+   * @param failed rejected by the database
+   * @param left skipped because of a newer value
+   * @param keyless without keys, left for the operator to apply
    */
   public record Result(long played, long failed, long left, long keyless) {}
 
@@ -39,9 +39,8 @@ public final class LostWritesReplay {
   private long keyless;
 
   /**
-   * @param overwrites is asked whether the values of these keys may be replaced, which differ from
-   *     the lost ones
-   * @param errors gets a line for each write that is refused
+   * @param overwrites decides whether keys with different values may be overwritten
+   * @param errors receives a message for each rejected write
    */
   public LostWritesReplay(
       CommandChannel database, Predicate<Set<String>> overwrites, Consumer<String> errors) {
@@ -50,7 +49,6 @@ public final class LostWritesReplay {
     this.errors = errors;
   }
 
-  /** Does it. */
   public Result run(LostWritesReport survey) {
     Map<LostWritesFile, BitSet> wanted = new HashMap<>();
     Set<String> contested = new HashSet<>();
@@ -60,7 +58,7 @@ public final class LostWritesReplay {
     survey.show(
         (file, write, today, _) -> {
           keyless += today == LostWriteStatus.KEYLESS ? 1 : 0;
-          // What is the same now will not be when an earlier write has been played back.
+          // A value that matches now no longer matches once an earlier write is replayed.
           boolean isUndone =
               today == LostWriteStatus.SAME && write.places().stream().anyMatch(changed::contains);
           if (today.isPlayable() || isUndone) {
@@ -110,7 +108,7 @@ public final class LostWritesReplay {
               left++;
               return;
             }
-            // One at a time: what has no answer was perhaps not done, and is not noted as such.
+            // Send one write at a time, so that only answered writes are recorded as replayed.
             Reply reply =
                 database.ask(write.database(), List.of(LostWriteCheck.again(write))).getFirst();
             if (reply instanceof Reply.Failure(String message)) {

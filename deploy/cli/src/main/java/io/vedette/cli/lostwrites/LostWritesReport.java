@@ -16,13 +16,11 @@ import java.util.Set;
 public final class LostWritesReport {
   private static final int ASKED_AT_ONCE = 200;
 
-  /** Gets the writes in the order of their files, and in these. */
+  /** Receives the writes in order, file by file. */
   @FunctionalInterface
   public interface Listener {
     /**
-     * One write.
-     *
-     * @param value that the database has in its place, where that is one; else empty
+     * @param value the current value if it is a single value; otherwise empty
      */
     void found(LostWritesFile file, LostWrite write, LostWriteStatus today, String value);
   }
@@ -36,19 +34,18 @@ public final class LostWritesReport {
   private final long nowMs;
   private final Map<String, Integer> replaced = new HashMap<>();
 
-  /** Keys that the lost writes gave an end, in Unix milliseconds. */
+  /** The expiration times set by the lost writes, in Unix milliseconds. */
   private final Map<String, Long> expiring = new HashMap<>();
 
   private final List<Pending> pending = new ArrayList<>();
   private int next;
 
   /**
-   * Looks through the files once for writes that later ones replace, or whose keys would have
-   * expired since.
+   * Scans the files for writes that later ones overwrite or that would have expired.
    *
-   * @param keys only writes to one of these; empty: all
-   * @param database empty: nothing is compared
-   * @param newer tells which of its values are
+   * @param keys the keys to include; empty for all
+   * @param database empty to skip the comparison
+   * @param newer finds the keys written since the lost writes
    */
   public LostWritesReport(
       List<LostWritesFile> files,
@@ -76,12 +73,12 @@ public final class LostWritesReport {
     }
   }
 
-  /** The oldest first. */
+  /** Returns the files, oldest first. */
   List<LostWritesFile> files() {
     return files;
   }
 
-  /** Shows them. */
+  /** Passes each write and its status to the listener. */
   public void show(Listener listener) {
     next = 0;
     for (LostWritesFile file : files) {
@@ -115,7 +112,7 @@ public final class LostWritesReport {
     }
   }
 
-  /** What needs no question; null: the database must be asked. */
+  /** Returns the status if it is known without querying the database; otherwise null. */
   private LostWriteStatus known(LostWrite write, int index, ReplayedWrites played) {
     if (played.has(write)) {
       return LostWriteStatus.PLAYED;
@@ -158,7 +155,7 @@ public final class LostWritesReport {
     pending.clear();
   }
 
-  /** Says more of a value that is another, where the stream since then is known. */
+  /** Classifies a differing value as older or newer, if the replication stream is available. */
   private LostWriteStatus judged(Pending one, LostWriteStatus found) {
     boolean isDeleted = found == LostWriteStatus.GONE && LostWriteCheck.replacesAll(one.write);
     if (found != LostWriteStatus.DIFFERS && found != LostWriteStatus.UNSURE && !isDeleted) {

@@ -29,21 +29,21 @@ public final class NewerWrites {
   private final Map<LostWritesFile, Optional<Set<String>>> known = new HashMap<>();
 
   /**
-   * @param masters says who is the master now of the shard that a file is of
+   * @param masters returns the current master of a file's shard
    */
   public NewerWrites(Function<LostWritesFile, Optional<Address>> masters, ClientAccess access) {
     this.masters = masters;
     this.access = access;
   }
 
-  /** Where nobody can be asked. */
+  /** Returns an instance with no master to query. */
   public static NewerWrites unknown() {
     return new NewerWrites(_ -> Optional.empty(), ClientAccess.OPEN);
   }
 
   /**
-   * Whether something has been written to a place of the write since; empty: the stream that would
-   * tell is no longer kept, or not for us.
+   * Returns whether a key of the write has been written since; empty if the replication stream is
+   * unavailable.
    */
   Optional<Boolean> has(LostWritesFile file, LostWrite write) {
     return known
@@ -75,7 +75,7 @@ public final class NewerWrites {
     }
     long endBytes = number(info, "master_repl_offset");
     long firstByte = number(info, "repl_backlog_first_byte_offset");
-    // Where the stream does not reach back, the master would begin a snapshot for us.
+    // PSYNC would start a full resync if the backlog does not reach back far enough.
     if (!"master".equals(info.get("role"))
         || firstByte < 1
         || firstByte > sharedBytes + 1
@@ -107,7 +107,7 @@ public final class NewerWrites {
   private static final class Places implements AofCommandSplitter.Listener {
     private final Set<String> written = new HashSet<>();
 
-    /** Something concerned more than the keys that it named. */
+    /** Whether the stream contains FLUSHALL, FLUSHDB or SWAPDB. */
     private boolean all;
 
     @Override

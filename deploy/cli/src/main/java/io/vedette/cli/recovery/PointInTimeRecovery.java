@@ -32,7 +32,7 @@ import java.util.function.Consumer;
  * shard at a time, so it needs the memory of the largest shard.
  */
 public final class PointInTimeRecovery implements AutoCloseable {
-  /** An archiver that is running records a time within this long. */
+  /** The maximum lag of a running archiver. */
   private static final long MAX_LAG_MS = Archiver.MAX_UPLOAD_INTERVAL.toMillis() + 10_000;
 
   private static final long POLL_MS = 1_000;

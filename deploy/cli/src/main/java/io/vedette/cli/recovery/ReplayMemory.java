@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 record ReplayMemory(long totalBytes, long availableBytes) {
   private static final long MIB = 1 << 20;
 
-  /** What an empty server needs. */
+  /** The memory of an empty server. */
   private static final long SERVER_BYTES = 200 * MIB;
 
   private static final long RESERVE_BYTES = 100 * MIB;

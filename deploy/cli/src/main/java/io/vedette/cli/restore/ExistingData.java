@@ -30,7 +30,7 @@ final class ExistingData {
     this.pattern = pattern;
   }
 
-  /** Fails if there is any. */
+  /** Throws if the target has data that the restore would replace. */
   void requireNone() {
     if (pattern.isPresent()) {
       forMatchingKeys(

@@ -42,7 +42,7 @@ class AofCheckTest {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** A checksummed increment of one block a string. */
+  /** Returns a checksummed incremental AOF with one block per string. */
   private static byte[] increment(long streamOffset, String... blocks) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     AofBlock block = new AofBlock(streamOffset);

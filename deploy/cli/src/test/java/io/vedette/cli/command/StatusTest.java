@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class StatusTest {
-  /** Sentinels that were started a moment ago are not there yet; one that refuses will go on so. */
+  /** An unreachable sentinel may still be starting, but a refusal is permanent. */
   @Test
   void waitsForSentinelsButNotForAnotherRefusal() throws Exception {
     try (ServerSocket sentinel = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {

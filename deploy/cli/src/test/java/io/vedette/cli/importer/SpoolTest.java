@@ -23,7 +23,7 @@ class SpoolTest {
     byte[] into = new byte[50];
     try (Spool spool = new Spool(directory, 100)) {
       for (int i = 0; i < 2_000; i++) {
-        // At times more comes than goes, and at times less.
+        // Alternate between filling and draining the spool.
         boolean fills = i / 200 % 2 == 0;
         if (random.nextInt(4) < (fills ? 3 : 1)) {
           byte[] bytes = new byte[1 + random.nextInt(60)];

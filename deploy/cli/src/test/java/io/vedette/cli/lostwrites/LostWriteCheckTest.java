@@ -61,7 +61,7 @@ class LostWriteCheckTest {
     assertThat(today(many(null, "x"), "HDEL", "h", "a", "b")).isEqualTo(LostWriteStatus.DIFFERS);
   }
 
-  /** The stream says how many entries were left then; today it would delete newer ones. */
+  /** The replicated MAXLEN is the length at that time; it would now delete newer entries. */
   @Test
   void anEntryIsPlayedBackWithoutTrimming() {
     LostWrite add = write("XADD", "s", "MAXLEN", "=", "1", "LIMIT", "5", "7-0", "f", "v");
@@ -90,7 +90,7 @@ class LostWriteCheckTest {
     assertThat(EscapedText.of("\u00c3\u00bcnal \"x\\")).isEqualTo("\"\u00fcnal \\\"x\\\\\"");
     assertThat(EscapedText.of("\u001b[31m\r\n")).isEqualTo("\"\\x1b[31m\\x0d\\x0a\"");
     assertThat(EscapedText.of("\u00ff\u0000a")).isEqualTo("\"\\xff\\x00a\"");
-    // The UTF-8 of U+202E, which turns what follows around.
+    // U+202E (right-to-left override) in UTF-8.
     assertThat(EscapedText.of("\u00e2\u0080\u00ae")).isEqualTo("\"\\xe2\\x80\\xae\"");
     assertThat(EscapedText.shortened("x".repeat(100))).isEqualTo("x".repeat(80) + "… (100 bytes)");
   }

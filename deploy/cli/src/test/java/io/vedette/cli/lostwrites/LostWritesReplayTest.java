@@ -84,7 +84,7 @@ class LostWritesReplayTest {
         .run(survey);
   }
 
-  /** Compared one by one, the last of each pair changes nothing, and the first would be wrong. */
+  /** The second write of each pair looks redundant, but is needed once the first is replayed. */
   @Test
   void whatFollowsAPlayedWriteIsPlayedToo() throws IOException {
     data.put("h.count", "2");

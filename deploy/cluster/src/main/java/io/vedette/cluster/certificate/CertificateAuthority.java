@@ -32,7 +32,7 @@ import java.util.Optional;
  * widely supported P-256 curve.
  */
 final class CertificateAuthority {
-  /** A certificate and its key, in the form in which OpenSSL keeps them. */
+  /** A certificate and its private key, in PEM format. */
   record Signed(String certificate, String key) {}
 
   /**
@@ -45,7 +45,7 @@ final class CertificateAuthority {
   private static final Duration CLOCKS_DIFFER = Duration.ofHours(1);
   private static final int SERIAL_BITS = 127;
 
-  /** The last 1 and 2 bits of a byte, for certificates that sign, and for those that prove. */
+  /** The X.509 key usage of a CA: keyCertSign and cRLSign. */
   private static final byte[] MAY_SIGN = Der.bits(1, new byte[] {0x06});
 
   private static final byte[] MAY_PROVE = Der.bits(7, new byte[] {(byte) 0x80});
@@ -62,7 +62,7 @@ final class CertificateAuthority {
     this.validity = validity;
   }
 
-  /** With a new key. */
+  /** Creates a CA with a new key. */
   static CertificateAuthority create(Duration validity) throws GeneralSecurityException {
     KeyPair keys = newKeys();
     // Some clients keep only one of two trusted CAs that have the same name.
@@ -106,7 +106,7 @@ final class CertificateAuthority {
     return generator.generateKeyPair();
   }
 
-  /** Its own certificate, which everybody may have; and its key, which signs others. */
+  /** Returns the CA's own certificate and private key. */
   Signed own() throws GeneralSecurityException {
     byte[] isAuthority = extension("2.5.29.19", true, Der.sequence(Der.yes()));
     return signed(
@@ -117,9 +117,9 @@ final class CertificateAuthority {
   }
 
   /**
-   * A certificate for both ends of a connection, with a new key.
+   * Issues a certificate for server and client authentication, with a new key.
    *
-   * @param addresses names and numbers under which it is reached
+   * @param addresses the subject's host names and IP addresses
    */
   Signed sign(String subject, List<String> addresses) throws GeneralSecurityException {
     List<byte[]> extensions = new ArrayList<>();

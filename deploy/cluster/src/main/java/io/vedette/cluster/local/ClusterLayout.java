@@ -25,12 +25,12 @@ import java.util.stream.IntStream;
 record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
   static final String DATABASE = "vedette";
 
-  /** Ports for as many shards as the database may get while it runs. */
+  /** The ports reserved per node, so that shards can be added at runtime. */
   static final int COPIES_OF_A_NODE = 16;
 
   private static final String SECRET_FILE = "config/control.secret";
 
-  /** Chooses ports: those of last time where they are free, else the usual ones, else others. */
+  /** Chooses free ports, preferring the previous ones and then the defaults. */
   static ClusterLayout choose(
       ClusterOptions options,
       int firstSentinelPort,
@@ -153,7 +153,7 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     return lines;
   }
 
-  /** A closed cluster has encrypted connections only. */
+  /** A TLS-only cluster has no plaintext ports. */
   private List<String> ports(ClusterMember member) {
     if (!options.isClosed()) {
       return List.of((member.role() == ProcessRole.NODE ? "port-base " : "port ") + member.port());
@@ -171,7 +171,7 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
         .collect(Collectors.joining(" "));
   }
 
-  /** A value with blanks is several arguments, as in redis.conf. The password is always one. */
+  /** A value with spaces is several arguments, as in redis.conf. A password is always one. */
   private static String value(Setting setting) {
     return setting.value().isEmpty() || setting.directive().equals("requirepass")
         ? quoted(setting.value())

@@ -33,7 +33,7 @@ public record ClusterOptions(
   private static final int MAX_SHARDS = 256;
   private static final int MAX_SENTINELS = 15;
 
-  /** What only the layout may decide. */
+  /** Directives that the layout sets and the user cannot override. */
   private static final Set<String> LAID_OUT =
       Set.of(
           "name",
@@ -52,7 +52,7 @@ public record ClusterOptions(
           "replicas",
           "quorum");
 
-  /** With {@code port 0} nobody can speak to a process without these. */
+  /** The TLS directives that {@code port 0} requires. */
   private static final List<String> OF_CLOSED =
       List.of("tls-cert-file", "tls-key-file", "tls-ca-cert-file");
 
@@ -87,12 +87,12 @@ public record ClusterOptions(
           text.substring(0, equals).strip().toLowerCase(Locale.ROOT), text.substring(equals + 1));
     }
 
-    /** Whether it says how connections are encrypted; the layout chooses ports. */
+    /** Returns whether this is a TLS directive other than the port, which the layout chooses. */
     boolean isOfTls() {
       return directive.startsWith("tls-") && !directive.equals("tls-port");
     }
 
-    /** Whether a process of that role is told. */
+    /** Returns whether the setting applies to processes of this role. */
     boolean concerns(ProcessRole role) {
       if (directive.equals(WebDirectives.OPEN.name())) {
         return true;
@@ -162,14 +162,14 @@ public record ClusterOptions(
   }
 
   /**
-   * Three nodes, three sentinels, and one shard with two replicas: applications use several keys at
-   * once.
+   * Returns three nodes, three sentinels and one shard with two replicas. A single shard suits
+   * applications with multi-key commands.
    */
   public static ClusterOptions defaults() {
     return new ClusterOptions(3, 1, 2, 3, 6379, false, List.of());
   }
 
-  /** The same, with one setting more unless there is one of its directive. */
+  /** Returns a copy with the setting added, unless its directive is already set. */
   ClusterOptions withDefault(Setting setting) {
     if (sets(setting.directive())) {
       return this;
@@ -193,7 +193,6 @@ public record ClusterOptions(
     return settings.contains(CLOSED);
   }
 
-  /** Whether there is a setting of this directive. */
   boolean sets(String directive) {
     return settings.stream().anyMatch(one -> one.directive().equals(directive));
   }

@@ -26,7 +26,7 @@ final class ClusterShutdown {
   private static final int POLL_MS = 50;
   private static final int TELL_AFTER_MS = 3_000;
 
-  /** What a node logs that goes on, since it could not save. */
+  /** The log message of a node that could not save and therefore keeps running. */
   private static final String REFUSAL = "Errors trying to shut down the server";
 
   private final Path dir;
@@ -46,16 +46,16 @@ final class ClusterShutdown {
     return new ClusterShutdown(dir, GRACE, false, progress);
   }
 
-  /** Kills whatever has not gone by itself within this time. */
+  /** Kills any process that has not exited within the grace period. */
   static ClusterShutdown forced(Path dir, Duration grace) {
     return new ClusterShutdown(dir, grace, true, _ -> {});
   }
 
-  /** Returns when all have ended. */
+  /** Blocks until all processes have exited. */
   void stop(List<Found> processes) {
     Map<Found, Long> logBytes =
         processes.stream().collect(Collectors.toMap(one -> one, this::logBytes));
-    // The proxy first and the sentinels before the nodes, so that nobody sees a fault and acts.
+    // Stop the proxy and the sentinels first, so that stopping the nodes triggers no failover.
     for (ProcessRole role : List.of(ProcessRole.PROXY, ProcessRole.SENTINEL, ProcessRole.NODE)) {
       for (Found one : processes) {
         if (one.role() == role) {

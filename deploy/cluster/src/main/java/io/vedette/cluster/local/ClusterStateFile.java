@@ -35,7 +35,6 @@ public record ClusterStateFile(
     processes = List.copyOf(processes);
   }
 
-  /** The proxy's address. */
   public Address proxy() {
     return members(ProcessRole.PROXY).getFirst().member().address();
   }
@@ -47,7 +46,7 @@ public record ClusterStateFile(
         .toList();
   }
 
-  /** How to get in at its servers. */
+  /** Returns the credentials and TLS settings for the cluster. */
   public ClientAccess access() {
     return members(ProcessRole.NODE).stream()
         .map(node -> node.member().configFile(dir))
@@ -57,7 +56,6 @@ public record ClusterStateFile(
         .orElse(ClientAccess.password(password));
   }
 
-  /** The same cluster as others are looked at. */
   public ClusterInventory inventory() {
     return new ClusterInventory(
         shards, replicas, processes.stream().map(ClusterStateFile::entry).toList(), access());
@@ -76,16 +74,11 @@ public record ClusterStateFile(
         id.isHalted() ? halted : Condition.RUNNING);
   }
 
-  /** All processes of one role. */
   public List<Running> members(ProcessRole role) {
     return processes.stream().filter(running -> running.member().role() == role).toList();
   }
 
-  /**
-   * The processes of these names; fails for a name that there is not.
-   *
-   * @param names empty: all
-   */
+  /** Returns the named processes, or all if the list is empty. Throws for an unknown name. */
   List<ClusterMember> named(List<String> names) {
     List<ClusterMember> all = processes.stream().map(Running::member).toList();
     List<String> known = all.stream().map(ClusterMember::name).toList();
@@ -98,7 +91,6 @@ public record ClusterStateFile(
     return all.stream().filter(one -> names.isEmpty() || names.contains(one.name())).toList();
   }
 
-  /** The process that has a member's place. */
   ProcessId idOf(ClusterMember member) {
     return processes.stream()
         .filter(running -> running.member().equals(member))
@@ -107,9 +99,9 @@ public record ClusterStateFile(
         .id();
   }
 
-  /** The node one of whose copies listens there. */
+  /** Returns the node that hosts the shard copy at this address. */
   public Optional<Running> nodeAt(Address copy) {
-    // How many shards there are may have changed since the start.
+    // The number of shards may have changed since startup.
     return members(ProcessRole.NODE).stream()
         .filter(
             node ->
@@ -135,21 +127,19 @@ public record ClusterStateFile(
     return now;
   }
 
-  /** The same cluster with a process more, which does not run yet. */
+  /** Returns a copy with an additional process that has not started yet. */
   ClusterStateFile withAdded(ClusterMember member) {
     List<Running> all = new ArrayList<>(processes);
     all.add(new Running(member, ProcessId.NONE));
     return new ClusterStateFile(dir, shards, replicas, password, all);
   }
 
-  /** The same cluster after a process was started again. */
   ClusterStateFile withRestarted(Running restarted) {
     List<Running> all = new ArrayList<>(processes);
     all.replaceAll(one -> one.member().equals(restarted.member()) ? restarted : one);
     return new ClusterStateFile(dir, shards, replicas, password, all);
   }
 
-  /** The same cluster without the process of that name. */
   ClusterStateFile without(String name) {
     return new ClusterStateFile(
         dir,
@@ -159,7 +149,7 @@ public record ClusterStateFile(
         processes.stream().filter(one -> !one.member().name().equals(name)).toList());
   }
 
-  /** Writes the file; another reader sees the old or the new one whole. */
+  /** Replaces the file atomically. */
   void save() throws IOException {
     List<String> lines = new ArrayList<>();
     lines.add("version 1");

@@ -20,7 +20,7 @@ final class EventLoopPlacement {
 
   private EventLoopPlacement() {}
 
-  /** What to set on this machine; empty: nothing. */
+  /** Returns the affinity setting for this machine; empty if none is needed. */
   static Optional<Setting> ofMachine() {
     try {
       return Files.readAllLines(STATUS).stream()
@@ -32,7 +32,7 @@ final class EventLoopPlacement {
     }
   }
 
-  /** What to set where a process may use these processors. */
+  /** Returns the affinity setting for a list of allowed CPUs. */
   static Optional<Setting> of(String allowed) {
     try {
       BitSet numbers = CpuList.parse(allowed).numbers();

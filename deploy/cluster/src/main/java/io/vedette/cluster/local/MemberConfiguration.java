@@ -36,7 +36,7 @@ public record MemberConfiguration(Path file, Map<String, String> directives) {
       Map<String, String> directives = new HashMap<>();
       for (ConfigLine line : ConfigReader.readFile(file)) {
         if (!line.words().isEmpty()) {
-          // One char a byte, as they are read.
+          // The parser returns one char per byte.
           byte[] value = String.join(" ", line.arguments()).getBytes(StandardCharsets.ISO_8859_1);
           directives.put(line.name(), new String(value, StandardCharsets.UTF_8));
         }
@@ -47,15 +47,14 @@ public record MemberConfiguration(Path file, Map<String, String> directives) {
     }
   }
 
-  /** How to get in. */
+  /** Returns the credentials and TLS settings. */
   public ClientAccess access() {
     return access(directives.getOrDefault("requirepass", ""));
   }
 
   /**
-   * The same.
-   *
-   * @param password that clients had at the start, for processes that share no secret; may be empty
+   * @param password the initial client password, for processes without a shared secret; may be
+   *     empty
    */
   ClientAccess access(String password) {
     try {
@@ -75,7 +74,7 @@ public record MemberConfiguration(Path file, Map<String, String> directives) {
     }
   }
 
-  /** With the process's certificate, where nobody is heard who speaks plainly. */
+  /** Uses TLS with the process's certificate if the plaintext port is disabled. */
   private Optional<SSLSocketFactory> encryption() throws IOException {
     if (!"0".equals(directives.get("port"))) {
       return Optional.empty();
@@ -95,7 +94,7 @@ public record MemberConfiguration(Path file, Map<String, String> directives) {
     return Optional.ofNullable(directives.get(directive)).map(Path::of);
   }
 
-  /** Where the sentinel listens whose configuration this is; empty if it is another process's. */
+  /** Returns the sentinel's address; empty if the file configures another role. */
   public Optional<Address> sentinel() {
     if (!directives.containsKey("quorum")) {
       return Optional.empty();

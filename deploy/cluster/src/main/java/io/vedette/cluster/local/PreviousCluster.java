@@ -33,7 +33,7 @@ public record PreviousCluster(
     List<ClusterOptions.Setting> durability) {
   private static final String CONFIG = ".conf";
 
-  /** What cannot change while the data stay: the sentinels' journals hold it as well. */
+  /** The cluster's size. The sentinels' journals also store it, so it must match existing data. */
   public record Shape(int nodes, int shards, int replicas, int sentinels) {
     @Override
     public String toString() {
@@ -51,7 +51,6 @@ public record PreviousCluster(
     members = Map.copyOf(members);
   }
 
-  /** Where clients found it. */
   public Optional<Integer> proxyPort() {
     return Optional.ofNullable(members.get("proxy-1")).map(ClusterMember::port);
   }
@@ -85,9 +84,7 @@ public record PreviousCluster(
   }
 
   /**
-   * The same from the directives of each file.
-   *
-   * @param configurations by the process's name
+   * @param configurations the directives of each process, by process name
    */
   static Optional<PreviousCluster> of(
       Map<String, Map<String, String>> configurations, boolean hasData) {

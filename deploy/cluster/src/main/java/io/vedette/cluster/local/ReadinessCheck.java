@@ -23,7 +23,7 @@ final class ReadinessCheck {
   private static final int OBSERVE_EVERY_MS = 1_000;
   private static final int REPORT_EVERY_MS = 2_000;
 
-  /** The same report is repeated, so that nobody takes a long wait for a standstill. */
+  /** An unchanged report is repeated, so that a long wait does not look like a hang. */
   private static final int REPEAT_EVERY_MS = 10_000;
 
   private final Path dir;

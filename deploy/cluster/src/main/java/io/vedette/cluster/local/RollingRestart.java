@@ -29,7 +29,7 @@ final class RollingRestart {
   private static final List<String> TAKE_OVER = List.of("--take-over", "yes");
   private static final int POLL_MS = 50;
 
-  /** The new one gives up by itself much earlier, and the old one lets its clients go. */
+  /** Much longer than the old and the new proxy's own timeouts for the takeover. */
   private static final long REPLACED_NS = TimeUnit.SECONDS.toNanos(90);
 
   private final LocalCluster cluster;
@@ -38,7 +38,7 @@ final class RollingRestart {
   private ClusterStateFile state;
 
   /**
-   * @param state of a cluster that is ready
+   * @param state the state of a ready cluster
    */
   RollingRestart(
       LocalCluster cluster, ClusterStateFile state, Timeout timeout, Consumer<String> progress) {
@@ -48,7 +48,7 @@ final class RollingRestart {
     this.progress = progress;
   }
 
-  /** Restarts them all; on failure the message says which are left as they were. */
+  /** Restarts the members. On failure, the message lists those that were not restarted. */
   ClusterStateFile run(List<ClusterMember> members) {
     List<ClusterMember> left = new ArrayList<>(members);
     while (!left.isEmpty()) {
@@ -67,7 +67,7 @@ final class RollingRestart {
     return "not restarted: " + String.join(", ", left.stream().map(ClusterMember::name).toList());
   }
 
-  /** Of the nodes the one with the fewest masters, so that few masters move twice. */
+  /** Prefers the node with the fewest masters, so that few masters move twice. */
   private ClusterMember next(List<ClusterMember> left) {
     return left.stream()
         .min(
@@ -99,9 +99,9 @@ final class RollingRestart {
   }
 
   /**
-   * Starts a proxy beside the one that runs, which then ends by itself.
+   * Starts a new proxy that takes over from the running one, which then exits.
    *
-   * @return false if that one goes on, since the new one cannot take its place
+   * @return false if the takeover failed and the old proxy keeps running
    */
   private boolean isReplaced(ClusterMember proxy) {
     ProcessId old = state.idOf(proxy);

@@ -23,7 +23,7 @@ final class SaveOnShutdown {
 
   private SaveOnShutdown() {}
 
-  /** Tells every copy that was told nothing; one that does not answer stays as it is. */
+  /** Configures each reachable shard copy that lacks the setting. */
   static void ask(ClusterStateFile state) {
     List<Address> copies =
         state.members(ProcessRole.NODE).stream()

@@ -23,12 +23,10 @@ import java.util.List;
  * only for the exact jars that it was built with; otherwise the launcher ignores it.
  */
 public final class StartupCacheTraining {
-  /**
-   * Several times what the slowest machine needs; processes that do not work would try for ever.
-   */
+  /** Generous even for a slow machine. Without a limit, broken processes would retry forever. */
   private static final Duration START = Duration.ofSeconds(60);
 
-  /** After its end a JVM writes the cache, with a second JVM. */
+  /** On exit, a JVM starts a second JVM to write the cache. */
   private static final Duration WRITE_CACHE = Duration.ofSeconds(120);
 
   private static final int WARM_COMMANDS = 200;
@@ -50,7 +48,7 @@ public final class StartupCacheTraining {
 
   /** Records all roles; blocking. */
   public void run() throws IOException {
-    // Beside the caches, which take more room: /tmp may be small.
+    // Use the cache directory, because /tmp may be small.
     Path scratch = Files.createTempDirectory(directory, "cluster");
     recordCluster(scratch.resolve("cluster"));
     recordServer(scratch);
@@ -125,7 +123,7 @@ public final class StartupCacheTraining {
             dir.toString(),
             "--appendonly",
             "yes");
-    // It is the second start that counts, which has files to load.
+    // The second start is the one that matters, because it loads data files.
     for (int start = 0; start < 2; start++) {
       ProcessId server = launcher.start(dir.resolve("server.log"), arguments);
       try {

@@ -10,9 +10,9 @@ import javax.net.ssl.SSLSocketFactory;
 /** The TLS files given on the command line. Each is null if its option was omitted. */
 public record CertificateFiles(Path authorities, Path certificate, Path key) {
   /**
-   * How connections are encrypted; empty if that is not wanted.
+   * Returns the TLS socket factory; empty if TLS is off.
    *
-   * @param unwanted the error if files are named all the same
+   * @param unwanted the error message if files are given although TLS is off
    */
   public Optional<SSLSocketFactory> encryption(boolean isWanted, String unwanted) {
     if (!isWanted) {

@@ -41,7 +41,7 @@ public final class ClusterDirectory {
       return home.resolve(".vedette/default");
     }
     String state = System.getenv().getOrDefault("XDG_STATE_HOME", "");
-    // As shells understand it: the JVM's user.home is that of the user's entry in /etc/passwd.
+    // Prefer $HOME, as shells do. The JVM takes user.home from /etc/passwd.
     String user = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
     if (state.isEmpty() && !Path.of(user).isAbsolute()) {
       throw new ClusterException("cannot find a home directory; use --dir or set HOME");

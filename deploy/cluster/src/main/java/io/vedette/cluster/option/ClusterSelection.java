@@ -36,7 +36,7 @@ public final class ClusterSelection {
 
   @Mixin private ConnectionOptions entrance;
 
-  /** What it is at the moment. */
+  /** Returns the selected cluster's current inventory. */
   public ClusterInventory inventory() {
     if (configuration != null) {
       MemberConfiguration member = MemberConfiguration.read(configuration);
@@ -72,19 +72,19 @@ public final class ClusterSelection {
     return directory.cluster().dir();
   }
 
-  /** Whether one was named, rather than left to be the usual one. */
+  /** Returns whether a cluster was selected explicitly. */
   public boolean isNamed() {
     return local().isEmpty() || directory.isNamed();
   }
 
-  /** The cluster if {@code up} made it. */
+  /** Returns the local cluster; empty if it was selected by sentinels or a configuration file. */
   public Optional<LocalCluster> local() {
     return sentinels == null && configuration == null
         ? Optional.of(directory.cluster())
         : Optional.empty();
   }
 
-  /** How to get in at a server that is in no cluster. */
+  /** Returns the credentials and TLS settings for a standalone server. */
   public ClientAccess access() {
     return entrance.access();
   }

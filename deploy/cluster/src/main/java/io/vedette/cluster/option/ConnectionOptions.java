@@ -48,7 +48,7 @@ final class ConnectionOptions {
 
   private ClientAccess known;
 
-  /** What the options and the environment say. */
+  /** Returns the credentials and TLS settings from the options and the environment. */
   ClientAccess access() {
     known = known == null ? read() : known;
     return known;
@@ -67,7 +67,7 @@ final class ConnectionOptions {
             .encryption(tls, "--cacert, --cert and --key require --tls"));
   }
 
-  /** The same, but what is not said is as there. */
+  /** Like {@link #access}, with a fallback for omitted options. */
   ClientAccess orElse(ClientAccess otherwise) {
     ClientAccess said = askpass || password != null ? access() : otherwise;
     return new ClientAccess(said.logins(), tls ? access().encryption() : otherwise.encryption());

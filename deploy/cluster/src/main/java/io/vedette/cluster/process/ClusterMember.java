@@ -14,12 +14,12 @@ import java.nio.file.Path;
  */
 public record ClusterMember(
     ProcessRole role, String name, int port, int controlPort, int httpPort) {
-  /** One without an HTTP port. */
+  /** Creates a member without an HTTP port. */
   public ClusterMember(ProcessRole role, String name, int port, int controlPort) {
     this(role, name, port, controlPort, 0);
   }
 
-  /** Where it speaks RESP. */
+  /** Returns the RESP address. */
   public Address address() {
     return Address.local(port);
   }
@@ -36,7 +36,6 @@ public record ClusterMember(
     return dir.resolve("data").resolve(name);
   }
 
-  /** Where its output goes. */
   public Path logFile(Path dir) {
     return dir.resolve("log").resolve(name + ".log");
   }

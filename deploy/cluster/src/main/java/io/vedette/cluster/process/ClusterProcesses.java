@@ -52,12 +52,12 @@ public final class ClusterProcesses {
           ? Optional.of(new Found(started.get().role(), started.get().name(), id))
           : Optional.empty();
     } catch (IOException _) {
-      // It has ended, or belongs to another user.
+      // The process has exited or belongs to another user.
       return Optional.empty();
     }
   }
 
-  /** What a command line starts. */
+  /** The role and configuration file in a command line. */
   record Started(ProcessRole role, Path file) {
     String name() {
       return file.getFileName().toString().replaceFirst("\\.conf$", "");

@@ -15,7 +15,7 @@ import java.lang.invoke.MethodHandle;
  */
 @SuppressWarnings("restricted") // A call into the C library.
 final class CpuClock {
-  /** In the clock's number: of a process, user and system time as the scheduler counts them. */
+  /** CPUCLOCK_SCHED in a clock ID: the user and system time counted by the scheduler. */
   private static final int SCHEDULED = 2;
 
   private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -29,7 +29,7 @@ final class CpuClock {
 
   private CpuClock() {}
 
-  /** User and system time so far; fails when the process has ended. */
+  /** Returns the user and system CPU time. Throws if the process has exited. */
   static long nanos(long pid) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment secondsAndNanos = arena.allocate(ValueLayout.JAVA_LONG, 2);

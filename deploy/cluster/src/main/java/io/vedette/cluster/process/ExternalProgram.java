@@ -19,18 +19,18 @@ public final class ExternalProgram {
   private ExternalProgram() {}
 
   /**
-   * How a program ended.
+   * The result of a program.
    *
-   * @param status its exit status
-   * @param text what it printed, both streams together
+   * @param status the exit status
+   * @param text standard output and standard error, merged
    */
   public record Output(int status, String text) {}
 
   /**
-   * Runs a command with an empty input; blocks until it has ended.
+   * Runs a command with empty input and waits for it to exit. An interrupt kills it.
    *
-   * @param bound after which it is killed, whatever it prints; an interrupt kills it too
-   * @throws ClusterException if it cannot be started or does not end in time
+   * @param bound the timeout, after which it is killed
+   * @throws ClusterException if it cannot start or times out
    */
   public static Output run(List<String> command, Duration bound) {
     try {

@@ -32,12 +32,12 @@ public final class FreePorts {
     this.claim = claim;
   }
 
-  /** Searches the configured range, from a place that differs between processes. */
+  /** Searches the configured range from a start port that differs between processes. */
   public static FreePorts search() {
     return search(_ -> true);
   }
 
-  /** The same, but what it gives no other search with claims does until these are closed. */
+  /** Like {@link #search()}, but reserves each port until the reservations are closed. */
   public static FreePorts search(PortReservations claims) {
     return search(claims::claim);
   }
@@ -66,7 +66,7 @@ public final class FreePorts {
     return new FreePorts(from, to, start, claim);
   }
 
-  /** The wished port if it is free, else the first free one after it. */
+  /** Allocates the first free port at or above the preferred one. */
   public int near(int wished) {
     for (int port = wished; port <= 65535; port++) {
       if (take(port)) {
@@ -76,20 +76,18 @@ public final class FreePorts {
     throw new ClusterException("no free port at or above " + wished);
   }
 
-  /**
-   * Whether nobody listens on a port that must be this one, whatever others plan; it is taken then.
-   */
+  /** Tries to allocate a required port, even if another process has reserved it. */
   public boolean takeFixed(int port) {
     claim.test(port);
     return !given.contains(port) && isSilent(port) && given.add(port);
   }
 
-  /** Whether the port was free; it is taken then. */
+  /** Allocates the port if it is free, and returns whether it was. */
   public boolean take(int port) {
     return isFree(port) && given.add(port);
   }
 
-  /** Whether so many ports from the first on were free; they are taken then. */
+  /** Allocates a range of ports if all are free, and returns whether they were. */
   public boolean take(int first, int count) {
     if (first + count - 1 > 65535 || !allFree(first, count)) {
       return false;
@@ -100,7 +98,7 @@ public final class FreePorts {
     return true;
   }
 
-  /** The first of {@code count} free ports in a row. */
+  /** Allocates {@code count} consecutive ports and returns the first. */
   public int block(int count) {
     for (int tried = 0; tried <= to - from; tried++) {
       int first = next + count - 1 > to ? from : next;

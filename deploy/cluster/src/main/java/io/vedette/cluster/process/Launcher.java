@@ -45,17 +45,17 @@ public final class Launcher {
     return new Launcher(home, Optional.empty(), "", List.of());
   }
 
-  /** The same, but the first process of each role records its start there. */
+  /** Returns a launcher that records a startup cache for the first process of each role. */
   public Launcher recordingInto(Path directory) {
     return new Launcher(home, Optional.of(directory), jvmOptions, before);
   }
 
-  /** The same with options for every JVM, beside those of {@code VEDETTE_JVM_OPTS}. */
+  /** Returns a launcher that adds these options to {@code VEDETTE_JVM_OPTS}. */
   public Launcher withJvmOptions(String options) {
     return new Launcher(home, recordings, options, before);
   }
 
-  /** The same, but processes start as another command, which must become what stands behind it. */
+  /** Returns a launcher with a wrapper command, which must exec its arguments. */
   public Launcher behind(String... command) {
     return new Launcher(home, recordings, jvmOptions, List.of(command));
   }
@@ -86,7 +86,7 @@ public final class Launcher {
     return home.resolve(isPackage(home) ? PACKAGED : IN_CHECKOUT).toString();
   }
 
-  /** Runs {@code vedette ARGUMENTS...} on the jars as they are, to its end. */
+  /** Runs {@code vedette ARGUMENTS...} to completion, without rebuilding the jars. */
   public ExternalProgram.Output run(Duration bound, List<String> arguments) {
     List<String> command = new ArrayList<>(List.of("env", "VEDETTE_BUILD=never"));
     command.add(script());
@@ -99,7 +99,7 @@ public final class Launcher {
     return start(member, dir, List.of());
   }
 
-  /** The same with further arguments. */
+  /** Starts a cluster process with additional arguments. */
   public ProcessId start(ClusterMember member, Path dir, List<String> more) {
     List<String> arguments = new ArrayList<>();
     arguments.add(member.role().command());
@@ -142,12 +142,12 @@ public final class Launcher {
     }
   }
 
-  /** The last lines of a log, for a message; says so when there are none. */
+  /** Returns the last lines of a log, or a placeholder if there are none. */
   public static String tailOf(Path log) {
     return tailOf(log, 0);
   }
 
-  /** The same of what was written after its first bytes. */
+  /** Returns the last lines of a log, ignoring its first {@code afterBytes} bytes. */
   public static String tailOf(Path log, long afterBytes) {
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
       long from = Math.min(file.length(), Math.max(afterBytes, file.length() - LOG_END_BYTES));

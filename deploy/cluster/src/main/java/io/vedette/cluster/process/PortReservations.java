@@ -17,7 +17,7 @@ import java.util.Map;
 public final class PortReservations implements Closeable {
   private final Map<Integer, DatagramSocket> held = new HashMap<>();
 
-  /** Whether nobody else has claimed the port; it is claimed then. */
+  /** Reserves the port. Returns false if another owner has reserved it. */
   boolean claim(int port) {
     if (held.containsKey(port)) {
       return true;
@@ -29,12 +29,12 @@ public final class PortReservations implements Closeable {
     } catch (BindException _) {
       return false;
     } catch (SocketException _) {
-      // Out of sockets, or not allowed to have any: the port may be free all the same.
+      // No socket could be created, but the port may still be free.
       return true;
     }
   }
 
-  /** Gives all of them up. */
+  /** Releases all reservations. */
   @Override
   public void close() {
     held.values().forEach(DatagramSocket::close);

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param startTicks field 22 of {@code /proc/PID/stat}: clock ticks from boot to the start
  */
 public record ProcessId(long pid, long startTicks) {
-  /** Of a process that was not started yet. */
+  /** The placeholder for a process that has not started. */
   public static final ProcessId NONE = new ProcessId(0, 0);
 
   /** States in which a thread executes nothing: stopped, traced, zombie, dead. */
@@ -28,13 +28,13 @@ public record ProcessId(long pid, long startTicks) {
   private static final int STATE_FIELD = 0;
   private static final int START_TICKS_FIELD = 19;
 
-  /** The process that has this number now; fails when there is none. */
+  /** Returns the process with this pid. Throws if there is none. */
   public static ProcessId of(long pid) {
     return find(pid)
         .orElseThrow(() -> new ClusterException("process " + pid + " has already exited"));
   }
 
-  /** The same; empty when there is none. */
+  /** Returns the process with this pid; empty if there is none. */
   static Optional<ProcessId> find(long pid) {
     String[] stat = stat(pid);
     return stat.length == 0
@@ -51,7 +51,7 @@ public record ProcessId(long pid, long startTicks) {
         && !stat[STATE_FIELD].equals("X");
   }
 
-  /** Whether none of its threads can run any more, because it was stopped or has ended. */
+  /** Returns whether all of its threads are suspended or have exited. */
   public boolean isHalted() {
     try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
       return threads.allMatch(
@@ -69,7 +69,7 @@ public record ProcessId(long pid, long startTicks) {
     return CpuClock.nanos(pid);
   }
 
-  /** The same; empty when it has ended. */
+  /** Like {@link #cpuNanos}, but empty if the process has exited. */
   public OptionalLong usedNanos() {
     try {
       return isAlive() ? OptionalLong.of(cpuNanos()) : OptionalLong.empty();
@@ -83,7 +83,7 @@ public record ProcessId(long pid, long startTicks) {
     signal(name, List.of(this));
   }
 
-  /** Sends it to all that still live, at one instant. */
+  /** Signals all live processes at once. */
   public static void signal(String name, List<ProcessId> processes) {
     List<ProcessId> alive = processes.stream().filter(ProcessId::isAlive).toList();
     if (alive.isEmpty()) {

@@ -14,13 +14,13 @@ public final class ProgressDetector {
   /** Long enough that timers, collector and compiler of an idle JVM do not count. */
   private static final int WINDOW_MS = 5_000;
 
-  /** What an idle process stays below, and a starting one reaches on a machine that is full. */
+  /** A CPU share above that of an idle process, which startup reaches even on a busy machine. */
   private static final double BUSY = 0.03;
 
-  /** An idle process with many copies, on a slow machine, may be that busy; it stays below this. */
+  /** A CPU share that no idle process reaches, even with many copies on a slow machine. */
   private static final double HARD_AT_WORK = 0.3;
 
-  /** For so long after the last news or hard work, to be busy is enough. */
+  /** How long {@link #BUSY} counts as progress after new output or high CPU use. */
   private static final int BENEFIT_OF_DOUBT_MS = 300_000;
 
   private record Mark(long atMs, long cpuNs) {}
@@ -63,7 +63,7 @@ public final class ProgressDetector {
     lastForCertainMs = nowMs;
   }
 
-  /** For how long nothing has moved. */
+  /** Returns the time since the last progress. */
   public long quietMs(long nowMs) {
     return nowMs - lastMs;
   }

@@ -2,11 +2,11 @@ package io.vedette.cluster.text;
 
 import java.util.List;
 
-/** Rows of cells in columns as wide as their widest cell, two blanks apart. */
+/** Formats rows as a table with aligned columns, two spaces apart. */
 public final class TextTable {
   private TextTable() {}
 
-  /** One line a row; the first row is the heading. Rows have equally many cells. */
+  /** The first row is the heading. All rows must have the same number of cells. */
   public static String draw(List<List<String>> rows) {
     int columns = rows.getFirst().size();
     int[] width = new int[columns];

@@ -15,13 +15,13 @@ import java.util.Optional;
 public record ClusterInventory(
     int shards, int replicas, List<Entry> processes, ClientAccess access) {
 
-  /** What is known of a process without asking it. */
+  /** The state of a process, as known without querying it. */
   public enum Condition {
     RUNNING("running"),
-    /** By a signal: it is there, and does nothing. */
+    /** Suspended by a signal. */
     STOPPED("is suspended by a signal"),
     ENDED("has exited; run 'vedette up' to restart it"),
-    /** On another machine, perhaps: no sentinel hears it. */
+    /** No sentinel can reach the process. */
     SILENT("is unreachable from all sentinels");
 
     private final String text;
@@ -30,18 +30,18 @@ public record ClusterInventory(
       this.text = text;
     }
 
-    /** For a sentence about the process. */
+    /** Returns a phrase that follows the process's name in a message. */
     String text() {
       return text;
     }
   }
 
   /**
-   * One process.
+   * A process.
    *
-   * @param address where it speaks RESP; a node's copies listen there and on the ports behind it
-   * @param http where it answers HTTP, if that is known
-   * @param pid on its machine
+   * @param address its RESP address; a node's copies use consecutive ports from there
+   * @param http its HTTP address, if known
+   * @param pid the process ID on its own host
    */
   public record Entry(
       ProcessRole role,
@@ -54,7 +54,7 @@ public record ClusterInventory(
       return new Entry(role, name, address, now, pid, condition);
     }
 
-    /** Whether it is there, even if it does nothing. */
+    /** Returns whether the process is running or suspended. */
     public boolean isAlive() {
       return condition == Condition.RUNNING || condition == Condition.STOPPED;
     }
@@ -65,33 +65,30 @@ public record ClusterInventory(
   }
 
   /**
-   * What the sentinels of a cluster know, wherever it runs.
+   * Fetches the inventory from the sentinels.
    *
-   * @param sentinels some of them, any one of which is enough
-   * @throws io.vedette.cluster.ClusterException if none of these tells; the message says why
-   * @throws io.vedette.cluster.NoSentinelReachableException if none of them is there, perhaps not
-   *     yet
+   * @param sentinels the addresses to query; one reply is enough
+   * @throws io.vedette.cluster.ClusterException if no sentinel returns an inventory
+   * @throws io.vedette.cluster.NoSentinelReachableException if no sentinel is reachable
    */
   public static ClusterInventory of(List<Address> sentinels, ClientAccess access) {
     return SentinelReport.inventory(sentinels, access);
   }
 
-  /** The same with the HTTP ports that the processes themselves tell. */
+  /** Returns a copy with the HTTP ports that the processes report. */
   public ClusterInventory withHttp() {
     return HttpPorts.find(this);
   }
 
-  /** The same where each shard shall have another number of replicas. */
   ClusterInventory withReplicas(int now) {
     return new ClusterInventory(shards, now, processes, access);
   }
 
-  /** All of one role. */
   public List<Entry> members(ProcessRole role) {
     return processes.stream().filter(one -> one.role() == role).toList();
   }
 
-  /** Where the Sentinel API is. */
+  /** Returns the addresses of the Sentinel API. */
   public List<Address> sentinels() {
     return members(ProcessRole.SENTINEL).stream().map(Entry::address).toList();
   }

@@ -49,9 +49,9 @@ public record ClusterView(
   private static final int TIMEOUT_MS = 2000;
 
   /**
-   * One sentinel: the highest epoch it knows.
+   * A sentinel and its highest known epoch.
    *
-   * @param refusal why it does not answer; empty: it does
+   * @param refusal why the query failed; empty on success
    */
   public record SentinelView(Address address, String refusal, long epoch) {
     public boolean reachable() {
@@ -60,11 +60,10 @@ public record ClusterView(
   }
 
   /**
-   * One proxy.
+   * The state of a proxy.
    *
-   * @param answer {@code PONG} when it serves all shards, else what it said or why it could not be
-   *     asked
-   * @param silent whether no sentinel hears it
+   * @param answer {@code PONG} if it serves all shards; otherwise the error
+   * @param silent whether it is unreachable from all sentinels
    */
   public record ProxyView(Address address, String answer, boolean silent) {
     public boolean serves() {
@@ -130,7 +129,7 @@ public record ClusterView(
     return zones.stream().filter(zone -> zone.processes().contains(process)).findFirst();
   }
 
-  /** What the membership knows of a process. */
+  /** Returns a process's membership state. */
   public MemberView member(Entry process) {
     return members.getOrDefault(
         MemberView.key(process.role().command(), process.name()), MemberView.NONE);
@@ -165,7 +164,7 @@ public record ClusterView(
     return nodes;
   }
 
-  /** Where clients of the whole database connect; empty while no proxy is known. */
+  /** Returns a proxy address for clients; empty if no proxy is known. */
   public Optional<Address> proxy() {
     return proxies.stream()
         .filter(ProxyView::serves)
@@ -175,9 +174,9 @@ public record ClusterView(
   }
 
   /**
-   * What is missing until the cluster is ready for use; empty when it is. Sentinels remember
-   * processes that were taken away: a silent node is missed if it has copies, and a silent proxy if
-   * no other serves.
+   * Returns the reasons why the cluster is not ready. Sentinels remember removed processes, so an
+   * unreachable node counts only if it has copies, and an unreachable proxy only if no other proxy
+   * serves.
    */
   public List<String> missing() {
     List<String> missing = new ArrayList<>();
@@ -225,7 +224,7 @@ public record ClusterView(
     }
   }
 
-  /** Of its own: a shard may refuse those of others. */
+  /** Returns a key in these slots, because a shard may reject keys of other slots. */
   private static String keyIn(SlotSet slots) {
     int i = 0;
     byte[] tag = {'0'};
@@ -236,8 +235,8 @@ public record ClusterView(
   }
 
   private static ShardView ask(Map<String, Reply> shard, ClientAccess access) {
-    // The master on both sides: replicas that have what it had are in sync while clients write, and
-    // an offset read earlier cannot pass for one that is ahead of its master.
+    // Query the master before and after the replicas. The first offset defines "in sync" while
+    // clients write; the second keeps replicas from appearing to be ahead of the master.
     Address master = SentinelReport.address(shard.get("master").fields());
     long beforeBytes = CopyInfo.ask(master, access).offsetBytes();
     List<CopyInfo> replicas = new ArrayList<>();
@@ -256,7 +255,7 @@ public record ClusterView(
   }
 
   /**
-   * @param hasMasters whether all shards have one; without, the proxy would make us wait for it
+   * @param hasMasters whether every shard has a master; if not, DBSIZE would block
    */
   private static String askProxy(Entry proxy, ClientAccess access, boolean hasMasters) {
     if (proxy.condition() != Condition.RUNNING) {
@@ -267,7 +266,7 @@ public record ClusterView(
       if (!hasMasters) {
         return pong.equals("PONG") ? "waiting for masters" : pong;
       }
-      // PING is the proxy's own; DBSIZE takes the masters of all shards.
+      // The proxy answers PING itself, while DBSIZE needs every shard's master.
       return client.call("DBSIZE") instanceof Reply.Failure(String message) ? message : pong;
     } catch (IOException e) {
       return e.getMessage();

@@ -12,11 +12,11 @@ final class ConnectivityCheck {
   private ConnectivityCheck() {}
 
   /**
-   * A line for each pair of which this sentinel is one.
+   * Describes each disconnected pair that includes this sentinel.
    *
-   * @param sentinel the name of the sentinel that was asked
-   * @param processes what it says of the processes it knows ({@code SENTINEL TOPOLOGY})
-   * @param running the names of all that should be heard
+   * @param sentinel the name of the queried sentinel
+   * @param processes the processes in its reply to {@code SENTINEL TOPOLOGY}
+   * @param running the names of the processes that should be reachable
    */
   static List<String> gaps(String sentinel, List<Reply> processes, List<String> running) {
     Map<String, Map<String, Reply>> known = new HashMap<>();

@@ -24,7 +24,7 @@ public record CopyInfo(
     int onlineReplicas) {
   private static final int TIMEOUT_MS = 2000;
 
-  /** Asks the copy; an unreachable one is an answer too. */
+  /** Queries the copy. A connection failure is returned as a result, not thrown. */
   public static CopyInfo ask(Address copy, ClientAccess access) {
     try (RespClient client = RespClient.connect(copy, TIMEOUT_MS, access)) {
       return read(copy, client.call("ROLE"));
@@ -49,7 +49,7 @@ public record CopyInfo(
     return new CopyInfo(copy, true, "unknown role: " + answer.text(), false, 0, 0);
   }
 
-  /** A replica that never synchronized says -1. */
+  /** A replica that has never synchronized reports -1. */
   private static long offset(Reply reply) {
     return Math.max(0, Long.parseLong(reply.text()));
   }

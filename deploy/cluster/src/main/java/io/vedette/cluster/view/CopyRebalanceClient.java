@@ -23,7 +23,7 @@ public final class CopyRebalanceClient {
   private static final int POLL_MS = 200;
   private static final int TIMEOUT_MS = 2_000;
 
-  /** Where nothing has changed for so long, the sentinels have a reason to leave it so. */
+  /** After this time without a change, the sentinels are assumed to plan no more moves. */
   private static final long QUIET_NS = 15_000_000_000L;
 
   private CopyRebalanceClient() {}
@@ -40,7 +40,7 @@ public final class CopyRebalanceClient {
     }
   }
 
-  /** What is still to be expected; empty if nothing is. */
+  /** Describes the pending moves; empty if there are none. */
   static Optional<String> remainingWork(ClusterView view) {
     int wanted = view.inventory().replicas();
     for (ShardView shard : view.shards()) {
@@ -63,10 +63,7 @@ public final class CopyRebalanceClient {
             "some nodes have " + (Collections.max(copies)) + " shard copies, others fewer");
   }
 
-  /**
-   * Has copies spread over nodes that have joined. Returns when all are where they shall be, or the
-   * sentinels leave them where they are.
-   */
+  /** Rebalances copies onto new nodes, and waits until that finishes or stops making progress. */
   public static void complete(ClusterInventory inventory, Consumer<String> progress) {
     begin(inventory);
     ClusterView view = ClusterView.look(inventory);

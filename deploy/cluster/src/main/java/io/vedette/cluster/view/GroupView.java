@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A sentinel's account of the voting sentinels.
+ * The voting sentinels, as one sentinel reports them.
  *
  * @param voters empty if the sentinel runs an earlier release
  * @param problems these affect readiness, unlike the warnings

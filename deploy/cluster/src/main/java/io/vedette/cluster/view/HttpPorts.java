@@ -18,7 +18,7 @@ final class HttpPorts {
 
   private HttpPorts() {}
 
-  /** The same roster with those that answer, and have such a port. */
+  /** Returns the inventory with the HTTP address of each process that reports one. */
   static ClusterInventory find(ClusterInventory inventory) {
     return new ClusterInventory(
         inventory.shards(),
@@ -43,7 +43,7 @@ final class HttpPorts {
           .filter(port -> port != 0)
           .map(port -> new Address(process.address().host(), port));
     } catch (IOException | NumberFormatException _) {
-      // It runs, but not every user may ask, and a node without the first shard listens elsewhere.
+      // The user may lack permission, or a node without shard 0 may listen on another port.
       return Optional.empty();
     }
   }

@@ -18,16 +18,13 @@ public final class NodeHandover {
   private static final int POLL_MS = 50;
   private static final int TIMEOUT_MS = 2_000;
 
-  /** A sentinel gives a handover up after less. */
+  /** Longer than a sentinel's handover timeout. */
   private static final int ASK_AGAIN_MS = 3_000;
 
   private final ClusterInventory inventory;
   private final Timeout timeout;
   private final Consumer<String> progress;
 
-  /**
-   * @param inventory of the cluster, wherever it runs
-   */
   public NodeHandover(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
     this.inventory = inventory;
     this.timeout = timeout;
@@ -35,9 +32,8 @@ public final class NodeHandover {
   }
 
   /**
-   * Returns when no master is left on the node; fails when the patience ends before.
-   *
-   * @return the shards whose masters it had
+   * Waits until the node has no masters, and returns the shards that it handed over. Throws on
+   * timeout.
    */
   public List<String> run(String node) {
     List<String> masters = mastersOn(node);
@@ -71,7 +67,7 @@ public final class NodeHandover {
         .toList();
   }
 
-  /** One sentinel leads them all; any does. */
+  /** Sends all handover requests to the first reachable sentinel. */
   private void ask(List<String> shards) {
     String refusal = "no sentinel is known";
     for (Address address : inventory.sentinels()) {

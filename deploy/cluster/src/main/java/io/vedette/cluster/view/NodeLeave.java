@@ -28,25 +28,22 @@ public final class NodeLeave {
   private final Timeout timeout;
   private final Consumer<String> progress;
 
-  /** Whether nobody heard of it when it was asked to leave. */
+  /** Whether the node was unreachable when it was asked to leave. */
   private boolean isLost;
 
-  /**
-   * @param inventory of the cluster, wherever it runs
-   */
   public NodeLeave(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
     this.inventory = inventory;
     this.timeout = timeout;
     this.progress = progress;
   }
 
-  /** Asks for it; fails with the reason if it can't be. */
+  /** Requests the removal. Throws if it is rejected. */
   public void begin(String node) {
     isLost = !isAlive(node, topology());
     sendSubcommand("LEAVE", node);
   }
 
-  /** Has it keep the copies that it still has. */
+  /** Cancels the removal. The node keeps its remaining copies. */
   public void cancel(String node) {
     sendSubcommand("STAY", node);
   }
@@ -58,7 +55,7 @@ public final class NodeLeave {
     }
   }
 
-  /** Returns when the node has no copy any more, and its process is gone. */
+  /** Waits until the node has no copies and its process has exited. */
   public void await(String node) {
     long startMs = nowMs();
     long movedMs = startMs;
@@ -68,7 +65,8 @@ public final class NodeLeave {
       List<String> left = shardsOn(node, topology);
       if (left.isEmpty() && !isAlive(node, topology) && !isExiting(node, topology)) {
         if (isLost) {
-          // Nobody may know which process it was: the next one of its name shall be welcome.
+          // The lost node's incarnation may be unknown. Cancel, so that a new node can use its
+          // name.
           cancel(node);
         }
         return;

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the running processes want the operator to know. None of it affects readiness.
+ * Warnings from the running processes. They do not affect readiness.
  *
  * @param certificateDays days until the TLS certificate or its CA expires, by process name
  */

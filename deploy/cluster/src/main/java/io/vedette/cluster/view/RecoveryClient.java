@@ -22,10 +22,10 @@ public final class RecoveryClient {
   private static final long REPEAT_MS = 5_000;
 
   /**
-   * What the sentinels know.
+   * The cluster state according to the sentinels.
    *
    * @param sentinels one entry per sentinel, in inventory order
-   * @param source the sentinel with the newest topology, whose account {@code recovery} is
+   * @param source the sentinel with the newest topology, which supplied {@code recovery}
    * @param hasQuorum whether enough sentinels run to change the topology
    */
   public record Survey(

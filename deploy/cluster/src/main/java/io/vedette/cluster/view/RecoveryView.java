@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A sentinel's account of what keeps its cluster from healing itself.
+ * A sentinel's report of the problems that block automatic recovery.
  *
  * @param offeredTopology the version that the nodes have, if the sentinel has none; otherwise empty
  * @param silentNodes the nodes that keep the sentinel from adopting that topology

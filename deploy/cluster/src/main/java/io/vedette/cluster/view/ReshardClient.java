@@ -23,10 +23,10 @@ public final class ReshardClient {
   private static final int BEGIN_MS = 5_000;
 
   /**
-   * Slots on their way.
+   * A slot migration.
    *
    * @param phase {@code planned}, {@code copying}, {@code cleaning} or {@code dropping}
-   * @param trouble why they do not get on; empty if they do
+   * @param trouble why it is stalled; empty if it is not
    */
   public record Move(
       String slots,
@@ -36,7 +36,7 @@ public final class ReshardClient {
       long keys,
       long expectedKeys,
       String trouble) {
-    /** For people. */
+    /** Describes the migration for the operator. */
     public String text() {
       String what = "slots " + slots + " " + from + " -> " + to + ": " + phase;
       if (phase.equals("copying") && expectedKeys > 0) {
@@ -56,7 +56,7 @@ public final class ReshardClient {
     this.progress = progress;
   }
 
-  /** Slots that are on their way or shall be, in their order. */
+  /** Returns the running and planned migrations in order. */
   public List<Move> currentMoves() {
     return moves(topology());
   }
@@ -82,15 +82,15 @@ public final class ReshardClient {
     return moves;
   }
 
-  /** Has slots spread over so many shards; fails with the reason if they can't. */
+  /** Starts resharding to the given number of shards. Throws if it is rejected. */
   public void begin(int shards) {
     check(order(Integer.toString(shards)));
   }
 
   /**
-   * Has data and load spread evenly over the shards that there are.
+   * Starts rebalancing data and load across the existing shards.
    *
-   * @return why nothing moves; empty if it begins
+   * @return why no slots move; empty if it has started
    */
   public Optional<String> balance() {
     Reply reply = order("BALANCE");
@@ -105,7 +105,7 @@ public final class ReshardClient {
     return Optional.empty();
   }
 
-  /** Has slots stay where they are. */
+  /** Cancels the resharding. */
   public void cancel() {
     check(order("CANCEL"));
   }
@@ -125,9 +125,9 @@ public final class ReshardClient {
   }
 
   /**
-   * Returns when no slots move any more.
+   * Waits until no slots are migrating.
    *
-   * @param shards that there are to be then; 0: as many as may be
+   * @param shards the expected number of shards; 0 for any
    */
   public void await(int shards) {
     long startMs = nowMs();

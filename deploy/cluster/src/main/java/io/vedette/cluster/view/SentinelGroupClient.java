@@ -21,7 +21,7 @@ public final class SentinelGroupClient {
   /** Shorter than the ten seconds after which a sentinel drops a request. */
   private static final int REPEAT_MS = 2_000;
 
-  /** A sentinel can refuse for so long only because the previous change is still spreading. */
+  /** How long a refusal may just mean that the previous change is still propagating. */
   private static final int SETTLE_MS = 4_000;
 
   private final ClusterInventory inventory;

@@ -49,7 +49,7 @@ record SentinelReport(
 
   private static final int TIMEOUT_MS = 2000;
 
-  /** Asks it; one that does not answer is an answer too. */
+  /** Queries a sentinel. A connection failure is returned as a result, not thrown. */
   static SentinelReport ask(Address sentinel, ClientAccess access) {
     try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, access)) {
       Reply answer = client.call("SENTINEL", "TOPOLOGY");
@@ -117,7 +117,7 @@ record SentinelReport(
     for (SentinelReport word : words) {
       for (Reply process : word.processes) {
         Entry entry = entry(process.fields());
-        // A node with a proxy of its own is two of one name.
+        // A node and its embedded proxy share a name, so the key includes the role.
         processes.merge(
             entry.role() + entry.name(), entry, (one, other) -> one.isAlive() ? one : other);
       }
@@ -157,7 +157,6 @@ record SentinelReport(
         process.get("alive").equals(new Reply.Number(1)) ? Condition.RUNNING : Condition.SILENT);
   }
 
-  /** Where a process or a copy listens. */
   static Address address(Map<String, Reply> fields) {
     return new Address(fields.get("ip").text(), Integer.parseInt(fields.get("port").text()));
   }

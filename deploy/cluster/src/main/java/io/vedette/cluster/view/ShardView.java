@@ -29,8 +29,8 @@ public record ShardView(
   }
 
   /**
-   * What is missing until it has a serving master and {@code wanted} replicas in sync: they follow
-   * it and have what it had when they were asked, whether or not clients write meanwhile.
+   * Returns why the shard lacks a serving master or {@code wanted} replicas in sync. A replica is
+   * in sync if it follows the master and has reached {@code beforeBytes}.
    */
   public List<String> missing(int wanted) {
     List<String> missing = new ArrayList<>();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a client gets in, and what it says when it does not. */
+/** Tests client authentication and its error messages. */
 class ClientAccessTest {
   private static final int TIMEOUT_MS = 60_000;
   private static final String WRONG = "-WRONGPASS invalid\r\n";
@@ -59,7 +59,7 @@ class ClientAccessTest {
         List.of(), Optional.of(identity(authority, proves).context().getSocketFactory()));
   }
 
-  /** Gives these answers to whatever comes, and then closes. */
+  /** Sends these replies regardless of the requests, then closes the connection. */
   private Address answering(ServerSocket socket, String... answers) {
     server = socket;
     Thread.ofVirtual()
@@ -72,7 +72,7 @@ class ClientAccessTest {
                   }
                 }
               } catch (IOException _) {
-                // The client has seen enough.
+                // The client has disconnected.
               }
             });
     return Address.local(socket.getLocalPort());

@@ -63,7 +63,7 @@ class ClusterStateFileTest {
     assertThat(self.isAlive()).isTrue();
     ProcessId earlier = new ProcessId(self.pid(), self.startTicks() - 1);
     assertThat(earlier.isAlive()).isFalse();
-    // Would end this very test if the start time were not compared.
+    // This would kill the test's own JVM if the start time were ignored.
     earlier.signal("KILL");
   }
 }

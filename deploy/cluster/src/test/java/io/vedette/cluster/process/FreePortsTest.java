@@ -13,7 +13,7 @@ class FreePortsTest {
     assertThat(ports.near(first)).isGreaterThan(first + 2);
   }
 
-  /** Nobody listens on them before the processes have started. */
+  /** Probing is not enough, because the ports stay unbound until the processes start. */
   @Test
   void whoChoosesAtTheSameMomentGetsOtherPorts() {
     int wished = FreePorts.search().block(2);

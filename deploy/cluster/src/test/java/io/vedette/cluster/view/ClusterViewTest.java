@@ -18,7 +18,7 @@ class ClusterViewTest {
   private static final ProxyView SERVING = new ProxyView(Address.local(2), "PONG", false);
   private static final ProxyView GONE = new ProxyView(Address.local(3), "it is silent", true);
 
-  /** Of a cluster without shards, in which one node is as given. */
+  /** Returns the readiness problems of a cluster with no shards and the given node. */
   private static List<String> missing(
       Condition node, Map<Address, String> copies, ProxyView... proxies) {
     Entry entry = new Entry(ProcessRole.NODE, "node-4", NODE, Optional.empty(), 7, node);

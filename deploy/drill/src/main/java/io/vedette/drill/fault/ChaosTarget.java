@@ -31,7 +31,7 @@ public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalClust
   private static final String TOO_MANY_REPLICAS = "1000";
 
   /**
-   * What decides which faults are possible.
+   * The cluster properties that determine the possible faults.
    *
    * @param isDurable whether the drill's writes are confirmed on disk
    * @param allowsDrills whether the nodes have {@code enable-drills yes}

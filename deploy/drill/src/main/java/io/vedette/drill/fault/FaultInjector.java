@@ -12,34 +12,32 @@ import java.util.Optional;
 
 /** Injects a drill's fault, usually into one shard's master, and undoes it. */
 public interface FaultInjector {
-  /** Who is hit, for people. */
+  /** Returns the fault's target, for display. */
   String victim();
 
-  /** Returns when it is in force: what is sent later, the master does not take. */
+  /** Injects the fault and returns once it is in effect. */
   void strike();
 
-  /** Brings back what was hit. */
+  /** Undoes the fault. */
   void heal();
 
-  /** Leaves nothing halted, whatever broke the drill off. */
+  /** Ensures that no process stays suspended, even if the drill was aborted. */
   default void release() {}
 
-  /** Who can carry out faults on a cluster. */
+  /** Creates the fault injectors for a cluster. */
   @FunctionalInterface
   interface Hand {
     /**
-     * The one for this fault.
-     *
-     * @param lengthMs how long it lasts, where that has to be said before
+     * @param lengthMs the fault's duration, for injectors that need it in advance
      */
     FaultInjector injector(
         MasterFault fault, ClusterInventory roster, ShardView target, long lengthMs);
   }
 
   /**
-   * On any cluster.
+   * Returns the default factory.
    *
-   * @param local the cluster, if it runs on this machine and {@code up} made it
+   * @param local present if {@code vedette up} started the cluster on this machine
    */
   static Hand on(Optional<LocalCluster> local) {
     return (fault, roster, target, lengthMs) -> of(fault, local, roster, target, lengthMs);

@@ -16,7 +16,7 @@ record FaultRequest(MasterFault fault, Address master, ClientAccess access, long
   private static final int TIMEOUT_MS = 2_000;
   private static final int IN_FORCE_MS = 5_000;
 
-  /** A master that is well answers sooner. */
+  /** A healthy master replies within this time. */
   private static final int SILENT_MS = 250;
 
   private static final String DISK_DELAY_MS = "300";
@@ -71,6 +71,6 @@ record FaultRequest(MasterFault fault, Address master, ClientAccess access, long
 
   @Override
   public void heal() {
-    // It is over by now.
+    // The fault has already ended by itself.
   }
 }

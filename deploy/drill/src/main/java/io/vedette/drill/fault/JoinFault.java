@@ -12,9 +12,6 @@ final class JoinFault implements FaultInjector {
   private final LocalCluster cluster;
   private CompletableFuture<String> added;
 
-  /**
-   * @param cluster that {@code up} has made here
-   */
   JoinFault(LocalCluster cluster) {
     this.cluster = cluster;
   }
@@ -37,7 +34,7 @@ final class JoinFault implements FaultInjector {
                     .name());
   }
 
-  /** Under load its copies have to get there. */
+  /** Waits until the new node has received its copies under load. */
   @Override
   public void heal() {
     added.join();

@@ -49,7 +49,7 @@ final class LeaveFault implements FaultInjector {
         .orElseThrow(() -> new ClusterException(node + " is no longer part of the cluster"));
   }
 
-  /** Of a drill that broke off before. */
+  /** Restores the node if the drill was aborted. */
   @Override
   public void release() {
     if (isStruck) {

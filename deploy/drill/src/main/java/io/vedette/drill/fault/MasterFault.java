@@ -2,33 +2,33 @@ package io.vedette.drill.fault;
 
 /** The kinds of fault in a single-fault drill. */
 public enum MasterFault {
-  /** Its process ends at once, without a word; it is started again later. */
+  /** The master's process is killed and later restarted. */
   KILL_MASTER("kill-master", 500),
-  /** Its process is stopped with its connections open; it goes on later, as if nothing was. */
+  /** The master's process is suspended with its connections open, and later resumed. */
   PAUSE_MASTER("pause-master", 1500),
-  /** Its machine sleeps, and its monotonic clock with it; afterwards the wall clock is right. */
+  /** The master's host sleeps. Its monotonic clock stops, but its wall clock stays correct. */
   SUSPEND_MASTER("suspend-master", 1500),
-  /** Its virtual machine stands still, with all clocks: nothing shows afterwards that it did. */
+  /** The master's VM is frozen with all its clocks, so it cannot detect the pause. */
   FREEZE_MASTER("freeze-master", 1500),
-  /** Its process hears nobody and says nothing for a while. */
+  /** The master's process is temporarily partitioned from the network. */
   CUT_MASTER("cut-master", 1500),
-  /** All nodes and sentinels of its availability zone go silent, and restart later. */
+  /** All nodes and sentinels in the master's zone become unreachable, and restart later. */
   LOSE_ZONE("lose-zone", 1500),
   /** The master's node is killed, and restarts with an empty directory. */
   LOSE_DISK("lose-disk", 500),
-  /** Its host has no power for a while, and what was not synced is gone from the disk. */
+  /** The master's host loses power, and with it all data that was not fsynced. */
   POWER_LOSS("power-loss", 1500),
-  /** So it is with every host of the cluster, at one instant; any copy may be the master then. */
+  /** All hosts lose power at once. Any copy may be the master afterward. */
   TOTAL_POWER_LOSS("total-power-loss", 10_000),
-  /** Its disk takes long for everything; it stays the master. */
+  /** The master's disk becomes slow. There is no failover. */
   SLOW_DISK("slow-disk", 500),
-  /** No fault at all: the sentinels appoint another master, and it becomes a replica. */
+  /** A planned failover: the sentinels promote a replica and demote the master. */
   HANDOVER("handover", 500),
-  /** Its node leaves the database, and joins it again. */
+  /** The master's node leaves the database and rejoins. */
   LEAVE("leave", 500),
-  /** One node more joins the database, takes over copies, and leaves again. */
+  /** A new node joins the database, takes over copies, and leaves again. */
   JOIN("join", 500),
-  /** The database gets one shard more while it is written to, and is as before at the end. */
+  /** A shard is added under write load and removed at the end. */
   RESHARD("reshard", 500);
 
   private final String command;
@@ -44,12 +44,12 @@ public enum MasterFault {
     return command;
   }
 
-  /** Whether another copy is to be the master afterwards. */
+  /** Returns whether the fault must result in a new master. */
   public boolean movesTheMaster() {
     return !keepsTheMaster() && this != TOTAL_POWER_LOSS;
   }
 
-  /** Whether there is no need for another master. */
+  /** Returns whether the fault needs no failover. */
   public boolean keepsTheMaster() {
     return this == SLOW_DISK || this == RESHARD || this == JOIN;
   }
@@ -59,15 +59,12 @@ public enum MasterFault {
     return this == RESHARD;
   }
 
-  /** Whether hosts lose their power, which those of a cluster in use had better not. */
+  /** Returns whether hosts lose power, which requires a temporary cluster. */
   public boolean isOfPower() {
     return this == POWER_LOSS || this == TOTAL_POWER_LOSS;
   }
 
-  /**
-   * Whether the old master knows at every moment that there may be another one. Where not, it may
-   * show to those who ask it what the other has changed.
-   */
+  /** Returns whether the old master's clocks reveal the fault. If not, it may serve stale reads. */
   public boolean showsInClocks() {
     return this != FREEZE_MASTER;
   }
@@ -78,8 +75,8 @@ public enum MasterFault {
   }
 
   /**
-   * Bound for the time to the first write on the new master: from the fault, or from its end where
-   * nobody is left meanwhile.
+   * Returns the target time to the first write on the new master. It counts from the start of the
+   * fault, or from its end if the whole cluster was down.
    */
   public int firstWriteTargetMs() {
     return firstWriteTargetMs;

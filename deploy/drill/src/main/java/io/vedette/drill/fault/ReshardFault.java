@@ -26,7 +26,7 @@ final class ReshardFault implements FaultInjector {
     moves.begin(shards + 1);
   }
 
-  /** Under load the slots have to get there. */
+  /** Waits until the slots have migrated under load. */
   @Override
   public void heal() {
     moves.await(shards + 1);

@@ -9,15 +9,13 @@ import java.util.List;
 
 /** Resolves the address that a client connects to. Called again for every new connection. */
 public interface ClientRoute {
-  /** Where to connect now. */
   Address find() throws IOException;
 
-  /** Always the same server. */
   static ClientRoute fixed(Address server) {
     return () -> server;
   }
 
-  /** The shard's master, as the first sentinel that answers says: what Sentinel clients do. */
+  /** Asks the first reachable sentinel for the master, as Sentinel clients do. */
   static ClientRoute sentinels(List<Address> sentinels, ClientAccess access, String master) {
     return () -> {
       IOException unreachable = new IOException("no sentinel configured");

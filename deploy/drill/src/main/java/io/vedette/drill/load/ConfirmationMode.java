@@ -2,10 +2,10 @@ package io.vedette.drill.load;
 
 /** How a drill client learns that a write has been replicated. */
 public enum ConfirmationMode {
-  /** It does not. */
+  /** Writes are not confirmed. */
   NOT,
-  /** It says {@code WAIT 1} behind each. */
+  /** The client sends {@code WAIT 1} after each write. */
   BY_WAIT,
-  /** The database acknowledges no other writes. */
+  /** The database acknowledges only confirmed writes. */
   BY_DATABASE
 }

@@ -20,13 +20,13 @@ import java.util.Optional;
  * current throughout.
  */
 final class LinearizabilityChecker {
-  /** In place of an answer that never came. */
+  /** The reply time of an operation that got no reply. */
   static final long NEVER = Long.MAX_VALUE;
 
-  /** What a read finds before the first write. */
+  /** The value before the first write. */
   static final String NOTHING = "";
 
-  /** All that is known of one value. */
+  /** The call and reply times of the operations on one value. */
   private static final class Life {
     private final String value;
     private long calledNanos = NEVER;
@@ -48,7 +48,7 @@ final class LinearizabilityChecker {
       return firstAnswerNanos < lastCallNanos;
     }
 
-    /** Whether there is no other instant for this value than such at which the other one held. */
+    /** Returns whether this value could have been current only while the other one was. */
     boolean isWithin(Life other) {
       return other.firstAnswerNanos < lastCallNanos && firstAnswerNanos < other.lastCallNanos;
     }
@@ -68,10 +68,10 @@ final class LinearizabilityChecker {
   }
 
   /**
-   * A write.
+   * Records a write.
    *
-   * @param value that no other write has
-   * @param answerNanos {@link #NEVER}: nobody knows whether it was done
+   * @param value unique among all writes
+   * @param answerNanos {@link #NEVER} if the outcome is unknown
    */
   void wrote(String value, long callNanos, long answerNanos) {
     Life life = life(value);
@@ -81,7 +81,7 @@ final class LinearizabilityChecker {
     operations++;
   }
 
-  /** A read that was answered. */
+  /** Records a completed read. */
   void read(String value, long callNanos, long answerNanos) {
     Life life = life(value);
     life.add(callNanos, answerNanos);
@@ -94,7 +94,7 @@ final class LinearizabilityChecker {
     return operations;
   }
 
-  /** Why there is no explanation; empty if there is one. */
+  /** Describes a violation; empty if the history is linearizable. */
   Optional<String> contradiction() {
     for (Life life : lives.values()) {
       if (life.firstReadNanos < life.calledNanos) {

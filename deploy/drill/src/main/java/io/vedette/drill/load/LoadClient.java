@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
  * number.
  */
 public final class LoadClient implements Runnable {
-  /** Longer than any failover: what has no answer by then is counted as an error. */
+  /** Longer than any failover. A timeout counts as an error. */
   private static final int READ_TIMEOUT_MS = 15_000;
 
   private static final String WAIT_TIMEOUT_MS = "500";
@@ -35,8 +35,8 @@ public final class LoadClient implements Runnable {
   private int number;
 
   /**
-   * @param shards which shards it writes to, in turn
-   * @param intervalNanos least time from one write to the next
+   * @param shards the shards to write to, round-robin
+   * @param intervalNanos the minimum time between writes
    */
   public LoadClient(
       String name,
@@ -57,12 +57,12 @@ public final class LoadClient implements Runnable {
     this.page = page;
   }
 
-  /** Lets it end after the operation that it is at. */
+  /** Stops the client after its current operation. */
   public void stop() {
     stopped = true;
   }
 
-  /** Breaks its connection, as a client does that hears of a new master; any thread. */
+  /** Drops the connection, as a client does after a failover event. Thread-safe. */
   public void reconnect() {
     closeConnection();
   }
@@ -130,7 +130,7 @@ public final class LoadClient implements Runnable {
     }
   }
 
-  /** The open connection, or a new one; null when that fails just now. */
+  /** Returns the connection, reconnecting if necessary; null if that fails. */
   private RespClient connected() {
     RespClient open = connection;
     if (open != null) {

@@ -18,16 +18,16 @@ import java.util.concurrent.locks.LockSupport;
  * learns that it has been replaced.
  */
 public final class PinnedClient implements Runnable {
-  /** Asked and not answered yet; more is not asked. */
+  /** The maximum number of commands in flight. */
   private static final int MAX_PENDING = 10_000;
 
   private static final int CONNECT_MS = 5_000;
   private static final long PAUSE_NANOS = 50_000_000;
 
-  /** For the last answers. */
+  /** How long a stopping client waits for outstanding replies. */
   private static final long FAREWELL_NANOS = 2_000_000_000;
 
-  /** What was asked: a write, or else a read of a key that others use as well. */
+  /** A pending command: either a write or a read of a shared key. */
   private record Asked(Write write, int key, long callNanos) {}
 
   private final String name;
@@ -45,10 +45,10 @@ public final class PinnedClient implements Runnable {
   private int number;
 
   /**
-   * @param shard where its own keys are
-   * @param sharedKeys that it reads; none: it writes to keys of its own
-   * @param isConfirmed whether the database acknowledges only what others have
-   * @param intervalNanos from one command to the next
+   * @param shard the shard of the client's own keys
+   * @param sharedKeys the keys to read; if empty, the client writes its own keys
+   * @param isConfirmed whether the database acknowledges only confirmed writes
+   * @param intervalNanos the time between commands
    */
   public PinnedClient(
       String name,
@@ -71,12 +71,12 @@ public final class PinnedClient implements Runnable {
     this.page = page;
   }
 
-  /** Lets it end when it has its answers. */
+  /** Stops the client after its outstanding replies arrive. */
   public void stop() {
     stopped = true;
   }
 
-  /** What it read of the shared keys; to be called when its thread has ended. */
+  /** Returns the reads of shared keys. Call it only after the client's thread has finished. */
   List<RegisterClient.Operation> reads() {
     return reads;
   }
@@ -86,7 +86,7 @@ public final class PinnedClient implements Runnable {
     try {
       while (!stopped) {
         connect();
-        // What the last answers say is noted before others look at it.
+        // The last replies must be recorded before the results are read.
         reader.join();
         LockSupport.parkNanos(PAUSE_NANOS);
       }
@@ -102,7 +102,7 @@ public final class PinnedClient implements Runnable {
       reader = Thread.ofPlatform().daemon().start(() -> read(client, pending));
       ask(client, pending);
     } catch (IOException _) {
-      // It has ended, or is about to come back.
+      // The server is down or restarting.
     }
   }
 
@@ -133,7 +133,7 @@ public final class PinnedClient implements Runnable {
     }
   }
 
-  /** Notes each answer, until the connection ends. */
+  /** Records each reply until the connection closes. */
   private void read(RespClient client, BlockingQueue<Asked> pending) {
     try {
       while (true) {
@@ -156,7 +156,7 @@ public final class PinnedClient implements Runnable {
         pending.remove();
       }
     } catch (IOException _) {
-      // What has no answer by now is of unknown fate.
+      // Unanswered commands have an unknown outcome.
     }
   }
 

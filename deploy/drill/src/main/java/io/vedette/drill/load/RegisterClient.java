@@ -21,10 +21,10 @@ final class RegisterClient implements Runnable {
   private static final long PAUSE_NANOS = 5_000_000;
 
   /**
-   * Something that was asked.
+   * A recorded read or write.
    *
-   * @param key number of the key
-   * @param answerNanos {@link LinearizabilityChecker#NEVER} without a confirmation
+   * @param key the key's index
+   * @param answerNanos {@link LinearizabilityChecker#NEVER} if unconfirmed
    */
   record Operation(int key, boolean isWrite, String value, long callNanos, long answerNanos) {}
 
@@ -39,8 +39,8 @@ final class RegisterClient implements Runnable {
   private int number;
 
   /**
-   * @param keys all on one shard
-   * @param replicas how many make a majority with the master; 0: the database confirms by itself
+   * @param keys keys of a single shard
+   * @param replicas the replicas needed for a majority; 0 if the database confirms writes itself
    */
   RegisterClient(
       String name, Address server, ClientAccess access, List<String> keys, int replicas) {
@@ -52,12 +52,12 @@ final class RegisterClient implements Runnable {
     this.random = new Random(name.hashCode());
   }
 
-  /** Lets it end after the operation that it is at. */
+  /** Stops the client after its current operation. */
   void stop() {
     stopped = true;
   }
 
-  /** To be read when its thread has ended. */
+  /** Call this only after the client's thread has finished. */
   List<Operation> operations() {
     return operations;
   }
@@ -77,7 +77,7 @@ final class RegisterClient implements Runnable {
           LockSupport.parkNanos(PAUSE_NANOS);
         }
       } catch (IOException e) {
-        // What had no answer was noted as such; the ledger counts errors.
+        // The operation is already recorded as unanswered. The write log counts errors.
         LockSupport.parkNanos(PAUSE_NANOS);
       }
     }
@@ -120,9 +120,7 @@ final class RegisterClient implements Runnable {
     }
   }
 
-  /**
-   * Whether a value with the {@code ROLE} behind it counts: replicas show what has reached them.
-   */
+  /** Returns whether the ROLE after a read reports a master. Replica reads may be stale. */
   static boolean isOfMaster(List<Reply> answers) {
     return answers.size() == 2
         && !answers.get(1).items().isEmpty()

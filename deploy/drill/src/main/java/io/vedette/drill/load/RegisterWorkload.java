@@ -19,10 +19,10 @@ public final class RegisterWorkload {
   private static final Duration LAST_ANSWER = Duration.ofSeconds(20);
 
   /**
-   * The result.
+   * The result of the check.
    *
-   * @param operations that were confirmed, or writes of unknown fate
-   * @param contradictions one for each key without an explanation
+   * @param operations the number of confirmed operations and writes with an unknown outcome
+   * @param contradictions one per key whose history is not linearizable
    */
   public record Verdict(int keys, int operations, List<String> contradictions) {
     public boolean isLinearizable() {
@@ -44,9 +44,9 @@ public final class RegisterWorkload {
   /**
    * Starts the clients.
    *
-   * @param run sets its keys apart from those of other drills
-   * @param replicas how many the shard has
-   * @param databaseConfirms whether whatever has an answer is confirmed
+   * @param run distinguishes the keys from those of other drills
+   * @param replicas the shard's replica count
+   * @param databaseConfirms whether every reply implies confirmation
    */
   public RegisterWorkload(
       Address proxy,
@@ -64,15 +64,14 @@ public final class RegisterWorkload {
     clients.forEach(client -> threads.add(Thread.ofPlatform().daemon().start(client)));
   }
 
-  /** The keys. */
   public static List<String> keys(ShardKeys keys, int shard, String run) {
     return IntStream.range(0, KEYS).mapToObj(i -> keys.key(shard, run + ":register:" + i)).toList();
   }
 
   /**
-   * Ends the clients and judges.
+   * Stops the clients and checks the history.
    *
-   * @param others have ended, and read the same keys
+   * @param others stopped clients that have read the same keys
    */
   public Verdict end(List<PinnedClient> others) throws InterruptedException {
     clients.forEach(RegisterClient::stop);

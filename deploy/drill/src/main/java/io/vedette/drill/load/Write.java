@@ -9,11 +9,11 @@ import java.util.Set;
  * thread finishes.
  */
 public final class Write {
-  /** Errors that a server gives instead of doing the write. */
+  /** Error prefixes that guarantee that the write was not executed. */
   private static final Set<String> REFUSALS =
       Set.of("READONLY", "LOADING", "MASTERDOWN", "NOREPLICAS", "CLUSTERDOWN", "OOM", "MISCONF");
 
-  /** What the client knows of the write. */
+  /** The write's outcome as the client sees it. */
   public enum Fate {
     /** Sent, and no answer came: it may or may not have happened. */
     UNKNOWN,
@@ -32,7 +32,7 @@ public final class Write {
   /** Whether {@code WAIT 1} confirmed a replica for it. */
   boolean replicated;
 
-  /** How often the read-back found it; -1 before. */
+  /** How many times the read-back found the token; -1 until then. */
   int found = -1;
 
   public Write(int shard, String key, String token, long startNanos) {
@@ -47,7 +47,7 @@ public final class Write {
     return fate == Fate.ACKNOWLEDGED;
   }
 
-  /** Notes what the server said to it. */
+  /** Records the server's reply. */
   void answered(Reply reply, long atNanos) {
     endNanos = atNanos;
     if (reply instanceof Reply.Failure failure) {
@@ -57,7 +57,7 @@ public final class Write {
     }
   }
 
-  /** Notes what the read-back found under the key; empty where there is no value. */
+  /** Records the value that was read back; an empty string if the key is missing. */
   public void readBack(String value) {
     int count = 0;
     for (int at = value.indexOf(token); at >= 0; at = value.indexOf(token, at + token.length())) {

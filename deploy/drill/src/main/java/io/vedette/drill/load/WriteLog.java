@@ -24,7 +24,7 @@ public record WriteLog(String route, List<Page> pages) {
     long reads;
   }
 
-  /** An error that a client saw: its kind (code and first words), and of which operation. */
+  /** An error that a client saw. Its kind is the error code and the first words. */
   public record ClientError(long atNanos, boolean ofRead, String kind) {}
 
   /** A span between two acknowledged writes. */
@@ -34,7 +34,7 @@ public record WriteLog(String route, List<Page> pages) {
     }
   }
 
-  /** One letter for the route, that sets its clients' keys apart. */
+  /** Returns a letter that distinguishes the keys of this route's clients. */
   public char initial() {
     return route.charAt(route.lastIndexOf(' ') + 1);
   }
@@ -89,7 +89,7 @@ public record WriteLog(String route, List<Page> pages) {
     return kinds;
   }
 
-  /** Errors that differ only in a time are of one kind. */
+  /** Masks durations, so that otherwise equal errors are counted together. */
   private static String withoutTimes(String kind) {
     return kind.replaceAll("\\d+ ms", "N ms");
   }
@@ -100,11 +100,10 @@ public record WriteLog(String route, List<Page> pages) {
   }
 
   /**
-   * When the first write of the shard was acknowledged by a master that came after the fault: it
-   * was sent when the old master could not take it any more, or acknowledged when the new one had
-   * been announced. An answer of the old master that was long under way counts for nothing.
+   * Returns when the new master first acknowledged a write. To exclude delayed replies of the old
+   * master, the write must have been sent after the fault or acknowledged after the promotion.
    *
-   * @param struckNanos when the fault was in force
+   * @param struckNanos when the fault took effect
    * @param promotedNanos when the new master was announced, if it was
    */
   public OptionalLong firstAfterFault(int shard, long struckNanos, OptionalLong promotedNanos) {
@@ -131,7 +130,7 @@ public record WriteLog(String route, List<Page> pages) {
         : firsts.stream().mapToLong(OptionalLong::getAsLong).max();
   }
 
-  /** The longest time without an acknowledged write to the shard, of those that end after then. */
+  /** Returns the longest gap between acknowledged writes that ends after the given time. */
   public Optional<Gap> longestGap(int shard, long endsAfterNanos) {
     long[] ends =
         writes()
@@ -148,7 +147,7 @@ public record WriteLog(String route, List<Page> pages) {
     return gaps.stream().max(Comparator.comparingDouble(Gap::ms));
   }
 
-  /** Acknowledged writes to the shard in each of {@code count} equal spans from then on. */
+  /** Counts the shard's acknowledged writes in {@code count} equal time buckets. */
   public int[] acknowledgedPerSpan(int shard, long fromNanos, long spanNanos, int count) {
     int[] perSpan = new int[count];
     writes()

@@ -13,7 +13,7 @@ import java.util.List;
 
 /** An XFS file system in a file, whose power can be cut: whatever was not synced is then gone. */
 public final class LoopDisk implements AutoCloseable {
-  /** The least that mkfs.xfs takes is 300 MiB; most of the file is a hole. */
+  /** mkfs.xfs requires at least 300 MiB. The file is sparse. */
   private static final long SIZE_BYTES = 512L << 20;
 
   /** Enough for any of the machine's tools, however busy it is. */
@@ -58,17 +58,17 @@ public final class LoopDisk implements AutoCloseable {
     }
   }
 
-  /** Where files are put. */
+  /** Returns the mount point. */
   public Path root() {
     return root;
   }
 
-  /** From now on nothing is written, and what was not synced is forgotten. */
+  /** Shuts down the file system, discarding data that was not fsynced. */
   public void cutPower() {
     tool("xfs_io", "-x", "-c", "shutdown", root.toString());
   }
 
-  /** Mounts what is left; nobody may use the old one any more. */
+  /** Remounts the file system, which must no longer be in use. */
   public void restorePower() {
     if (!Await.until(WAIT_TIMEOUT, () -> run("umount", root.toString()).status() == 0)) {
       throw new ClusterException(root + " is still in use");

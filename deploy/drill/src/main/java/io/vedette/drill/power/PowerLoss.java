@@ -39,7 +39,7 @@ record PowerLoss(
     disks.forEach(LoopDisk::cutPower);
   }
 
-  /** Returns when all are started; where nobody was left, when the cluster serves again. */
+  /** Restarts the processes. After a total power loss, also waits until the cluster is ready. */
   @Override
   public void heal() {
     signal("KILL");

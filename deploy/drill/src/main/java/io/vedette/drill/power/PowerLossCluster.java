@@ -40,9 +40,9 @@ public final class PowerLossCluster implements FaultInjector.Hand, AutoCloseable
   }
 
   /**
-   * Starts one that keeps its data in append-only files.
+   * Starts a cluster with AOF persistence.
    *
-   * @param directory for it alone; logs stay there
+   * @param directory a dedicated directory, in which the logs remain
    */
   public static PowerLossCluster start(
       Path directory, Launcher launcher, Consumer<String> progress) {
@@ -83,12 +83,11 @@ public final class PowerLossCluster implements FaultInjector.Hand, AutoCloseable
         progress);
   }
 
-  /** The processes. */
   public LocalCluster cluster() {
     return cluster;
   }
 
-  /** Cuts the power of the master's host, or of everything. */
+  /** Returns a power loss of the master's host or of all hosts. */
   @Override
   public FaultInjector injector(
       MasterFault fault, ClusterInventory roster, ShardView target, long lengthMs) {
@@ -107,7 +106,7 @@ public final class PowerLossCluster implements FaultInjector.Hand, AutoCloseable
         "the host of " + node, cluster, processes, List.of(disks.get(host - 1)), progress);
   }
 
-  /** Ends all processes and deletes the disks; any thread, and more than once. */
+  /** Stops all processes and deletes the disks. Thread-safe and idempotent. */
   @Override
   public synchronized void close() {
     if (!isClosed) {

@@ -32,12 +32,12 @@ public record DrillOptions(
     }
   }
 
-  /** With clients that confirm by WAIT. */
+  /** Creates options for clients that confirm writes with WAIT. */
   public DrillOptions(MasterFault fault, int shard, int ratePerSecond, int seconds) {
     this(fault, shard, ratePerSecond, seconds, "");
   }
 
-  /** Whether the database confirms every write, and no client has to ask. */
+  /** Returns whether the database confirms every write, so that clients need no WAIT. */
   public boolean databaseConfirms() {
     return !confirmWrites.isEmpty();
   }
@@ -49,7 +49,7 @@ public record DrillOptions(
         : this;
   }
 
-  /** What confirms writes, as a reader knows it. */
+  /** Returns the confirmation method, for display. */
   public String confirmedBy() {
     return databaseConfirms() ? "confirm-writes " + confirmWrites : "WAIT 1";
   }

@@ -68,7 +68,7 @@ public final class DrillPage {
         settings());
   }
 
-  /** What happens to the master, in a word. */
+  /** Returns the label of the injected event. */
   private String injector() {
     return options.fault() == MasterFault.HANDOVER ? "handover" : "fault";
   }
@@ -116,7 +116,7 @@ public final class DrillPage {
         + " show acknowledged writes per second.</p>";
   }
 
-  /** From shortly before the fault until the shard takes writes again. */
+  /** Plots the interval from just before the fault until the shard accepts writes again. */
   private String closely() {
     double end = LEAD_MS;
     for (Moment moment : moments()) {
@@ -161,7 +161,7 @@ public final class DrillPage {
                     new Moment("old master in sync", backMs + report.rejoinMs())));
   }
 
-  /** The load goes on for longer where it takes long until anybody serves again. */
+  /** A slow recovery extends the load beyond its configured duration. */
   private double lastWriteMs() {
     return ledgers.stream()
         .flatMap(WriteLog::writes)

@@ -47,7 +47,7 @@ public record DrillReport(
     return atNanos.isPresent() ? (atNanos.getAsLong() - faultNanos) / 1e6 : Double.NaN;
   }
 
-  /** What all clients did. */
+  /** Returns the write logs of all clients. */
   public List<WriteLog> ledgers() {
     return List.of(viaProxy, viaSentinels, atOldMaster);
   }

@@ -32,7 +32,7 @@ public final class DrillText {
     this.spanMs = (LEAD_MS + end * 1.35) / COLUMNS;
   }
 
-  /** The whole report, with a line end. */
+  /** Renders the report, ending with a newline. */
   public static String of(DrillReport report) {
     return new DrillText(report).draw();
   }

@@ -6,7 +6,7 @@ import java.util.Locale;
 final class Markup {
   private Markup() {}
 
-  /** A text that stays a text. */
+  /** Escapes a value for HTML. */
   static String text(Object value) {
     StringBuilder out = new StringBuilder();
     for (char letter : String.valueOf(value).toCharArray()) {
@@ -22,7 +22,7 @@ final class Markup {
     return out.toString();
   }
 
-  /** An element with a text. */
+  /** Returns an element with escaped text content. */
   static String element(String tag, Object text) {
     return "<" + tag + ">" + text(text) + "</" + tag + ">";
   }

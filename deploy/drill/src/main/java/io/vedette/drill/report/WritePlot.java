@@ -23,7 +23,7 @@ final class WritePlot {
   private static final int RATE_HEIGHT = 60;
   private static final int RATE_SPANS = 100;
 
-  /** Times from a tenth of a millisecond to two seconds have room; longer ones are at the top. */
+  /** The latency axis spans 0.1 ms to 2 s. Higher latencies are drawn at the top. */
   private static final double MIN_MS = 0.1;
 
   private static final double DECADES = 4.3;
@@ -31,9 +31,9 @@ final class WritePlot {
   private static final double[] TICKS = {1, 2, 5, 10};
 
   /**
-   * A moment.
+   * A labeled event.
    *
-   * @param atMs after the fault; NaN if it was not seen
+   * @param atMs the time after the fault; NaN if it was not observed
    */
   record Moment(String name, double atMs) {}
 
@@ -42,7 +42,7 @@ final class WritePlot {
   private final double fromMs;
   private final double toMs;
 
-  /** From and to so many milliseconds after the fault. */
+  /** The time range is relative to the fault. */
   WritePlot(int shard, long faultNanos, double fromMs, double toMs) {
     this.shard = shard;
     this.faultNanos = faultNanos;
@@ -126,7 +126,7 @@ final class WritePlot {
             + "\"/>";
   }
 
-  /** Where a write is drawn; negative outside. */
+  /** Returns a write's grid point; negative if it is outside the plot. */
   private int point(Write write) {
     double percent = percent((write.startNanos - faultNanos) / 1e6);
     if (percent < 0 || percent >= 100) {
@@ -187,7 +187,7 @@ final class WritePlot {
     return out.append("</figcaption>").toString();
   }
 
-  /** A time after the fault, or before it. */
+  /** Formats a time relative to the fault. */
   static String time(double ms) {
     if (Double.isNaN(ms)) {
       return "not seen";

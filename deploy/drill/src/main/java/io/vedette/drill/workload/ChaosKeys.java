@@ -39,7 +39,7 @@ public final class ChaosKeys {
     return prefix + "{" + tags.tag((int) (number % (2 * shards))) + "}" + name + ":" + number;
   }
 
-  /** So many keys for each shard. */
+  /** Returns {@code perShard} keys for each shard. */
   List<String> keys(String name, int perShard) {
     return IntStream.range(0, perShard * shards).mapToObj(number -> key(name, number)).toList();
   }

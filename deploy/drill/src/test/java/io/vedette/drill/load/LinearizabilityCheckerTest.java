@@ -9,7 +9,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class LinearizabilityCheckerTest {
-  /** A value of nothing is a read before any write. */
+  /** An empty value means a read before any write. */
   private record Operation(boolean isWrite, String value, long call, long answer) {}
 
   private final LinearizabilityChecker history = new LinearizabilityChecker();
@@ -41,7 +41,7 @@ class LinearizabilityCheckerTest {
     assertThat(history.contradiction()).isPresent();
   }
 
-  /** Beside a search through all orders. */
+  /** Compares the checker with a brute-force search of all orders. */
   @Test
   void smallHistoriesAreJudgedRightly() {
     Random random = new Random(5);
@@ -67,7 +67,7 @@ class LinearizabilityCheckerTest {
     List<Operation> operations = new ArrayList<>();
     int writes = 1 + random.nextInt(3);
     int reads = random.nextInt(4);
-    // Instants differ, as nanoseconds do.
+    // Timestamps are distinct, like real nanosecond timestamps.
     List<Long> instants = new ArrayList<>();
     for (long i = 0; i < 2L * (writes + reads); i++) {
       instants.add(i);

@@ -7,21 +7,21 @@ package io.vedette.tests.application;
 interface Application extends AutoCloseable {
 
   /**
-   * How much it has done so far: pieces of work that the database confirmed. Any thread.
+   * Returns the number of work items that the database has confirmed. Thread-safe.
    *
-   * @throws AssertionError if it has broken off, with what it said
+   * @throws AssertionError if the application has failed
    */
   long progress();
 
   /**
-   * Lets it complete what it has begun, and compare its own account with the database's.
+   * Completes pending work and compares the application's records with the database.
    *
-   * @return what it did, in one line
-   * @throws AssertionError if the two differ, with what it said
+   * @return a one-line summary
+   * @throws AssertionError if they differ
    */
   String finish();
 
-  /** Ends it at once, if it still runs. */
+  /** Stops the application immediately. */
   @Override
   void close();
 }

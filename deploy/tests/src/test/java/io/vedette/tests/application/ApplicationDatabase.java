@@ -4,12 +4,11 @@ import io.vedette.client.Address;
 import java.util.List;
 
 /**
- * Where an application keeps its data. Each piece of it has a replica.
+ * The replicated database that an application uses.
  *
  * @param at a server or a proxy
- * @param copies how to find a master and its replica beside that: their two ports, or the shard's
- *     name and the ports of the sentinels
- * @param prefix what all the application's keys begin with; has a hash tag, so that they are on one
- *     shard
+ * @param copies locates a master and its replica: their two ports, or the shard's name and the
+ *     sentinels' ports
+ * @param prefix the prefix of all keys; a hash tag in it keeps them on one shard
  */
 record ApplicationDatabase(Address at, List<String> copies, String prefix) {}

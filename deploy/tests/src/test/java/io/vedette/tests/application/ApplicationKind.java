@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The applications there are. */
+/** The test applications. */
 enum ApplicationKind {
   /** Optimistic transactions and pipelines, with redis-py. */
   MARKETPLACE(60) {
@@ -17,7 +17,7 @@ enum ApplicationKind {
       return python("marketplace.py", portAndPrefix(database));
     }
   },
-  /** Writes whose arrival at a replica and on its disk is looked up there, with redis-py. */
+  /** Writes that are verified on a replica and on its disk, with redis-py. */
   VERIFIED_WRITES(4) {
     @Override
     Application start(ApplicationDatabase database) {
@@ -61,7 +61,7 @@ enum ApplicationKind {
       return true;
     }
   },
-  /** The same with Bull. */
+  /** A script-based queue, with Bull. */
   THUMBNAILS(30) {
     @Override
     Application start(ApplicationDatabase database) {
@@ -74,7 +74,7 @@ enum ApplicationKind {
       return true;
     }
   },
-  /** A lock of scripts, with Redisson. */
+  /** A script-based lock, with Redisson. */
   SHARED_TILL(30) {
     @Override
     Application start(ApplicationDatabase database) {
@@ -85,7 +85,7 @@ enum ApplicationKind {
   private final int part;
 
   /**
-   * @param part how many pieces of work are a good part of a run
+   * @param part the number of work items that {@link #awaitPart} waits for
    */
   ApplicationKind(int part) {
     this.part = part;
@@ -99,7 +99,7 @@ enum ApplicationKind {
     return false;
   }
 
-  /** Lets it do its part of work once more. */
+  /** Waits until the application has completed another batch of work. */
   void awaitPart(Application application) {
     long enough = application.progress() + part;
     await()
@@ -110,7 +110,7 @@ enum ApplicationKind {
 
   Application python(String script, List<String> arguments) {
     RealTools.requirePythonRedis();
-    // -B: it shall leave no compiled files beside the sources.
+    // -B keeps Python from writing bytecode files next to the sources.
     Path file = JavaScript.resources().resolve(script);
     return program(List.of(RealTools.PYTHON, "-B", file.toString()), arguments);
   }

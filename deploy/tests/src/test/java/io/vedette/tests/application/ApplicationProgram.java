@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * An application that is a program of its own. It prints a line {@code progress N} now and then,
- * finishes when a line comes in, prints what it did and leaves with status 0; or with another one
- * after saying what is wrong.
+ * A test application in a separate process. It prints {@code progress N} periodically and finishes
+ * when it reads a line. It then prints a summary and exits with status 0, or prints an error and
+ * exits with another status.
  */
 final class ApplicationProgram implements Application {
   private static final String PROGRESS = "progress ";

@@ -8,12 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
-/** The threads of an application in this process: one that fails fails it. */
+/** Runs the threads of an in-process application. A failure in any thread fails it. */
 final class ApplicationThreads {
-  /** Users are not benchmarks; and a process that starts meanwhile needs the machine too. */
+  /** Think time, which also leaves CPU time for processes that are starting. */
   private static final long THINK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** Something that is done again and again. */
+  /** One iteration of a thread's loop. */
   interface Work {
     void once();
   }
@@ -22,7 +22,7 @@ final class ApplicationThreads {
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private volatile boolean ended;
 
-  /** Starts a thread that does this until the end. */
+  /** Starts a thread that repeats the work until the application stops. */
   void repeat(String name, Work work) {
     Thread thread =
         Thread.ofPlatform()
@@ -43,7 +43,7 @@ final class ApplicationThreads {
     thread.start();
   }
 
-  /** Throws what a thread failed with, as an AssertionError. */
+  /** Rethrows a thread's failure as an AssertionError. */
   void check() {
     Throwable thrown = failure.get();
     if (thrown != null) {
@@ -51,7 +51,7 @@ final class ApplicationThreads {
     }
   }
 
-  /** Lets every thread complete what it is at, and waits for that. */
+  /** Stops the threads and waits for their current iterations. */
   void end() {
     ended = true;
     for (Thread thread : threads) {
@@ -68,7 +68,7 @@ final class ApplicationThreads {
     check();
   }
 
-  /** Tells them to end, and waits for nothing. */
+  /** Stops the threads without waiting. */
   void abandon() {
     ended = true;
   }

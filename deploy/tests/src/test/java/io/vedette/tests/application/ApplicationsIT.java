@@ -29,9 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Whole applications, none of which asks who has its writes, on one server and its replica, through
- * the proxy of a cluster, and all together while the masters that hold their data are killed one
- * after the other. More rounds of that: {@code -Dapplications.rounds=20}.
+ * Runs applications that do not use WAIT: on a server with a replica, through a proxy, and all
+ * together while their masters are killed one at a time. Use {@code -Dapplications.rounds=20} for
+ * more kills.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ApplicationsIT {
@@ -81,7 +81,7 @@ class ApplicationsIT {
     }
   }
 
-  /** Comes last, since the cluster is not whole afterwards. */
+  /** Runs last, because it leaves the cluster degraded. */
   @Order(3)
   @Test
   void whileTheirMastersAreKilled() {
@@ -106,7 +106,7 @@ class ApplicationsIT {
     }
   }
 
-  /** Otherwise queues would go on growing while others work off theirs. */
+  /** Otherwise some queues would keep growing while others drain. */
   private static void finishTogether(Map<ApplicationKind, Application> running) {
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       Map<ApplicationKind, CompletableFuture<String>> accounts =
@@ -131,7 +131,7 @@ class ApplicationsIT {
     return node;
   }
 
-  /** Every copy is online, though perhaps a little behind, since work goes on. */
+  /** Waits until all replicas are online. They may lag, because the load continues. */
   private static void awaitReplicas() {
     await()
         .atMost(WAIT_TIMEOUT)
@@ -141,10 +141,7 @@ class ApplicationsIT {
                     .allMatch(shard -> shard.master().onlineReplicas() == REPLICAS));
   }
 
-  /**
-   * Keys for one run. A word in braces alone decides on which shard they are; those of applications
-   * that live on scripts are on all.
-   */
+  /** Returns a run's key prefix, with a hash tag if the application needs a single shard. */
   private static String prefix(ApplicationKind kind, String run) {
     String name = kind.name().toLowerCase(Locale.ROOT);
     return (kind.isOnAllShards() ? name : "{" + name + "}") + ":" + run + ":";
@@ -174,7 +171,7 @@ class ApplicationsIT {
     }
   }
 
-  /** Until its replica follows, the server confirms nothing. */
+  /** The server confirms no writes until its replica is connected. */
   private static void awaitConfirmation() {
     await()
         .atMost(WAIT_TIMEOUT)
@@ -189,7 +186,7 @@ class ApplicationsIT {
 
   private static void startCluster() {
     if (cluster == null) {
-      // Who is killed refuses connections at once; a slow machine shall not look like a death.
+      // A killed node is detected at once, so long timeouts can prevent false failovers.
       cluster =
           TestDeployment.start(
               "applications",

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests applications that embed a server in their own process, as their unit tests would. */
 class EmbeddedServerIT {
-  /** What the module does not bring along. */
+  /** Jars that an embedding application does not get as dependencies. */
   private static final Pattern ABSENT =
       Pattern.compile(
           ".*/(logback|akka-(slf4j|cluster|remote)|netty-[a-z-]*-(native|static|classes))[^/]*");
 
-  /** The JVM warns of what Akka does; of nothing else. */
+  /** The only JVM warnings allowed are those that Akka causes. */
   @Test
   void servesSpringInAJvmWithoutOptions(@TempDir Path directory) throws Exception {
     String classPath =

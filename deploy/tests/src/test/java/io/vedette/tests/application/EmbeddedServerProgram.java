@@ -59,7 +59,7 @@ final class EmbeddedServerProgram {
     return STARTS + " servers left no thread and no file";
   }
 
-  /** Those that neither the JVM nor this program has. */
+  /** Returns the threads that belong neither to the JVM nor to this program. */
   private static List<String> threads() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> !thread.getThreadGroup().getName().equals("system"))

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A consumer of a group: reads new orders of the stream, books each one together with its
- * acknowledgement, and takes over what others have left lying.
+ * A stream consumer that books and acknowledges each order atomically, and claims the idle entries
+ * of other consumers.
  */
 final class EventConsumer implements AutoCloseable {
   static final String GROUP = "accounting";
@@ -27,15 +27,15 @@ final class EventConsumer implements AutoCloseable {
   private static final int BATCH = 5;
   private static final Duration BLOCK = Duration.ofMillis(200);
 
-  /** How long an entry may lie with a consumer before another one takes it over. */
+  /** The idle time after which another consumer claims an entry. */
   private static final Duration LEFT_LYING = Duration.ofMillis(500);
 
-  /** What the consumers did, as they know it themselves. */
+  /** The consumers' own record of their work. */
   static final class Account {
     final AtomicLong deliveries = new AtomicLong();
     final AtomicLong takenOver = new AtomicLong();
 
-    /** Which bookings of an order were confirmed as the one that counts. */
+    /** The bookings that the database confirmed as effective, by order. */
     final Map<String, Queue<String>> booked = new ConcurrentHashMap<>();
   }
 
@@ -58,13 +58,13 @@ final class EventConsumer implements AutoCloseable {
     this.account = account;
   }
 
-  /** Books what is new, and what was left lying. */
+  /** Books new and claimed entries. */
   void work() {
     take().forEach(this::book);
     takeOver().forEach(this::book);
   }
 
-  /** New entries, which are this consumer's from then on; empty if none come within a moment. */
+  /** Reads new entries for this consumer; empty after a short timeout. */
   @SuppressWarnings("unchecked") // Lettuce takes streams as a generic array.
   List<StreamMessage<String, String>> take() {
     try {
@@ -78,7 +78,7 @@ final class EventConsumer implements AutoCloseable {
       account.deliveries.addAndGet(entries.size());
       return entries;
     } catch (RedisException e) {
-      // Entries that were on their way here are taken over later.
+      // Entries in the lost reply are claimed later.
       return List.of();
     }
   }

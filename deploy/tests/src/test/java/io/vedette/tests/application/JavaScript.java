@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The JavaScript applications, beside the packages of {@code package-lock.json} that they need. */
+/** Installs the JavaScript applications and their dependencies from {@code package-lock.json}. */
 final class JavaScript {
   private static final Duration INSTALL = Duration.ofMinutes(3);
   private static final List<String> FILES =
@@ -31,7 +31,7 @@ final class JavaScript {
 
   private JavaScript() {}
 
-  /** A program, ready to run; the running test is skipped where it cannot be made so. */
+  /** Returns an installed program. Skips the test if it cannot be installed. */
   static synchronized Path program(String file) {
     if (installed == null) {
       installed = install();
@@ -39,7 +39,7 @@ final class JavaScript {
     return installed.resolve(file);
   }
 
-  /** Installs the packages, and nothing else: no script of theirs is run. */
+  /** Installs the packages without running their install scripts. */
   private static Path install() {
     RealTools.require("node", "nodejs");
     RealTools.require("npm", "npm");
@@ -69,7 +69,7 @@ final class JavaScript {
     return directory;
   }
 
-  /** Where the applications in other languages are. */
+  /** Returns the directory of the non-Java applications. */
   static Path resources() {
     return Launcher.checkout().resolve("deploy/tests/src/test/resources/applications");
   }

@@ -13,11 +13,11 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** A thread's connection, which it opens again and again, and its patience with a failover. */
+/** A per-thread Jedis connection that reconnects and retries during a failover. */
 final class JedisSession implements AutoCloseable {
   private static final long RETRY_NANOS = 20_000_000;
 
-  /** Longer than a proxy lets a command wait, so that what fails has been decided. */
+  /** Longer than a proxy holds a command, so a failed command cannot execute later. */
   private static final int ANSWER_MS = 25_000;
 
   private final HostAndPort at;
@@ -25,14 +25,14 @@ final class JedisSession implements AutoCloseable {
   private Jedis jedis;
 
   /**
-   * @param errors counts those that passed
+   * @param errors counts transient errors
    */
   JedisSession(Address at, AtomicLong errors) {
     this.at = new HostAndPort(at.host(), at.port());
     this.errors = errors;
   }
 
-  /** Does something that may be done twice, until it works. */
+  /** Retries an idempotent action until it succeeds. */
   <T> T keepTrying(Function<Jedis, T> action) {
     long deadline = System.nanoTime() + WAIT_TIMEOUT.toNanos();
     while (true) {
@@ -47,10 +47,7 @@ final class JedisSession implements AutoCloseable {
     }
   }
 
-  /**
-   * Does something once. An error that passes is thrown as a JedisException, any other one as an
-   * AssertionError.
-   */
+  /** Throws JedisException for a transient error and AssertionError for any other. */
   <T> T tryOnce(Function<Jedis, T> action) {
     try {
       return action.apply(open());

@@ -17,15 +17,15 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ListDirection;
 
 /**
- * A queue of jobs with Jedis: producers push, workers move jobs to lists of their own with {@code
- * BLMOVE}, some of them die with a job in their list, and a reaper gives back what silent workers
- * had taken. Every job that was accepted is done at least once; one doing of it counts.
+ * A job queue with Jedis. Workers move jobs to their own lists with {@code BLMOVE}, some crash, and
+ * a reaper requeues their jobs. Every accepted job runs at least once, and exactly one run takes
+ * effect.
  */
 final class JobQueue implements Application {
   private static final int PRODUCERS = 2;
   private static final int WORKERS = 3;
 
-  /** Producers stop for a moment while so many jobs wait. */
+  /** Producers pause at this queue length. */
   private static final int ENOUGH_WAITING = 50;
 
   private final ApplicationDatabase database;
@@ -82,7 +82,7 @@ final class JobQueue implements Application {
     accepted.add(job);
   }
 
-  /** One after the other, each under a new name; the next begins when the last is buried. */
+  /** Simulates a worker that crashes with a job, and waits until the job is requeued. */
   private void takeAJobAndDie() {
     String name = "mortal-" + deaths.get();
     try (JedisSession session = new JedisSession(database.at(), errors);

@@ -11,11 +11,11 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.SetParams;
 
 /**
- * Takes jobs into a list of its own, does them, and notes who has done them. While it lives it says
- * so; what one that is silent had taken goes back to the queue.
+ * A worker that moves jobs to its own list, runs them and records their completion. Its jobs are
+ * requeued if its heartbeats stop.
  */
 final class JobWorker implements AutoCloseable {
-  /** How long a worker may be silent before the reaper thinks that it has died. */
+  /** The heartbeat timeout after which the reaper considers a worker dead. */
   private static final long ALIVE_MS = 800;
 
   private static final double BLOCK_SECONDS = 0.2;
@@ -35,12 +35,12 @@ final class JobWorker implements AutoCloseable {
     }
   }
 
-  /** What the workers did, as they know it themselves. */
+  /** The workers' own record of their work. */
   static final class Account {
     /** How often each job was done. */
     final Map<String, AtomicLong> performed = new ConcurrentHashMap<>();
 
-    /** Which doings of a job were confirmed as the one that counts. */
+    /** The runs that the database confirmed as effective, by job. */
     final Map<String, Queue<String>> acknowledged = new ConcurrentHashMap<>();
   }
 
@@ -58,7 +58,7 @@ final class JobWorker implements AutoCloseable {
     session.keepTrying(jedis -> jedis.sadd(keys.workers(), name));
   }
 
-  /** Takes a job and does it, if there is one within a moment. */
+  /** Runs the next job, if one arrives within a short timeout. */
   void work() {
     String job = take();
     if (job != null) {
@@ -67,12 +67,12 @@ final class JobWorker implements AutoCloseable {
     }
   }
 
-  /** The next job; null if there is none within a moment. */
+  /** Returns the next job; null after a short timeout. */
   String take() {
     session.keepTrying(
         jedis -> jedis.set(keys.alive(name), "yes", SetParams.setParams().px(ALIVE_MS)));
     String mine = keys.processing(name);
-    // What an earlier attempt had moved, and could not say so, comes first.
+    // An earlier attempt may have moved a job and lost the reply.
     String left = session.keepTrying(jedis -> jedis.lindex(mine, -1));
     if (left != null) {
       return left;

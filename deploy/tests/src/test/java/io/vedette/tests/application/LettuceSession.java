@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A thread's connection, which Lettuce itself opens again, and its patience with a failover. */
+/** A per-thread Lettuce connection that retries during a failover. */
 final class LettuceSession implements AutoCloseable {
   private static final long RETRY_NANOS = 20_000_000;
 
@@ -21,14 +21,14 @@ final class LettuceSession implements AutoCloseable {
   private final AtomicLong errors;
 
   /**
-   * @param errors counts those that passed
+   * @param errors counts transient errors
    */
   LettuceSession(RedisClient client, AtomicLong errors) {
     this.connection = client.connect();
     this.errors = errors;
   }
 
-  /** Does something that may be done twice, until it works. */
+  /** Retries an idempotent action until it succeeds. */
   <T> T keepTrying(Function<RedisCommands<String, String>, T> action) {
     long deadline = System.nanoTime() + WAIT_TIMEOUT.toNanos();
     while (true) {
@@ -43,7 +43,7 @@ final class LettuceSession implements AutoCloseable {
     }
   }
 
-  /** Several commands that are done together, or not at all. */
+  /** Runs the commands between MULTI and EXEC. */
   static void transaction(
       RedisCommands<String, String> redis, Consumer<RedisCommands<String, String>> commands) {
     redis.multi();
@@ -64,10 +64,7 @@ final class LettuceSession implements AutoCloseable {
     }
   }
 
-  /**
-   * Does something once. An error that passes is thrown as a RedisException, any other one as an
-   * AssertionError.
-   */
+  /** Throws RedisException for a transient error and AssertionError for any other. */
   <T> T tryOnce(Function<RedisCommands<String, String>, T> action) {
     try {
       return action.apply(connection.sync());

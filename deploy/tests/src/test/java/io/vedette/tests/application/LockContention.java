@@ -22,10 +22,10 @@ final class LockContention {
   private LockContention() {}
 
   /**
-   * Lets each take it some times.
+   * Acquires each lock several times.
    *
-   * @return how many times that were
-   * @throws AssertionError if two had it at once
+   * @return the total number of acquisitions
+   * @throws AssertionError if two threads held the lock at once
    */
   static int take(List<? extends Lock> rivals) throws Exception {
     LockContention turns = new LockContention();

@@ -22,9 +22,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
- * Orders in a stream with Lettuce: shops add them, the consumers of a group book them, some
- * consumers die with entries in hand, and the others take those over with {@code XAUTOCLAIM}. Every
- * order that was accepted is booked, and one booking of it counts.
+ * An order stream with Lettuce. Shops add orders, and a consumer group books them. Some consumers
+ * crash, and others claim their entries with {@code XAUTOCLAIM}. Exactly one booking of each
+ * accepted order takes effect.
  */
 final class OrderStream implements Application {
   private static final int SHOPS = 2;
@@ -42,7 +42,7 @@ final class OrderStream implements Application {
   private final AtomicLong deaths = new AtomicLong();
   private final Set<String> attempted = ConcurrentHashMap.newKeySet();
 
-  /** What shops were told: the entry of each order. */
+  /** The entry ID that XADD returned for each order. */
   private final Map<String, String> accepted = new ConcurrentHashMap<>();
 
   private OrderStream(ApplicationDatabase database) {
@@ -96,7 +96,7 @@ final class OrderStream implements Application {
     accepted.put(order, id);
   }
 
-  /** The next one is born when nothing is left of the last. */
+  /** Simulates a consumer that crashes, and waits until its entries are claimed. */
   private void takeAndDie(LettuceSession session) {
     String name = "mortal-" + deaths.get();
     if (consumer(name, session).take().isEmpty()) {

@@ -17,16 +17,16 @@ import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
 import org.redisson.config.Config;
 
-/** Redisson: objects that two processes share, each a handful of scripts. */
+/** Exercises Redisson's script-based distributed objects from two clients. */
 final class RedissonObjects {
   private static final int ATTEMPTS = 8;
 
-  /** Longer than a proxy lets a command wait: what is asked again has not been executed then. */
+  /** Longer than a proxy holds a command, so a retry does not execute it twice. */
   private static final int ANSWER_MS = 25_000;
 
   private RedissonObjects() {}
 
-  /** Uses them, and tells what they did. */
+  /** Exercises the objects and returns a summary. */
   static String use(Address at) throws Exception {
     RedissonClient ann = connect(at);
     RedissonClient bob = connect(at);

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What others wrote, and whose work scripts do: each as its users call it. */
+/** Third-party libraries that rely on Lua scripts, each used in its typical way. */
 enum ScriptedApplication {
   BULLMQ("child 3, delayed 1, flaky 3, parent 1, plain 20, tick 3, urgent 1") {
     @Override
@@ -79,12 +79,12 @@ enum ScriptedApplication {
     this.prints = prints;
   }
 
-  /** What it says in the end if all went well. */
+  /** Returns the expected output of a successful run. */
   String prints() {
     return prints;
   }
 
-  /** Lets it do all it does, and tells its last word. */
+  /** Runs the application and returns its final output. */
   abstract String run(Address at) throws Exception;
 
   private static String javaScript(String file, Address at) {

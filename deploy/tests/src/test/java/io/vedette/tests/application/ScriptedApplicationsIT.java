@@ -7,7 +7,7 @@ import io.vedette.tests.process.TestServer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Applications that live on scripts, unmodified, at a server and through the proxy. */
+/** Runs unmodified script-based applications against a server and through the proxy. */
 class ScriptedApplicationsIT {
   private static ScriptedRuns atServer;
   private static ScriptedRuns atProxy;

@@ -8,14 +8,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** The scripted applications at one database, a few of them at a time: they mostly wait. */
+/** Runs the script-based applications on one database, several at a time, as they mostly wait. */
 final class ScriptedRuns {
   private static final int AT_ONCE = 3;
 
   private final Map<ScriptedApplication, Future<String>> runs =
       new EnumMap<>(ScriptedApplication.class);
 
-  /** Runs them at a database. */
   ScriptedRuns(Address at) {
     try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
       for (ScriptedApplication each : ScriptedApplication.values()) {
@@ -24,7 +23,7 @@ final class ScriptedRuns {
     }
   }
 
-  /** What one of them said in the end; throws what it threw, a reason to skip it included. */
+  /** Returns an application's final output, or rethrows its failure or skip exception. */
   String of(ScriptedApplication application) throws Throwable {
     try {
       return runs.get(application).get();

@@ -19,12 +19,12 @@ import org.redisson.client.RedisException;
 final class SharedLockApplication implements Application {
   private static final int CLERKS_EACH = 2;
 
-  /** After this the lock of a clerk whom nobody hears of is free: longer than a failover. */
+  /** The lock's lease, which is longer than a failover. */
   private static final long LEASE_SECONDS = 8;
 
   private static final long WAIT_SECONDS = 10;
 
-  /** So long that somebody is at the till whenever a master dies. */
+  /** Long enough that a thread holds the lock whenever a master is killed. */
   private static final long SALE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final List<RedissonClient> shops;
@@ -61,7 +61,7 @@ final class SharedLockApplication implements Application {
         LockSupport.parkNanos(SALE_NANOS);
         atTheTill.decrementAndGet();
       } finally {
-        // Fails if the lock is not this clerk's any more: it was lost with a master.
+        // Throws if the lock was lost in a failover.
         lock.unlock();
       }
       turns.incrementAndGet();
@@ -71,7 +71,7 @@ final class SharedLockApplication implements Application {
       if (System.nanoTime() - beganNanos < TimeUnit.SECONDS.toNanos(LEASE_SECONDS)) {
         throw e;
       }
-      // Nobody heard of the clerk for longer than the lock was lent.
+      // The lock's lease has expired.
       errors.incrementAndGet();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

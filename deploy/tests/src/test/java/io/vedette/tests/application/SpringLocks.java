@@ -9,11 +9,11 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import org.springframework.integration.redis.util.RedisLockRegistry;
 import org.springframework.integration.redis.util.RedisLockRegistry.RedisLockType;
 
-/** Spring Integration's locks, in both ways to wait for one. */
+/** Exercises Spring Integration's Redis locks in both of their wait modes. */
 final class SpringLocks {
   private SpringLocks() {}
 
-  /** Uses them, and tells what they did. */
+  /** Exercises the locks and returns a summary. */
   static String use(Address at) throws Exception {
     LettuceConnectionFactory connections = new LettuceConnectionFactory(at.host(), at.port());
     connections.afterPropertiesSet();

@@ -13,20 +13,18 @@ import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.data.redis.repository.configuration.EnableRedisRepositories;
 import org.springframework.data.repository.CrudRepository;
 
-/** A small application as Spring's users write them: a repository, a template and a script. */
+/** A typical small Spring application: a repository, a template and a script. */
 final class SpringShop {
   private SpringShop() {}
 
-  /** What is kept. */
   @RedisHash("orders")
   record Order(@Id String id, @Indexed String customer, int cents) {}
 
-  /** Where it is kept. */
   interface Orders extends CrudRepository<Order, String> {
     List<Order> findByCustomer(String customer);
   }
 
-  /** What Spring Boot would configure by itself. */
+  /** The beans that Spring Boot would auto-configure. */
   @Configuration(proxyBeanMethods = false)
   @EnableRedisRepositories(considerNestedRepositories = true)
   static class Beans {
@@ -36,7 +34,7 @@ final class SpringShop {
     }
   }
 
-  /** Takes orders, and tells what it finds again. */
+  /** Stores orders, reads them back and returns a summary. */
   static <T extends RedisConnectionFactory> String open(Class<T> type, T client) {
     try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
       context.registerBean("connections", type, () -> client);

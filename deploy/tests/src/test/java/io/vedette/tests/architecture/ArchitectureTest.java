@@ -31,7 +31,7 @@ class ArchitectureTest {
           .withImportOption(new ImportOption.DoNotIncludeTests())
           .importPackages("io.vedette");
 
-  /** What stands on top of the servers: the command line, and all that only tries or measures. */
+  /** The layers above the servers: the command line, drills and benchmarks. */
   private static final String[] ABOVE_SERVERS = {
     "io.vedette.deploy..",
     "io.vedette.cli..",
@@ -40,7 +40,7 @@ class ArchitectureTest {
     "io.vedette.drill.."
   };
 
-  /** Each package by itself: one and those below it are different ones as well. */
+  /** Treats every package, including each subpackage, as a separate slice. */
   private static final SliceAssignment PACKAGES =
       new SliceAssignment() {
         @Override
@@ -107,7 +107,7 @@ class ArchitectureTest {
             .resideInAnyPackage(ABOVE_SERVERS));
   }
 
-  /** The product runs without them: the command line alone offers them. */
+  /** Only the command line may depend on benchmarks and drills. */
   @Test
   void benchmarksAndDrillsStandApart() {
     check(
@@ -121,7 +121,7 @@ class ArchitectureTest {
             .resideInAnyPackage("io.vedette.bench..", "io.vedette.drill.."));
   }
 
-  /** Who may use them is a rule for sources, which sees only what they name. */
+  /** The import lint reads only source text, so every use of a library must be visible there. */
   @ParameterizedTest
   @ValueSource(strings = {"akka.", "io.netty."})
   void whoUsesItNamesIt(String library) throws IOException {
@@ -150,7 +150,7 @@ class ArchitectureTest {
     check(slices().assignedFrom(PACKAGES).should().beFreeOfCycles());
   }
 
-  /** What executes commands is told of subsystems by their list alone. */
+  /** The engine receives its subsystems only as a list of interfaces. */
   @Test
   void theEngineDoesNotDependOnSubsystems() {
     check(

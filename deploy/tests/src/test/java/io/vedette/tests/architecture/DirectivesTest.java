@@ -58,7 +58,7 @@ class DirectivesTest {
     assertThat(all).isEmpty();
   }
 
-  /** Told together, by one of them: nobody sets them here. */
+  /** Returns whether this is a no-op directive that the manual documents as part of a group. */
   private static boolean isOfAFamily(Directive<?> directive) {
     return directive.noOpReason() != null
         && (directive.name().matches("(cluster|tls)-.*") || SERVER.find(directive.name()) == null);

@@ -68,7 +68,7 @@ class ManifestsTest {
         .toList();
   }
 
-  /** The classes of its Java client are made from the schema, and check by it. */
+  /** The Kubernetes Java client's model classes are generated from the schema and validate it. */
   @Test
   void agreeWithTheSchemaOfKubernetes() throws Exception {
     for (JsonObject document : kubernetes()) {
@@ -111,7 +111,7 @@ class ManifestsTest {
     services.keySet().forEach(name -> checkOptions(at(services, name), "command"));
   }
 
-  /** A sentinel is known by its address, and tells it and the masters' to every namespace. */
+  /** Sentinels give their own and the masters' addresses to clients in any namespace. */
   @Test
   void membersHaveNamesThatResolveInEveryNamespace() throws IOException {
     int announced = 0;
@@ -169,7 +169,7 @@ class ManifestsTest {
         .containsOnly(version.group(1));
   }
 
-  /** Docker and podman start at the machine's start only what shall always run. */
+  /** Docker and Podman start a container at boot only if its restart policy says so. */
   @Test
   void servicesOfComposeOutliveTheMachinesRestart() throws IOException {
     JsonObject services = at(documents("image/compose.yaml").getFirst(), "services");

@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Chromium without a window. */
+/** Runs headless Chromium. */
 final class Browser {
-  /** It talks to nobody but the page. */
+  /** These flags also disable background network traffic. */
   private static final List<String> FLAGS =
       List.of(
           "--headless",
@@ -27,7 +27,7 @@ final class Browser {
 
   private Browser() {}
 
-  /** What a page has come to after some time of its own; skips the test without a browser. */
+  /** Returns the DOM after the given virtual time. Skips the test if there is no browser. */
   static String contentOf(String address, int afterMs, Path directory) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(find());

@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Users with random rules, and what they may then do: any command with random arguments. */
+/** Generates users with random ACL rules, and checks their permissions for random commands. */
 final class AccessMix implements CommandMix {
   private static final String USER = "ann";
 
-  /** {@code ACL DRYRUN user} comes before it. */
+  /** The index of the command after {@code ACL DRYRUN user}. */
   private static final int DRYRUN_COMMAND = 3;
 
-  /** Redis 7.0 has no such commands, or other numbers of arguments for them. */
+  /** Commands that Redis 7.0 lacks, or that have a different arity there. */
   private static final Set<String> NEWER =
       Set.of(
           "client|no-touch",
@@ -149,7 +149,7 @@ final class AccessMix implements CommandMix {
     };
   }
 
-  /** Redis 7.2 says with other words than 7.0 what is forbidden, and lists commands otherwise. */
+  /** Redis 7.2 words denials and lists commands differently from 7.0. */
   @Override
   public ReplyRule rule(byte[][] command) {
     boolean isUnjudged = lacksKeys(command);
@@ -162,7 +162,7 @@ final class AccessMix implements CommandMix {
                     || verdict(redis).equals(verdict(vedette)));
   }
 
-  /** Redis judges none of a command's keys where some of them cannot be found. */
+  /** Redis checks none of a command's keys if it cannot extract all of them. */
   private static boolean lacksKeys(byte[][] command) {
     if (command.length <= DRYRUN_COMMAND || !new String(command[1], US_ASCII).equals("DRYRUN")) {
       return false;

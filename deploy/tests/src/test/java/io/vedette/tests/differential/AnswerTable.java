@@ -50,7 +50,7 @@ record AnswerTable(List<Step> steps) {
       String expected,
       boolean ofNewest) {
 
-    /** A line that has everything begin anew. */
+    /** Returns whether the line starts a new, independent case. */
     boolean isFresh() {
       return command == null && !reads;
     }

@@ -41,7 +41,7 @@ final class BitmapMix extends FormMix {
     form(3, "OBJECT ENCODING k");
   }
 
-  /** Places that exist in theory; strings of megabytes are made seldom and deleted soon. */
+  /** Returns an invalid or large offset. */
   private static byte[] far(Draw draw) {
     return switch (draw.below(6)) {
       case 0 -> Draw.bytes("4294967296");

@@ -16,13 +16,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * COMMAND DOCS of every command that both servers know, against {@code redis-server}: the same
- * facts in the same shape. The sentences are ours.
+ * Compares COMMAND DOCS with {@code redis-server} for all common commands, except for the
+ * descriptions.
  */
 class CommandDocsIT {
   private static final List<String> OWN_WORDS = List.of("summary", "complexity", "subcommands");
 
-  /** Have an argument that 7.0 does not know. */
+  /** Commands with an argument that Redis 7.0 lacks. */
   private static final List<String> NEWER =
       List.of(
           "bitcount",
@@ -109,7 +109,7 @@ class CommandDocsIT {
     return null;
   }
 
-  /** Without sentences, and without what later versions changed. */
+  /** Removes descriptions and the fields that later Redis versions changed. */
   private static RespReply comparable(RespReply doc) {
     List<RespReply> items = new ArrayList<>();
     for (int i = 0; i < doc.items().size(); i += 2) {

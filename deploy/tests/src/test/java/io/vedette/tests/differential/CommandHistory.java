@@ -35,9 +35,7 @@ final class CommandHistory {
     return size;
   }
 
-  /**
-   * The last commands before the newest one that share a key with this, or name none; a line each.
-   */
+  /** Lists the recent commands that share a key with this one or have no keys, one per line. */
   String before(byte[][] command) {
     Deque<String> lines = new ArrayDeque<>();
     Iterator<byte[][]> backwards = last.descendingIterator();

@@ -2,13 +2,10 @@ package io.vedette.tests.differential;
 
 /** The random commands of one type. */
 public interface CommandMix {
-  /** One word for reports and for choosing a mix by hand. */
+  /** Returns the name used in reports and to select the mix. */
   String name();
 
-  /**
-   * The next command: its name and arguments. Decided by the source alone, so that a seed tells the
-   * whole sequence.
-   */
+  /** Returns the next command. It must depend only on {@code draw}, so a seed is reproducible. */
   byte[][] next(Draw draw);
 
   /** How the two servers' replies to such a command must agree. */

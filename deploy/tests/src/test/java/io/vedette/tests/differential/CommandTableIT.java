@@ -22,9 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tables of commands ({@code src/test/resources/tables}, read by {@link TableLine}) get the replies
- * that {@code redis-server} gives; where the installed one is older than 7.2, the table says what
- * 7.2 answers.
+ * Runs the command tables in {@code src/test/resources/tables} (see {@link TableLine}) and compares
+ * the replies with {@code redis-server}. The tables supply Redis 7.2's reply where older versions
+ * differ.
  */
 class CommandTableIT {
   private static final String[] DEBUG = {
@@ -137,7 +137,7 @@ class CommandTableIT {
       }
     }
 
-    /** A server may close the connection before it has read everything: the reply tells. */
+    /** The server may close the connection mid-request; the reply is checked instead. */
     private static void send(RespConnection server, TableLine line) throws IOException {
       try {
         server.send(Collections.singletonList(line.words()));

@@ -24,7 +24,7 @@ final class Differential implements Closeable {
 
   private static final int CHECKPOINT_COMMANDS = 5_000;
 
-  /** Until both servers have deleted what has expired. */
+  /** How long to wait for both servers to delete their expired keys. */
   private static final Duration EXPIRY = Duration.ofSeconds(20);
 
   private static final int OTHER_PROTOCOL_ONE_IN = 10;
@@ -45,11 +45,10 @@ final class Differential implements Closeable {
   }
 
   /**
-   * A comparison of commands that reach their server by another way.
+   * Creates a comparison for commands that are sent through a proxy.
    *
-   * @param vedette where commands go
-   * @param content the server that holds all of their keys; null: there is none, so that only the
-   *     replies are compared
+   * @param vedette receives the commands
+   * @param content the server that holds all keys; null to compare only replies
    */
   Differential(
       Address redis, Address vedette, Address content, CommandMix mix, long seed, Draw draw)
@@ -67,7 +66,7 @@ final class Differential implements Closeable {
     this.history = new CommandHistory(draw.keys());
   }
 
-  /** Runs so many commands, fewer after some differences; returns a report for each of these. */
+  /** Runs the commands and returns a report per difference. Stops early after several. */
   List<String> run(int commands) throws IOException {
     both("FLUSHALL");
     int nextCheckpoint = CHECKPOINT_COMMANDS;
@@ -151,8 +150,8 @@ final class Differential implements Closeable {
   }
 
   /**
-   * The whole content by its digest; where that differs, each key by its own. A key whose time has
-   * come counts until a server deletes it, which each does in its own time.
+   * Compares the data set digests, and each key's digest if they differ. Retries, because an
+   * expired key counts until its server deletes it.
    */
   private void compareContent(String when) throws IOException {
     if (content == null || Await.until(EXPIRY, this::hasEqualDigests)) {
@@ -184,7 +183,7 @@ final class Differential implements Closeable {
     }
   }
 
-  /** What was written must be what is read back, and then still be as Redis has it. */
+  /** Checks that the data still matches Redis after a save and reload. */
   private void reload() throws IOException {
     if (content == vedette) {
       both("DEBUG", "RELOAD");
@@ -195,7 +194,7 @@ final class Differential implements Closeable {
     compareContent("after an exchange by DUMP and RESTORE");
   }
 
-  /** Every value of one server as the other understands it. */
+  /** Copies every key from one server to the other with DUMP and RESTORE. */
   private void exchange(RespConnection from, RespConnection to) throws IOException {
     for (byte[] key : draw.keys()) {
       RespReply dump = from.call(new byte[][] {Draw.bytes("DUMP"), key});

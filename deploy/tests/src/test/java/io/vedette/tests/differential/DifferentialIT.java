@@ -16,18 +16,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random commands of every type, compared with {@code redis-server}.
+ * Compares random commands of every type with {@code redis-server}.
  *
- * <p>By hand: {@code -Ddifferential.commands=1000000} for each mix, {@code -Ddifferential.mix=NAME}
- * for one mix, {@code -Dvedette.seed=N} to repeat a run, {@code -Ddifferential.server=HOST:PORT}
- * for a Vedette that runs already.
+ * <p>Options: {@code -Ddifferential.commands=1000000} per mix, {@code -Ddifferential.mix=NAME} for
+ * one mix, {@code -Dvedette.seed=N} to repeat a run, {@code -Ddifferential.server=HOST:PORT} for a
+ * running Vedette.
  */
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 class DifferentialIT {
 
   private static final int COMMANDS_IN_ALL = 50_000;
 
-  /** For each mix. */
+  /** Commands per mix. */
   private static final int COMMANDS =
       Integer.getInteger("differential.commands", Math.ceilDiv(COMMANDS_IN_ALL, allMixes().size()));
 

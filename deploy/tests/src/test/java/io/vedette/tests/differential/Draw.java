@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Random arguments that make edge cases likely: few keys, so that commands meet, boundary numbers,
- * binary and empty texts.
+ * Generates random arguments that favor edge cases: few keys, boundary numbers, and binary or empty
+ * strings.
  */
 public final class Draw {
   private static final int KEYS = 8;
 
-  /** Some are no integers at all, or none in canonical form. */
+  /** Includes invalid and non-canonical integers. */
   private static final List<String> BOUNDARIES =
       List.of(
           "0",
@@ -82,12 +82,13 @@ public final class Draw {
   private final Random random;
   private final List<byte[]> keys = new ArrayList<>();
 
-  /** The source that a seed determines. */
   public Draw(long seed) {
     this(seed, "");
   }
 
-  /** The same, every key beginning with a prefix. */
+  /**
+   * @param prefix the prefix of every key
+   */
   public Draw(long seed, String prefix) {
     random = new Random(seed);
     for (int i = 0; i < KEYS - 2; i++) {
@@ -97,12 +98,11 @@ public final class Draw {
     keys.add(bytes(prefix + "{tag}" + "long".repeat(20)));
   }
 
-  /** Text as the bytes of its characters, one each. */
+  /** Encodes text with one byte per char. */
   public static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** The source itself. */
   public Random random() {
     return random;
   }
@@ -112,7 +112,7 @@ public final class Draw {
     return random.nextInt(bound);
   }
 
-  /** True once in so many times. */
+  /** Returns true with a probability of {@code 1 / times}. */
   public boolean oneIn(int times) {
     return random.nextInt(times) == 0;
   }
@@ -121,17 +121,16 @@ public final class Draw {
     return from.get(random.nextInt(from.size()));
   }
 
-  /** One of the few keys of all commands. */
+  /** Returns a random key from the small shared set. */
   public byte[] key() {
     return pick(keys);
   }
 
-  /** All keys there are. */
   public List<byte[]> keys() {
     return List.copyOf(keys);
   }
 
-  /** An integer, often at a limit, sometimes none. */
+  /** Returns an integer that is often a boundary value and sometimes invalid. */
   public byte[] integer() {
     return bytes(oneIn(2) ? pick(BOUNDARIES) : Integer.toString(below(200) - 100));
   }
@@ -141,12 +140,12 @@ public final class Draw {
     return bytes(Integer.toString(below(bound)));
   }
 
-  /** A place counted from either end: within a bound of 0, seldom far outside. */
+  /** Returns an index between {@code -bound} and {@code bound}, or rarely one far outside. */
   public byte[] index(int bound) {
     return oneIn(20) ? integer() : bytes(Integer.toString(below(2 * bound + 1) - bound));
   }
 
-  /** A floating point number, often odd, sometimes none. */
+  /** Returns a float that is often an edge case and sometimes invalid. */
   public byte[] floating() {
     return bytes(
         switch (below(6)) {
@@ -160,10 +159,8 @@ public final class Draw {
   }
 
   /**
-   * A time to live in seconds or milliseconds, or a time: so far away that it does not come during
-   * the test, past, or none. What ends soon would end at different commands on the two servers. Of
-   * two equal times the later one is greater only where a millisecond has passed, so there are
-   * many.
+   * Returns a TTL or timestamp that is far in the future, past or invalid, so that no key expires
+   * during the test. Values rarely repeat, because comparing two equal TTLs depends on timing.
    */
   public byte[] timeToLive() {
     return bytes(oneIn(2) ? (100 + below(900)) + "000000" : pick(ODD_TIMES));

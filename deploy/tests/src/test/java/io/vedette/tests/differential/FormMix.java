@@ -13,17 +13,16 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * A mix told by weighted forms, such as {@code SET k v NX|XX? EX+t|KEEPTTL? GET?}.
+ * A mix defined by weighted templates, such as {@code SET k v NX|XX? EX+t|KEEPTTL? GET?}.
  *
- * <p>A form's words are separated by blanks. {@code a|b} is one of these, {@code a+b} are arguments
- * one after the other, a final {@code ?} makes a word optional, a final {@code ...} repeats it one
- * to four times. Names that {@link #word} explains are drawn; anything else stands for itself.
- * These are explained from the start: {@code k} key, {@code v} value, {@code i} integer at limits,
- * {@code n} number below 20, {@code f} floating point number, {@code t} time to live, {@code m}
- * member.
+ * <p>Spaces separate the tokens. {@code a|b} is a choice, {@code a+b} is a sequence, a trailing
+ * {@code ?} makes a token optional, and {@code ...} repeats it one to four times. Placeholders
+ * defined with {@link #word} get random values; other tokens are literal. Predefined: {@code k}
+ * key, {@code v} value, {@code i} boundary integer, {@code n} number below 20, {@code f} float,
+ * {@code t} TTL, {@code m} member.
  *
- * <p>A few commands of every mix are spoilt: an argument too many or too few, or one of the wrong
- * kind, or in small letters.
+ * <p>A few commands are mutated: an argument is added, removed, replaced or converted to lower
+ * case.
  */
 public abstract class FormMix implements CommandMix {
   private static final int SPOILT_ONE_IN = 20;
@@ -60,12 +59,12 @@ public abstract class FormMix implements CommandMix {
     weights += weight;
   }
 
-  /** Says what stands for a word of the forms. */
+  /** Defines a placeholder for the templates. */
   protected final void word(String word, Function<Draw, byte[]> drawn) {
     words.put(word, drawn);
   }
 
-  /** Says how replies to a command must agree; without that, byte for byte. */
+  /** Sets how a command's replies are compared. The default is byte for byte. */
   protected final void rule(String command, ReplyRule rule) {
     rules.put(command, rule);
   }
@@ -107,7 +106,7 @@ public abstract class FormMix implements CommandMix {
   private static boolean isHuge(byte[][] command) {
     String name = new String(command[0], ISO_8859_1).toUpperCase(Locale.ROOT);
     if (name.endsWith("RANDFIELD") || name.endsWith("RANDMEMBER")) {
-      // Redis answers as many as are asked for, and would not end with some numbers.
+      // Redis returns as many elements as a negative count asks for, which may never finish.
       return new String(command[2], ISO_8859_1).matches("-[0-9]{4,}");
     }
     if (!name.equals("SETBIT") && !name.equals("SETRANGE") && !name.startsWith("BITFIELD")) {
@@ -190,21 +189,19 @@ public abstract class FormMix implements CommandMix {
   }
 
   /**
-   * Whether a CONFIG SET sets a limit to a plain number. One that only one of the two takes would
-   * change everything after it.
+   * Returns whether a CONFIG SET uses a small integer. If only one server accepted the value, all
+   * later replies could differ.
    */
   protected static boolean setsPlainLimit(byte[][] command) {
     return command.length == 4 && new String(command[3], ISO_8859_1).matches("-?\\d{1,3}");
   }
 
-  /** Whether a command has this name, in any case of letters. */
+  /** Compares the command's name, ignoring case. */
   protected static boolean isNamed(byte[][] command, String name) {
     return new String(command[0], ISO_8859_1).equalsIgnoreCase(name);
   }
 
-  /**
-   * Whether a scan of one key begins at the start and has room for all, so that it ends at once.
-   */
+  /** Returns whether a scan starts at cursor 0 with a COUNT that finishes it in one call. */
   protected static boolean isWholeScan(byte[][] command) {
     return command.length > 4
         && new String(command[2], ISO_8859_1).equals("0")

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.List;
 
-/** Positions in crowds, at the poles, at the date line and all over the earth. */
+/** Geo commands with positions in clusters, at the poles, at the date line and worldwide. */
 final class GeoMix extends FormMix {
   GeoMix() {
     super("positions");
@@ -12,7 +12,7 @@ final class GeoMix extends FormMix {
     word("lat", draw -> coordinate(draw, 85.05112878));
     word("near", draw -> Draw.bytes(Double.toString(13.361389 + draw.below(2000) / 1000.0)));
     word("dist", GeoMix::distance);
-    // One of its own for each: of two that are equally far, Redis's unstable sort takes either.
+    // Positions are unique, because Redis orders equidistant members arbitrarily.
     word("place", draw -> Draw.bytes(Long.toString(draw.random().nextLong(1L << 52))));
     form(12, "GEOADD k NX|XX? CH? lon+lat+m...");
     form(10, "GEOADD k near+near+m...");

@@ -1,6 +1,6 @@
 package io.vedette.tests.differential;
 
-/** Hashes, small and large, and what happens to them under changing limits and other types. */
+/** Commands on small and large hashes, with changing encoding limits and wrong types. */
 final class HashMix extends FormMix {
   private static final ReplyRule SCANNED_PAIRS =
       (redis, vedette) ->
@@ -53,7 +53,7 @@ final class HashMix extends FormMix {
         : command;
   }
 
-  /** Only a scan from the start with room for all ends at once; others stop where they like. */
+  /** Scan results are comparable only if the scan finishes in one call. */
   @Override
   public ReplyRule rule(byte[][] command) {
     if (!isNamed(command, "HSCAN")) {

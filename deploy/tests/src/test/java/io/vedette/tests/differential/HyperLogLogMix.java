@@ -1,8 +1,8 @@
 package io.vedette.tests.differential;
 
 /**
- * HyperLogLogs, small and large, whole and with a damaged header or first run. What runs without an
- * end become is Redis's secret.
+ * Commands on small and large HyperLogLogs, some with a corrupt header or first run. Redis's
+ * behavior for unterminated runs is unspecified.
  */
 final class HyperLogLogMix extends FormMix {
   private static final int FEW = 30;

@@ -47,7 +47,7 @@ final class KeysMix extends FormMix {
     return payload;
   }
 
-  /** Only a scan from the start with room for all ends at once; others stop where they like. */
+  /** Scan results are comparable only if the scan finishes in one call. */
   @Override
   public ReplyRule rule(byte[][] command) {
     ReplyRule rule = super.rule(command);

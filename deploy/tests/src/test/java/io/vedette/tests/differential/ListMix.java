@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.util.Locale;
 import java.util.Set;
 
-/** Lists, small and large, and what happens to them under changing limits and other types. */
+/** Commands on small and large lists, with changing encoding limits and wrong types. */
 final class ListMix extends FormMix {
   private static final byte[] SHORT_TIMEOUT = Draw.bytes("0.001");
   private static final Set<String> TIMEOUT_LAST = Set.of("BLPOP", "BRPOP", "BLMOVE", "BRPOPLPUSH");
 
-  /** Redis 7.0 knows no other encoding of lists. */
+  /** Redis 7.0 encodes all lists as quicklists. */
   private static final ReplyRule ANY_LIST_ENCODING =
       (redis, vedette) ->
           "quicklist".equals(redis.text()) && "listpack".equals(vedette.text())
@@ -55,7 +55,7 @@ final class ListMix extends FormMix {
     rule("CONFIG", (redis, vedette) -> redis.isError() && vedette.isError());
   }
 
-  /** No command may wait long; 7.0 calls an endless timeout negative, 7.2 out of range. */
+  /** Keeps timeouts short. Redis 7.0 and 7.2 reject an infinite one with different errors. */
   @Override
   public byte[][] next(Draw draw) {
     byte[][] command = super.next(draw);
@@ -68,7 +68,7 @@ final class ListMix extends FormMix {
       return new byte[][] {Draw.bytes("LLEN"), draw.key()};
     } else if (name.equals("LPOS")) {
       for (int i = 3; i < command.length; i++) {
-        // 7.0 takes this rank for a positive one.
+        // Redis 7.0 treats this rank as positive.
         boolean minimum = "-9223372036854775808".equals(new String(command[i], ISO_8859_1));
         command[i] = minimum ? Draw.bytes("-1") : command[i];
       }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A random program that needs no keys. It gives a text of all it worked out; many end with an
- * error, whose message names variables and lines.
+ * Generates a random Lua program that uses no keys and returns its results as text. Many programs
+ * fail with an error that names variables and lines.
  */
 final class LuaProgram {
   private static final List<String> VARIABLES = List.of("a", "b", "c", "d", "e", "t.x", "t[1]");

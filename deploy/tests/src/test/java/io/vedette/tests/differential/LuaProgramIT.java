@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Random Lua programs give the texts and errors that they give inside {@code redis-server}. */
+/** Compares the results and errors of random Lua programs with {@code redis-server}. */
 class LuaProgramIT {
   private static final int PROGRAMS = Integer.getInteger("differential.programs", 1000);
 
@@ -36,7 +36,7 @@ class LuaProgramIT {
     }
   }
 
-  /** Without addresses, and without what the EVAL command puts around the engine's message. */
+  /** Removes addresses and the text that EVAL adds around a Lua error. */
   private static String withoutFrame(String reply) {
     return reply
         .replaceFirst(" script: [0-9a-f]{40}, on .*", "")

@@ -23,9 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The same random commands as in {@link DifferentialIT}, through the proxy of three shards. A hash
- * tag keeps all keys in the first of them, where SCAN begins. {@code -Ddifferential.proxied=N}
- * commands of each mix; the other properties as there.
+ * Runs the commands of {@link DifferentialIT} through a proxy with three shards. A hash tag keeps
+ * all keys in the first shard, where SCAN starts. {@code -Ddifferential.proxied=N} sets the
+ * commands per mix.
  */
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 class ProxyDifferentialIT {
@@ -57,7 +57,7 @@ class ProxyDifferentialIT {
             .orElseThrow();
   }
 
-  /** The keys of a command belong to several shards, but for what needs those of one. */
+  /** Spreads the keys over all shards, and skips commands that need a single shard. */
   @ParameterizedTest
   @MethodSource("mixes")
   void answersAcrossShardsAsRedisDoes(CommandMix mix) throws IOException {
@@ -65,8 +65,8 @@ class ProxyDifferentialIT {
   }
 
   /**
-   * SCAN has another order there, what was elsewhere for a moment another encoding, and not every
-   * command can wait, or name another database.
+   * Across shards, the SCAN order and the encoding of transferred values differ, and some commands
+   * cannot block or name another database.
    */
   static boolean worksAcrossShards(byte[][] command) {
     List<String> words =
@@ -86,8 +86,8 @@ class ProxyDifferentialIT {
   }
 
   /**
-   * @param keys how they begin
-   * @param master who has them all; null: none has
+   * @param keys the key prefix
+   * @param master the master that holds all keys; null if there is none
    */
   private static void compare(CommandMix mix, String keys, Address master) throws IOException {
     long seed = Seed.choose();

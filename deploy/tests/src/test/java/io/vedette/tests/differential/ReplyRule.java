@@ -4,12 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * How two replies that differ in their bytes may still agree. Errors agree with equal errors only.
- */
+/** Decides whether two different replies are equivalent. An error matches only an equal error. */
 @FunctionalInterface
 public interface ReplyRule {
-  /** Whether a reply is as good as the one that Redis gave; asked only if the bytes differ. */
+  /** Returns whether the replies are equivalent. Called only if their bytes differ. */
   boolean agree(RespReply redis, RespReply vedette);
 
   /** Byte for byte. */
@@ -31,7 +29,7 @@ public interface ReplyRule {
               && vedette.isAggregate()
               && sorted(pairs(redis.items())).equals(sorted(pairs(vedette.items())));
 
-  /** Two nulls, two errors with one text, or two replies of one type whatever they carry. */
+  /** Two nulls, two equal errors, or two replies of the same type with any content. */
   ReplyRule SAME_KIND =
       (redis, vedette) ->
           redis.type() == vedette.type()
@@ -56,18 +54,15 @@ public interface ReplyRule {
               && redis.items().size() == 2
               && vedette.items().size() == 2;
 
-  /** {@code OBJECT ENCODING}: a number that INCRBYFLOAT left is a text there and a number here. */
+  /** {@code OBJECT ENCODING}: INCRBYFLOAT leaves a string in Redis and an integer in Vedette. */
   ReplyRule NUMBER_KEPT_AS_TEXT =
       (redis, vedette) -> "embstr".equals(redis.text()) && "int".equals(vedette.text());
 
-  /** {@code OBJECT REFCOUNT}: small numbers are shared there and have no object here. */
+  /** {@code OBJECT REFCOUNT}: Redis shares small integers, and Vedette does not. */
   ReplyRule SHARED_NUMBER =
       (redis, vedette) -> "2147483647".equals(redis.text()) && "1".equals(vedette.text());
 
-  /**
-   * Errors that are equal up to where they quote a byte that is no printable ASCII: there Redis
-   * goes on with raw bytes or ends.
-   */
+  /** Errors that are equal up to the first unprintable byte, which Redis emits raw or stops at. */
   ReplyRule SAME_ERROR =
       (redis, vedette) ->
           redis.isError()
@@ -75,13 +70,13 @@ public interface ReplyRule {
               && vedette.text().length() > printable(vedette.text()).length()
               && redis.text().startsWith(printable(vedette.text()));
 
-  /** Numbers of seconds that are equal but for the time between the two executions. */
+  /** Times in seconds that differ only by the delay between the two executions. */
   ReplyRule SOON_AFTER_S = near(5);
 
-  /** The same in milliseconds. */
+  /** Like {@link #SOON_AFTER_S}, in milliseconds. */
   ReplyRule SOON_AFTER_MS = near(5_000);
 
-  /** Numbers that differ at most so much; small ones (flags such as -1 and -2) not at all. */
+  /** Accepts numbers within a tolerance. Small ones, such as -1 and -2, must be equal. */
   static ReplyRule near(long tolerance) {
     return (redis, vedette) -> {
       if (redis.type() != ':' || vedette.type() != ':') {

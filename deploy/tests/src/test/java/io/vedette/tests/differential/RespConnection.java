@@ -29,7 +29,7 @@ final class RespConnection implements Closeable {
     in = new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES);
   }
 
-  /** Sends commands in one piece; there must be room for them in the sockets' buffers. */
+  /** Sends the commands in one write. They must fit into the socket buffers. */
   void send(List<byte[][]> commands) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (byte[][] command : commands) {
@@ -50,7 +50,7 @@ final class RespConnection implements Closeable {
     return frame.toByteArray();
   }
 
-  /** Sends one command of plain words and waits for its reply. */
+  /** Sends one command and waits for its reply. */
   RespReply call(String... words) throws IOException {
     byte[][] command = new byte[words.length][];
     for (int i = 0; i < words.length; i++) {
@@ -78,12 +78,12 @@ final class RespConnection implements Closeable {
       case '*', '~', '>' -> readFrames(Integer.parseInt(line));
       case '%' -> readFrames(2 * Integer.parseInt(line));
       case '|' -> {
-        // An attribute stands before the reply that it belongs to.
+        // An attribute precedes its reply.
         readFrames(2 * Integer.parseInt(line));
         readFrame();
       }
       case '+', '-', ':', '_', ',', '#', '(' -> {
-        // The line is all there is.
+        // A single-line reply has no body.
       }
       case -1 -> throw new EOFException("the server closed the connection");
       default -> throw new IOException("not a reply: " + (char) type + line);

@@ -8,12 +8,11 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * A reply of either protocol as its type byte with what it carries.
+ * A RESP2 or RESP3 reply.
  *
- * @param type the byte that it begins with
- * @param text of a scalar its text, one char a byte; null for a null and for aggregates
- * @param items of an aggregate its elements, keys and values of a map one after the other; null for
- *     scalars and nulls
+ * @param type the type byte
+ * @param text a scalar's content, one char per byte; null for nulls and aggregates
+ * @param items an aggregate's elements, with map keys and values alternating; otherwise null
  */
 public record RespReply(char type, String text, List<RespReply> items) {
   private static final Pattern LONG_NUMBER =
@@ -25,10 +24,7 @@ public record RespReply(char type, String text, List<RespReply> items) {
     return new Parser(bytes).next();
   }
 
-  /**
-   * The same with numbers as C writes doubles, with 17 digits, an exponent or zeros instead of one,
-   * in the shortest form.
-   */
+  /** Returns a copy in which C-formatted doubles are converted to their shortest form. */
   RespReply withShortestNumbers() {
     if (items != null) {
       return new RespReply(type, text, items.stream().map(RespReply::withShortestNumbers).toList());

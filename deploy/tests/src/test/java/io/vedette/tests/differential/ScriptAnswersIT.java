@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What scripts and functions answer, case by case; {@code redis-server} gives the same answers. */
+/** Checks the expected replies of scripts and functions on Vedette and {@code redis-server}. */
 class ScriptAnswersIT {
   private static final String[][] BEGINNING = {
     {"FLUSHALL"}, {"FUNCTION", "FLUSH"}, {"SCRIPT", "FLUSH"}, {"CONFIG", "RESETSTAT"}

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.util.List;
 
 /**
- * Random scripts: calls of commands, values of every kind in tables that lie in each other, errors
- * of all sorts, caught and not, numbers at their limits, bytes that are no text.
+ * Generates random scripts with command calls, nested tables, caught and uncaught errors, boundary
+ * numbers and binary strings.
  */
 final class ScriptMix implements CommandMix {
   private static final List<String> NUMBERS =

@@ -2,7 +2,7 @@ package io.vedette.tests.differential;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/** Sets in their three forms, their algebra, and what happens to them under other limits. */
+/** Set commands on all three encodings, with changing encoding limits. */
 final class SetMix extends FormMix {
   private static final ReplyRule ANY_FORM =
       (redis, vedette) -> "hashtable".equals(redis.text()) && "listpack".equals(vedette.text());
@@ -49,7 +49,7 @@ final class SetMix extends FormMix {
     rule("OBJECT", ANY_FORM);
   }
 
-  /** Never takes some members of many, since each server would take others. */
+  /** Makes SPOP remove all members, because each server would choose a different subset. */
   @Override
   public byte[][] next(Draw draw) {
     byte[][] command = super.next(draw);
@@ -66,7 +66,7 @@ final class SetMix extends FormMix {
         : command;
   }
 
-  /** Only a scan from the start with room for all ends at once; others stop where they like. */
+  /** Scan results are comparable only if the scan finishes in one call. */
   @Override
   public ReplyRule rule(byte[][] command) {
     if (!isNamed(command, "SSCAN")) {

@@ -6,17 +6,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * SORT and SORT_RO of lists, sets and sorted sets, by and with strings and hashes, whose keys the
- * elements tell.
- */
+/** SORT and SORT_RO on lists, sets and sorted sets, with BY and GET patterns. */
 final class SortMix extends FormMix {
   private static final List<String> ELEMENTS =
       List.of("0", "1", "2", "3", "4", "5", "05", "5.0", "-1", "1e1", "0x7", " 6", "inf", "-inf");
 
   private static final List<String> ODD_ELEMENTS = List.of("", "a", "B", "nan", "1 ", "k", "*");
 
-  /** Out of range for C, which Redis then also believes of numbers that follow. */
+  /** Overflows a C double, after which Redis also rejects the following numbers. */
   private static final byte[] BEYOND = Draw.bytes("1e400");
 
   SortMix() {
@@ -49,7 +46,7 @@ final class SortMix extends FormMix {
     return Draw.bytes(draw.pick(draw.oneIn(40) ? ODD_ELEMENTS : ELEMENTS));
   }
 
-  /** Without zero bytes, where the comparison of Redis's ALPHA ends. */
+  /** Avoids zero bytes, at which Redis's ALPHA comparison stops. */
   private static byte[] weight(Draw draw) {
     byte[] value = draw.value();
     for (int i = 0; i < value.length; i++) {
@@ -77,10 +74,7 @@ final class SortMix extends FormMix {
     return all ? ReplyRule.ANY_ORDER : ReplyRule.SAME_KIND;
   }
 
-  /**
-   * Whether the order may be the server's own: that of a set which stays unsorted, or of elements
-   * whose weights are equal texts.
-   */
+  /** Returns whether the order is unspecified: an unsorted set, or equal string weights. */
   private static boolean hasOwnOrder(byte[][] command) {
     String name = new String(command[0], ISO_8859_1).toUpperCase(Locale.ROOT);
     return name.startsWith("SORT")

@@ -9,8 +9,8 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * Consumer groups of streams: few streams, groups, consumers and ids, so that they meet. How long
- * entries have been idle is set by commands, hours apart, since the servers' clocks differ.
+ * Consumer group commands on a few streams, groups, consumers and IDs. Idle times are set
+ * explicitly and hours apart, because the servers' clocks differ.
  */
 final class StreamGroupMix extends FormMix {
   private static final int STREAMS = 3;
@@ -36,20 +36,20 @@ final class StreamGroupMix extends FormMix {
           "18446744073709551615",
           "18446744073709551616-1");
 
-  /** From here on a number is a time by the servers' clocks. */
+  /** Numbers of at least this size are treated as timestamps. */
   private static final long MIN_TIME = 1_000_000_000_000L;
 
   /** Idle times agree if they are equal in this unit. */
   private static final long IDLE_UNIT_MS = 1_000_000;
 
-  /** What 7.0 does not tell, or not as later versions do where entries were deleted. */
+  /** Fields that Redis 7.0 lacks, or reports differently after deletions. */
   private static final Set<String> UNTOLD =
       Set.of("inactive", "active-time", "entries-read", "lag");
 
   private static final ReplyRule TIMES =
       (redis, vedette) -> withoutTimes(redis).equals(withoutTimes(vedette));
 
-  /** 7.0 speaks of XREAD whatever was called. */
+  /** Redis 7.0's error names XREAD even for XREADGROUP. */
   private static final ReplyRule UNBALANCED =
       (redis, vedette) ->
           redis.isError()
@@ -118,10 +118,7 @@ final class StreamGroupMix extends FormMix {
     return ms + (draw.oneIn(3) ? "-1" : draw.oneIn(4) ? "" : "-0");
   }
 
-  /**
-   * Whoever reads or claims is made a consumer first, which 7.0 does only once there is something
-   * for it.
-   */
+  /** Creates each consumer explicitly, because Redis 7.0 does so only when it gets an entry. */
   @Override
   public byte[][] next(Draw draw) {
     if (!next.isEmpty()) {
@@ -150,7 +147,7 @@ final class StreamGroupMix extends FormMix {
     return new byte[][] {Draw.bytes("XGROUP"), Draw.bytes("CREATECONSUMER"), key, group, consumer};
   }
 
-  /** The place of a word; the end if it is not there. */
+  /** Returns an argument's index, or the command's length if it is absent. */
   private static int find(byte[][] command, String word) {
     int at = 0;
     while (at < command.length && !new String(command[at], ISO_8859_1).equalsIgnoreCase(word)) {
@@ -159,7 +156,7 @@ final class StreamGroupMix extends FormMix {
     return at;
   }
 
-  /** A reply without what depends on the clocks, and without what 7.0 does not tell. */
+  /** Removes time-dependent values and the fields that Redis 7.0 lacks. */
   private static RespReply withoutTimes(RespReply reply) {
     if (!reply.isAggregate()) {
       boolean time = reply.type() == ':' && Long.parseLong(reply.text()) >= MIN_TIME;

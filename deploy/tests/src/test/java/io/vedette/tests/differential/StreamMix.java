@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.util.List;
 
 /**
- * Streams: ids, ranges, trimming, and nodes of changing sizes. Entries get ids from a clock of the
- * mix, since what {@code *} stands for depends on the time at each server.
+ * Stream commands: IDs, ranges, trimming and varying node sizes. The mix generates the IDs, because
+ * {@code *} depends on each server's clock.
  */
 final class StreamMix extends FormMix {
-  /** Far beyond now, so that an id which a server chooses follows the last one. */
+  /** Far in the future, so that an auto-generated ID depends only on the last ID. */
   private static final long FIRST_MS = 10_000_000_000_000L;
 
   private static final List<String> ODD_IDS =
@@ -51,7 +51,7 @@ final class StreamMix extends FormMix {
           "1".repeat(126),
           "0".repeat(130));
 
-  /** 7.2 names the command as it is called. */
+  /** Redis 7.2's error names the actual command. */
   private static final ReplyRule UNBALANCED =
       (redis, vedette) ->
           redis.isError()
@@ -95,7 +95,7 @@ final class StreamMix extends FormMix {
     form(1, "DEL k");
     form(1, "SET k v");
     form(1, "GET|STRLEN|INCR k");
-    // With less, or with few bytes to a node, redis-server 7.0.15 fails an assertion of its own.
+    // Smaller nodes trigger an assertion failure in redis-server 7.0.15.
     form(1, "CONFIG SET stream-node-max-entries 100|100|10|3");
     rule("OBJECT", ReplyRule.NUMBER_KEPT_AS_TEXT);
     rule("XREAD", UNBALANCED);
@@ -124,7 +124,7 @@ final class StreamMix extends FormMix {
     return Draw.bytes(draw.oneIn(5) ? "(" + id : id);
   }
 
-  /** Without ids from the servers' clocks, and without waiting long. */
+  /** Avoids clock-based IDs and long blocking timeouts. */
   @Override
   public byte[][] next(Draw draw) {
     byte[][] command = super.next(draw);

@@ -1,6 +1,6 @@
 package io.vedette.tests.differential;
 
-/** Strings: whole, as parts, and as numbers. */
+/** String commands, including ranges and counters. */
 final class StringsMix extends FormMix {
   StringsMix() {
     super("strings");

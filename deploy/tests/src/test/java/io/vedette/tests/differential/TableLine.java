@@ -10,12 +10,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A command of a table: {@code [@client[&|?]] [~rule] word...}.
+ * A line of a command table: {@code [@client[&|?]] [~rule] word...}.
  *
- * <p>{@code @2& BLPOP k 0} is sent by the client named 2, and {@code @2?} reads the reply to it
- * later. A word in quotes may hold blanks and bytes such as {@code \\x00}; {@code x**100} is an x a
- * hundred times. A line {@code = reply} says what Redis 7.2 answers to the command before it, where
- * earlier versions answer something else.
+ * <p>{@code @2& BLPOP k 0} sends on client 2, and {@code @2?} reads the reply later. A quoted
+ * argument may contain spaces and escapes such as {@code \\x00}; {@code x**100} repeats x 100
+ * times. A line {@code = reply} gives Redis 7.2's reply to the previous command if earlier versions
+ * differ.
  *
  * @param expected that reply, or null
  */
@@ -60,7 +60,7 @@ record TableLine(
     String client = parts.group(1) == null ? FIRST_CLIENT : parts.group(1);
     String way = parts.group(2) == null ? "" : parts.group(2);
     byte[][] words = words(parts.group(4));
-    // The line of a client that only reads has no words.
+    // A line that only reads a reply has no command.
     String command = words.length == 0 ? "" : new String(words[0], StandardCharsets.ISO_8859_1);
     TableRule rule =
         parts.group(3) == null ? TableRule.of(command) : TableRule.parse(parts.group(3));
@@ -94,7 +94,7 @@ record TableLine(
     return 1;
   }
 
-  /** Writes what an escape stands for; returns its length with the backslash. */
+  /** Decodes an escape sequence and returns its length, including the backslash. */
   private static int escaped(String text, int at, ByteArrayOutputStream word) {
     switch (text.charAt(at)) {
       case 'x' -> {

@@ -8,18 +8,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What of a reply counts. Without a rule all does.
+ * Selects the part of a reply that is compared; by default all of it.
  *
- * @param name {@code sort}: an aggregate's elements in any order; {@code kind}: the type alone,
- *     errors whole; {@code size}: the number of elements; {@code skip}: nothing; {@code find}: what
- *     a pattern finds in the text; {@code until}: the same, asked for until there is something
- * @param pattern of the last two, else null
+ * @param name {@code sort}: the elements in any order; {@code kind}: the type, or the whole error;
+ *     {@code size}: the element count; {@code skip}: nothing; {@code find}: the pattern's matches;
+ *     {@code until}: like {@code find}, retried until it matches
+ * @param pattern for {@code find} and {@code until}; otherwise null
  */
 record TableRule(String name, Pattern pattern) {
   /** Redis draws a seed for its hash tables at each start, so these replies come in any order. */
   private static final Set<String> UNORDERED = Set.of("KEYS", "PUBSUB");
 
-  /** What counts of a command's reply where the table does not say. */
+  /** Returns a command's default rule. */
   static TableRule of(String command) {
     return new TableRule(UNORDERED.contains(command) ? "sort" : "whole", null);
   }
@@ -34,7 +34,7 @@ record TableRule(String name, Pattern pattern) {
     return new TableRule(slash == 0 ? "find" : "until", pattern);
   }
 
-  /** Whether the command is to be repeated until the rule shows something. */
+  /** Returns whether the command is retried until the pattern matches. */
   boolean awaits() {
     return name.equals("until");
   }

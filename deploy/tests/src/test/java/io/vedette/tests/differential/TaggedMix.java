@@ -11,9 +11,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Another mix without the commands that have keys without a prefix, which may belong to other
- * shards, and without those that concern one server. Patterns of SORT name keys of any shard, so
- * that a shard refuses them, as a Redis cluster does.
+ * Filters a mix for use through a proxy. It drops commands with unprefixed keys, server-specific
+ * commands, and SORT patterns, which a shard rejects as Redis Cluster does.
  */
 final class TaggedMix implements CommandMix {
   private static final Set<String> OF_ONE_SERVER = Set.of("config", "debug");
@@ -30,9 +29,7 @@ final class TaggedMix implements CommandMix {
   }
 
   /**
-   * The same without some others.
-   *
-   * @param wanted says which remain
+   * @param wanted an additional filter for the commands
    */
   TaggedMix(CommandMix mix, String prefix, Predicate<byte[][]> wanted) {
     this.mix = mix;

@@ -17,11 +17,11 @@ final class ZSetMix extends FormMix {
               && ReplyRule.PAIRS_IN_ANY_ORDER.agree(
                   redis.items().getLast(), vedette.items().getLast());
 
-  /** Redis 7.0 does not know the option of 7.2. */
+  /** Redis 7.0 lacks this Redis 7.2 option. */
   private static final ReplyRule OPTION_OF_LATER_VERSION =
       (redis, vedette) -> redis.isError() && redis.text().contains("number of arguments");
 
-  /** Numbers are kept as such here, and small sets are listpacks as of Redis 7.2. */
+  /** Vedette encodes numbers as integers, and small sets as listpacks like Redis 7.2. */
   private static final ReplyRule OTHER_FORM =
       (redis, vedette) ->
           ReplyRule.NUMBER_KEPT_AS_TEXT.agree(redis, vedette)
@@ -147,7 +147,7 @@ final class ZSetMix extends FormMix {
     if (name.equals("CONFIG") && !setsPlainLimit(command)) {
       return new byte[][] {Draw.bytes("ZCARD"), draw.key()};
     } else if (name.startsWith("BZ") && command.length > 1) {
-      // Whatever a spoilt command would wait for: it must not wait long.
+      // Even a mutated command must have a short timeout.
       int timeout = name.equals("BZMPOP") ? 1 : command.length - 1;
       command[timeout] = Draw.bytes(draw.pick(TIMEOUTS));
     } else if (name.equals("ZADD") && isLex(command[1])) {
@@ -177,7 +177,7 @@ final class ZSetMix extends FormMix {
     return new String(command[0], ISO_8859_1).toUpperCase(Locale.ROOT);
   }
 
-  /** Only a scan from the start with room for all ends at once; others stop where they like. */
+  /** Scan results are comparable only if the scan finishes in one call. */
   @Override
   public ReplyRule rule(byte[][] command) {
     return switch (name(command)) {

@@ -15,9 +15,8 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 
 /**
- * Jazzer's search for input that breaks what {@link RequestParserFuzz} and {@link RestoreFuzz}
- * demand: 10,000 executions of each, by hand {@code -Dfuzz.runs=10000000}. The folder that a
- * failure names holds the input.
+ * Runs {@link RequestParserFuzz} and {@link RestoreFuzz} under Jazzer, 10,000 times each by default
+ * ({@code -Dfuzz.runs=N}). A failure names the directory that holds the input.
  */
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class FuzzIT {
@@ -90,7 +89,7 @@ class FuzzIT {
     }
   }
 
-  /** What redis-server 7.0 reads but does not write any more. */
+  /** Adds legacy encodings that Redis 7.0 reads but no longer writes. */
   private static void seedFormsOfOldVersions(Fuzzing fuzzing) throws IOException {
     byte[] pairs = ziplist("a", "1", "bb", "2.5");
     fuzzing.seed(concatenated(new byte[] {1, 2, 1, 'a', 2, 'b', 'b'}));

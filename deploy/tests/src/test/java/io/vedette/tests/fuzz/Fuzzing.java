@@ -30,12 +30,12 @@ final class Fuzzing {
     seeds = Files.createDirectories(folder.resolve("seeds"));
   }
 
-  /** Adds an input to begin with. */
+  /** Adds an input to the seed corpus. */
   void seed(byte[] input) throws IOException {
     Files.write(seeds.resolve("seed-" + seedCount++), input);
   }
 
-  /** Executes the target so many times; the first input that fails it fails the test. */
+  /** Runs the fuzzer. The first failing input fails the test. */
   void run() throws IOException, InterruptedException {
     Path log = folder.resolve("fuzz.log");
     Process process =
@@ -56,7 +56,7 @@ final class Fuzzing {
   private List<String> command() {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    // Attaches to itself, and has native code; a payload that fills the heap is a finding.
+    // Jazzer attaches an agent and uses native code. Exhausting the heap counts as a finding.
     command.addAll(List.of("-XX:+EnableDynamicAgentLoading", "--enable-native-access=ALL-UNNAMED"));
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx512m", "-cp"));
     command.addAll(List.of(System.getProperty("java.class.path"), JAZZER));

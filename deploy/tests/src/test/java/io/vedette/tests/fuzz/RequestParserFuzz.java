@@ -9,17 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Requests are parsed to the same commands and the same error however their bytes are cut, without
- * any other exception, in memory bounded by what was received.
+ * Checks that the parser returns the same commands and error however the input is split, throws
+ * nothing else, and uses memory proportional to the input.
  *
- * <p>Input: a byte of options, a byte with the number of cuts, a byte for each piece's length; the
- * rest is what a client sends.
+ * <p>Input: an options byte, the number of splits, one length byte per piece, then the request
+ * bytes.
  */
 public final class RequestParserFuzz {
   private static final int UNAUTHENTICATED = 1;
   private static final int NEW_BATCH_AT_EACH_CUT = 2;
 
-  /** What a batch may hold beside twice what was received. */
+  /** The memory that a batch may use beyond twice the received bytes. */
   private static final int INITIAL_BYTES = 1024;
 
   private RequestParserFuzz() {}
@@ -46,7 +46,7 @@ public final class RequestParserFuzz {
     }
   }
 
-  /** One connection: what was received so far, and what was understood of it. */
+  /** The input and the parsed commands of one connection. */
   private static final class Client {
     private final RequestParser parser = new RequestParser();
     private final RespLimits limits;
@@ -92,7 +92,7 @@ public final class RequestParserFuzz {
       return seen;
     }
 
-    /** As a port does it: complete commands go, what is incomplete begins the next batch. */
+    /** Like the server, consumes complete commands and moves the remainder to the next batch. */
     private void take() {
       for (int command = 0; command < batch.size(); command++) {
         StringBuilder words = new StringBuilder();

@@ -8,10 +8,10 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * RESTORE of any payload with a right checksum is refused, or makes a value with which all is well:
- * it is as long as it says, tells no member twice, can be changed, and comes back equal from DUMP.
+ * Checks that RESTORE either rejects a payload or creates a consistent value: it has the right
+ * length and no duplicates, can be modified, and survives a DUMP round trip.
  *
- * <p>Input: the type byte and the value as RDB; version and checksum are put behind it.
+ * <p>Input: the type byte and the RDB value. The version and checksum are appended.
  */
 public final class RestoreFuzz {
   private static final String REFUSED = "ERR Bad data format";
@@ -50,7 +50,7 @@ public final class RestoreFuzz {
       case "string" -> sameCount(keys.run("STRLEN", "k"), keys.run("GET", "k").text().length());
       case "list" -> sameCount(keys.run("LLEN", "k"), told(keys, 1, "LRANGE", "k", "0", "-1"));
       case "set" -> sameCount(keys.run("SCARD", "k"), different(keys, 1, "SMEMBERS", "k"));
-      // A packed hash may name a field twice: as in Redis, loading does not look for that.
+      // A packed hash may have duplicate fields. As in Redis, loading does not check for them.
       case "hash" -> sameCount(keys.run("HLEN", "k"), told(keys, 2, "HGETALL", "k"));
       case "zset" -> {
         int members = different(keys, 2, "ZRANGE", "k", "0", "-1", "WITHSCORES");
@@ -124,7 +124,7 @@ public final class RestoreFuzz {
     return keys.run(command).items().size() / each;
   }
 
-  /** How many first ones of each group there are, which must differ from each other. */
+  /** Counts the reply's tuples of size {@code each}, whose first elements must be unique. */
   private static int different(StandaloneKeyspace keys, int each, String... command) {
     List<RespReply> all = keys.run(command).items();
     List<String> names = new ArrayList<>();

@@ -42,7 +42,7 @@ final class StandaloneKeyspace {
     execution = new Execution(keyspace, null, reply, transaction -> {});
   }
 
-  /** Executes words, each char a byte. */
+  /** Executes a command. Strings hold one byte per char. */
   RespReply run(String... words) {
     List<byte[]> arguments = new ArrayList<>();
     for (String word : words) {

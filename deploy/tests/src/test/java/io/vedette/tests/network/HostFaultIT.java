@@ -21,15 +21,14 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Hosts that start at the same moment, work on a full machine, are cut off and come back. {@code
- * -Dhosts.starts=30} starts all hosts more often, {@code -Dhosts.calm.seconds=600} lets them work
- * for longer, both while {@code -Dhosts.busy=30} other processes use the processors; {@code
- * -Dhosts.cut.seconds=300} cuts for longer.
+ * Tests simultaneous host starts, CPU overload and network partitions. {@code -Dhosts.starts=30}
+ * repeats the starts and {@code -Dhosts.calm.seconds=600} extends the run, both under {@code
+ * -Dhosts.busy=30} CPU-bound processes. {@code -Dhosts.cut.seconds=300} extends the partition.
  */
 @Timeout(7200)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostFaultIT {
-  /** After a cut. TCP alone would wait for about as long as that lasted. */
+  /** The recovery limit after a partition. TCP backoff alone would take as long as the outage. */
   private static final Duration IN_SYNC = Duration.ofSeconds(15);
 
   private static final Duration CUT = Duration.ofSeconds(Long.getLong("hosts.cut.seconds", 20));
@@ -40,7 +39,7 @@ class HostFaultIT {
   private static final int STARTS = Integer.getInteger("hosts.starts", 1);
   private static final int BUSY = Integer.getInteger("hosts.busy", 0);
 
-  /** Among thirty others on two processors nine processes take minutes to start. */
+  /** On two CPUs with thirty busy processes, startup takes minutes. */
   private static final Duration START = Duration.ofSeconds(120 + 15L * BUSY);
 
   private static TestHosts hosts;
@@ -78,12 +77,12 @@ class HostFaultIT {
     }
   }
 
-  /** An operator elsewhere needs a user with a password, and the authority's certificate. */
+  /** A remote operator needs a user, a password and the CA certificate. */
   @Test
   @Order(2)
   void operatorsWorkFromElsewhere() throws IOException {
     hosts.addOperator(3);
-    // Every process hears of the new user, one after the other.
+    // The new user reaches the processes asynchronously.
     assertThat(Await.until(START, () -> isToldReady(1))).isTrue();
     ExternalProgram.Output drill =
         hosts.vedette(2, "drill", "handover", "--seconds", "6", "--rate", "200");
@@ -148,8 +147,8 @@ class HostFaultIT {
   }
 
   /**
-   * The host that came back must count as one of the two that are left. Names are lost with the
-   * next one. Another machine takes its place, and gets all data.
+   * The recovered host must count toward the majority when the next host fails together with DNS.
+   * An empty host then replaces the failed one and receives all data.
    */
   @Test
   @Order(5)
@@ -159,7 +158,7 @@ class HostFaultIT {
     hosts.silenceNames(true);
     hosts.kill(master);
     long killedNanos = System.nanoTime();
-    // One look-up on a thread that serves, and it takes longer.
+    // A single DNS lookup on an event loop would exceed this timeout.
     assertThat(Await.until(IN_SYNC, () -> isWritten(other))).isTrue();
     tell("first write after the next host was killed, and the name server", killedNanos);
     hosts.silenceNames(false);
@@ -171,7 +170,7 @@ class HostFaultIT {
     assertThat(Await.until(START, hosts::isWhole)).isTrue();
   }
 
-  /** A stack trace in a log is an error that nobody has thought of. */
+  /** A stack trace in a log indicates an unhandled error. */
   @Test
   @Order(6)
   void noProcessLogsAnErrorThatItDidNotExpect() throws IOException {
@@ -186,7 +185,7 @@ class HostFaultIT {
     }
   }
 
-  /** The replica that is left needs a moment to find its new master, writes do not wait for it. */
+  /** Writes resume before the remaining replica has connected to the new master. */
   private static boolean isMissed(int lostHost, int byHost) {
     try {
       ExternalProgram.Output status = hosts.vedette(byHost, "status");

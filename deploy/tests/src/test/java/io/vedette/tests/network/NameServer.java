@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 
-/** Tells the IPv6 addresses of a few hosts, as RFC 1035 has it, and may fall silent. */
+/** A minimal DNS server (RFC 1035) for IPv6 addresses, which can be made unresponsive. */
 final class NameServer implements AutoCloseable {
   static final int PORT = 53;
   private static final int HEADER_BYTES = 12;
@@ -22,14 +22,14 @@ final class NameServer implements AutoCloseable {
   private static final short ANSWERS = (short) 0x8180;
   private static final short UNKNOWN = 3;
 
-  /** Where the question's name stands, instead of the name. */
+  /** A compression pointer to the name in the question. */
   private static final short SAME_NAME = (short) 0xc00c;
 
   private final Map<String, InetAddress> hosts;
   private final DatagramSocket socket;
   private volatile boolean isSilent;
 
-  /** Begins on an address of the calling thread's network namespace. */
+  /** Listens on an address in the calling thread's network namespace. */
   NameServer(String address, Map<String, InetAddress> hosts) throws SocketException {
     this.hosts = hosts;
     this.socket = new DatagramSocket(new InetSocketAddress(InetAddress.ofLiteral(address), PORT));

@@ -8,8 +8,8 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
 /**
- * Moves the calling thread between network namespaces, by Linux's {@code setns(2)}: the sockets
- * that it opens, and the processes and threads that it starts, belong to where it is.
+ * Moves the calling thread between network namespaces with {@code setns(2)}. Its new sockets,
+ * threads and processes inherit the namespace.
  */
 @SuppressWarnings("restricted") // Calls into the C library.
 final class Namespaces {

@@ -42,7 +42,7 @@ final class TestHosts implements AutoCloseable {
   private static final int PROXY_PORT = 6379;
   private static final int SENTINEL_PORT = 26379;
 
-  /** Of what is asked again and again. */
+  /** The timeout of polling requests. */
   private static final int LOOK_MS = 1_000;
 
   private static final String OPERATOR = "operator";
@@ -101,12 +101,12 @@ final class TestHosts implements AutoCloseable {
     ip("-n " + name + " link set lo up");
   }
 
-  /** Whose files {@code ip netns exec} puts in the place of those in {@code /etc}. */
+  /** Returns the directory whose files {@code ip netns exec} mounts over those in {@code /etc}. */
   private Path resolver(int host) {
     return Path.of("/etc/netns", prefix + host);
   }
 
-  /** Before a command that is to run on a host. */
+  /** Returns the command prefix that runs a program on a host. */
   private String[] there(int host) {
     String[] language = {"env", "LC_ALL=C.UTF-8", "LANGUAGE=de"};
     return Stream.concat(Stream.of("ip", "netns", "exec", prefix + host), Stream.of(language))
@@ -126,7 +126,7 @@ final class TestHosts implements AutoCloseable {
     T run() throws IOException;
   }
 
-  /** Runs on a host: its sockets belong there. */
+  /** Runs a task in a host's network namespace. */
   private <T> T on(int host, Task<T> task) throws IOException {
     int home = Namespaces.current();
     int there = Namespaces.named(prefix + host);
@@ -143,22 +143,22 @@ final class TestHosts implements AutoCloseable {
     }
   }
 
-  /** All other tests have clusters on addresses of version 4. */
+  /** Uses IPv6, because all other tests cover IPv4. */
   private static String address(int host) {
     return "fd79::" + host;
   }
 
-  /** As the others know it. */
+  /** Returns the host's DNS name. */
   static String name(int host) {
     return "db" + host;
   }
 
-  /** From now on no host learns the address of another, or all do again. */
+  /** Starts or ends a DNS outage. */
   void silenceNames(boolean now) {
     names.silence(now);
   }
 
-  /** As docs/DEPLOY.md says of hosts that share a file system. */
+  /** Follows the instructions in docs/DEPLOY.md for hosts that share a file system. */
   private void configure() throws IOException {
     String all = name(1) + "," + name(2) + "," + name(3);
     Path made = directory.resolve("made");
@@ -176,7 +176,7 @@ final class TestHosts implements AutoCloseable {
             List.of(new Login("", password)), Optional.of(client.context().getSocketFactory()));
   }
 
-  /** Takes all from a host that does not run, as if another machine stood in its place. */
+  /** Deletes a stopped host's data, to simulate a replacement machine. */
   void empty(int host) throws IOException {
     Directories.delete(directory.resolve("data").resolve(name(host)));
   }
@@ -220,7 +220,7 @@ final class TestHosts implements AutoCloseable {
     ROLES.forEach(role -> processes.get(role + host).signal("KILL"));
   }
 
-  /** Nothing gets from the host or to it, and nobody is told. */
+  /** Silently drops all traffic to and from the host. */
   void cut(int host) {
     ip("-n " + prefix + "sw link set p" + host + " nomaster");
   }
@@ -241,7 +241,7 @@ final class TestHosts implements AutoCloseable {
     return ask(at, LOOK_MS, command);
   }
 
-  /** For what takes long on a machine that is full. */
+  /** Sends a command with a timeout that suits an overloaded machine. */
   Reply askPatiently(Address at, String... command) throws IOException {
     return ask(at, TIMEOUT_MS, command);
   }
@@ -263,7 +263,7 @@ final class TestHosts implements AutoCloseable {
     return told.get("epoch").text() + "." + told.get("revision").text();
   }
 
-  /** The host of the master, as this host's sentinel knows it; 0 if it cannot say. */
+  /** Returns the master's host according to this host's sentinel; 0 if unknown. */
   int masterBySentinel(int host) {
     try {
       Address sentinel = new Address(address(host), SENTINEL_PORT);
@@ -275,7 +275,7 @@ final class TestHosts implements AutoCloseable {
     }
   }
 
-  /** Whether every sentinel hears every process, and both replicas are in step with the master. */
+  /** Returns whether all sentinels reach all processes and both replicas are in sync. */
   boolean isWhole() {
     try {
       for (int host = 1; host <= COUNT; host++) {
@@ -295,8 +295,8 @@ final class TestHosts implements AutoCloseable {
   }
 
   /**
-   * The line before each stack trace in the logs, but for those of threads that are at work: how
-   * long that takes is the machine's matter.
+   * Returns the line before each logged stack trace. Ignores dumps of busy threads, which depend on
+   * machine speed.
    */
   List<String> stackTraces() throws IOException {
     List<String> found = new ArrayList<>();
@@ -326,7 +326,7 @@ final class TestHosts implements AutoCloseable {
     Await.until(WAIT_TIMEOUT, () -> processes.values().stream().noneMatch(ProcessId::isAlive));
   }
 
-  /** Ends all processes and takes the hosts down. */
+  /** Kills all processes and removes the hosts. */
   @Override
   public void close() throws IOException {
     killAll();

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a client may do wrong, by mistake or on purpose: it gets the error that Redis gives, or a
- * closed connection; memory stays bounded and other clients do not notice.
+ * Checks that a misbehaving client gets Redis's error or is disconnected, that memory stays
+ * bounded, and that other clients are unaffected.
  */
 class BadInputIT {
   private static final int MB = 1024 * 1024;
@@ -66,7 +66,7 @@ class BadInputIT {
         socket.shutdownOutput();
         readToEnd(socket);
       } catch (SocketException e) {
-        // Closed while we were sending: as good an answer as any.
+        // The server may close the connection mid-request.
       }
     }
     answers("after random bytes of seed " + seed);
@@ -149,7 +149,7 @@ class BadInputIT {
         Socket greedy = open();
         greedy.getOutputStream().write(ascii("GET large\r\n".repeat(5_000)));
       }
-      // What one of them costs it costs for ever: a machine that is busy for a moment is no harm.
+      // Retry: a slowdown caused by these clients would persist, unlike one of the machine.
       await()
           .atMost(WAIT_TIMEOUT)
           .untilAsserted(() -> assertThat(p99Ms(client)).as("p99 in ms").isLessThan(250));
@@ -223,7 +223,7 @@ class BadInputIT {
     try {
       socket.getOutputStream().write(ascii(input));
     } catch (SocketException e) {
-      // It was refused before all of it had left.
+      // The server rejected the request before it was fully sent.
     }
     assertThat(readToEnd(socket)).as(reason).isEqualTo("-ERR Protocol error: " + reason + "\r\n");
   }
@@ -255,10 +255,7 @@ class BadInputIT {
     return socket;
   }
 
-  /**
-   * All that comes until the connection closes. Where the server has not read everything that was
-   * sent, its end is a reset.
-   */
+  /** Reads until the connection closes. It is reset if the server left input unread. */
   private static String readToEnd(Socket socket) throws IOException {
     ByteArrayOutputStream read = new ByteArrayOutputStream();
     try {
@@ -266,7 +263,7 @@ class BadInputIT {
     } catch (SocketTimeoutException e) {
       throw new AssertionError("the connection stays open", e);
     } catch (SocketException e) {
-      // The end.
+      // A reset also ends the input.
     }
     return read.toString(StandardCharsets.ISO_8859_1);
   }

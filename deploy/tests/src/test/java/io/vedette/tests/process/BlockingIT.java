@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Clients that wait for elements: at one server and its real replica, and through the proxy. */
+/** Tests blocking commands on a server with a Redis replica, and through the proxy. */
 class BlockingIT {
   @Test
   void aRealReplicaFollowsWhatWaitingClientsTook() throws IOException {
@@ -30,7 +30,7 @@ class BlockingIT {
       producer.call("RPUSH", "jobs", "a", "b", "c");
       assertThat(worker.read().items().getLast().text()).isEqualTo("a");
       assertThat(mover.read().text()).isEqualTo("c");
-      // What was taken from the list follows the write that WAIT would speak of.
+      // WAIT would cover only the push, not the pops that follow it.
       Servers.awaitEqual(ours.address(), real.address());
       assertThat(replica.call("LRANGE", "jobs", "0", "-1").items())
           .extracting(Reply::text)

@@ -21,7 +21,7 @@ import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.csc.DefaultCache;
 
-/** What a program does that has its client library keep what it reads, at any RESP port. */
+/** Exercises the client-side caching of client libraries against a server or proxy. */
 final class CachingClients {
   private static final int CACHED = 100;
 
@@ -64,7 +64,7 @@ final class CachingClients {
     }
   }
 
-  /** Jedis caches by itself only where a server says that it is Redis 7.4. */
+  /** By default, Jedis caches only if the server reports Redis 7.4 or later. */
   private static final class AnyServerCache extends DefaultCache {
     AnyServerCache() {
       super(CACHED);

@@ -66,7 +66,7 @@ class ClientDisconnectIT {
       send(client, "INCR pipelined\r\n".repeat(PIPELINED));
     }
     try (Socket client = connect(port)) {
-      // With replies that it has not read, its system would drop what it has not sent yet.
+      // With unread replies, closing the socket would discard unsent commands.
       send(client, "CLIENT REPLY OFF\r\n" + "INCR muted\r\n".repeat(COMMANDS));
     }
     await()
@@ -92,7 +92,7 @@ class ClientDisconnectIT {
     }
   }
 
-  /** Their systems reset the connections, since there are replies that nobody read. */
+  /** Closing a socket with unread replies resets the connection. */
   @ParameterizedTest
   @EnumSource
   void whoLeavesWithoutReadingIsForgotten(Port port) throws IOException {

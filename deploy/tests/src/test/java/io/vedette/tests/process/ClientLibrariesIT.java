@@ -35,7 +35,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisSentinelPool;
 import redis.clients.jedis.RedisProtocol;
 
-/** Unmodified client libraries through the proxy, and by way of the sentinels over a failover. */
+/** Tests unmodified client libraries through the proxy, and with sentinels during a failover. */
 class ClientLibrariesIT {
   private static final String MASTER = "shard-0";
 
@@ -53,7 +53,7 @@ class ClientLibrariesIT {
     }
   }
 
-  /** Sentinels name no replica that is not back yet from the test before. */
+  /** Sentinels omit replicas that are still recovering from the previous test. */
   @BeforeEach
   void awaitReady() {
     cluster.awaitReady();

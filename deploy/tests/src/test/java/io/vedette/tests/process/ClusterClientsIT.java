@@ -35,7 +35,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisCluster;
 
-/** Clients of Redis Cluster work with the shards' masters, whatever becomes of these. */
+/** Tests Redis Cluster clients against the shards' masters during topology changes. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterClientsIT {
   private static final int KEYS = 500;
@@ -165,7 +165,7 @@ class ClusterClientsIT {
     assertThat(scanned("jedis:*")).hasSize(Math.min(KEYS, one.written)).doesNotHaveDuplicates();
   }
 
-  /** Every step begins at the same copy, and goes where that says. */
+  /** Sends each scan step to the same copy and follows its redirection. */
   private static List<String> scanned(String pattern) throws IOException {
     Address any =
         ClusterView.look(cluster.state().inventory()).shards().getLast().master().address();
@@ -250,7 +250,7 @@ class ClusterClientsIT {
     assertThat(Servers.call(copy, "CONFIG", "SET", directive, value).text()).isEqualTo("OK");
   }
 
-  /** redis-cli asks for them when it starts. */
+  /** redis-cli requests the command documentation at startup. */
   @Test
   @Order(0)
   void theirCommandsAreDocumented() throws IOException {

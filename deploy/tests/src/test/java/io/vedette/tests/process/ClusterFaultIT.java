@@ -34,12 +34,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** What a cluster of one shard does when nodes come and go; the worst comes last. */
+/** Tests node failures and restarts in a single-shard cluster, the most severe last. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterFaultIT {
   private static final int PLANNED = Integer.getInteger("vedette.handovers", 3);
 
-  /** How often everything is restarted; 0: only one process of each kind, once. */
+  /** The number of full rolling restarts; 0 restarts one process of each role. */
   private static final int RESTARTS = Integer.getInteger("vedette.restarts", 0);
 
   private static final int WRITERS = 4;
@@ -68,7 +68,7 @@ class ClusterFaultIT {
       for (int round = 0; round < PLANNED; round++) {
         writer.awaitMore(200);
         Address master = cluster.masterOf(0);
-        // Refused while the sentinel that is asked knows of no replica that has everything.
+        // Rejected until the sentinel knows of a replica that is in sync.
         await().atMost(WAIT_TIMEOUT).until(() -> sentinel("SENTINEL", "FAILOVER", SHARD).is("OK"));
         await().atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(master));
         cluster.awaitReady();
@@ -168,7 +168,7 @@ class ClusterFaultIT {
     cluster.awaitReady();
   }
 
-  /** Until the majority is back it takes no writes, but it is the same master with all its data. */
+  /** The master rejects writes until the majority returns, but keeps its role and data. */
   @Test
   @Order(2)
   void aMasterThatHadNoLeaseForAMomentConfirmsWhatItHas() throws Exception {
@@ -205,7 +205,7 @@ class ClusterFaultIT {
     return client.call("SET", "probe", "1").text().startsWith("READONLY");
   }
 
-  /** The count of writes that it refused, as INFO says it. */
+  /** Returns the count of rejected writes from INFO. */
   private static String refusals(RespClient client) throws IOException {
     return client
         .call("INFO", "errorstats")
@@ -215,7 +215,7 @@ class ClusterFaultIT {
         .collect(Collectors.joining());
   }
 
-  /** Its port opens only when it knows that it is a replica by now. */
+  /** The old master opens its port only after it learns that it is a replica. */
   @Test
   @Order(3)
   void aReturningMasterIsAReplicaBeforeItServes() throws Exception {
@@ -233,7 +233,7 @@ class ClusterFaultIT {
     cluster.awaitReady();
   }
 
-  /** Asks as soon as the port opens; whatever it says, it must not act as a master. */
+  /** Queries the copy as soon as its port opens. It must never act as a master. */
   private static boolean sawAsReplica(Address at, List<String> roles) {
     try (RespClient client = RespClient.connect(at, TIMEOUT_MS)) {
       client.send("SET", "while-away", "old");
@@ -270,7 +270,7 @@ class ClusterFaultIT {
         .contains("quorum 4", "number of sentinels (3)");
   }
 
-  /** What a process says that must not start with such a change of its configuration. */
+  /** Returns the startup error of a process with this configuration change. */
   private static String refusal(Running process, String found, String replacement) {
     String name = process.member().name();
     Path dir = cluster.cluster().dir();
@@ -359,7 +359,7 @@ class ClusterFaultIT {
     awaitWrite("reborn");
   }
 
-  /** Failovers that the sentinels tried and gave up. */
+  /** Returns the number of aborted failovers. */
   private static long abandoned() throws IOException {
     long count = 0;
     for (Running sentinel : cluster.state().members(ProcessRole.SENTINEL)) {

@@ -45,8 +45,8 @@ class ClusterRestartIT {
   }
 
   /**
-   * Writes that the master and a replica have fsynced. On a machine that stalls while the processes
-   * start, a lease lapses and the master is another: then once more.
+   * Writes keys that the master and a replica fsync. Retries, because a stalled machine can cause a
+   * failover during startup.
    */
   private static void writeDurably(String prefix) {
     List<String> keys = IntStream.range(0, WRITES).mapToObj(i -> prefix + ":" + i).toList();
@@ -136,7 +136,7 @@ class ClusterRestartIT {
     assertAllCopiesAreEqual();
   }
 
-  /** Of all copies but one: on a machine that stalls another of them may be the master by now. */
+  /** Sums over all other copies, because a stalled machine may have caused a failover. */
   private static long fullResyncs(Running except) throws IOException {
     long count = 0;
     for (CopyInfo copy : copies(cluster.view().shards().getFirst())) {

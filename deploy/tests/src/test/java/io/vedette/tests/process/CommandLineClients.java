@@ -9,10 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What people type and script with redis-cli, redis-benchmark and redis-py, at any RESP port: a
- * server's or a proxy's.
- */
+/** Exercises redis-cli, redis-benchmark and redis-py against a server or proxy. */
 final class CommandLineClients {
   private static final int KEYS = 300;
 
@@ -45,7 +42,7 @@ final class CommandLineClients {
         .ofSuccess();
   }
 
-  /** Both over a socket of the file system. */
+  /** Exercises the command-line clients over a Unix socket. */
   static void walkOverUnixSocket(Path socket) {
     RealTools.require("redis-cli", "redis-tools");
     String path = socket.toString();
@@ -97,7 +94,7 @@ final class CommandLineClients {
     }
   }
 
-  /** Plain calls, a pipeline, and an optimistic transaction that is disturbed once. */
+  /** Runs plain commands, a pipeline, and an optimistic transaction with one conflict. */
   static void walkWithPython(Address at, Path directory) throws IOException {
     RealTools.requirePythonRedis();
     Path script = directory.resolve("walk.py");

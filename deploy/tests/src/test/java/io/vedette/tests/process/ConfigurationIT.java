@@ -19,12 +19,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Configuration as those have it who used redis-server before. */
+/** Tests compatibility with redis-server's configuration. */
 class ConfigurationIT {
-  /** Where our defaults differ, each for a reason that the manual tells. */
+  /** Directives whose defaults intentionally differ from Redis; see the manual. */
   private static final Set<String> OWN_DEFAULTS = Set.of("repl-backlog-size");
 
-  /** What depends on how the two were started. */
+  /** Directives that depend on how the test starts the servers. */
   private static final Set<String> OF_THE_START =
       Set.of("bind", "port", "dir", "save", "logfile", "pidfile", "unixsocket", "unixsocketperm");
 

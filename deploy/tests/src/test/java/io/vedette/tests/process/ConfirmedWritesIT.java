@@ -83,7 +83,7 @@ class ConfirmedWritesIT {
       set("confirm-timeout-ms", "1000");
       replica.pause();
       assertUnconfirmed(ledger.call("SET", "key", "3"));
-      // By now it may be known that nobody follows.
+      // The master may already have noticed that it has no replica.
       assertThat(strict.call("SET", "key", "4").text()).matches("(UNKNOWN|NOREPLICAS) .*");
       assertThat(call(at, "SET", "key", "5")).isEqualTo(OK);
       replica.resume();

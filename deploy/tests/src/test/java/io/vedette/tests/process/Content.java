@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a server holds, to be compared with what another one holds. */
+/** Writes and reads test data for comparing two servers. */
 final class Content {
   private static final int DATABASES = 3;
   private static final String LIBRARY =
@@ -67,7 +67,7 @@ final class Content {
     }
   }
 
-  /** A copy of a server's folder for another one to start from. */
+  /** Copies a server's directory, so that another server can start from it. */
   static Path copyOf(Path directory, String name) {
     Path copy = TestDirectory.of(name);
     try {

@@ -13,18 +13,17 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Writes transactions on a thread of its own, each of which takes the next number of a counter that
- * all writers share, the next of its own, and sets a key of that number. The shared number is the
- * transaction's place in the stream of all commands.
+ * Runs transactions on its own thread. Each increments a shared and a per-writer counter, and sets
+ * a key named after the latter. The shared counter gives the global transaction order.
  */
 final class CountingWriter {
   private static final String PAYLOAD = "p".repeat(300);
 
   /**
-   * A transaction that was acknowledged.
+   * An acknowledged transaction.
    *
-   * @param place in the stream of all transactions
-   * @param number among those of this writer
+   * @param place its position among all transactions
+   * @param number its position among this writer's
    */
   record Acknowledged(long place, long number, long atNanos) {}
 
@@ -42,9 +41,7 @@ final class CountingWriter {
   }
 
   /**
-   * Starts one.
-   *
-   * @param count is raised with every acknowledgement
+   * @param count incremented for every acknowledgment
    */
   static CountingWriter start(String name, Address at, AtomicInteger count) throws IOException {
     CountingWriter writer = new CountingWriter(name, RespClient.connect(at, TIMEOUT_MS), count);
@@ -100,12 +97,12 @@ final class CountingWriter {
           number++;
           count.incrementAndGet();
         } else {
-          // Where a disk is slow to confirm, the transaction may have been done all the same.
+          // After a disk confirmation timeout, the transaction may still have been executed.
           number = next();
         }
       }
     } catch (IOException e) {
-      // The server was killed; what counts was noted.
+      // The server was killed. All acknowledgments are already recorded.
     }
   }
 }

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A disk that fails, is full or slow: what clients are told, and how the server finds back. */
+/** Tests the errors and the recovery of a server whose disk fails, fills up or is slow. */
 class DiskFaultIT {
   private static final int FSYNC_DELAY_MS = 300;
   private static final String VALUE = "v".repeat(10_000);
@@ -82,7 +82,7 @@ class DiskFaultIT {
               Strace.attach(
                   server.process(), directory, "fdatasync:delay_exit=" + FSYNC_DELAY_MS * 1000);
           RespClient waiter = server.connect()) {
-        // A machine that is busy may hold a read up as well, but not every time.
+        // Retry, because a busy machine can also delay an occasional read.
         await()
             .atMost(WAIT_TIMEOUT)
             .until(() -> slowestReadMs(client, waiter) < FSYNC_DELAY_MS / 2);
@@ -91,10 +91,7 @@ class DiskFaultIT {
     }
   }
 
-  /**
-   * Of all reads while a write waits for the disk. If they waited too, one of them would take about
-   * as long.
-   */
+  /** Returns the highest read latency while a write waits for the disk. */
   private static long slowestReadMs(RespClient client, RespClient waiter) throws IOException {
     long started = System.nanoTime();
     waiter.send("SET", "b", "1");
@@ -129,7 +126,7 @@ class DiskFaultIT {
     }
   }
 
-  /** A server serves a moment before it has a thread for the disk. */
+  /** A server starts serving shortly before its disk thread is running. */
   private static void awaitDisk(RespClient client) throws IOException {
     assertThat(client.call("WAITAOF", "1", "0", "60000").items().getFirst())
         .isEqualTo(new Reply.Number(1));

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What earlier releases wrote is opened whole. The files lie in {@code resources/released}. */
+/** Checks that the files of earlier releases in {@code resources/released} load completely. */
 class EarlierFilesIT {
-  /** A copy of what a release wrote, since a start changes it. */
+  /** Copies a release's files, because starting a server modifies them. */
   private static Path copy(String released) throws IOException {
     Path directory = TestDirectory.of("earlier-files/" + released);
     Directories.copy(
@@ -51,7 +51,7 @@ class EarlierFilesIT {
     }
   }
 
-  /** Its nodes had append-only files; this up is not told so. */
+  /** The cluster used append-only files, but this {@code up} does not repeat that setting. */
   @Test
   void upGoesOnWithAClusterOfAnEarlierRelease() throws IOException {
     withCluster(

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The main job: a master dies or falls silent under load, and no confirmed write is lost. */
+/** Checks that no confirmed write is lost when a master crashes or hangs under load. */
 @Tag("quick")
 class FailoverDrillIT {
   private static final int WRITES_PER_SECOND = 500;
@@ -90,7 +90,7 @@ class FailoverDrillIT {
     }
   }
 
-  /** It wakes beside the new master, and by its clock still has the lease. */
+  /** The old master resumes after the failover, with a lease that its clock considers valid. */
   @Test
   void aMasterWhoseMachineSleptConfirmsNothingThatIsLost() {
     DrillOptions options =
@@ -98,7 +98,7 @@ class FailoverDrillIT {
     assertGreen(new Drill(cluster.cluster(), options, System.out::println));
   }
 
-  /** Knowing of the cluster no more than where a sentinel is. */
+  /** The drill knows only one sentinel's address. */
   @Test
   void aMasterHandsOverWithoutLoss() {
     List<Address> sentinel = List.of(cluster.sentinels().getLast());
@@ -111,7 +111,7 @@ class FailoverDrillIT {
             System.out::println));
   }
 
-  /** Its process is asked to drop out, as on a cluster of other machines. */
+  /** Injects the fault by a command, as on a remote cluster. */
   @Test
   void aMasterThatIsCutOffIsReplacedWithoutLoss() throws Exception {
     Path secret = cluster.cluster().dir().resolve("config/control.secret");
@@ -132,7 +132,7 @@ class FailoverDrillIT {
   }
 
   private static void assertGreen(Drill drill) {
-    // The old master of the drill before has only just come back.
+    // The previous drill's old master has only just returned.
     cluster.awaitReady();
     DrillReport report = drill.run();
     System.out.println(DrillText.of(report));

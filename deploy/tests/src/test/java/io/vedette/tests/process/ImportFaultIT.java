@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Imports from a real Redis over connections that fail, and with values that need a detour. */
+/** Imports from Redis over failing connections, and with values that RESTORE cannot deliver. */
 class ImportFaultIT {
   private static final int KEYS = 8;
 

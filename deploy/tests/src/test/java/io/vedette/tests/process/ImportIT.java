@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** The data of a real Redis come here while it is used, and its writers change over. */
+/** Tests an online import from Redis, including the cutover of its writers. */
 class ImportIT {
   private static String importFrom(String url, Address to, String... options) {
     List<String> words = new ArrayList<>(List.of("import", "--from", url, "--to", to.toString()));
@@ -59,7 +59,7 @@ class ImportIT {
       assertThat(here.call("XPENDING", "stream", "group"))
           .isEqualTo(there.call("XPENDING", "stream", "group"));
 
-      // The way back.
+      // Test the reverse direction.
       here.require("SET", "written", "here");
       there.require("CONFIG", "SET", "min-replicas-to-write", "0");
       there.require("REPLICAOF", "127.0.0.1", Integer.toString(server.address().port()));
@@ -67,7 +67,7 @@ class ImportIT {
     }
   }
 
-  /** The snapshot takes 2 s, so a lock's first term is over when the database hears of it. */
+  /** The snapshot takes 2 s, so a lock's initial TTL has passed when it reaches the target. */
   @Test
   void nothingExpiresUntilTheDatabaseIsInStep() throws Exception {
     try (RealRedis redis =

@@ -29,8 +29,8 @@ import redis.clients.jedis.params.ScanParams;
 import redis.clients.jedis.params.SetParams;
 
 /**
- * What a program does with Jedis and with Lettuce, as their manuals show it, at any RESP port: a
- * server's or a proxy's. Keys begin with a prefix, so that walks may share a key space.
+ * Exercises typical uses of Jedis and Lettuce against a server or proxy. A key prefix lets several
+ * runs share a keyspace.
  */
 final class JavaClients {
   private static final int PIPELINED = 200;

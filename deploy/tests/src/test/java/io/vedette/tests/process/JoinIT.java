@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A node is told of one member of a closed cluster, and nothing else of it. */
+/** Joins a node to a secured cluster, given only one member's address. */
 class JoinIT {
   private static final String NAME = "node-9";
 
@@ -94,7 +94,7 @@ class JoinIT {
     await().atMost(WAIT_TIMEOUT).until(() -> !newcomer.isAlive());
   }
 
-  /** What the sentinel knows, of whoever there is. */
+  /** Returns the sentinel's view, which includes processes that have joined. */
   private ClusterView view() {
     return ClusterView.look(ClusterInventory.of(cluster.sentinels(), cluster.state().access()));
   }
@@ -115,7 +115,7 @@ class JoinIT {
         .map(view::member);
   }
 
-  /** The sentinel starts again meanwhile. */
+  /** Tolerates a concurrent restart of the sentinel. */
   private void awaitCopy() {
     await()
         .atMost(WAIT_TIMEOUT)

@@ -50,7 +50,7 @@ class LeaveIT {
       assertThat(node.id().isAlive()).isFalse();
       awaitCopies(cluster, name, 0);
       cluster.restart(node);
-      // It is refused until the node is there.
+      // Rejected until the node has rejoined.
       await()
           .atMost(WAIT_TIMEOUT)
           .until(() -> client.call("CONFIG", "SET", "replicas", "2").is("OK"));

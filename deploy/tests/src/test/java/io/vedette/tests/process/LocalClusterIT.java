@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The walk of a new user: up, a client through the proxy, status, down. */
+/** Tests a new user's first steps: up, a client through the proxy, status, down. */
 class LocalClusterIT {
   /** Directives that say which cluster a node belongs to. */
   private static final Set<String> SHARED = Set.of("sentinels", "database", "control-secret-file");
@@ -47,13 +47,13 @@ class LocalClusterIT {
     }
   }
 
-  /** What the test before has started and ended may not have been noticed by all yet. */
+  /** The cluster may not have noticed the previous test's starts and stops yet. */
   @BeforeEach
   void awaitReady() {
     cluster.awaitReady();
   }
 
-  /** Where a machine stalled during the start, masters are spread anew after a minute. */
+  /** If the machine stalled during startup, masters are rebalanced after a minute. */
   @Test
   void everyShardHasAMasterAndItsReplicasInSync() {
     await().atMost(WAIT_TIMEOUT).untilAsserted(() -> assertWhole(cluster.view()));
@@ -86,7 +86,7 @@ class LocalClusterIT {
     }
   }
 
-  /** Without an append-only file, who wants the disk is told that nothing is written there. */
+  /** Without an append-only file, a client that requests disk confirmation gets an error. */
   @Test
   void clientsOfTheProxyMayHavePoliciesOfTheirOwn() throws IOException {
     try (RespClient client = cluster.connect();
@@ -163,7 +163,7 @@ class LocalClusterIT {
     assertThat(backup.resolve("shard-2.rdb")).exists();
   }
 
-  /** Of all processes, as JSON has them. */
+  /** Returns the expected JSON field for each process's HTTP address. */
   private static List<String> httpPorts() {
     return cluster.state().processes().stream()
         .map(one -> "\"http\":\"" + Address.local(one.member().httpPort()) + "\"")
@@ -198,7 +198,7 @@ class LocalClusterIT {
     }
   }
 
-  /** A further node of the cluster, which gets no copy and has a proxy. */
+  /** Starts an additional node with an embedded proxy and no shard copy. */
   private static ProcessId startNodeWithProxy(String name, Address proxy) throws IOException {
     Path dir = cluster.cluster().dir();
     int ports = Servers.ports(2);

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Servers on machines whose languages have digits, or a lower case, of their own. */
+/** Tests servers in locales with different digits or case rules. */
 class LocaleIT {
   @ParameterizedTest
   @ValueSource(strings = {"fa-IR", "ar-EG", "tr-TR"})

@@ -7,8 +7,8 @@ import io.vedette.client.RespClient;
 import java.io.IOException;
 
 /**
- * A client as most libraries' pipelines are: it writes all commands before it reads the first
- * reply. Both directions are more than the kernel's buffers take.
+ * A client that writes a whole pipeline before reading any reply, as most libraries do. Requests
+ * and replies both exceed the socket buffers.
  */
 final class LongPipeline {
   private static final int COMMANDS = 500_000;

@@ -22,11 +22,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What a master had alone is in a file when it returns as a replica, and gets back from there. */
+/** Checks that a demoted master saves its unreplicated writes, and that they can be replayed. */
 class LostWritesIT {
   private static final Reply OK = new Reply.Text("OK");
 
-  /** More than sockets hold between a master and a replica that reads nothing. */
+  /** Enough to overflow the socket buffers between a master and a stalled replica. */
   private static final int FILLERS = 48;
 
   private static final String FILLER = "x".repeat(1 << 20);
@@ -54,7 +54,7 @@ class LostWritesIT {
     }
   }
 
-  /** It has nothing in memory then but what its append-only file gave it. */
+  /** After the restart, the lost writes come only from the append-only file. */
   @Test
   void soDoesOneThatWasKilled() throws IOException {
     try (TestServer old =
@@ -104,7 +104,7 @@ class LostWritesIT {
         .containsExactly("90", "6", "paid", "6");
   }
 
-  /** Replicas that stand still get what sockets hold, and no more: the rest is lost with it. */
+  /** Suspended replicas receive only what fits into the socket buffers; the rest is lost. */
   @Test
   void aMasterThatWasReplacedKeepsExactlyWhatIsGone() throws IOException {
     try (TestDeployment cluster =

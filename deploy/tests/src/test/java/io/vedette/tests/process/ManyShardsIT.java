@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Nodes with so many copies that the proxy's connections, and those of replicas, share sockets. */
+/** Tests nodes with enough shard copies that proxy and replica connections are multiplexed. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ManyShardsIT {
   private static final int SHARDS = 6;
@@ -33,7 +33,7 @@ class ManyShardsIT {
 
   @BeforeAll
   static void start() {
-    // Who is killed refuses connections at once; a slow machine shall not look like a death.
+    // A killed node is detected at once, so long timeouts can prevent false failovers.
     cluster =
         TestDeployment.startSmall(
             "many-shards",
@@ -50,7 +50,7 @@ class ManyShardsIT {
     }
   }
 
-  /** A connection within a trunk has no descriptor of its own. */
+  /** A multiplexed stream has no file descriptor of its own. */
   static void awaitMuxes(TestDeployment database, int shard) {
     await()
         .atMost(WAIT_TIMEOUT)

@@ -13,12 +13,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A server whose memory is limited, beside {@code redis-server}. */
+/** Tests a server with a memory limit against {@code redis-server}. */
 class MemoryIT {
-  /**
-   * What the JVM takes beside the data: compiler and collector at work, and the heap that small
-   * values had filled, until the system has it back.
-   */
+  /** JVM overhead: the JIT compiler, the garbage collector, and heap not yet returned to the OS. */
   private static final long OWN_MIB = 280;
 
   private static final int LIMIT_MIB = 40;
@@ -95,7 +92,7 @@ class MemoryIT {
     }
   }
 
-  /** The heap was sized for the limit: more than that is refused, and the process stays small. */
+  /** The heap is sized for {@code maxmemory} at startup, so a higher value is rejected. */
   @Test
   void theProcessStaysWithinItsLimit() throws IOException {
     try (RespClient client = vedette.connect()) {

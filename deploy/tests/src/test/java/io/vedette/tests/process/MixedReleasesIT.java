@@ -20,8 +20,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cluster is replaced process by process, from an earlier release to this one. On the way nodes,
- * sentinels and proxies of both work together, and masters fail over from either to the other.
+ * Tests a rolling upgrade from an earlier release, with failovers between the releases in both
+ * directions.
  */
 class MixedReleasesIT {
   private static final int WRITES = 100;
@@ -58,7 +58,7 @@ class MixedReleasesIT {
     }
   }
 
-  /** Two copies, one of each release for most of the time, so that a failover has one way to go. */
+  /** Uses two copies, usually one per release, so that a failover has only one candidate. */
   private static List<String> up(Path dir) {
     List<String> command = new ArrayList<>(List.of("up", "--dir", dir.toString(), "--port"));
     command.add(Integer.toString(Servers.ports(1)));
@@ -122,7 +122,7 @@ class MixedReleasesIT {
     }
   }
 
-  /** Writes that a replica has, through the proxy; all earlier ones are there as well. */
+  /** Makes replicated writes through the proxy, and checks that all earlier ones exist. */
   private void write(String when) throws IOException {
     try (RespClient client = cluster.connect()) {
       for (int i = 0; i < WRITES; i++) {

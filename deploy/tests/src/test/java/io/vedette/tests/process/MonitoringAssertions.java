@@ -33,8 +33,8 @@ final class MonitoringAssertions {
   private MonitoringAssertions() {}
 
   /**
-   * Every metric that the rules and the dashboard name must be there, and every process ready. A
-   * page leaves out what a node has not answered within a moment; the next one has it.
+   * Waits until all processes are ready and export every metric that the alert rules and the
+   * dashboard use. A scrape omits the metrics of a slow node, so it is retried.
    */
   static void awaitWhatTheFilesName(List<Running> processes) {
     await()
@@ -71,7 +71,7 @@ final class MonitoringAssertions {
     assertThat(metrics(told.toString())).containsAll(named);
   }
 
-  /** The page of a process tells people of it. */
+  /** Waits until a process's dashboard reports the problem. */
   static void awaitTrouble(Running process, String trouble) {
     String page = "http://127.0.0.1:" + process.member().httpPort() + "/cluster.json";
     try (HttpClient client = HttpClient.newHttpClient()) {

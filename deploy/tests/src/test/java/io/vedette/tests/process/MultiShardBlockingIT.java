@@ -77,7 +77,7 @@ class MultiShardBlockingIT {
     }
   }
 
-  /** Gives out jobs, and remembers which of them the database has confirmed. */
+  /** Produces jobs and records those that the database has confirmed. */
   private static final class Boss {
     private final List<String> confirmed = new ArrayList<>();
     private int given;
@@ -141,14 +141,14 @@ class MultiShardBlockingIT {
         boss.confirmed.size(),
         done.size(),
         errors);
-    // Who waited has waited on; only a pop under way may have got lost, and its worker was told so.
+    // Blocked clients stay blocked. Only a pop in flight may be lost, and it returns UNKNOWN.
     assertThat(workers)
         .flatExtracting(worker -> worker.errors)
         .allMatch(error -> error.startsWith("UNKNOWN"));
     assertThat(missing).hasSizeLessThanOrEqualTo(errors);
   }
 
-  /** They close their half of the connection: before their command waits, and while it does. */
+  /** The clients half-close their connections, before and while they are blocked. */
   @Test
   void whoSendsNothingMoreGetsWhatIsThereAndIsForgotten() throws IOException {
     String wait = String.join(" ", pop("0")) + "\r\n";

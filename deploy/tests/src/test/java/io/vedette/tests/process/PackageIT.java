@@ -174,7 +174,7 @@ class PackageIT {
     assertThat(unpacked.run("record").text()).contains("needs write access");
   }
 
-  /** Its runtime has no more modules than were asked for when it was made. */
+  /** The packaged runtime contains only the modules that the build lists. */
   @Test
   void theRuntimeHasWhatOurCodeAsksFor() {
     String java = System.getProperty("java.home");
@@ -188,7 +188,7 @@ class PackageIT {
         .contains(asked.strip().split(","));
   }
 
-  /** They name the program where the Debian package puts it. */
+  /** The unit files use the Debian package's path to the program. */
   @Test
   void systemdUnderstandsTheServices() {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/systemd-analyze")), "no systemd here");
@@ -215,7 +215,7 @@ class PackageIT {
     }
   }
 
-  /** Every jar's terms are known, and there. */
+  /** The package includes the license of every jar. */
   @Test
   void licencesComeAlong() {
     assertThat(installed.resolve("legal/copyright")).content().contains("lib/netty-*.jar");
@@ -223,7 +223,7 @@ class PackageIT {
     assertThat(installed.resolve("runtime/legal/java.base/LICENSE")).isNotEmptyFile();
   }
 
-  /** As on a machine whose C library is another one. */
+  /** Simulates a machine with an incompatible C library. */
   @Test
   void aRuntimeThatCannotRunIsExplained() {
     String launcher = launcherWithJava("musl", "#!/nowhere/ld.so\\n");

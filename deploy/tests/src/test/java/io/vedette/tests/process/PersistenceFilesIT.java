@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Our files in Redis's hands, and Redis's files in ours. */
+/** Checks that Redis and Vedette load each other's persistence files. */
 class PersistenceFilesIT {
   private static final String[] AOF_ONLY = {"--appendonly", "yes", "--save", ""};
   private static final String MANIFEST = "appendonlydir/appendonly.aof.manifest";
@@ -65,7 +65,7 @@ class PersistenceFilesIT {
     Map<String, String> expected;
     Map<String, String> saved;
     try (RealRedis redis =
-            // Ends by a kill: what was answered is in the file.
+            // Redis is killed, but all acknowledged writes are already in the file.
             RealRedis.startIn(
                 directory,
                 "--appendonly",

@@ -92,7 +92,7 @@ class PersistentClusterIT {
         .contains(new Reply.Text("770"));
   }
 
-  /** In the node's place stands a script that goes on when it is told to end for the first time. */
+  /** Replaces the node with a script that ignores the first request to stop. */
   private ProcessId interruptDownWhileANodeSaves() throws IOException {
     Files.move(dir.resolve("former.state"), dir.resolve("cluster.state"));
     Path log = dir.resolve("saving.log");

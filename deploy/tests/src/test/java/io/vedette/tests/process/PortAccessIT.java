@@ -31,17 +31,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Who may do what at which port: a cluster whose nodes and proxy have a password, and the table of
- * the manual.
- */
+/** Checks the access rules of each port of a password-protected cluster against the manual. */
 class PortAccessIT {
   private static final String PASSWORD = "secret";
   private static final Path MANUAL = Launcher.checkout().resolve("docs/SECURITY.md");
   private static final String HEADING = "| command | at a copy | at a proxy | Sentinel API |";
   private static final String OTHERS = "all others";
 
-  /** What ends or stops a process on purpose. */
+  /** Commands that intentionally stop or suspend a process. */
   private static final Set<String> ENDING =
       Set.of("shutdown", "debug", "sentinel|simulate-failure");
 
@@ -59,10 +56,10 @@ class PortAccessIT {
   private static final int ANSWER_MS = 1000;
   private static final int QUESTIONS = 10;
 
-  /** Connections stay open for so many others, so that what was sent on them is executed. */
+  /** Connections stay open for a while, so that their commands are executed. */
   private static final int OPEN_AT_A_TIME = 50;
 
-  /** By which proxies begin to speak to copies. */
+  /** The handshake commands that proxies send to shard copies. */
   private static final List<String> SPOKEN_BY_PROXIES = List.of("vedette|proxy");
 
   @AutoClose private static TestDeployment cluster;
@@ -139,7 +136,7 @@ class PortAccessIT {
     return client;
   }
 
-  /** Asked again, since all processes of a busy machine may stand still for a while. */
+  /** Retries, because a busy machine can stall any process. */
   private static boolean answers(Address port) {
     return IntStream.range(0, QUESTIONS).anyMatch(_ -> isAnswered(port));
   }
@@ -152,7 +149,7 @@ class PortAccessIT {
     }
   }
 
-  /** Whether all of a port's threads know a user; they take connections in turn. */
+  /** Returns whether all event loops know the user. Connections are assigned round-robin. */
   private static boolean knows(Address port, String user, String password) throws IOException {
     for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
       try (RespClient client = RespClient.connect(port, TIMEOUT_MS)) {
@@ -164,7 +161,7 @@ class PortAccessIT {
     return true;
   }
 
-  /** By the names of commands; each is sent by somebody unknown, and by a user without rules. */
+  /** Maps each command to its access level, probed anonymously and as a user without rules. */
   private static Map<String, String> whoMay(Address port) throws IOException {
     List<String> names = new ArrayList<>(SPOKEN_BY_PROXIES);
     try (RespClient client = connect(port)) {
@@ -191,7 +188,7 @@ class PortAccessIT {
     return isAbsent || guest.equals("DEBUG") ? "nobody" : "anybody";
   }
 
-  /** Why a command is refused, in one word; another one if it is not. */
+  /** Returns the first word of the command's error; empty if it succeeds. */
   private static String refusal(Address port, String name, String user) throws IOException {
     CommandSpec spec = CommandTable.standard().find(name);
     List<String> words = new ArrayList<>(List.of(name.split("\\|")));
@@ -240,7 +237,7 @@ class PortAccessIT {
     try (RespClient admin = connect(cluster.proxy());
         RespClient ann = connect(cluster.proxy())) {
       admin.require("ACL", "SETUSER", "ann", "on", ">pw", "~a*", "+@all");
-      // The proxy's threads hear of a user one by one.
+      // A new user reaches the proxy's threads asynchronously.
       await().atMost(WAIT_TIMEOUT).until(() -> ann.call("AUTH", "ann", "pw").is("OK"));
       assertThat(ann.call("EVAL", "return redis.call('SET', KEYS[1], 1)", "1", "a").text())
           .isEqualTo("OK");

@@ -6,10 +6,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The power fails at random moments under load, so that what was not synced is gone from the disk
- * as well: what is left is an exact prefix of the stream of commands, and holds what the policy
- * promises. Runs by hand only, with {@code -Dvedette.powercut.runs=20}, since it takes the right to
- * mount file systems; {@code -Dvedette.seed=N} chooses the moments.
+ * Cuts the power at random times under load. The surviving data must be an exact prefix of the
+ * writes and include all that the policy promises. It needs permission to mount file systems, so it
+ * runs only with {@code -Dvedette.powercut.runs=20}. {@code -Dvedette.seed=N} selects the times.
  */
 class PowerCutIT {
   private static final int RUNS = Integer.getInteger("vedette.powercut.runs", 0);

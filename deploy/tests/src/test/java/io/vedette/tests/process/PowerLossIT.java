@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Hosts lose their power under load, and with it what was not synced; what {@code confirm-writes}
- * promises is there afterwards. Many times with {@code -Dvedette.powerloss.runs=5}.
+ * Checks that the {@code confirm-writes} guarantees survive a power loss under load. Repeat it with
+ * {@code -Dvedette.powerloss.runs=5}.
  */
 class PowerLossIT {
   private static final int RUNS = Integer.getInteger("vedette.powerloss.runs", 0);

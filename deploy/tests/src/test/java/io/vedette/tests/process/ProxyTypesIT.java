@@ -23,8 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every family of commands through the proxy of three shards, on keys of all shards, beside one
- * {@code redis-server} that is told the same.
+ * Compares every command family through a proxy with three shards against one {@code redis-server}.
  */
 class ProxyTypesIT {
   private static final int KEYS = 12;
@@ -60,7 +59,7 @@ class ProxyTypesIT {
     real.close();
   }
 
-  /** Sends the command both ways; the replies are equal, and returned. */
+  /** Sends the command to the proxy and to Redis, and returns the reply, which must be equal. */
   private Reply same(String... command) throws IOException {
     Reply expected = real.call(command);
     assertThat(proxied.call(command)).as(String.join(" ", command)).isEqualTo(expected);
@@ -208,9 +207,7 @@ class ProxyTypesIT {
     }
   }
 
-  /**
-   * Streams wherever they are, what is there at once; ids are given, so that both have the same.
-   */
+  /** Tests non-blocking reads. IDs are explicit, so that they match on both sides. */
   @Test
   void streamsOfSeveralShardsAreReadTogether() throws IOException {
     for (String form :

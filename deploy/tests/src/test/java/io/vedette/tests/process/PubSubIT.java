@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Messages at one server, between real servers in both directions, and through the proxy. */
+/** Tests Pub/Sub on one server, across replication with Redis, and through the proxy. */
 class PubSubIT {
   private static final int SILENCE_MS = 300;
   private static final int IMPATIENT_SUBSCRIBERS = 50;
@@ -97,7 +97,7 @@ class PubSubIT {
     }
   }
 
-  /** Nobody waits for the reply to SUBSCRIBE; whichever event loops serve them. */
+  /** Publishes without awaiting the SUBSCRIBE reply, with clients on any event loop. */
   private static void hearsWhatComesRightAfterAsking(TestDeployment cluster, RespClient publisher)
       throws IOException {
     for (int i = 0; i < IMPATIENT_SUBSCRIBERS; i++) {
@@ -112,7 +112,7 @@ class PubSubIT {
     }
   }
 
-  /** Publishes until the subscriber hears it: what is lost meanwhile is not sent again. */
+  /** Publishes until the subscriber receives it, because lost messages are not redelivered. */
   private static void hearsAgain(
       RespClient publisher, String channel, String message, RespClient subscriber)
       throws IOException {

@@ -3,7 +3,7 @@ package io.vedette.tests.process;
 import java.util.List;
 import java.util.Random;
 
-/** Random commands on strings and keys, rich in edge cases, on few keys so that they meet. */
+/** Generates random string and key commands, with many edge cases, on a few keys. */
 final class RandomCommands {
   private static final List<String> INTEGERS =
       List.of(
@@ -106,8 +106,7 @@ final class RandomCommands {
   }
 
   /**
-   * Round, or past. Of two equal times the later one is greater only where a millisecond has passed
-   * between them, so that equal ones must be rare.
+   * Returns a round or past TTL. Values rarely repeat, as comparing equal TTLs depends on timing.
    */
   private String time() {
     return random.nextInt(5) < 3

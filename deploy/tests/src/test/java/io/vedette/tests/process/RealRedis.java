@@ -28,7 +28,7 @@ public final class RealRedis implements AutoCloseable {
     return startIn(TestDirectory.of(name), directives);
   }
 
-  /** The same in a folder that may hold data already. */
+  /** Starts Redis in a directory that may already contain data. */
   static RealRedis startIn(Path directory, String... directives) {
     // By default, Redis waits five seconds before each full resync.
     List<String> all = new ArrayList<>(List.of("--repl-diskless-sync-delay", "0"));
@@ -51,7 +51,7 @@ public final class RealRedis implements AutoCloseable {
     return start(directory, address, arguments);
   }
 
-  /** Starts it with a configuration file, which must say this port, and logs beside the file. */
+  /** Starts Redis with a configuration file that sets this port. It logs next to the file. */
   static RealRedis startWith(Path configuration, int port) {
     return start(configuration.getParent(), Address.local(port), List.of(configuration.toString()));
   }
@@ -88,7 +88,7 @@ public final class RealRedis implements AutoCloseable {
     return RespClient.connect(address, TIMEOUT_MS);
   }
 
-  /** Waits until its process is gone, and with it all that it still had to write. */
+  /** Waits until the process has exited, so that its files are complete. */
   void awaitEnd() {
     assertThat(Await.until(WAIT_TIMEOUT, () -> !process.isAlive())).isTrue();
   }

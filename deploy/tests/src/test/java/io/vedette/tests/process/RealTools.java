@@ -57,7 +57,7 @@ public final class RealTools {
     }
   }
 
-  /** Runs a command to its end, with patience. */
+  /** Runs a command to completion, with a generous timeout. */
   static Output run(List<String> command) {
     ExternalProgram.Output output = ExternalProgram.run(command, WAIT_TIMEOUT);
     return new Output(output.status(), output.text().strip());

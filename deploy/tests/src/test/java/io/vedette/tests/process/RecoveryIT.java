@@ -20,13 +20,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** What single servers, ours and Redis's, have after a kill and a restart. */
+/** Tests the state of standalone Vedette and Redis servers after a kill and a restart. */
 class RecoveryIT {
   private static final String[] AOF = {
     "--appendonly", "yes", "--save", "", "--enable-debug-command", "yes", "--loglevel", "verbose"
   };
 
-  /** Databases, expiries, transactions, numbers: what a stream is made of. */
+  /** Writes a mix of commands with several databases, TTLs, transactions and counters. */
   private static void write(Address master, String prefix, int count) throws IOException {
     try (RespClient client = RespClient.connect(master, TIMEOUT_MS)) {
       for (int i = 0; i < count; i++) {
@@ -74,7 +74,7 @@ class RecoveryIT {
     }
   }
 
-  /** With no file but a snapshot, which holds the key as it was. */
+  /** The only data file is a snapshot that still contains the key. */
   @Test
   void whatRanOutWhileAMasterWasDownIsGoneFromItsReplicaToo() throws Exception {
     try (TestServer first = TestServer.start("recovery-expired", "--enable-debug-command", "yes");
@@ -82,7 +82,7 @@ class RecoveryIT {
       follow(replica.address(), first.address());
       call(first.address(), "SET", "counter", "100");
       awaitEqual(first.address(), replica.address());
-      // So long that it is still in the snapshot, which is made right now.
+      // Long enough for the key to be in the following snapshot.
       call(first.address(), "PEXPIRE", "counter", "5000");
       first.terminate();
       Reply none = new Reply.Number(0);
@@ -140,7 +140,7 @@ class RecoveryIT {
     }
   }
 
-  /** Has a replica follow nobody, but remember what it has. */
+  /** Disconnects a replica from its master without discarding its replication state. */
   private static void leave(Address replica) throws IOException {
     try (RespClient client = RespClient.connect(replica, TIMEOUT_MS)) {
       assertThat(client.call("REPLICAOF", "127.0.0.1", "1").is("OK")).isTrue();
@@ -150,7 +150,7 @@ class RecoveryIT {
     }
   }
 
-  /** Its memory keeps 16 KiB; the replica misses far more than that. */
+  /** The replica misses far more than the 16 KiB backlog. */
   @Test
   void whatMemoryNoLongerHoldsComesFromTheFiles() throws Exception {
     String[] small = aofAnd("--repl-backlog-size", "16kb");
@@ -185,10 +185,7 @@ class RecoveryIT {
     }
   }
 
-  /**
-   * Waits until all that it has is in its files. After a full resync these start afresh, and until
-   * then the old ones count.
-   */
+  /** Waits until all data is on disk. After a full resync, the old files count until then. */
   private static void awaitSynced(TestServer server) {
     await()
         .atMost(WAIT_TIMEOUT)
@@ -221,7 +218,7 @@ class RecoveryIT {
             "--enable-debug-command",
             "yes")) {
       assertThat(digest(redis.address())).isEqualTo(digest);
-      // What Redis appends to our checksummed file has no checksums: it begins one of its own.
+      // Redis appends without checksums, so make it start a new file.
       try (RespClient client = redis.connect()) {
         rewrite(client);
       }
@@ -231,7 +228,7 @@ class RecoveryIT {
         client.call("WAITAOF", "1", "0", "1000");
         client.call("SHUTDOWN", "NOSAVE");
       } catch (IOException e) {
-        // It closes the connection as its answer.
+        // The server closes the connection without a reply.
       }
     }
     String[] directives = aofAnd("--dir", directory.toString());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The same commands to {@code vedette server} and to {@code redis-server}: equal replies. */
+/** Checks that {@code vedette server} and {@code redis-server} give equal replies. */
 class RedisComparisonIT {
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
   private static final int RANDOM_COMMANDS = 5_000;
@@ -79,7 +79,7 @@ class RedisComparisonIT {
         .isEqualTo(answer(toRedis, command));
   }
 
-  /** The reply without what may differ: the order of keys, cursors, and the moment. */
+  /** Returns the reply with key order, cursors and times normalized. */
   private static Object answer(RespClient client, String... command) throws IOException {
     Reply reply = client.call(command);
     return switch (command[0]) {

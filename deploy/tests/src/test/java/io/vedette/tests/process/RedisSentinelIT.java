@@ -43,7 +43,7 @@ class RedisSentinelIT {
     }
   }
 
-  /** A master and its replicas, which know from their files who they are. */
+  /** Starts a master and its replicas, with their roles set in configuration files. */
   private void startServers(String name) throws IOException {
     RealTools.require("redis-server", "redis-server");
     directory = TestDirectory.of(name);
@@ -116,7 +116,7 @@ class RedisSentinelIT {
     return sentinel;
   }
 
-  /** Asks until the answer is there: a sentinel that starts refuses connections. */
+  /** Polls and ignores exceptions, because a starting sentinel refuses connections. */
   private static void awaitTrue(Callable<Boolean> condition) {
     await().atMost(WAIT_TIMEOUT).ignoreExceptions().until(condition);
   }

@@ -90,7 +90,7 @@ class ReplicationIT {
     assertFollows(vedette.address(), secondVedette.address());
   }
 
-  /** What is written while the replica is being sent the snapshot follows right behind it. */
+  /** Writes during the snapshot transfer reach the replica after the snapshot. */
   @Test
   void aRealRedisSynchronizesWhileClientsWrite() throws IOException {
     populate(vedette.address());
@@ -181,7 +181,7 @@ class ReplicationIT {
             });
   }
 
-  /** Tools that watch Redis ask for fields by name, in either role. */
+  /** Monitoring tools look up the fields by name, on masters and replicas. */
   @Test
   void infoHasTheFieldsOfRedis() throws IOException {
     follow(secondRedis.address(), redis.address());
@@ -262,7 +262,7 @@ class ReplicationIT {
     }
   }
 
-  /** Every connection of the stream breaks, writes go on, and nothing but the rest is sent. */
+  /** The replication links break under writes, and must resume with a partial resync. */
   @Test
   void aRealReplicaResumesAfterItsConnectionBroke() throws IOException {
     populate(vedette.address());
@@ -277,7 +277,7 @@ class ReplicationIT {
     assertResumes(redis.address(), vedette.address());
   }
 
-  /** redis-cli takes a snapshot over the wire and Redis's own tool finds nothing wrong with it. */
+  /** Fetches a snapshot with redis-cli and validates it with redis-check-rdb. */
   @Test
   void aSnapshotPassesRedisCheckRdb() throws IOException {
     RealTools.require("redis-check-rdb", "redis-tools");
@@ -289,12 +289,12 @@ class ReplicationIT {
         .contains("Checksum OK", "RDB looks OK!", (KEYS + 3) + " keys read", "1 expires");
   }
 
-  /** What a real Sentinel sends in order to reconfigure a server. */
+  /** Sends the transaction with which Redis Sentinel reconfigures a server. */
   @Test
   void obeysTheTransactionOfARealSentinel() throws IOException {
     try (RespClient sentinel = vedette.connect();
         RespClient other = vedette.connect()) {
-      // Those that have just left are clients until the server has heard of it.
+      // Disconnected clients stay listed until the server notices.
       await()
           .atMost(WAIT_TIMEOUT)
           .until(() -> other.call("CLIENT", "LIST", "TYPE", "normal").text().lines().count() == 2);
@@ -325,7 +325,7 @@ class ReplicationIT {
         .until(() -> CopyInfo.ask(vedette.address(), ClientAccess.OPEN).follows());
   }
 
-  /** Existing keys by the snapshot, later ones by the stream, and WAIT counts the replica. */
+  /** Checks the snapshot, the replication stream, and that WAIT counts the replica. */
   private static void assertFollows(Address masterAt, Address replicaAt) throws IOException {
     populate(masterAt);
     follow(replicaAt, masterAt);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** A database gets other numbers of shards while clients use it. */
+/** Tests resharding under client load. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReshardIT {
   private static final int KEYS = 5_000;
@@ -94,7 +94,7 @@ class ReshardIT {
     }
   }
 
-  /** Gets what others put into one queue, each item once and in order. */
+  /** Consumes a queue, expecting each item exactly once and in order. */
   private static final class Waiter {
     private final String queue;
     private final List<String> got = Collections.synchronizedList(new ArrayList<>());

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What makes a snapshot, each in its own process, and what becomes of one that cannot be made. */
+/** Tests each trigger of a snapshot, and failed saves, each in its own process. */
 class SaveIT {
   /** So many keys that saving them takes some tenths of a second. */
   private static final String LARGE = "300000";
 
-  /** How often a save may have ended before the test could see it. */
+  /** A save can finish before the test observes it, so it is retried. */
   private static final int SAVES_TRIED = 20;
 
   private TestServer server;
@@ -55,7 +55,7 @@ class SaveIT {
     assertThat(Await.until(WAIT_TIMEOUT, () -> Files.exists(dump))).as("a dump").isTrue();
   }
 
-  /** The dump is whole, and redis-server reads the same data out of it. */
+  /** Checks that the dump is valid and that redis-server loads the same data from it. */
   private void assertDumpHolds(String digest) throws IOException {
     RealTools.require("redis-check-rdb", "redis-server");
     assertThat(RealTools.run(List.of("redis-check-rdb", dump.toString())).ofSuccess())
@@ -118,7 +118,7 @@ class SaveIT {
     }
   }
 
-  /** Whether the file that becomes the dump is being written. */
+  /** Returns whether a temporary dump file exists. */
   private boolean isSaving() {
     try (Stream<Path> files = Files.list(dump.getParent())) {
       return files.anyMatch(file -> file.getFileName().toString().startsWith("temp-"));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Scripts and functions with a real Redis as replica, master and reader of files, and by proxy. */
+/** Tests scripts and functions through the proxy, and in replication and files with Redis. */
 class ScriptsIT {
   private static final String[] DEBUG = {"--enable-debug-command", "yes"};
   private static final String LIBRARY =
@@ -77,7 +77,7 @@ class ScriptsIT {
   @Test
   void filesHoldFunctionsForEither() throws IOException {
     Path directory = TestDirectory.of("scripts-files");
-    // Ends by a kill: what was answered is in the file.
+    // The server is killed, so every acknowledged write must already be in the file.
     String[] kept = {"--appendonly", "yes", "--appendfsync", "always"};
     String sha;
     try (TestServer writer = TestServer.startIn(directory, kept)) {
@@ -96,7 +96,7 @@ class ScriptsIT {
     }
   }
 
-  /** What the script wrote by then is in no file. */
+  /** The interrupted script's writes must not reach any file. */
   private static void endAmidAScript(TestServer server) throws IOException {
     Address at = server.address();
     call(at, "CONFIG", "SET", "busy-reply-threshold", "100");
@@ -153,7 +153,7 @@ class ScriptsIT {
       Running proxy = cluster.state().members(ProcessRole.PROXY).getFirst();
       cluster.kill(proxy);
       cluster.restart(proxy);
-      // PING is its own: it answers before it knows where the shards are.
+      // The proxy answers PING itself, even before it knows the topology.
       await()
           .atMost(WAIT_TIMEOUT)
           .ignoreExceptionsInstanceOf(IOException.class)

@@ -58,7 +58,7 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SecuredClusterIT {
-  /** So many that trunks are made. */
+  /** Enough shards for connections to be multiplexed. */
   private static final int SHARDS = 4;
 
   private static final Path DIRECTORY = TestDirectory.of("closed-certificates");
@@ -157,7 +157,7 @@ class SecuredClusterIT {
     }
   }
 
-  /** All that comes until the other end closes the connection. */
+  /** Returns all bytes received until the peer closes the connection. */
   private static byte[] answer(int port, String hello) throws IOException {
     try (Socket socket = new Socket("127.0.0.1", port);
         InputStream in = socket.getInputStream()) {
@@ -167,7 +167,7 @@ class SecuredClusterIT {
     }
   }
 
-  /** The number of the certificate that a server shows. */
+  /** Returns the serial number of a server's certificate. */
   private static BigInteger shownAt(int port) throws IOException {
     try (SSLSocket socket = (SSLSocket) client.createSocket("127.0.0.1", port)) {
       return ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getSerialNumber();
@@ -269,7 +269,7 @@ class SecuredClusterIT {
             .run();
     System.out.println(DrillText.of(report));
     assertThat(report.failures()).isEmpty();
-    // The drill has started a process anew.
+    // The drill has restarted a process.
     cluster = TestDeployment.of(cluster.cluster().dir());
   }
 

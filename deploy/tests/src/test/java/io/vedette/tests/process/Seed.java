@@ -1,8 +1,8 @@
 package io.vedette.tests.process;
 
 /**
- * Where a test's random choices begin: what {@code -Dvedette.seed=N} says; on a build server, which
- * is to be red for what a change did, always the same; new for each run anywhere else.
+ * Chooses a test's random seed: {@code -Dvedette.seed=N} if set, a fixed one in CI, and otherwise a
+ * new one for each run.
  */
 public final class Seed {
   private static final long ON_BUILD_SERVERS = 20_261_122;

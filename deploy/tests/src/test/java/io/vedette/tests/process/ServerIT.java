@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.RedisProtocol;
 
-/** {@code vedette server} in the place of {@code redis-server}. */
+/** Tests {@code vedette server} as a drop-in replacement for {@code redis-server}. */
 @Tag("quick")
 class ServerIT {
   private static TestServer server;
@@ -99,7 +99,7 @@ class ServerIT {
     }
   }
 
-  /** As a script starts it in the background, and from a terminal that is closed. */
+  /** Simulates a background start from a script whose terminal then closes. */
   @Test
   void outlivesItsTerminalAndLeavesOnSigint() throws IOException {
     Launcher script =
@@ -159,7 +159,7 @@ class ServerIT {
         .contains("no-such-directive");
   }
 
-  /** What a process prints that must not start. */
+  /** Returns the output of a process that must fail to start. */
   private static String refusal(String name, List<String> arguments) {
     Path log = TestDirectory.of(name).resolve("server.log");
     ProcessId process = Launcher.ofCheckout().start(log, arguments);

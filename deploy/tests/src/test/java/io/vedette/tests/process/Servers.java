@@ -16,27 +16,20 @@ import java.util.function.IntFunction;
 
 /** Queries and wait conditions for tests of single Vedette or Redis servers. */
 public final class Servers {
-  /**
-   * When a test gives up. It says nothing of how long something takes: every wait ends when its
-   * condition holds, and a machine that has much else to do may need ten times as long as an idle
-   * one.
-   */
+  /** The timeout of every wait. It is generous, because a busy machine can be ten times slower. */
   public static final Duration WAIT_TIMEOUT = Duration.ofMinutes(2);
 
-  /** The same for a socket's reads. */
+  /** {@link #WAIT_TIMEOUT} for socket reads. */
   public static final int TIMEOUT_MS = (int) WAIT_TIMEOUT.toMillis();
 
-  /** How often a port may be somebody else's by the time that a process binds it. */
+  /** Another process can take a port before it is bound, so the start is retried. */
   private static final int PORTS_TRIED = 3;
 
   private static final FreePorts PORTS = FreePorts.search();
 
   private Servers() {}
 
-  /**
-   * The first of so many free ports in a row, which nobody else of these tests gets: who has asked
-   * for them may not listen there yet.
-   */
+  /** Reserves {@code count} consecutive ports that no other test gets, and returns the first. */
   public static int ports(int count) {
     synchronized (PORTS) {
       return PORTS.block(count);
@@ -90,7 +83,7 @@ public final class Servers {
     return info(client, section).getOrDefault(field, "");
   }
 
-  /** Redis's own digest of all that a server holds. */
+  /** Returns the server's DEBUG DIGEST. */
   static String digest(RespClient client) throws IOException {
     String digest = client.call("DEBUG", "DIGEST").text();
     assertThat(digest).matches("[0-9a-f]{40}");
@@ -103,7 +96,7 @@ public final class Servers {
     }
   }
 
-  /** Waits until both hold the same, and something. */
+  /** Waits until both servers hold the same non-empty data. */
   static void awaitEqual(Address master, Address replica) {
     await()
         .atMost(WAIT_TIMEOUT)
@@ -113,7 +106,7 @@ public final class Servers {
                 assertThat(digest(replica)).isNotEqualTo("0".repeat(40)).isEqualTo(digest(master)));
   }
 
-  /** Has a server follow another one, and waits until it does. */
+  /** Sends REPLICAOF and waits until the link is up. */
   static void follow(Address replica, Address master) throws IOException {
     assertThat(call(replica, "REPLICAOF", master.host(), Integer.toString(master.port())))
         .isEqualTo(new Reply.Text("OK"));
@@ -128,7 +121,7 @@ public final class Servers {
         .until(() -> "up".equals(info(replica, "replication").get("master_link_status")));
   }
 
-  /** Rewrites the append-only file. One that waits for a fresh file's base is scheduled. */
+  /** Rewrites the AOF. The rewrite is only scheduled while a new AOF's base is being written. */
   static void rewrite(RespClient client) throws IOException {
     assertThat(client.call("BGREWRITEAOF").text()).contains("file rewriting ");
     await()

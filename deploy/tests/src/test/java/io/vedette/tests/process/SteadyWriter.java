@@ -38,9 +38,9 @@ final class SteadyWriter {
   }
 
   /**
-   * One of several, each with a name.
+   * Starts a named writer.
    *
-   * @param intervalNanos least time from one write to the next
+   * @param intervalNanos the minimum time between writes
    */
   static SteadyWriter start(Address at, String name, long intervalNanos) {
     return start(() -> RespClient.connect(at, TIMEOUT_MS), name, intervalNanos);
@@ -52,18 +52,18 @@ final class SteadyWriter {
     return writer;
   }
 
-  /** Waits for so many further acknowledged writes. */
+  /** Waits for the given number of additional acknowledged writes. */
   void awaitMore(int writes) {
     int until = count + writes;
     assertThat(Await.until(WAIT_TIMEOUT, () -> count >= until || !thread.isAlive())).isTrue();
   }
 
-  /** Waits until it was answered an error. */
+  /** Waits until the writer receives an error. */
   void awaitRefusal() {
     assertThat(Await.until(WAIT_TIMEOUT, () -> wasRefused || !thread.isAlive())).isTrue();
   }
 
-  /** Ends it; the results may be read then. */
+  /** Stops the writer. Its results may be read afterward. */
   void stop() throws InterruptedException {
     stopped = true;
     thread.join(TIMEOUT_MS);
@@ -93,7 +93,7 @@ final class SteadyWriter {
     return errors;
   }
 
-  /** The longest time from asking for a write to its acknowledgement. */
+  /** Returns the highest write latency. */
   long longestMs() {
     return longestNanos / 1_000_000;
   }

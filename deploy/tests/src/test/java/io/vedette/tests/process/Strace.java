@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Lets system calls of a running process fail or take long, by {@code strace --inject}. */
+/** Injects errors or delays into a process's system calls with {@code strace --inject}. */
 final class Strace implements AutoCloseable {
   private final Process process;
   private final Path log;
@@ -56,7 +56,6 @@ final class Strace implements AutoCloseable {
     return strace;
   }
 
-  /** What it has traced so far. */
   String output() {
     try {
       return Files.readString(log);

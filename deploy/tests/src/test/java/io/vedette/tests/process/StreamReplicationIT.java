@@ -21,20 +21,17 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Streams and everything about their groups, from Vedette to a real Redis and back. */
+/** Tests the replication of streams and consumer groups between Vedette and Redis. */
 class StreamReplicationIT {
   private static final int ENTRIES = 3_000;
   private static final int SHOWN = 30;
   private static final int COMMANDS = 400;
   private static final String[] KEYS = {"large", "small", "empty"};
 
-  /**
-   * What a replica counts by its own clock, what Redis 7.0 does not know, and how its tree happens
-   * to look.
-   */
+  /** Fields that depend on the local clock, the Redis version or the radix tree's layout. */
   private static final Set<String> OWN = Set.of("seen-time", "active-time", "radix-tree-nodes");
 
-  /** What a Redis of 7.0 does not tell its replicas, of its own kind neither. */
+  /** Fields that Redis 7.0 does not replicate, even to Redis replicas. */
   private static final Set<String> UNTOLD = Set.of("entries-read", "lag");
 
   @AutoClose private static TestServer vedette;
@@ -91,7 +88,7 @@ class StreamReplicationIT {
         .contains("Checksum OK", "RDB looks OK!", KEYS.length + " keys read");
   }
 
-  /** What is there by the snapshot, what happens later by the effects of each command. */
+  /** Checks both the snapshot and the replicated commands. */
   private void assertFollows(Address master, Address replica, Set<String> untold)
       throws IOException {
     populate(master);
@@ -120,7 +117,7 @@ class StreamReplicationIT {
     }
   }
 
-  /** Where two contents part, and what is said before; empty if they are equal. */
+  /** Describes the first difference with its context; empty if the lists are equal. */
   private static String difference(List<String> actual, List<String> expected) {
     int at = 0;
     while (at < actual.size() && at < expected.size() && actual.get(at).equals(expected.get(at))) {
@@ -195,7 +192,7 @@ class StreamReplicationIT {
     return content;
   }
 
-  /** All scalars in their order, but for what each server has of its own. */
+  /** Collects all scalars in order, except server-specific fields. */
   private static void flatten(Reply reply, List<String> into, Set<String> untold) {
     if (!(reply instanceof Reply.Many many)) {
       into.add(reply.toString());

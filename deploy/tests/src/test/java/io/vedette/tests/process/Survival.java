@@ -16,8 +16,8 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Strikes a server under load at random moments, again and again, and looks at what is there after
- * each restart: an exact prefix of the stream of commands, with all that the policy promises.
+ * Repeatedly crashes a server under load at random times. After each restart, the data must be an
+ * exact prefix of the writes and include all that the policy promises.
  */
 final class Survival {
   private static final String DISK = "disk";
@@ -26,10 +26,10 @@ final class Survival {
   private static final Duration MAX_PER_RUN = Duration.ofSeconds(90);
   private static final Duration EVERYSEC_LOSS = Duration.ofSeconds(2);
 
-  /** A server is struck when its oldest write of the run is so old, so that much was promised. */
+  /** The age of the oldest write at the crash, so that many writes must be durable. */
   private static final Duration EVERYSEC_AGE = Duration.ofMillis(2500);
 
-  /** What ends a server. */
+  /** The fault that crashes a server. */
   @FunctionalInterface
   interface Blow {
     void strike(TestServer server) throws Exception;
@@ -41,10 +41,9 @@ final class Survival {
   private TestServer server;
 
   /**
-   * @param directory of the server's files
-   * @param policy {@code appendfsync}, or {@code disk}: that confirms writes, whatever the other
-   *     says
-   * @param seed chooses the moments
+   * @param directory the server's data directory
+   * @param policy a value of {@code appendfsync}, or {@code disk} to confirm writes on disk
+   * @param seed selects the crash times
    */
   Survival(Path directory, String policy, long seed) {
     this.directory = directory;
@@ -52,7 +51,7 @@ final class Survival {
     this.random = new Random(seed);
   }
 
-  /** Strikes so many times. */
+  /** Crashes and checks the server {@code runs} times. */
   void prove(int runs, Blow injector) {
     assertTimeoutPreemptively(MAX_PER_RUN.multipliedBy(runs), () -> strike(runs, injector));
   }
@@ -96,7 +95,7 @@ final class Survival {
     return policy.equals("always") || policy.equals(DISK);
   }
 
-  /** Every other time while a rewrite may be running. */
+  /** Starts the load. In half of the runs, an AOF rewrite may be in progress. */
   private List<CountingWriter> load() throws Exception {
     AtomicInteger count = new AtomicInteger();
     List<CountingWriter> writers = new ArrayList<>();

@@ -44,10 +44,7 @@ public final class TestDeployment implements AutoCloseable {
     return start(name, 3, shards, 3, 3, settings);
   }
 
-  /**
-   * Two nodes and one sentinel, which are ready in half the time: for what a proxy does, where no
-   * majority matters.
-   */
+  /** Starts two nodes and one sentinel, in half the time. For proxy tests that need no majority. */
   public static TestDeployment startSmall(String name, int shards, String... settings) {
     return start(name, 2, shards, 1, 0, settings);
   }
@@ -75,7 +72,7 @@ public final class TestDeployment implements AutoCloseable {
         cluster, cluster.up(options, Timeout.whileProgressing(), System.out::println));
   }
 
-  /** A cluster that somebody else started in this folder. */
+  /** Attaches to the cluster that is running in this directory. */
   static TestDeployment of(Path dir) {
     LocalCluster cluster = new LocalCluster(dir, Launcher.ofCheckout());
     return new TestDeployment(cluster, cluster.require());
@@ -93,15 +90,11 @@ public final class TestDeployment implements AutoCloseable {
     return state.sentinels();
   }
 
-  /** Where its proxy listens. */
   public Address proxy() {
     return state.proxy();
   }
 
-  /**
-   * What the sentinels know and the copies say. On a busy machine no sentinel may answer as soon as
-   * a look wants it; they are asked again then.
-   */
+  /** Returns the cluster's state. Retries, because sentinels can time out on a busy machine. */
   public ClusterView view() {
     ClusterView[] latest = new ClusterView[1];
     Await.until(
@@ -113,7 +106,6 @@ public final class TestDeployment implements AutoCloseable {
     return latest[0];
   }
 
-  /** Where the shard's master listens. */
   public Address masterOf(int shard) {
     return view().shards().get(shard).master().address();
   }
@@ -134,7 +126,7 @@ public final class TestDeployment implements AutoCloseable {
     assertThat(Await.until(WAIT_TIMEOUT, () -> !process.id().isAlive())).isTrue();
   }
 
-  /** Stops it where it is; returns when no thread of it runs any more. */
+  /** Sends SIGSTOP and waits until all threads are suspended. */
   void pause(Running process) {
     process.id().signal("STOP");
     assertThat(Await.until(WAIT_TIMEOUT, process.id()::isHalted)).isTrue();
@@ -148,19 +140,19 @@ public final class TestDeployment implements AutoCloseable {
     state = cluster.restart(state, process.member());
   }
 
-  /** The same with the jars of another build. */
+  /** Restarts a process with the jars of another build. */
   void restart(Running process, Launcher build) {
     state = new LocalCluster(cluster.dir(), build).restart(state, process.member());
   }
 
-  /** As {@code vedette restart NAMES} does it. */
+  /** Performs a rolling restart, like {@code vedette restart NAMES}. */
   void restart(List<String> names) {
     state = cluster.restart(names, Timeout.whileProgressing(), System.out::println);
   }
 
   /** Waits until every shard has a master, and its replicas are in sync. */
   public void awaitReady() {
-    // A drill starts processes anew as well.
+    // A drill may have restarted processes.
     state = ClusterStateFile.load(cluster.dir()).orElse(state);
     cluster.awaitReady(state, Timeout.whileProgressing(), System.out::println);
   }

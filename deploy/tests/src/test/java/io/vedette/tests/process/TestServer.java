@@ -34,17 +34,16 @@ public final class TestServer implements AutoCloseable {
 
   /** Starts it on a free port and waits for its first PONG. */
   public static TestServer start(String name, String... directives) {
-    // With both compilers, as for users: long runs of commands shall meet the code that those get.
+    // Enable both JIT tiers, so that long tests exercise the code that runs in production.
     Launcher launcher = Launcher.ofCheckout().withJvmOptions("-XX:TieredStopAtLevel=4");
     return startIn(launcher, TestDirectory.of(name), directives);
   }
 
-  /** The same in a folder that may hold data already. */
+  /** Starts a server in a directory that may already contain data. */
   static TestServer startIn(Path directory, String... directives) {
     return startIn(Launcher.ofCheckout(), directory, directives);
   }
 
-  /** The same with a launcher of the test's own. */
   static TestServer startIn(Launcher launcher, Path directory, String... directives) {
     return Servers.onFreePort(port -> startOn(port, launcher, directory, directives));
   }
@@ -65,7 +64,7 @@ public final class TestServer implements AutoCloseable {
     return start(launcher, Address.local(port), directory.resolve("server.log"), arguments);
   }
 
-  /** Starts it with a configuration file, which must say this port, and logs beside the file. */
+  /** Starts a server with a configuration file that sets this port. It logs next to the file. */
   static TestServer startWith(Path configuration, int port, String... directives) {
     List<String> arguments = new ArrayList<>(List.of("server", configuration.toString()));
     arguments.addAll(List.of(directives));
@@ -110,7 +109,7 @@ public final class TestServer implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** The end of what it printed. */
+  /** Returns the tail of the log. */
   String log() {
     return Launcher.tailOf(log);
   }
@@ -125,17 +124,16 @@ public final class TestServer implements AutoCloseable {
     return start(launcher, address, log, arguments);
   }
 
-  /** Where its files are. */
   Path directory() {
     return log.getParent();
   }
 
-  /** Ends it with SIGTERM, which it must obey. */
+  /** Sends SIGTERM and waits for the exit. */
   void terminate() {
     end("TERM");
   }
 
-  /** Ends it at once, as {@code kill -9} does, and waits until it is gone. */
+  /** Sends SIGKILL and waits for the exit. */
   void kill() {
     end("KILL");
   }
@@ -145,12 +143,12 @@ public final class TestServer implements AutoCloseable {
     awaitEnd("leaves on SIG" + signal);
   }
 
-  /** Waits until its process is gone, and with it all that it still had to write. */
+  /** Waits until the process has exited, so that its files are complete. */
   void awaitEnd(String why) {
     assertThat(Await.until(WAIT_TIMEOUT, () -> !process.isAlive())).as(why).isTrue();
   }
 
-  /** Stops it where it is; returns when no thread of it runs any more. */
+  /** Sends SIGSTOP and waits until all threads are suspended. */
   void pause() {
     process.signal("STOP");
     assertThat(Await.until(WAIT_TIMEOUT, process::isHalted)).as("stops").isTrue();
@@ -160,7 +158,7 @@ public final class TestServer implements AutoCloseable {
     process.signal("CONT");
   }
 
-  /** Waits until it has logged this: a reply may come before the line that tells of it. */
+  /** Waits for a log message, which may be written after the command's reply. */
   void awaitLog(String text) {
     assertThat(Await.until(WAIT_TIMEOUT, () -> log().contains(text))).as(text).isTrue();
   }

@@ -12,27 +12,25 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Whether all that clients saw of their transactions has one explanation: an order in which each is
- * executed as a whole, at an instant between its call and its answer. That is strict
- * serializability.
+ * Checks a transaction history for strict serializability.
  *
- * <p>Every written value is another one, and who writes a key sees what it held. So it is known who
- * came before whom: who wrote a value, before all who saw it; they, before who replaced it; and
- * whoever was answered, before all who called later. There is an explanation unless that goes round
- * in a circle, somebody's write was passed over, or only a part of a transaction is there.
+ * <p>Written values are unique, and each write also reads the previous value. This gives a
+ * precedence graph: a value's writer precedes its readers, the readers precede the next writer, and
+ * a completed transaction precedes all that start later. A cycle, a lost update or a partly applied
+ * transaction is a violation.
  */
 final class TransactionHistory {
-  /** In place of an answer that never came, or that said that nobody knows. */
+  /** The reply time of a transaction whose outcome is unknown. */
   static final long NEVER = Long.MAX_VALUE;
 
   /** What each key holds before the first write. */
   static final String NOTHING = "";
 
   /**
-   * One transaction.
+   * A transaction.
    *
-   * @param seen what keys held before it; empty if there was no answer
-   * @param written what it has them hold
+   * @param seen the values that it read; empty if it got no reply
+   * @param written the values that it wrote
    */
   record Transaction(
       long callNanos, long answerNanos, Map<String, String> seen, Map<String, String> written) {
@@ -41,16 +39,15 @@ final class TransactionHistory {
     }
   }
 
-  /** What a key held. */
   private record Version(String key, String value) {}
 
   private final List<Transaction> all = new ArrayList<>();
   private final Map<Version, Integer> writers = new HashMap<>();
 
-  /** Who replaced a version, as far as somebody knows it. */
+  /** The index of the transaction that overwrote each version, if known. */
   private final Map<Version, Integer> heirs = new HashMap<>();
 
-  /** For each node those that come later; transactions first, then the instants between them. */
+  /** The successors of each graph node: transactions first, then points in time. */
   private final List<Set<Integer>> later = new ArrayList<>();
 
   synchronized void add(Transaction transaction) {
@@ -61,7 +58,7 @@ final class TransactionHistory {
     return all.size();
   }
 
-  /** Why there is no explanation; empty if there is one. To be asked once, when all is over. */
+  /** Describes a violation, if there is one. Call it once, when the history is complete. */
   synchronized Optional<String> contradiction() {
     for (int i = 0; i < all.size(); i++) {
       later.add(new HashSet<>());
@@ -104,7 +101,7 @@ final class TransactionHistory {
     }
   }
 
-  /** Each answer is an instant; whoever calls behind it comes later than all answered by then. */
+  /** Adds real-time edges: a transaction follows all that completed before it started. */
   private void orderByTime() {
     List<Integer> answered = new ArrayList<>();
     List<Integer> called = new ArrayList<>();
@@ -151,7 +148,7 @@ final class TransactionHistory {
     if (ordered == later.size()) {
       return Optional.empty();
     }
-    // What is left leads to a circle if one goes back from it for long enough.
+    // Following predecessors from any remaining node leads into a cycle.
     Map<Integer, Integer> back = new HashMap<>();
     for (int i = 0; i < before.length; i++) {
       for (int next : before[i] > 0 ? later.get(i) : Set.<Integer>of()) {
@@ -174,10 +171,7 @@ final class TransactionHistory {
             .collect(Collectors.joining("\n  before ", "a circle: ", "")));
   }
 
-  /**
-   * A transaction of which one write was seen, and another one has surely not been there. Only who
-   * reads when all others are done knows what came last.
-   */
+  /** Finds a partly applied transaction. This needs a final read after all other transactions. */
   private Optional<String> half() {
     Transaction last =
         all.stream().max(Comparator.comparingLong(Transaction::callNanos)).orElse(null);

@@ -81,7 +81,7 @@ class TransactionHistoryTest {
         .hasValueSatisfying(why -> assertThat(why).contains("replaced"));
   }
 
-  /** Nobody got its answer, but somebody saw one of its writes. */
+  /** The transaction got no reply, but another one read one of its writes. */
   @Test
   void halfATransactionIsFoundOut() {
     add(0, NEVER, Map.of(), Map.of("a", "1", "b", "1"));

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Money goes between accounts on all shards, by transactions and by scripts, while masters and the
- * proxy are killed: nobody ever sees another sum. Others write registers, some by scripts that name
- * their keys by themselves, and what they saw has {@linkplain TransactionHistory an explanation}.
+ * Transfers money across shards with transactions and scripts while masters and the proxy are
+ * killed. The total must never change. Other clients write registers, some through undeclared
+ * script keys, and their {@linkplain TransactionHistory history} must be strictly serializable.
  */
 class TransfersIT {
   private static final int ACCOUNTS = 12;
@@ -48,7 +48,7 @@ class TransfersIT {
           + " or ARGV[i + 1] ~= '' and redis.call('set', key, ARGV[i + 1], 'get')) or '' end"
           + " return seen";
 
-  /** Errors by which nothing was executed. */
+  /** Errors that guarantee that nothing was executed. */
   private static final Pattern PASSING =
       Pattern.compile("(MASTERDOWN|TRYAGAIN|LOADING|READONLY|NOREPLICAS|EXECABORT) .*");
 
@@ -150,7 +150,7 @@ class TransfersIT {
           exchange(client, values, random.nextBoolean());
         }
       } catch (IOException e) {
-        // What was lost stands in the history.
+        // The history already records the unanswered transaction.
         awaitProxy();
       }
     }

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Compiles calls and their arguments. */
 final class CallExpressions {
-  /** So many arguments {@link io.vedette.lua.runtime.LuaFunction} takes without an array. */
+  /** The most arguments that {@link io.vedette.lua.runtime.LuaFunction} takes without an array. */
   static final int MAX_PLAIN = 3;
 
   private final Emitter out;
@@ -22,7 +22,7 @@ final class CallExpressions {
     this.expressions = expressions;
   }
 
-  /** Pushes what a call gives, one value or many. */
+  /** Pushes all results of a call. */
   void call(Call call, boolean isTail) {
     String name = ExpressionNames.of(call.function(), out.body);
     if (call.function() instanceof Variable(Local local)
@@ -51,7 +51,7 @@ final class CallExpressions {
     finish(call.arguments(), 1, new Site(call.line(), new String[] {name}, isTail));
   }
 
-  /** Pushes arguments behind the function and those that are on the stack already; calls it. */
+  /** Pushes the remaining arguments and calls the function. */
   private void finish(List<Expression> arguments, int pushed, Site site) {
     int count = arguments.size() + pushed;
     if (count <= MAX_PLAIN && !endsWithMany(arguments)) {
@@ -61,7 +61,7 @@ final class CallExpressions {
       return;
     }
     if (pushed == 1) {
-      // Before the others are worked out, the object goes into an array of its own.
+      // Wrap the receiver in an array before evaluating the other arguments.
       out.code.iconst_1().anewarray(Jvm.OBJECT).dup_x1().swap().iconst_0().swap().aastore();
       list(arguments);
       out.call(Jvm.CALLS, "append", Jvm.APPEND);
@@ -76,7 +76,7 @@ final class CallExpressions {
     return !list.isEmpty() && list.getLast().isMultiple();
   }
 
-  /** A function of this chunk that no assignment can have replaced is called without a detour. */
+  /** Emits a direct call to a local function that is never reassigned. */
   private void callKnown(Local local, List<Expression> arguments) {
     FunctionBody function = local.function;
     out.load(local);

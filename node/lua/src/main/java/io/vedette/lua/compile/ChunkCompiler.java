@@ -18,7 +18,7 @@ import java.util.List;
  * functions is referenced any more.
  */
 public final class ChunkCompiler {
-  /** Where two ways meet, a value is an object of no special class. */
+  /** At control flow joins, stack map frames merge all reference types to Object. */
   private static final ClassFile CLASS_FILE =
       ClassFile.of(
           ClassHierarchyResolverOption.of(
@@ -49,7 +49,7 @@ public final class ChunkCompiler {
       byte[] classFile = CLASS_FILE.build(Jvm.CHUNK, writer::write);
       return ChunkLoading.load(classFile, writer.constants());
     } catch (IllegalArgumentException _) {
-      // The JVM takes no method above 64 KB.
+      // The JVM limits a method to 64 KB.
       throw tooLarge(chunkName, "function or chunk too long");
     } catch (StackOverflowError _) {
       throw tooLarge(chunkName, "expression too long");

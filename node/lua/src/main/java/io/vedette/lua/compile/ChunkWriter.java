@@ -92,7 +92,7 @@ final class ChunkWriter {
         ConstantDescs.CLASS_INIT_NAME, Jvm.NOTHING, ClassFile.ACC_STATIC, this::initialize);
   }
 
-  /** The way to the bodies for so many arguments, or for an array of them if it is -1. */
+  /** Emits the dispatch to the function bodies for an argument count; -1 means an array. */
   private void lead(CodeBuilder code, int arguments) {
     if (functions.size() == 1) {
       leadTo(code, functions.getFirst(), arguments);

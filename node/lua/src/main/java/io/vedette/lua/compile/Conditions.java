@@ -20,7 +20,7 @@ final class Conditions {
     this.expressions = expressions;
   }
 
-  /** Jumps if the expression's truth is {@code when}; goes on behind otherwise. */
+  /** Jumps if the condition's truth value equals {@code when}; otherwise falls through. */
   void jump(Expression condition, boolean when, Label target) {
     switch (condition) {
       case Constant(Object value) -> {
@@ -31,7 +31,7 @@ final class Conditions {
       case Not(Expression operand) -> jump(operand, !when, target);
       case Choice(boolean isAnd, Expression left, Expression right) -> {
         if (isAnd == when) {
-          // Both sides decide together: the left one alone can only end the question.
+          // The jump depends on both operands; the left one can only short-circuit past it.
           Label behind = out.code.newLabel();
           jump(left, !when, behind);
           jump(right, when, target);
@@ -83,7 +83,7 @@ final class Conditions {
     }
   }
 
-  /** NaN makes every comparison false, so each operator needs the instruction that says so. */
+  /** Chooses dcmpg or dcmpl so that every comparison with NaN is false. */
   private void compareReals(Operator operator, boolean when, Label target) {
     if (operator == Operator.LESS || operator == Operator.LESS_EQUAL) {
       out.code.dcmpg();

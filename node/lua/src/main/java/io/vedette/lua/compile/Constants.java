@@ -17,7 +17,7 @@ final class Constants {
   private final Map<Object, Field> fields = new HashMap<>();
   private final List<Field> inOrder = new ArrayList<>();
 
-  /** A field of a name of its own. */
+  /** Adds a field with an explicit name. */
   Field add(String name, ClassDesc type, Object value) {
     Field field = new Field(name, type, value);
     inOrder.add(field);

@@ -44,7 +44,7 @@ final class Emitter {
     return nextSlot - 2;
   }
 
-  /** A mark to give slots back by. */
+  /** Returns a mark for releasing the slots that are allocated after it. */
   int slotMark() {
     return nextSlot;
   }
@@ -53,7 +53,7 @@ final class Emitter {
     nextSlot = mark;
   }
 
-  /** The next instruction can fail; errors say this line and these names of its operands. */
+  /** Records the line and operand names for errors in the next instruction. */
   void site(int line, String... names) {
     site(new Site(line, names, false));
   }

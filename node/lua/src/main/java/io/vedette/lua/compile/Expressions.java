@@ -114,7 +114,7 @@ final class Expressions {
     return true;
   }
 
-  /** Pushes the value of an expression that is a number for certain, as a double. */
+  /** Pushes an expression that is known to be numeric, as a double. */
   void number(Expression expression) {
     switch (expression) {
       case Constant(Double number) -> out.code.loadConstant(number.doubleValue());
@@ -235,7 +235,7 @@ final class Expressions {
       out.code.loadConstant(captures.size()).anewarray(Jvm.OBJECT);
       for (int i = 0; i < captures.size(); i++) {
         Local local = captures.get(i);
-        // A function that has a name of its own finds itself without this.
+        // A function need not capture itself unless its variable is reassigned.
         if (local.function != function || local.reassigned) {
           out.code.dup().loadConstant(i);
           out.capture(local);
@@ -274,9 +274,7 @@ final class Expressions {
     }
   }
 
-  /**
-   * C Lua's compact form of sizes knows four digits only: how large a new table is depends on it.
-   */
+  /** Rounds to four significant bits like C Lua, so that new tables get the same size. */
   static int roundSize(int size) {
     int rounded = size;
     int shift = 0;
@@ -287,7 +285,7 @@ final class Expressions {
     return rounded << shift;
   }
 
-  /** Sets a field of the object on the stack, which it takes. */
+  /** Pops an object from the stack and sets one of its fields. */
   void set(Expression key, Expression value, int line, String... names) {
     boolean isName = key instanceof Constant(LuaString _);
     boolean isReal = NumericInference.isNumber(key);

@@ -10,9 +10,7 @@ import java.lang.classfile.Label;
 final class FunctionWriter {
   static final int FIRST_TURNS = 100;
 
-  /**
-   * What interpreted frames take beside variables: of the body and of the methods that lead there.
-   */
+  /** The JVM interpreter's frame overhead for a function body and its dispatch methods. */
   private static final int FRAME_WORDS = 44;
 
   private FunctionWriter() {}

@@ -44,7 +44,7 @@ final class Jvm {
   static final ClassDesc CONCATENATION = of(Concatenation.class);
   static final ClassDesc CONSTRUCTORS = of(Constructors.class);
 
-  /** The class that is being compiled: hidden, so that its name is taken by nobody. */
+  /** The class being compiled. It is hidden, so its name need not be unique. */
   static final ClassDesc CHUNK = ClassDesc.of(Jvm.class.getPackageName() + ".Chunk");
 
   static final MethodTypeDesc OBJECT_TO_OBJECT = type(OBJECT, OBJECT);
@@ -90,7 +90,7 @@ final class Jvm {
     type(OBJECT), type(OBJECT, OBJECT), TWO_OBJECTS, type(OBJECT, OBJECT, OBJECT, OBJECT)
   };
 
-  /** Bodies of functions that take 0 to 3 arguments, behind the function itself. */
+  /** The signatures of function bodies: the closure, then 0 to 3 arguments. */
   static final MethodTypeDesc[] BODY = {
     type(OBJECT, CLOSURE),
     type(OBJECT, CLOSURE, OBJECT),
@@ -103,7 +103,7 @@ final class Jvm {
 
   private Jvm() {}
 
-  /** What an operator's method takes, by which operands are known to be numbers. */
+  /** Returns an operator's signature, with a double for each numeric operand. */
   static MethodTypeDesc operands(ClassDesc result, boolean leftIsReal, boolean rightIsReal) {
     return type(result, leftIsReal ? REAL : OBJECT, rightIsReal ? REAL : OBJECT);
   }

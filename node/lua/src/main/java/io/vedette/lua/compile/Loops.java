@@ -64,14 +64,14 @@ final class Loops {
   }
 
   private void repeat(Label top, int line) {
-    // Two ways back, so that the JIT sees a quick loop inside one that asks.
+    // Two back edges let the JIT see a tight inner loop, with the meter call in an outer one.
     out.code.iinc(stepsSlot, -1).iload(stepsSlot).ifgt(top);
     out.meter();
     out.site(line);
     out.code.invokevirtual(Jvm.METER, "loop", Jvm.TO_INT).istore(stepsSlot).goto_(top);
   }
 
-  /** As C Lua does it: one step before the start, and then a step at the beginning of each turn. */
+  /** Like C Lua, subtracts the step once and then adds it before each iteration. */
   private void count(NumericFor loop) {
     List<Expression> bounds =
         List.of(loop.first(), loop.limit(), loop.step() == null ? new Constant(1.0) : loop.step());

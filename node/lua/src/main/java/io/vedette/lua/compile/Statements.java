@@ -30,7 +30,7 @@ final class Statements {
   private final Expressions expressions;
   private final Loops loops;
 
-  /** Where a function leaves, with its results on the stack. */
+  /** The function's exit label, reached with the results on the stack. */
   private final Label exit;
 
   Statements(Emitter out, Expressions expressions, int stepsSlot, Label exit) {
@@ -46,7 +46,7 @@ final class Statements {
     out.releaseSlots(mark);
   }
 
-  /** The block's variables stay. */
+  /** Compiles a block without closing its scope. */
   void open(Block block) {
     block.statements().forEach(this::statement);
   }
@@ -57,7 +57,7 @@ final class Statements {
       case FunctionDeclaration(Local local, FunctionBody function) -> {
         local.slot = out.newSlot();
         if (local.isShared()) {
-          // The function may capture the variable, so that must be there first.
+          // Declare the variable first, because the function may capture it.
           out.code.aconst_null();
           out.initialize(local);
           expressions.value(new Closure(function));
@@ -144,7 +144,7 @@ final class Statements {
     }
   }
 
-  /** Works out everything first, and then assigns from the last target to the first. */
+  /** Evaluates all expressions first, then assigns from the last target to the first. */
   private void assignMany(Assignment assignment) {
     int mark = out.slotMark();
     List<Expression> targets = assignment.targets();

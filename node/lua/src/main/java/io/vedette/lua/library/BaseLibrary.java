@@ -56,7 +56,7 @@ final class BaseLibrary {
     table.set(name, new JavaFunction(body));
   }
 
-  /** What {@code tostring} gives. */
+  /** Implements {@code tostring}. */
   static Object toText(Object value) {
     Object handler = Metatables.event(value, TO_STRING);
     if (handler != null) {
@@ -83,7 +83,7 @@ final class BaseLibrary {
     return parse(text, base);
   }
 
-  /** By the rules of C's {@code strtoul}. */
+  /** Parses a number like C's {@code strtoul}. */
   private static Double parse(LuaString text, int base) {
     int at = 0;
     int end = text.length();
@@ -193,7 +193,7 @@ final class BaseLibrary {
     };
   }
 
-  /** The JVM collects when it thinks fit; scripts can only look. */
+  /** Scripts can read the heap size but cannot control garbage collection. */
   private static long heapBytes() {
     Runtime runtime = Runtime.getRuntime();
     return runtime.totalMemory() - runtime.freeMemory();

@@ -8,7 +8,7 @@ import java.util.function.IntBinaryOperator;
 
 /** The table {@code bit}: operations on 32 bits, whose results are signed. */
 final class BitLibrary {
-  /** A sum with it has the other number, rounded to an integer, in its lowest bits. */
+  /** Adding this to a double leaves the rounded integer in the low mantissa bits. */
   private static final double ROUNDING = 0x1.8p52;
 
   private BitLibrary() {}

@@ -9,7 +9,7 @@ import io.vedette.lua.runtime.ScriptMemoryLimit;
 import java.io.ByteArrayOutputStream;
 import java.util.function.BiFunction;
 
-/** {@code load} and {@code loadstring}. They take source text only. */
+/** Implements {@code load} and {@code loadstring}, for source text only. */
 final class ChunkFunctions {
   private final BiFunction<byte[], String, LuaFunction> compiler;
 

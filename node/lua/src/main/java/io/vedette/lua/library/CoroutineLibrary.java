@@ -12,7 +12,7 @@ import io.vedette.lua.runtime.LuaTable;
 import io.vedette.lua.runtime.ResourceMeter;
 import java.util.Arrays;
 
-/** The table {@code coroutine}. */
+/** The Lua {@code coroutine} library. */
 final class CoroutineLibrary {
   private CoroutineLibrary() {}
 

@@ -12,7 +12,7 @@ import io.vedette.lua.runtime.ResourceMeter;
 import io.vedette.lua.runtime.SourceLocation;
 import java.util.Arrays;
 
-/** {@code error}, {@code assert}, {@code pcall}, {@code xpcall}. */
+/** Implements {@code error}, {@code assert}, {@code pcall} and {@code xpcall}. */
 final class ErrorFunctions {
   private final ResourceMeter meter;
 

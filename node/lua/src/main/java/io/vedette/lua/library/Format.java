@@ -4,7 +4,7 @@ import io.vedette.lua.runtime.Arguments;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaString;
 
-/** {@code string.format}. */
+/** Implements {@code string.format}. */
 final class Format {
   private static final String FLAGS = "-+ #0";
   private static final int LONGEST_PLAIN = 100;
@@ -86,7 +86,7 @@ final class Format {
     switch (conversion) {
       case 'c' -> {
         String text = spec.pad(String.valueOf((char) (Arguments.integer(args, argument) & 0xff)));
-        // As where a zero ends a text.
+        // As in C, a zero byte ends the string.
         int end = text.indexOf(0);
         result.add(end < 0 ? text : text.substring(0, end));
       }

@@ -8,7 +8,7 @@ import io.vedette.lua.runtime.LuaTable;
 import java.util.Locale;
 import java.util.function.IntConsumer;
 
-/** The table {@code cjson}. */
+/** The Lua {@code cjson} library. */
 final class JsonLibrary {
   private final JsonSettings settings = new JsonSettings();
 
@@ -18,7 +18,7 @@ final class JsonLibrary {
     globals.set("cjson", create());
   }
 
-  /** A library with settings of its own, which {@code cjson.new} gives too. */
+  /** Creates a library with independent settings, as {@code cjson.new} does. */
   private static LuaTable create() {
     JsonLibrary library = new JsonLibrary();
     JsonSettings settings = library.settings;

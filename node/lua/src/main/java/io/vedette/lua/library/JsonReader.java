@@ -5,7 +5,7 @@ import io.vedette.lua.runtime.LuaPointer;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
 
-/** {@code cjson.decode}. */
+/** Implements {@code cjson.decode}. */
 final class JsonReader {
   private static final int DEEPEST = 2000;
 
@@ -28,7 +28,7 @@ final class JsonReader {
   private int at;
   private int level;
 
-  /** The current token: one of the names above, or what is wrong with it. */
+  /** The current token: one of the names above, or an error message. */
   private String token;
 
   private int tokenAt;
@@ -192,7 +192,7 @@ final class JsonReader {
     return true;
   }
 
-  /** A number that C reads but JSON does not have. */
+  /** Returns whether the number is valid in C but not in JSON. */
   private boolean isInvalidNumber() {
     int first = at;
     if (peek(first) == '+') {
@@ -283,7 +283,7 @@ final class JsonReader {
     at++;
   }
 
-  /** Takes {@code \\uXXXX}, or two of them that make one character. */
+  /** Parses a {@code \\uXXXX} escape or a surrogate pair. */
   private boolean unicode() {
     int code = hex(at + 2);
     int length = 6;

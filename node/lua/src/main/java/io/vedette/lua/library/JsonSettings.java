@@ -2,7 +2,7 @@ package io.vedette.lua.library;
 
 /** The {@code cjson} settings, shared by all scripts of an environment. */
 final class JsonSettings {
-  /** What becomes of a number that JSON does not have. */
+  /** How NaN and infinity are handled. */
   enum InvalidNumbers {
     OFF,
     ON,

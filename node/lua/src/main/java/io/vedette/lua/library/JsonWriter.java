@@ -10,7 +10,7 @@ import io.vedette.lua.runtime.LuaType;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** {@code cjson.encode}. */
+/** Implements {@code cjson.encode}. */
 final class JsonWriter {
   private static final int DEEPEST = 2000;
   private static final byte[][] ESCAPES = new byte[256][];
@@ -140,7 +140,7 @@ final class JsonWriter {
     out.add('}');
   }
 
-  /** The highest index of a table that has nothing but indexes; else, and if it is empty, 0. */
+  /** Returns the highest index of an array-like table; 0 for an empty or any other table. */
   private int listLength(LuaTable table) {
     double highest = 0;
     int count = 0;

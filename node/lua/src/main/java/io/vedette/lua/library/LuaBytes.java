@@ -10,7 +10,7 @@ final class LuaBytes {
   byte[] array = new byte[64];
   int length;
 
-  /** Makes room for so many bytes more. */
+  /** Ensures capacity for {@code more} additional bytes. */
   void ensure(int more) {
     if (array.length - length < more) {
       long size = Math.max((long) length + more, 2L * array.length);
@@ -36,7 +36,7 @@ final class LuaBytes {
     length += end - start;
   }
 
-  /** A number's text. */
+  /** Appends a number as text. */
   void add(double number) {
     if (LuaNumber.isPlain(number)) {
       ensure(LuaNumber.LONGEST_PLAIN);

@@ -39,7 +39,7 @@ final class Matcher {
     firstByte = firstByte();
   }
 
-  /** The next place from here on where a match can begin, by the first byte that it must have. */
+  /** Returns the next position at which the pattern's first byte can match. */
   int candidate(int from) {
     if (firstByte < 0) {
       return from;
@@ -51,7 +51,7 @@ final class Matcher {
     return at;
   }
 
-  /** The byte that every match begins with, or -1 if there may be others. */
+  /** Returns the byte that every match starts with; -1 if it varies. */
   private int firstByte() {
     if (patternEnd == 0 || SPECIAL.indexOf(pattern[0]) >= 0) {
       return -1;
@@ -59,7 +59,7 @@ final class Matcher {
     return patternEnd > 1 && OPTIONAL.indexOf(pattern[1]) >= 0 ? -1 : pattern[0] & 0xff;
   }
 
-  /** Where a match ends that begins at a place in the text, with the pattern from its own place. */
+  /** Matches from the given text and pattern positions, and returns the end of the match. */
   int match(int at, int patternAt) {
     captures = 0;
     levels = 0;
@@ -146,7 +146,7 @@ final class Matcher {
     return s;
   }
 
-  /** A pattern can take a script as long as any loop. */
+  /** Matching is metered, because it can take as long as any loop. */
   private void countStep() {
     if (++steps == STEPS_AT_ONCE) {
       steps = 0;
@@ -234,7 +234,7 @@ final class Matcher {
     return -1;
   }
 
-  /** Where the pattern goes on if a set begins to match here, or -1. */
+  /** Matches a {@code %f} frontier. Returns the next pattern position, or -1. */
   private int frontier(int s, int p) {
     if (p >= patternEnd || pattern[p] != '[') {
       throw LuaError.here("missing '[' after '%f' in pattern");
@@ -362,7 +362,7 @@ final class Matcher {
     return LuaString.copyOf(text, from, to);
   }
 
-  /** A capture of the last match, which had these bounds; the whole of it if it has no captures. */
+  /** Returns a capture of the last match, or the whole match if there are no captures. */
   Object capture(int index, int from, int to) {
     if (index >= captures) {
       if (index > 0) {
@@ -378,7 +378,7 @@ final class Matcher {
     };
   }
 
-  /** All captures behind some other values, or the whole match if there are none. */
+  /** Returns {@code before} followed by all captures, or the whole match if both are empty. */
   Object[] captures(int from, int to, Object... before) {
     int count = captures == 0 && before.length == 0 ? 1 : captures;
     Object[] all = Arrays.copyOf(before, before.length + count);

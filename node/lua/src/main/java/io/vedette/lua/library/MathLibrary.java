@@ -8,7 +8,7 @@ import io.vedette.lua.runtime.LuaTable;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
 
-/** The table {@code math}. */
+/** The Lua {@code math} library. */
 final class MathLibrary {
   private MathLibrary() {}
 

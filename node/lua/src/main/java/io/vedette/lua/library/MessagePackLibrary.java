@@ -7,7 +7,7 @@ import io.vedette.lua.runtime.LuaTable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The table {@code cmsgpack}. */
+/** The Lua {@code cmsgpack} library. */
 final class MessagePackLibrary {
   private MessagePackLibrary() {}
 
@@ -38,9 +38,7 @@ final class MessagePackLibrary {
     return writer.toLuaString();
   }
 
-  /**
-   * Reads all values if there is neither limit nor offset; else the place behind them comes first.
-   */
+  /** Unpacks values. With a limit or an offset, the first result is the next offset. */
   private static Object unpack(Object[] args, int limit, int offset) {
     LuaString data = Arguments.string(args, 0);
     boolean wantsAll = limit == 0 && offset == 0;

@@ -5,7 +5,7 @@ import io.vedette.lua.runtime.LuaTable;
 
 /** Writes Lua values as MessagePack. */
 final class MessagePackWriter {
-  /** A table inside so many others is written as nil. */
+  /** Tables nested deeper than this are written as nil. */
   private static final int MAX_LEVELS = 16;
 
   private final LuaBytes out = new LuaBytes();
@@ -29,7 +29,9 @@ final class MessagePackWriter {
     }
   }
 
-  /** The second head is 0 where there is none for sizes of one byte. */
+  /**
+   * @param head8 0 if the type has no format with a one-byte size
+   */
   private void writeSize(int size, int small, int maxSmall, int head8, int head16, int head32) {
     if (size <= maxSmall) {
       out.add(small | size);

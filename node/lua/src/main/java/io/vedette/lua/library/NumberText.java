@@ -3,9 +3,9 @@ package io.vedette.lua.library;
 import io.vedette.lua.runtime.LuaNumber;
 import java.util.Arrays;
 
-/** Numbers at the beginning of a text, as C's {@code strtod} finds them. */
+/** Parses a number at the start of a string, like C's {@code strtod}. */
 final class NumberText {
-  /** These and integers below 2^53 are exact, so that one division rounds right. */
+  /** These powers and integers below 2^53 are exact, so a single division rounds correctly. */
   private static final double[] POWERS = new double[16];
 
   static {
@@ -30,7 +30,7 @@ final class NumberText {
     return true;
   }
 
-  /** Where the number ends that begins here; the same place if there is none. */
+  /** Returns the end of the number at {@code from}; {@code from} if there is none. */
   static int end(byte[] text, int from) {
     int first = at(text, from) == '-' || at(text, from) == '+' ? from + 1 : from;
     if (isWord(text, first, "infinity")) {
@@ -58,7 +58,7 @@ final class NumberText {
     return end == exponent ? digitsEnd : end;
   }
 
-  /** Behind digits with a point among them, perhaps; -1 if there are none. */
+  /** Returns the end of a digit sequence with an optional point; -1 if there are no digits. */
   private static int digitsEnd(byte[] text, int from, int base) {
     int end = from;
     int digits = 0;

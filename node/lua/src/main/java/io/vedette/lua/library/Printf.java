@@ -64,7 +64,7 @@ record Printf(String flags, int width, int precision) {
     return negative ? "-" : has('+') ? "+" : has(' ') ? " " : "";
   }
 
-  /** Puts the sign in front, and zeros between it and the digits if they are to fill the width. */
+  /** Prepends the sign and any zero padding. */
   private String number(String sign, String digits, boolean mayFillWithZeros) {
     String zeros = "";
     if (mayFillWithZeros && has('0') && !has('-')) {

@@ -1,9 +1,6 @@
 package io.vedette.lua.library;
 
-/**
- * The numbers that {@code math.random} gives: those of POSIX's {@code lrand48}, so that a script
- * gets the same ones on any machine.
- */
+/** Implements {@code math.random} with POSIX {@code lrand48}, for equal results on all machines. */
 final class RandomNumbers {
   private static final long MASK = (1L << 48) - 1;
 

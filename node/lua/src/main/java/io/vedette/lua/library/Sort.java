@@ -13,7 +13,9 @@ final class Sort {
   private final LuaTable table;
   private final LuaFunction order;
 
-  /** Without an order the {@code <} operator decides. */
+  /**
+   * @param order the comparator; null for the {@code <} operator
+   */
   Sort(LuaTable table, LuaFunction order) {
     this.table = table;
     this.order = order;

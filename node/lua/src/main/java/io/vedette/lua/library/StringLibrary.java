@@ -8,9 +8,9 @@ import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
 import io.vedette.lua.runtime.ScriptMemoryLimit;
 
-/** The table {@code string}, which is also where {@code s:method()} looks. */
+/** The Lua {@code string} library, which also provides the methods of strings. */
 final class StringLibrary {
-  /** The head of C Lua's bytecode. There is no more of it: no loader takes it anyway. */
+  /** Only the header of C Lua's bytecode, because bytecode cannot be loaded anyway. */
   private static final LuaString BYTECODE = LuaString.of("\33LuaQ\0");
 
   private StringLibrary() {}
@@ -40,7 +40,7 @@ final class StringLibrary {
         });
   }
 
-  /** A place counted from 1, or from the end if it is below 0. */
+  /** Resolves a 1-based index. A negative index counts from the end. */
   static int place(int given, int length) {
     return given < 0 ? Math.max(0, length + given + 1) : given;
   }
@@ -107,7 +107,7 @@ final class StringLibrary {
     return LuaString.wrap(reversed);
   }
 
-  /** Turns the letters from the given first one on into those of the other case. */
+  /** Flips the case of the 26 letters that start at {@code first}. */
   private static LuaString changeCase(LuaString text, int first) {
     byte[] changed = text.bytes().clone();
     for (int i = 0; i < changed.length; i++) {

@@ -4,7 +4,7 @@ import io.vedette.lua.runtime.Arguments;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaString;
 
-/** Walks over the options of a format of {@code struct}. */
+/** Iterates over the options of a {@code struct} format string. */
 final class StructFormat {
   private static final int LONGEST_INTEGER = 32;
   private static final int NATURAL_ALIGNMENT = 8;
@@ -80,13 +80,13 @@ final class StructFormat {
     return at < format.length() && format.at(at) >= '0' && format.at(at) <= '9';
   }
 
-  /** So many bytes stand before the current option if it begins at this place. */
+  /** Returns the alignment padding for the current option at this offset. */
   int padding(long place) {
     int bound = option == 'c' ? 0 : Math.min(size, alignment);
     return bound == 0 ? 0 : (int) (bound - (place & (bound - 1))) & (bound - 1);
   }
 
-  /** Heeds an option that stands for no value. */
+  /** Applies an option that has no value, such as endianness or alignment. */
   void control() {
     switch (option) {
       case ' ' -> {}

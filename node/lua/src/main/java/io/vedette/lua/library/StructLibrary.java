@@ -25,7 +25,7 @@ final class StructLibrary {
     StructFormat format = new StructFormat(Arguments.string(given, 0));
     LuaBytes packed = new LuaBytes();
     int argument = 1;
-    // C pushes a nil behind the arguments, and messages tell of it.
+    // The C library pushes a nil after the arguments, which shows in its error messages.
     Object[] args = Arrays.copyOf(given, given.length + 1);
     while (format.next()) {
       int size = format.size();

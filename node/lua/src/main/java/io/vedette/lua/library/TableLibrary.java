@@ -10,7 +10,7 @@ import io.vedette.lua.runtime.LuaTable;
 import io.vedette.lua.runtime.LuaType;
 import io.vedette.lua.runtime.ResourceMeter;
 
-/** The table {@code table}. */
+/** The Lua {@code table} library. */
 final class TableLibrary {
   private TableLibrary() {}
 

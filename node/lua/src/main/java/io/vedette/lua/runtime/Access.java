@@ -38,7 +38,7 @@ public final class Access {
     return inherited(object, key);
   }
 
-  /** What {@code object:name(...)} calls. */
+  /** Looks up the function for {@code object:name(...)}. */
   public static LuaFunction method(Object object, LuaString name) {
     return Calls.function(get(object, name));
   }
@@ -122,7 +122,7 @@ public final class Access {
     throw OperatorErrors.text("loop in settable");
   }
 
-  /** What scripts may do to a table without regard to its metatable. */
+  /** Implements {@code rawset}, which ignores the metatable but not the read-only flag. */
   public static void setRaw(LuaTable table, Object key, Object value) {
     checkWritable(table);
     if (key == null) {

@@ -46,7 +46,7 @@ public final class Arguments {
     return isNoneOrNil(arguments, index) ? missing : number(arguments, index);
   }
 
-  /** A number cut to 32 bits, as C Lua does it with most indexes. */
+  /** Truncates a number to 32 bits, as C Lua does for most indexes. */
   public static int integer(Object[] arguments, int index) {
     return (int) toLong(number(arguments, index));
   }
@@ -55,7 +55,7 @@ public final class Arguments {
     return isNoneOrNil(arguments, index) ? missing : integer(arguments, index);
   }
 
-  /** C's conversion on x86: what does not fit, and NaN, is the lowest long. */
+  /** Converts like C on x86: NaN and out-of-range values become {@code Long.MIN_VALUE}. */
   public static long toLong(double number) {
     return number >= -0x1p63 && number < 0x1p63 ? (long) number : Long.MIN_VALUE;
   }
@@ -79,7 +79,7 @@ public final class Arguments {
     return bad(index, expected + " expected, got " + got);
   }
 
-  /** {@code bad argument #1 to 'insert' (...)}, by the name that the script called. */
+  /** Builds {@code bad argument #1 to 'insert' (...)} with the name used at the call site. */
   public static LuaError bad(int index, String problem) {
     Level caller = SourceLocation.level(1);
     String name = caller.site().name(0);

@@ -1,6 +1,6 @@
 package io.vedette.lua.runtime;
 
-/** Operators on numbers, and on what can be taken for one. */
+/** Arithmetic operators, including operand coercion. */
 public final class Arithmetic {
   private enum Event {
     ADD,
@@ -121,7 +121,7 @@ public final class Arithmetic {
     return power((Object) a, b);
   }
 
-  /** As C's: 1 to whatever power is 1, and so is -1 to an infinite one. */
+  /** As in C, 1 to any power is 1, and so is -1 to an infinite power. */
   public static double power(double a, double b) {
     return a == 1 || a == -1 && Double.isInfinite(b) ? 1 : Math.pow(a, b);
   }

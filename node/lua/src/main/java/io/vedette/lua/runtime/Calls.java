@@ -8,9 +8,7 @@ public final class Calls {
 
   private Calls() {}
 
-  /**
-   * A value that is no function: it fails when it is called, after the arguments were worked out.
-   */
+  /** Wraps a non-function value, so that any error follows the evaluation of the arguments. */
   static final class CalledValue extends LuaFunction {
     private final Object value;
 
@@ -35,8 +33,8 @@ public final class Calls {
   }
 
   /**
-   * Calls a function from within an operator or a Java function, and gives its first result. Such
-   * calls may nest less deeply than others.
+   * Calls a function from an operator or Java function and returns its first result. Such calls
+   * have a lower nesting limit.
    */
   public static Object nested(Object value, Object... arguments) {
     ResourceMeter meter = ResourceMeter.running();
@@ -54,7 +52,7 @@ public final class Calls {
     return index == 0 ? results : null;
   }
 
-  /** Arguments or results that end with all results of a call. */
+  /** Appends all results of a call to a list of values. */
   public static Object[] append(Object[] before, Object results) {
     if (results instanceof Object[] many) {
       if (before.length == 0) {
@@ -73,7 +71,7 @@ public final class Calls {
     return index < arguments.length ? arguments[index] : null;
   }
 
-  /** The arguments behind a vararg function's named ones. */
+  /** Returns the arguments after the named parameters. */
   public static Object[] varargs(Object[] arguments, int named) {
     if (named == 0) {
       return arguments;

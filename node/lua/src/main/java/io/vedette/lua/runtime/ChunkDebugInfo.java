@@ -8,10 +8,10 @@ import java.lang.StackWalker.StackFrame;
  * Site}s. The chunk's class holds it in a static field.
  */
 public final class ChunkDebugInfo {
-  /** The name of that field. */
+  /** The name of the static field that holds the debug information. */
   public static final String FIELD = "NOTES";
 
-  /** Methods that are bodies of Lua functions: this and the function's number. */
+  /** The prefix of a function body's method name, followed by the function's number. */
   public static final String FUNCTION = "f";
 
   private static final int LONGEST_NAME = 79;

@@ -14,7 +14,7 @@ public final class Comparisons {
 
   public static boolean equal(Object a, Object b) {
     if (a == b) {
-      // Of all values only a number can differ from itself.
+      // Only NaN is unequal to itself.
       return !(a instanceof Double number) || !number.isNaN();
     }
     if (a instanceof LuaString string) {
@@ -40,7 +40,7 @@ public final class Comparisons {
     return handler != null && isTrue(Metatables.call(handler, a, b));
   }
 
-  /** A handler that both values have, or null. */
+  /** Returns the metamethod that both values share, or null. */
   private static Object common(Object a, Object b, LuaString event) {
     Object first = Metatables.event(a, event);
     return first != null && rawEqual(first, Metatables.event(b, event)) ? first : null;

@@ -19,7 +19,7 @@ public final class Concatenation {
     return LuaString.wrap(joined);
   }
 
-  /** Joins from the right, as many texts at once as there are between values of other types. */
+  /** Concatenates from the right, joining each run of strings and numbers in one step. */
   public static Object concat(Object[] operands) {
     Object right = operands[operands.length - 1];
     int at = operands.length - 2;

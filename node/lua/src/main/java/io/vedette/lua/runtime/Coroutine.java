@@ -2,7 +2,7 @@ package io.vedette.lua.runtime;
 
 /** A Lua coroutine: a value of type {@code thread}. */
 public final class Coroutine {
-  /** What {@code coroutine.status} tells. */
+  /** The results of {@code coroutine.status}. */
   public enum Status {
     SUSPENDED("suspended"),
     RUNNING("running"),
@@ -26,15 +26,15 @@ public final class Coroutine {
   private final Fiber fiber;
   private Status status = Status.SUSPENDED;
 
-  /** What goes in by a resume and out by a yield or at the end. */
+  /** The values passed by a resume, a yield or the final return. */
   private Object[] passed;
 
   private Throwable failure;
 
-  /** Where it stands in the meter's count of nested calls. */
+  /** The meter's nested call depth while this coroutine runs. */
   private int nestedCalls;
 
-  /** How much of the stack it takes when it goes on. */
+  /** The stack usage to restore on resume. */
   private int stackBytes;
 
   public Coroutine(LuaFunction function, ResourceMeter meter) {
@@ -57,7 +57,7 @@ public final class Coroutine {
     return status;
   }
 
-  /** Runs it until it yields or ends. Throws what it fails with. */
+  /** Runs the coroutine until it yields or returns, and rethrows its error. */
   public Object[] resume(Object[] arguments) {
     if (status != Status.SUSPENDED) {
       throw new LuaError(LuaString.of("cannot resume " + status.text + " coroutine"));
@@ -93,7 +93,7 @@ public final class Coroutine {
     return passed;
   }
 
-  /** Leaves the coroutine that runs; returns what its next resume passes. */
+  /** Suspends the running coroutine and returns the arguments of the next resume. */
   public static Object[] yield(ResourceMeter meter, Object[] values) {
     Coroutine running = meter.coroutine();
     if (running == null || meter.nestedCalls() > running.nestedCalls) {

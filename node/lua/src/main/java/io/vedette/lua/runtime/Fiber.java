@@ -52,7 +52,7 @@ public final class Fiber {
               .findStatic(type, "yield", MethodType.methodType(boolean.class, scope))
               .asType(MethodType.methodType(boolean.class, Object.class));
     } catch (ReflectiveOperationException _) {
-      // The process was started without leave to use them.
+      // The JVM was started without the required --add-exports option.
       pause = null;
     }
     NEW_SCOPE = newScope;
@@ -62,7 +62,7 @@ public final class Fiber {
     PAUSE = pause;
   }
 
-  /** Fibers of one purpose. {@link #pause} leaves the innermost one of it, with all inside that. */
+  /** A continuation scope. {@link #pause} suspends its innermost fiber and all nested in that. */
   public static final class Scope {
     private final Object scope;
 
@@ -89,7 +89,7 @@ public final class Fiber {
 
   private final Object continuation;
 
-  /** Null where there are continuations. */
+  /** Null if continuations are available. */
   private final ThreadFiber strand;
 
   public Fiber(Scope scope, Runnable body) {
@@ -129,12 +129,12 @@ public final class Fiber {
     }
   }
 
-  /** Whether it would stay for ever if it is neither run to its end nor {@linkplain #end ended}. */
+  /** Returns whether the fiber leaks a thread unless it completes or is {@linkplain #end ended}. */
   boolean mustEnd() {
     return strand != null && !strand.isDone();
   }
 
-  /** Gives it up where it stands. */
+  /** Aborts the suspended fiber. */
   void end() {
     strand.end();
   }

@@ -30,13 +30,13 @@ public final class Iteration {
     }
   }
 
-  /** Takes what the expressions behind {@code in} gave. */
+  /** Creates the state from the values after {@code in}. */
   public static Iteration of(Object results) {
     return new Iteration(
         LuaFunction.first(results), Calls.result(results, 1), Calls.result(results, 2));
   }
 
-  /** Goes on to the next values; false at the end. */
+  /** Advances to the next values; false at the end. */
   public boolean advance() {
     if (isList && table != null) {
       second = table.get(++position);
@@ -63,7 +63,7 @@ public final class Iteration {
     return table == null ? Calls.result(results, index) : null;
   }
 
-  /** Whether a numeric loop has another turn. */
+  /** Returns whether a numeric loop has another iteration. */
   public static boolean goesOn(double index, double limit, double step) {
     return step > 0 ? index <= limit : limit <= index;
   }

@@ -5,7 +5,7 @@ package io.vedette.lua.runtime;
  * error reporting recognize the stack level as non-Lua code.
  */
 public final class JavaFunction extends LuaFunction {
-  /** What the function does. It throws a {@link LuaError} for what Lua calls an error. */
+  /** The function's implementation. It raises Lua errors by throwing {@link LuaError}. */
   @FunctionalInterface
   public interface Body {
     Object call(Object[] args);

@@ -1,8 +1,8 @@
 package io.vedette.lua.runtime;
 
 /**
- * An error that Lua code can catch. Its value is any Lua value, mostly a string or a table. It
- * knows where it was raised: the nearest Lua code below the function that threw it.
+ * An error that Lua code can catch. It carries any Lua value, usually a string or table, and the
+ * location of the innermost Lua code on the stack.
  */
 public final class LuaError extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -11,7 +11,7 @@ public final class LuaError extends RuntimeException {
   private final String source;
   private final int line;
 
-  /** An error with just this value: no position is put before a text. */
+  /** Creates an error without a position prefix. */
   public LuaError(Object value) {
     this(value, SourceLocation.nearest());
   }
@@ -23,7 +23,7 @@ public final class LuaError extends RuntimeException {
     this.line = where.line();
   }
 
-  /** An error whose text has the position of the calling Lua code before it. */
+  /** Creates an error prefixed with the position of the calling Lua code. */
   public static LuaError here(String text) {
     SourceLocation where = SourceLocation.nearest();
     return new LuaError(LuaString.of(where.prefix() + text), where);

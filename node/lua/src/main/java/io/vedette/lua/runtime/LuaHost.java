@@ -6,20 +6,20 @@ package io.vedette.lua.runtime;
  */
 public interface LuaHost {
   /**
-   * Called at short intervals while a script runs, about every hundred thousand steps. It may pause
-   * the script (yield a continuation: no frame of this package pins it), or end it by an exception
-   * that is no {@link LuaError}: no {@code pcall} catches that.
+   * Called about every 100,000 steps of a script. It may pause the script by yielding a
+   * continuation, which no frame of this package pins. It may abort the script with any exception
+   * other than {@link LuaError}; {@code pcall} does not catch those.
    */
   void onInterval();
 
-  /** How much a running script may hold before it gets the error "not enough memory". */
+  /** Returns the live memory above which a script fails with "not enough memory". */
   default long memoryLimitBytes() {
     return Runtime.getRuntime().maxMemory() / 4;
   }
 
   /**
-   * How much of the thread's stack scripts may take, before they get the error "stack overflow".
-   * What the host's functions need must be left beyond it. A simple function takes about 400 bytes.
+   * Returns the stack usage above which a script fails with "stack overflow". It must leave room
+   * for host functions. A simple Lua function uses about 400 bytes.
    */
   default int stackLimitBytes() {
     return ScriptMemoryLimit.threadStackBytes() / 5 * 2;

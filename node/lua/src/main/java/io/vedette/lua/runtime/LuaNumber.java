@@ -15,7 +15,7 @@ public final class LuaNumber {
   private static final int DIGITS = 14;
   private static final double PLAIN_BELOW = 1e14;
 
-  /** Smaller numbers have so few binary digits that their shortest text is not the rounded one. */
+  /** For smaller numbers, the shortest decimal form can differ from the rounded one. */
   private static final double FULL_PRECISION_FROM = 0x1p-960;
 
   private static final MathContext ROUND = new MathContext(DIGITS, RoundingMode.HALF_EVEN);
@@ -33,14 +33,13 @@ public final class LuaNumber {
       return whole == 0 && 1 / number < 0 ? "-0" : Long.toString(whole);
     }
     if (Double.isNaN(number)) {
-      // The processor gives an operation without a result a sign, as C shows.
+      // The CPU sets the sign bit of a computed NaN, and C prints it.
       return Double.doubleToRawLongBits(number) < 0 ? "-nan" : "nan";
     }
     if (Double.isInfinite(number)) {
       return number > 0 ? "inf" : "-inf";
     }
-    // The shortest text that is this double: where it has no more digits than asked for, it is
-    // right.
+    // The shortest round-trip form is correct if it fits within the precision.
     String shortest = Double.toString(number);
     if (shortest.length() <= DIGITS && shortest.indexOf('E') < 0) {
       return shortest;
@@ -69,7 +68,7 @@ public final class LuaNumber {
         && (whole != 0 || 1 / number > 0);
   }
 
-  /** Writes an integer's digits from a place on and returns the place behind them. */
+  /** Writes an integer's digits and returns the end position. */
   public static int write(long number, byte[] to, int from) {
     int at = from;
     long rest = Math.abs(number);
@@ -102,7 +101,7 @@ public final class LuaNumber {
         + Math.abs(exponent);
   }
 
-  /** The number that a value is or that its text stands for, or null. */
+  /** Coerces a value to a number; null if that is not possible. */
   public static Double of(Object value) {
     if (value instanceof Double number) {
       return number;
@@ -110,7 +109,7 @@ public final class LuaNumber {
     return value instanceof LuaString string ? parse(string.bytes()) : null;
   }
 
-  /** The number that a text stands for, with white space around it, or null. */
+  /** Parses a number with optional surrounding whitespace; null if it is invalid. */
   public static Double parse(byte[] text) {
     int from = 0;
     int to = 0;
@@ -183,7 +182,7 @@ public final class LuaNumber {
         : Double.parseDouble(digits + "p" + exponent);
   }
 
-  /** Java's own parser takes more than C's: a type's letter behind the digits. */
+  /** Java's parser, unlike C's, also accepts a type suffix. */
   private static boolean isDecimal(String text) {
     int at = 0;
     int digits = 0;

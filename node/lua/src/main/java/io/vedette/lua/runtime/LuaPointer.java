@@ -1,6 +1,6 @@
 package io.vedette.lua.runtime;
 
-/** A value that scripts can only hand on and compare, such as {@code cjson.null}. */
+/** A light userdata, such as {@code cjson.null}, which scripts can only pass and compare. */
 public final class LuaPointer {
   public static final LuaPointer NULL = new LuaPointer("userdata: (nil)");
 

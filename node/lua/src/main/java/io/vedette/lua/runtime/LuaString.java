@@ -19,14 +19,14 @@ public final class LuaString implements Comparable<LuaString> {
 
   private final byte[] bytes;
 
-  /** 0 until it is asked for. */
+  /** Computed lazily; 0 until then. */
   private int hash;
 
   private LuaString(byte[] bytes) {
     this.bytes = bytes;
   }
 
-  /** The bytes are kept, not copied: nobody may change them afterwards. */
+  /** Wraps the array without copying it. It must not be modified afterward. */
   public static LuaString wrap(byte[] bytes) {
     return switch (bytes.length) {
       case 0 -> EMPTY;

@@ -10,7 +10,7 @@ public final class LuaTable extends TableNodes {
   private static final Object[] NO_ARRAY = {};
   private static final int MAX_NODES = 1 << 26;
 
-  /** The values of 1 to its length, nil among them. */
+  /** The array part, for keys from 1. It may contain nils. */
   private Object[] array;
 
   private LuaTable metatable;
@@ -20,7 +20,7 @@ public final class LuaTable extends TableNodes {
     array = NO_ARRAY;
   }
 
-  /** With room for so many values from 1 on, and so many other keys. */
+  /** Creates a table with the given capacities for the array and hash parts. */
   public LuaTable(int arraySize, int nodes) {
     array = arraySize == 0 ? NO_ARRAY : new Object[arraySize];
     if (nodes > 0) {
@@ -28,14 +28,14 @@ public final class LuaTable extends TableNodes {
     }
   }
 
-  /** A table of these values under 1, 2 ... The array is kept. */
+  /** Creates a list that takes ownership of the array. */
   public static LuaTable ofList(Object... values) {
     LuaTable table = new LuaTable();
     table.array = values;
     return table;
   }
 
-  /** Forgets everything else, and holds these values under 1, 2 ... The array is kept. */
+  /** Replaces the content with a list, and takes ownership of the array. */
   public void become(Object[] values) {
     array = values;
     metatable = null;
@@ -119,9 +119,7 @@ public final class LuaTable extends TableNodes {
     }
   }
 
-  /**
-   * Puts a new key in even if its value is nil, as C Lua does: the order of others depends on it.
-   */
+  /** Like C Lua, inserts a new key even with a nil value, which affects iteration order. */
   private void setNode(Object key, Object value) {
     int node = find(key);
     if (node >= 0) {
@@ -180,8 +178,8 @@ public final class LuaTable extends TableNodes {
   }
 
   /**
-   * Walks the table: the first position after {@code position} that has a value, or -1. Start with
-   * 0. A position stays good while values change, until a key is added.
+   * Returns the next position that has a value, or -1. Start with 0. Positions stay valid until a
+   * key is added.
    */
   public int next(int position) {
     int at = position;
@@ -231,7 +229,7 @@ public final class LuaTable extends TableNodes {
     return node < 0 ? -1 : array.length + node + 1;
   }
 
-  /** Makes room for this many values from 1 on. */
+  /** Grows the array part to at least this size. */
   public void ensureArray(int size) {
     if (size > array.length) {
       layOut(size, liveNodes());

@@ -2,7 +2,7 @@ package io.vedette.lua.runtime;
 
 import java.util.Locale;
 
-/** The names that {@code type} gives. */
+/** The names of Lua's types. */
 public final class LuaType {
   private LuaType() {}
 
@@ -11,7 +11,7 @@ public final class LuaType {
   private static final LuaString NUMBER = LuaString.of("number");
   private static final LuaString TABLE = LuaString.of("table");
 
-  /** What {@code type} gives. */
+  /** Implements {@code type}. */
   public static LuaString nameOf(Object value) {
     if (value instanceof LuaString) {
       return STRING;
@@ -47,7 +47,7 @@ public final class LuaType {
     return value instanceof Coroutine ? "thread" : "userdata";
   }
 
-  /** A value that is neither text nor number, as texts show it. */
+  /** Formats a value that is neither a string nor a number. */
   public static String shown(Object value) {
     if (value instanceof LuaTable || value instanceof LuaFunction || value instanceof Coroutine) {
       long address = 16L * System.identityHashCode(value);

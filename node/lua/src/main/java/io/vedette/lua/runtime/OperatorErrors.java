@@ -6,7 +6,7 @@ import io.vedette.lua.runtime.SourceLocation.Level;
 final class OperatorErrors {
   private OperatorErrors() {}
 
-  /** {@code attempt to index local 'x' (a nil value)}, if the place knows the operand's name. */
+  /** Builds {@code attempt to index local 'x' (a nil value)}, naming the operand if possible. */
   static LuaError type(String action, int operand, Object value) {
     Level level = SourceLocation.level(0);
     String name = level.site().name(operand);
@@ -25,7 +25,7 @@ final class OperatorErrors {
             : "attempt to compare " + a + " with " + b);
   }
 
-  /** Only code in Lua has a position: an operator at work inside a Java function has none. */
+  /** Adds a position only if the operator runs in Lua code, not in a Java function. */
   static LuaError text(String text) {
     return text(text, SourceLocation.level(0));
   }

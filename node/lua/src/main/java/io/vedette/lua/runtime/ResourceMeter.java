@@ -13,8 +13,7 @@ public final class ResourceMeter {
   private static final int LOOP_STEPS = 1_000;
 
   /**
-   * Calls from functions that are not written in Lua. C Lua refuses the 200th, and counts that of
-   * the script itself.
+   * The nesting limit for calls from non-Lua code. C Lua rejects the 200th, counting the script.
    */
   private static final int MAX_NESTED_CALLS = 198;
 
@@ -32,7 +31,7 @@ public final class ResourceMeter {
   /** Null unless the running script is interpreted. */
   InterpretedFrame interpreted;
 
-  /** Those that were left in their midst and must not outlive the script. */
+  /** Suspended fibers that must be aborted when the script ends. */
   private final Set<Fiber> left = new HashSet<>();
 
   public ResourceMeter(LuaHost host, LuaTable stringMetatable) {
@@ -42,12 +41,12 @@ public final class ResourceMeter {
     this.stringMetatable = stringMetatable;
   }
 
-  /** The world of the script that runs on this thread, or null. */
+  /** Returns the meter of the script on this thread, or null. */
   public static ResourceMeter running() {
     return RUNNING.get();
   }
 
-  /** The host calls a function. Returns what {@link #end} needs. */
+  /** Starts a call from the host. Pass the result to {@link #end}. */
   public ResourceMeter start() {
     ResourceMeter before = RUNNING.get();
     if (before != this) {
@@ -70,7 +69,7 @@ public final class ResourceMeter {
     }
   }
 
-  /** A coroutine may have a thread of its own. */
+  /** Binds the meter to the calling thread, for a coroutine with its own thread. */
   void goesOnHere() {
     RUNNING.set(this);
   }
@@ -87,7 +86,7 @@ public final class ResourceMeter {
     return stringMetatable;
   }
 
-  /** A Lua function begins whose frames take about this much of the stack. */
+  /** Records entry into a Lua function with this estimated frame size. */
   public void enter(int frameBytes) {
     stackBytes += frameBytes;
     if (stackBytes > stackLimitBytes) {
@@ -102,15 +101,13 @@ public final class ResourceMeter {
     stackBytes -= frameBytes;
   }
 
-  /**
-   * A loop has gone round as often as the last call of this allowed; returns how often it may now.
-   */
+  /** Charges a loop's iterations and returns how many may run before the next call. */
   public int loop() {
     spend(LOOP_STEPS);
     return LOOP_STEPS;
   }
 
-  /** Work was done that is worth so many steps. */
+  /** Charges the given number of steps. */
   public void spend(int count) {
     steps -= count;
     if (steps < 0) {
@@ -129,7 +126,7 @@ public final class ResourceMeter {
     return beginNested(MAX_NESTED_CALLS);
   }
 
-  /** The same for a coroutine that goes on, which Lua lets in one call deeper. */
+  /** Like {@link #beginNested()} for a resumed coroutine, which Lua allows one level deeper. */
   long beginResumed() {
     return beginNested(MAX_NESTED_CALLS + 1);
   }
@@ -150,7 +147,7 @@ public final class ResourceMeter {
     return coroutine;
   }
 
-  /** Another coroutine goes on, with so much of the stack in use. */
+  /** Switches to another coroutine with the given stack usage. */
   void setCoroutine(Coroutine coroutine, int stackBytes) {
     this.coroutine = coroutine;
     this.stackBytes += stackBytes;
@@ -161,12 +158,12 @@ public final class ResourceMeter {
     return stackBytes - (int) before;
   }
 
-  /** What {@code os.clock} tells. */
+  /** Implements {@code os.clock}. */
   public double cpuSeconds() {
     return ScriptMemoryLimit.cpuNanos() / 1e9;
   }
 
-  /** Also after an exception, which has passed by the ends of the functions it came through. */
+  /** Also restores the stack usage, because an exception skips the functions' exit code. */
   public void endNested(long before) {
     nestedCalls = (int) (before >> 32);
     stackBytes = (int) before;

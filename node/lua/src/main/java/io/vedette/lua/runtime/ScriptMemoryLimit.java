@@ -24,7 +24,7 @@ public final class ScriptMemoryLimit {
     this.limitBytes = limitBytes;
   }
 
-  /** Called before something is made whose size a script decides. */
+  /** Called before an allocation whose size the script controls. */
   public static void checkLarge(long bytes) {
     if (bytes > LARGE_BYTES) {
       ResourceMeter running = ResourceMeter.running();
@@ -36,7 +36,7 @@ public final class ScriptMemoryLimit {
     }
   }
 
-  /** The size of a thread's stack if who makes the thread does not say otherwise. */
+  /** Returns the JVM's default thread stack size. */
   public static int threadStackBytes() {
     HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     int kilobytes = Integer.parseInt(vm.getVMOption("ThreadStackSize").getValue());
@@ -51,16 +51,14 @@ public final class ScriptMemoryLimit {
     return new LuaError(LuaString.of("not enough memory"));
   }
 
-  /**
-   * A script starts. Most end before anything is looked at, so that the first look sets the zero.
-   */
+  /** Starts a script. The baseline is taken lazily, because most scripts end before any check. */
   void start() {
     heapAtStart = -1;
     allocatedAtCheck = -1;
     allowance = limitBytes;
   }
 
-  /** Looks only when many small amounts, or a large one, have come together. */
+  /** Counts an allocation, and checks the limit once enough bytes have accumulated. */
   private void add(long bytes) {
     unchecked += bytes;
     if (unchecked > UNCHECKED_BYTES) {
@@ -69,7 +67,7 @@ public final class ScriptMemoryLimit {
     }
   }
 
-  /** Throws if this many bytes more would be too much. */
+  /** Throws if the additional bytes would exceed the limit. */
   void check(long moreBytes) {
     if (moreBytes > limitBytes || moreBytes > MAX_BYTES) {
       throw notEnough();
@@ -83,7 +81,7 @@ public final class ScriptMemoryLimit {
     }
   }
 
-  /** More was allocated than may be held: now what is alive counts. */
+  /** Measures the live heap, because allocations have exceeded the allowance. */
   private void measure(long moreBytes) {
     long heap = heapBytes();
     if (heapAtStart < 0) {

@@ -1,12 +1,11 @@
 package io.vedette.lua.runtime;
 
 /**
- * A place in a compiled function where something can fail.
+ * An operation in a compiled function that can fail.
  *
- * @param line in the source
- * @param names what errors call the values at work there, such as {@code local 'x'}: one for each
- *     operand, null for those without a name
- * @param tailCall a call whose result is the function's own result
+ * @param line the source line
+ * @param names each operand's name for errors, such as {@code local 'x'}; null if unnamed
+ * @param tailCall whether the operation is a tail call
  */
 public record Site(int line, String[] names, boolean tailCall) {
   static final Site NONE = new Site(-1, new String[0], false);

@@ -27,7 +27,7 @@ public record SourceLocation(String source, int line) {
     }
   }
 
-  /** The innermost Lua code that runs, seen from a Java function that it called or from itself. */
+  /** Returns the location of the running Lua code, or of the Lua caller of a Java function. */
   public static SourceLocation nearest() {
     Level first = level(0);
     return first.where == JAVA ? level(1).where : first.where;
@@ -72,7 +72,7 @@ public record SourceLocation(String source, int line) {
     return Level.OF_JAVA;
   }
 
-  /** What stands before an error's text: {@code user_script:1: }, or nothing outside Lua code. */
+  /** Returns an error prefix such as {@code user_script:1: }; empty outside Lua code. */
   public String prefix() {
     return line < 0 ? "" : ChunkDebugInfo.displayName(source) + ":" + line + ": ";
   }

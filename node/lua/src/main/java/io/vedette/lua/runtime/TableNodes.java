@@ -11,10 +11,13 @@ abstract class TableNodes {
   private static final Object[] NO_NODES = new Object[2];
   private static final int[] NO_CHAIN = {-1};
 
-  /** Key and value of node {@code i} at {@code 2i} and {@code 2i + 1}. A power of two of nodes. */
+  /**
+   * Node {@code i} has its key at {@code 2i} and its value at {@code 2i + 1}. The node count is a
+   * power of two.
+   */
   private Object[] nodes = NO_NODES;
 
-  /** The node that follows in a chain of one main position, or -1. */
+  /** The next node in each collision chain, or -1. */
   private int[] chain = NO_CHAIN;
 
   /** All nodes from here on are taken. */
@@ -40,7 +43,7 @@ abstract class TableNodes {
     nodes[2 * node + 1] = value;
   }
 
-  /** The value of a string key, quickest for the very object that is the key. */
+  /** Looks up a string key, with a fast path for an identical object. */
   public final Object get(LuaString key) {
     Object[] nodes = this.nodes;
     int node = key.hashCode() & (chain.length - 1);
@@ -73,7 +76,7 @@ abstract class TableNodes {
     return null;
   }
 
-  /** The node of a key, also of one whose value is nil by now, or -1. */
+  /** Returns a key's node, even if its value is nil; -1 if there is none. */
   final int find(Object key) {
     int node = mainPosition(key);
     do {
@@ -165,7 +168,7 @@ abstract class TableNodes {
     return -1;
   }
 
-  /** Starts with empty nodes, at least as many as asked for, and returns the ones before. */
+  /** Allocates at least this many empty nodes and returns the previous ones. */
   final Object[] replaceNodes(int atLeast) {
     Object[] before = nodes;
     if (atLeast == 0) {

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 final class ThreadFiber {
   private static final ThreadLocal<ThreadFiber> CURRENT = new ThreadLocal<>();
 
-  /** Leaves the body of a fiber that nobody goes on with. */
+  /** Unwinds the stack of an aborted fiber. */
   private static final class Ended extends Error {
     private static final long serialVersionUID = 1L;
 
@@ -63,7 +63,7 @@ final class ThreadFiber {
     LockSupport.unpark(runner);
   }
 
-  /** Leaves the fiber that the calling thread is, until it is run again. */
+  /** Suspends the calling thread's fiber until it is run again. */
   static void pause() {
     ThreadFiber current = CURRENT.get();
     current.giveBack();
@@ -75,7 +75,7 @@ final class ThreadFiber {
     }
   }
 
-  /** Gives it up where it stands. */
+  /** Aborts the suspended fiber. */
   void end() {
     ended = true;
     LockSupport.unpark(thread);

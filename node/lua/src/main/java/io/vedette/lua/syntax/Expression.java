@@ -3,7 +3,7 @@ package io.vedette.lua.syntax;
 import io.vedette.lua.runtime.LuaString;
 import java.util.List;
 
-/** Expressions of a syntax tree. Lines are those that errors name. */
+/** An expression in the syntax tree. Line numbers are used in error messages. */
 public sealed interface Expression {
   /** nil, a boolean, number or string. */
   record Constant(Object value) implements Expression {}
@@ -32,7 +32,7 @@ public sealed interface Expression {
   record Comparison(Operator operator, Expression left, Expression right, int line)
       implements Expression {}
 
-  /** {@code a .. b .. c} as one. */
+  /** A flattened chain such as {@code a .. b .. c}. */
   record Concatenation(List<Expression> operands, int line) implements Expression {}
 
   /** {@code and}, {@code or}. */
@@ -44,7 +44,12 @@ public sealed interface Expression {
 
   record Length(Expression operand, int line) implements Expression {}
 
-  /** The keyed items in their order, then those without a key. */
+  /**
+   * A table constructor.
+   *
+   * @param items all items in source order
+   * @param positional the number of items without a key
+   */
   record Constructor(List<Item> items, int positional, int line) implements Expression {}
 
   /** An item of a constructor; its key is null if it has none. */

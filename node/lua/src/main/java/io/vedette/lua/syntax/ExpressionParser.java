@@ -38,7 +38,7 @@ abstract class ExpressionParser {
     this.scopes = new Scopes(lexer);
   }
 
-  /** Parameters and statements up to the {@code end}; the word {@code function} was passed. */
+  /** Parses the parameters and body, after the {@code function} keyword. */
   abstract FunctionBody parseFunction(boolean isMethod, int line);
 
   final void enterLevel() {
@@ -69,7 +69,7 @@ abstract class ExpressionParser {
     return lexer.errorAtToken("'" + token.text + "' expected");
   }
 
-  /** Expects what closes something that was opened on a line further up, perhaps. */
+  /** Expects the closing token for one that was opened on the given line. */
   final void expectClosing(Token closing, Token opening, int line) {
     if (accept(closing)) {
       return;
@@ -219,7 +219,7 @@ abstract class ExpressionParser {
     return new Constant(constant);
   }
 
-  /** A variable or call, with all that follows it. */
+  /** Parses a variable or call with all its suffixes. */
   final Expression parsePrimary() {
     Expression value = parsePrefix();
     while (true) {

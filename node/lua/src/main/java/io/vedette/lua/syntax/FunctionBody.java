@@ -11,7 +11,7 @@ public final class FunctionBody {
   /** 0 for the chunk. */
   public final int line;
 
-  /** Its place among all functions of the chunk. */
+  /** The function's index within the chunk. */
   public final int number;
 
   public final List<Local> parameters = new ArrayList<>(4);
@@ -23,7 +23,7 @@ public final class FunctionBody {
   public boolean usesVarargs;
   public boolean hasLoops;
 
-  /** So many locals are visible at once where most are. */
+  /** The maximum number of locals in scope at once. */
   public int maxLocals;
 
   /** The table {@code arg} of old vararg functions: nil in those that use {@code ...}. */

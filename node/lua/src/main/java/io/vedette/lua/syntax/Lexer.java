@@ -25,13 +25,13 @@ final class Lexer {
 
   Token token;
 
-  /** Of a name or string. */
+  /** The value of a name or string token. */
   LuaString string;
 
-  /** Of a number. */
+  /** The value of a number token. */
   double number;
 
-  /** The current token as it stands in the source, when it is a name, string or number. */
+  /** The source text of a name, string or number token. */
   private String raw;
 
   private int otherCharacter;
@@ -107,7 +107,7 @@ final class Lexer {
     return error(message, near);
   }
 
-  /** As C shows it: up to the first zero byte. */
+  /** Truncates at the first zero byte, as C does. */
   private String bufferedText() {
     String all = text.toString(StandardCharsets.ISO_8859_1);
     int end = all.indexOf(0);
@@ -128,7 +128,7 @@ final class Lexer {
     return character == '\n' || character == '\r';
   }
 
-  /** Passes a line's end, which may be of two characters. */
+  /** Skips a line break of one or two characters. */
   private void newline() {
     int first = character;
     next();

@@ -9,7 +9,7 @@ public final class Local {
   public final LuaString name;
   public final FunctionBody owner;
 
-  /** The function that it is declared with. If it is never reassigned, calls need not look. */
+  /** The function that initializes the variable. Calls are direct unless it is reassigned. */
   public FunctionBody function;
 
   /** Whether inner functions use it. */
@@ -21,10 +21,10 @@ public final class Local {
   /** Whether it always holds a number. */
   public boolean numeric;
 
-  /** All values it ever gets; null is one of which nothing is known. */
+  /** All expressions assigned to the variable; null stands for an unknown value. */
   final List<Expression> values = new ArrayList<>(2);
 
-  /** Where the compiled function keeps it. */
+  /** The JVM local variable slot. */
   public int slot;
 
   Local(LuaString name, FunctionBody owner) {

@@ -16,7 +16,7 @@ import java.util.List;
 public final class NumericInference {
   private NumericInference() {}
 
-  /** Takes all for numeric at first, and then what gets another value out until nothing changes. */
+  /** Assumes that all candidates are numeric, then removes violations until a fixed point. */
   static void infer(List<Local> locals) {
     List<Local> candidates = new ArrayList<>();
     for (Local local : locals) {
@@ -37,7 +37,7 @@ public final class NumericInference {
     } while (changed);
   }
 
-  /** Whether an expression's value is a number for certain. */
+  /** Returns whether an expression is guaranteed to be numeric. */
   public static boolean isNumber(Expression expression) {
     return switch (expression) {
       case Constant(Object value) -> value instanceof Double;

@@ -103,7 +103,7 @@ public final class Parser extends ExpressionParser {
     return body;
   }
 
-  /** A local that is visible at once and about whose value nothing is known. */
+  /** Declares a local with an unknown value that is in scope immediately. */
   private Local declare(LuaString name) {
     Local local = create(name, 0);
     local.values.add(null);
@@ -248,7 +248,7 @@ public final class Parser extends ExpressionParser {
     Expression limit = parseExpression();
     Expression step = accept(Token.COMMA) ? parseExpression() : null;
     expect(Token.DO);
-    // C Lua keeps three variables of its own in front of it.
+    // C Lua reserves three hidden locals before the loop variable.
     Local local = create(name, 3);
     local.values.add(new Constant(0.0));
     scopes.show(local);
@@ -308,7 +308,7 @@ public final class Parser extends ExpressionParser {
     return new Declaration(declared, values);
   }
 
-  /** The expression whose value alone a variable gets, or null. */
+  /** Returns the expression at the variable's position, or null. */
   private static Expression valueFor(int variable, List<Expression> values) {
     return variable < values.size() ? values.get(variable) : null;
   }

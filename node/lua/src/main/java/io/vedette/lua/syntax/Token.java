@@ -56,7 +56,7 @@ enum Token {
   COLON(":"),
   COMMA(","),
   DOT("."),
-  /** Any other character: no rule of the grammar takes it. */
+  /** Any other character, which is always a syntax error. */
   OTHER("");
 
   private static final Map<String, Token> WORDS = new HashMap<>();

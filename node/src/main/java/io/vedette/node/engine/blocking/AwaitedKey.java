@@ -22,7 +22,7 @@ final class AwaitedKey implements WatchListener {
     this.whenReady = whenReady;
   }
 
-  /** The key was written or deleted: to be looked at once the command is done. */
+  /** Marks the key as ready, to be served after the current command. */
   @Override
   public void watchedKeyChanged() {
     if (!ready) {
@@ -57,7 +57,7 @@ final class AwaitedKey implements WatchListener {
     return clients;
   }
 
-  /** Whether anybody can be served by this entry, null for none. */
+  /** Returns whether a client could be served. The entry is null if the key does not exist. */
   boolean mayServe(Object entry) {
     return entry != null || wantGone > 0;
   }

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** A client that is blocked on keys, and the command to execute when one becomes ready. */
 public final class BlockedClient {
-  /** Deadline of who waits for ever. */
+  /** The deadline of a client without a timeout. */
   static final long NEVER = Long.MAX_VALUE;
 
   private final Session session;
@@ -20,10 +20,10 @@ public final class BlockedClient {
   private final long sinceMs;
   final long deadlineMs;
 
-  /** In order of arrival. */
+  /** The sequence number, in arrival order. */
   final long number;
 
-  /** The keys, each once. */
+  /** The distinct keys that the client is blocked on. */
   List<AwaitedKey> keys = List.of();
 
   BlockedClient(
@@ -45,7 +45,6 @@ public final class BlockedClient {
     this.number = number;
   }
 
-  /** On whose behalf the command is executed. */
   public Session session() {
     return session;
   }
@@ -54,7 +53,7 @@ public final class BlockedClient {
     return spec;
   }
 
-  /** A batch of its own, which holds the command alone. */
+  /** Returns a private batch that holds only the blocked command. */
   public CommandBatch command() {
     return command;
   }
@@ -73,7 +72,7 @@ public final class BlockedClient {
     return wait.alsoWhenGone();
   }
 
-  /** Whether what a key holds now, null for nothing, is worth executing the command again. */
+  /** Returns whether to retry the command. The entry is null if the key does not exist. */
   boolean isServedBy(Object entry) {
     return wait.alsoWhenGone() || entry != null && Entry.type(entry) == wait.type();
   }

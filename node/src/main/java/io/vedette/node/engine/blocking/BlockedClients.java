@@ -33,7 +33,7 @@ public final class BlockedClients {
   /** Executes the command of a client again. */
   @FunctionalInterface
   public interface Attempt {
-    /** Says whether the client was answered; else it waits on. */
+    /** Returns true if the client was served, and false if it stays blocked. */
     boolean execute(BlockedClient client);
   }
 
@@ -54,10 +54,10 @@ public final class BlockedClients {
   }
 
   /**
-   * Has a client wait.
+   * Blocks a client.
    *
-   * @param command a batch with the command alone; kept
-   * @param muted whether the client does not want the reply
+   * @param command a batch with only this command; it is retained
+   * @param muted whether the reply is suppressed
    */
   public BlockedClient add(
       Session session,
@@ -101,12 +101,12 @@ public final class BlockedClients {
         });
   }
 
-  /** What clients who wait at several shards are told of. */
+  /** Returns the offers to clients that block on several shards. */
   public ElementOffers offers() {
     return offers;
   }
 
-  /** Offers a key once more, as if it had been written. */
+  /** Marks a key as ready, as if it had been written. */
   void signalKey(BlockingKey place) {
     AwaitedKey key = awaited.get(place);
     if (key != null) {
@@ -114,19 +114,19 @@ public final class BlockedClients {
     }
   }
 
-  /** Offers a client's keys once more, if it still waits. */
+  /** Marks a client's keys as ready, if it is still blocked. */
   public void signalKeysOf(BlockedClient client) {
     if (bySession.get(client.session()) == client) {
       client.keys.forEach(AwaitedKey::watchedKeyChanged);
     }
   }
 
-  /** Offers the keys of the clients that wait for time to pass. */
+  /** Marks the keys of clients with time-dependent conditions as ready. */
   public void signalPolled() {
     polled.forEach(this::signalKeysOf);
   }
 
-  /** Offers every key once more. */
+  /** Marks all awaited keys as ready. */
   void signalAllKeys() {
     awaited.values().forEach(AwaitedKey::watchedKeyChanged);
   }
@@ -136,7 +136,7 @@ public final class BlockedClients {
     return !ready.isEmpty();
   }
 
-  /** Offers ready keys until none is left. */
+  /** Serves ready keys until none is left. */
   public void serve(Attempt attempt) {
     for (AwaitedKey key = ready.poll(); key != null; key = ready.poll()) {
       key.clearReady();
@@ -160,7 +160,7 @@ public final class BlockedClients {
     }
   }
 
-  /** The client of a session no longer waits; null if it did not. */
+  /** Removes and returns a session's blocked client; null if it is not blocked. */
   public BlockedClient remove(Session session) {
     BlockedClient client = bySession.get(session);
     if (client != null) {
@@ -182,7 +182,7 @@ public final class BlockedClients {
     }
   }
 
-  /** Takes out and returns one whose time is up; null if there is none. */
+  /** Removes and returns a client that has timed out; null if there is none. */
   public BlockedClient pollOverdue(long nowMs) {
     if (nextDeadlineMs() > nowMs) {
       return null;
@@ -197,7 +197,7 @@ public final class BlockedClients {
     return deadlines.isEmpty() ? BlockedClient.NEVER : deadlines.first().deadlineMs;
   }
 
-  /** Everybody who waits, in order of arrival. */
+  /** Returns all blocked clients in arrival order. */
   public List<BlockedClient> all() {
     return bySession.values().stream()
         .sorted(Comparator.comparingLong(client -> client.number))
@@ -208,12 +208,12 @@ public final class BlockedClients {
     return bySession.size();
   }
 
-  /** How many of those block no connection: they came through proxies. */
+  /** Returns the number of clients that are blocked through proxies. */
   public long proxiedCount() {
     return bySession.keySet().stream().filter(session -> !session.isBlocked()).count();
   }
 
-  /** How many of those have a deadline. */
+  /** Returns the number of blocked clients with a timeout. */
   public int withDeadline() {
     return deadlines.size();
   }

@@ -43,12 +43,11 @@ public final class ElementOffers {
     this.blocked = blocked;
   }
 
-  /** Whether nothing is offered. */
   public boolean isEmpty() {
     return open.isEmpty();
   }
 
-  /** Whether a connection has let offers pass, and was not heard since. */
+  /** Returns whether a proxy let an offer time out and has not responded since. */
   public boolean isSilent(Session connection) {
     return silent.contains(connection);
   }
@@ -62,9 +61,9 @@ public final class ElementOffers {
   }
 
   /**
-   * Whether a key holds an element that nobody was told of.
+   * Returns whether a key has an element that is not offered yet.
    *
-   * @param entry what the key holds, or null
+   * @param entry the key's entry, or null
    */
   public boolean isLeft(int database, byte[] key, Object entry) {
     if (counts.isEmpty() || entry == null) {
@@ -82,7 +81,7 @@ public final class ElementOffers {
     };
   }
 
-  /** Offers one element of a key to a wait of a connection; the key's bytes are kept. */
+  /** Offers one element to a proxy's blocked client. Retains the key array. */
   public void offer(Session connection, long id, int database, byte[] key, long nowMs) {
     BlockingKey place = new BlockingKey(database, new HashedBytes(key));
     open.computeIfAbsent(connection, _ -> new HashMap<>()).put(id, new Offer(place, nowMs));
@@ -112,7 +111,7 @@ public final class ElementOffers {
     blocked.signalKey(offer.place);
   }
 
-  /** A connection is gone. */
+  /** Releases the offers of a closed connection. */
   public void left(Session connection) {
     silent.remove(connection);
     Map<Long, Offer> ofConnection = open.remove(connection);
@@ -121,7 +120,7 @@ public final class ElementOffers {
     }
   }
 
-  /** Time passed. */
+  /** Expires overdue offers. */
   public void tick(long nowMs) {
     if (open.isEmpty()) {
       return;

@@ -52,7 +52,7 @@ public final class EventLoops {
     return muxPorts.get(index);
   }
 
-  /** What makes the connections of loop {@code index}. */
+  /** Returns the dialer for outgoing connections on loop {@code index}. */
   public Dialer dialer(int index) {
     return dialers.get(index);
   }
@@ -83,7 +83,7 @@ public final class EventLoops {
     loops.get(index).schedule(task, delayMs, TimeUnit.MILLISECONDS);
   }
 
-  /** Ends the loops; waits at most the given time for what they still do. */
+  /** Stops the loops, waiting up to the timeout for pending tasks. */
   public void shutDown(long timeoutMs) {
     group.shutdownGracefully(0, timeoutMs, TimeUnit.MILLISECONDS).awaitUninterruptibly(timeoutMs);
   }

@@ -11,10 +11,10 @@ final class BatchPool {
   /** Batches kept; more are left to the garbage collector. */
   private static final int MAX_POOLED = 256;
 
-  /** A batch that holds no more than this is kept whatever the others hold. */
+  /** Batches up to this size do not count toward {@link #MAX_LARGE_BYTES}. */
   private static final int SMALL_BYTES = 64 * 1024;
 
-  /** What all larger ones hold together. */
+  /** The limit for the total size of larger pooled batches. */
   static final int MAX_LARGE_BYTES = 16 * 1024 * 1024;
 
   private final ArrayDeque<CommandBatch> free = new ArrayDeque<>();

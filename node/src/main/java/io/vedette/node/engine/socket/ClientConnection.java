@@ -65,7 +65,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   private ShardMessage.Input input;
   private CommandBatch receiving;
 
-  /** What {@link #receiving} was found to violate while it was still being read, or null. */
+  /** The protocol error found in {@link #receiving} during a read, or null. */
   private ProtocolException problem;
 
   private boolean violated;
@@ -76,7 +76,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   /** Whether input that only an authenticated client may send waits for the commands before it. */
   private boolean awaitsLogin;
 
-  /** Whether the client sends nothing more. */
+  /** Whether the client has ended its input. */
   private boolean ended;
 
   /** Whether the client has left, so that its replies go nowhere. */
@@ -124,7 +124,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
       bytes.release();
     }
     if (mayBeMore && !violated && !awaitsLogin) {
-      // A long value may have begun, and be read to where it stays from now on.
+      // Scan now, so that the rest of a large value is read directly into its final storage.
       boolean mayRun = mayRun();
       scan(mayRun);
       PagedBytes value = incomplete();
@@ -155,7 +155,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     return mayRun ? port.settings().maxQueryBytes : RespLimits.MAX_UNAUTHENTICATED_QUERY_BYTES;
   }
 
-  /** The long value of which more bytes are to come, or null. */
+  /** Returns the partly received large value, or null. */
   PagedBytes incomplete() {
     return receiving == null ? null : receiving.incomplete();
   }
@@ -207,7 +207,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         violation(violation);
         shard.tell(input);
       } else {
-        // A long command that arrives slowly is no idle client.
+        // A client that slowly sends a large command is not idle.
         client.session().markActive(System.currentTimeMillis());
       }
       return;
@@ -230,7 +230,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     }
   }
 
-  /** What follows an AUTH is judged by what the AUTH achieves. */
+  /** The limits for the input after an AUTH depend on its result. */
   private void awaitLogin() {
     awaitsLogin = true;
     channel.config().setAutoRead(false);
@@ -305,7 +305,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     }
   }
 
-  /** The client takes no more replies, but what it sent may still be in the socket. */
+  /** Called when output is closed. Unread input may still be in the socket. */
   private void outputEnded() {
     takesNothing = true;
     untaken.release();
@@ -402,7 +402,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     }
   }
 
-  /** Null if nobody takes it, or there is no memory: then this client goes, not the process. */
+  /** Returns null if output is closed, or if memory is exhausted, which disconnects the client. */
   private ByteBuf copy(byte[] bytes, int offset, int length) {
     if (takesNothing) {
       return null;
@@ -451,7 +451,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
   @Override
   public Optional<String> upgradeToMux() {
-    // A client that has sent more, or has left, does not wait for the answer as it must.
+    // The client must wait for the upgrade's reply, without sending more or disconnecting.
     Optional<String> offer =
         receiving == null && !ended
             ? port.muxPorts().upgradeToMux(channel, this)
@@ -490,7 +490,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     return channel.pipeline().get(SslHandler.class) != null;
   }
 
-  /** As Redis writes it; all clients of a unix socket have its path, and no port. */
+  /** Formats an address like Redis. Unix socket clients have the socket's path and no port. */
   private String address(SocketAddress address) {
     return address instanceof InetSocketAddress inet
         ? SocketNames.of(inet)

@@ -136,7 +136,7 @@ final class SimCopy implements ShardClock, CopyHost {
     ShardMessageHandlerAccess.resumeStalled(duties);
   }
 
-  /** The event loop as parts use it: they schedule tasks and ignore the returned future. */
+  /** A minimal event loop: subsystems only schedule tasks and ignore the returned future. */
   private ScheduledExecutorService loop() {
     return implement(
         ScheduledExecutorService.class,
@@ -247,7 +247,7 @@ final class SimCopy implements ShardClock, CopyHost {
     node.network().stopListening(port);
   }
 
-  // ---- what the parts ask of their process
+  // ---- process services for the subsystems
 
   @Override
   public long wallMs() {

@@ -24,7 +24,7 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private int handshakeReplies;
 
-  /** How many of the last handshake replies answer the lane's own greeting. */
+  /** The number of trailing handshake replies that answer the upstream connection's greeting. */
   private int greetings;
 
   private boolean isRepeatedHandshake;
@@ -122,7 +122,7 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
     output.reset();
   }
 
-  /** As with Netty, the lane is also notified of a close that it requested. */
+  /** As with Netty, the owner is also notified of a close that it requested. */
   @Override
   public void close() {
     if (!isClosed) {

@@ -29,7 +29,7 @@ public final class AppendWorkload implements SimWorkload {
       return results
       """;
 
-  /** The same, but it relies on KEYS to skip the reads of missing keys. */
+  /** Like {@link #SCRIPT}, but uses KEYS to skip the reads of missing keys. */
   private static final String LISTING_SCRIPT =
       SCRIPT.replace(
           "redis.call('LRANGE', ARGV[i], 0, -1)",

@@ -9,7 +9,7 @@ import java.util.function.Function;
 
 /** One end of a simulated TCP connection. Its buffers are unbounded. */
 public final class SimSocket {
-  /** One write in so many arrives in two parts. */
+  /** On average, one in this many writes arrives in two parts. */
   private static final int WRITES_PER_SPLIT = 20;
 
   /** Why a connection ended. */
