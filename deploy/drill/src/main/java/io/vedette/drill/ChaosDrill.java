@@ -96,7 +96,7 @@ public final class ChaosDrill {
     plan.impossible().forEach((kind, why) -> progress("skipping " + kind.id() + ": " + why));
     boolean isExactlyOnce = isExactlyOnce(view);
     if (!isExactlyOnce) {
-      findings.skip(Check.EXACTLY_ONCE, "exactly-once is off, or a master runs an earlier release");
+      findings.skip(Check.EXACTLY_ONCE, "exactly-once is off");
     } else if (plan.faults().stream().noneMatch(MASKED::contains)) {
       findings.skip(Check.EXACTLY_ONCE, "no selected fault replaces a master");
     }

@@ -13,10 +13,9 @@ import java.util.Optional;
  *
  * @param roles more than one for a node with a built-in proxy
  * @param zone the value of {@code availability-zone}; empty if not set
- * @param incarnation the number that its heartbeats carry; empty for the previous release
+ * @param incarnation the number that its heartbeats carry
  */
-public record MemberAttributes(
-    String name, List<Role> roles, String zone, Optional<Long> incarnation) {
+public record MemberAttributes(String name, List<Role> roles, String zone, long incarnation) {
   private static final String NAME = "name:";
   private static final String ZONE = "zone:";
   private static final String INCARNATION = "incarnation:";
@@ -26,7 +25,7 @@ public record MemberAttributes(
         find(all, NAME).orElse(""),
         Arrays.stream(Role.values()).filter(role -> all.contains(role.actorName())).toList(),
         find(all, ZONE).orElse(""),
-        find(all, INCARNATION).map(Long::valueOf));
+        find(all, INCARNATION).map(Long::valueOf).orElse(0L));
   }
 
   private static Optional<String> find(Collection<String> all, String prefix) {
@@ -40,7 +39,7 @@ public record MemberAttributes(
     List<String> all = new ArrayList<>(roles.stream().map(Role::actorName).toList());
     all.add(NAME + name);
     all.add(ZONE + zone);
-    incarnation.ifPresent(number -> all.add(INCARNATION + number));
+    all.add(INCARNATION + incarnation);
     return all;
   }
 }

@@ -94,8 +94,7 @@ public final class MembershipAdapter {
       List<Role> roles,
       String zone,
       SentinelDirectory sentinels) {
-    MemberAttributes self =
-        new MemberAttributes(name, roles, zone, Optional.of(wire.incarnation()));
+    MemberAttributes self = new MemberAttributes(name, roles, zone, wire.incarnation());
     MembershipAdapter membership = new MembershipAdapter(wire, self, sentinels);
 
     wire.queries().answer(SentinelDiscovery.SUBJECT, _ -> completedFuture(sentinels.votersText()));

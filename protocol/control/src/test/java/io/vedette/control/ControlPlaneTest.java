@@ -10,12 +10,11 @@ import io.vedette.protocol.topology.Endpoint;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ControlPlaneTest {
   private static final MemberAttributes NODE =
-      new MemberAttributes("node-1", List.of(Role.NODE), "rack 1", Optional.of(-7L));
+      new MemberAttributes("node-1", List.of(Role.NODE), "rack 1", -7);
 
   private final Config membership =
       MemberSystemAdapter.setup(
@@ -41,10 +40,10 @@ class ControlPlaneTest {
   }
 
   @Test
-  void readsTheAttributesOfThisAndThePreviousRelease() {
+  void readsCompleteAndPartialAttributes() {
     assertThat(MemberAttributes.fromClusterRoles(NODE.toClusterRoles())).isEqualTo(NODE);
     assertThat(MemberAttributes.fromClusterRoles(List.of("dc-default", "name:p", "proxy")))
-        .isEqualTo(new MemberAttributes("p", List.of(Role.PROXY), "", Optional.empty()));
+        .isEqualTo(new MemberAttributes("p", List.of(Role.PROXY), "", 0));
   }
 
   @Test

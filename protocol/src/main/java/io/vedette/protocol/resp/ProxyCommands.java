@@ -272,12 +272,6 @@ public final class ProxyCommands {
   public static final String FOREIGN_KEY =
       "Script attempted to access a non local key in a cluster node";
 
-  /**
-   * Sent by proxies of data format 3 in place of a number: the connected replicas, up to a
-   * majority.
-   */
-  public static final long AS_MANY_AS_FOLLOW = -1;
-
   /** Status of a command that waits for keys. */
   public static final String WAITING = "WAITING";
 

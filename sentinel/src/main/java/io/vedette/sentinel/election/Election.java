@@ -237,7 +237,7 @@ public final class Election {
       found.add(config.control());
     }
     for (PeerObservation peer : monitor.peers()) {
-      if (Zones.areSame(zone, peer.last().flatMap(DownVotes::zone).orElse(""))) {
+      if (Zones.areSame(zone, peer.last().map(DownVotes::zone).orElse(""))) {
         found.add(peer.control());
       }
     }

@@ -68,7 +68,7 @@ final class DownVoteSender {
             ledger.state().votedFor(),
             ledger.state().votedEpoch(),
             down,
-            Optional.of(config.zone()),
+            config.zone(),
             true,
             Optional.of(
                 new DownVotes.Standing(

@@ -19,15 +19,9 @@ public record KnownMember(
     MemberState state,
     long sinceMs) {
 
-  /** Returns whether the heartbeat can come from this process, not another at the same address. */
+  /** Returns whether the heartbeat comes from this process, not another at the same address. */
   boolean matches(Announce heartbeat) {
-    return control.equals(heartbeat.from())
-        && attributes.incarnation().map(own -> own == heartbeat.incarnation()).orElse(true);
-  }
-
-  /** Returns whether the heartbeat is certain to come from this process. */
-  boolean isSenderOf(Announce heartbeat) {
-    return attributes.incarnation().isPresent() && matches(heartbeat);
+    return control.equals(heartbeat.from()) && attributes.incarnation() == heartbeat.incarnation();
   }
 
   KnownMember withState(MemberState next, long nowMs) {

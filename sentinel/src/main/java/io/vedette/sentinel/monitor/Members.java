@@ -118,8 +118,7 @@ public final class Members {
     }
     boolean isNew = before == null || before.announce().incarnation() != announce.incarnation();
     KnownMember known = membership.get(announce.from());
-    boolean hasLeft =
-        known != null && known.state() == MemberState.LEFT && known.isSenderOf(announce);
+    boolean hasLeft = known != null && known.state() == MemberState.LEFT && known.matches(announce);
     byName.put(
         announce.name(),
         new Member(announce, isNew ? nowMs : before.firstSeenMs(), nowMs, hasLeft));

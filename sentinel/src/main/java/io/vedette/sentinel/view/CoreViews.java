@@ -372,13 +372,7 @@ public final class CoreViews implements SentinelViews {
       peer.last()
           .map(
               last ->
-                  sentinel(
-                      last.name(),
-                      last.pid(),
-                      last.from(),
-                      last.api(),
-                      isAlive,
-                      last.zone().orElse("")))
+                  sentinel(last.name(), last.pid(), last.from(), last.api(), isAlive, last.zone()))
           .ifPresent(processes::add);
     }
     return processes;

@@ -153,8 +153,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
 
   @Override
   public List<KnownMember> members() {
-    MemberAttributes node =
-        new MemberAttributes("node-1", List.of(Role.NODE), "a", Optional.empty());
+    MemberAttributes node = new MemberAttributes("node-1", List.of(Role.NODE), "a", 1);
     return List.of(new KnownMember(CONTROL, 1, node, "1.2", MemberState.UNREACHABLE, 0));
   }
 

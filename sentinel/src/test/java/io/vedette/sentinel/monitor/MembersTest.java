@@ -18,7 +18,6 @@ import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.effect.SentinelEvent;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MembersTest {
@@ -44,11 +43,9 @@ class MembersTest {
     members.forgetRemoved(nowMs);
   }
 
-  /** The incarnation is null for a process of the previous release. */
-  private void event(int proxy, long uid, Long incarnation, MemberState state) {
+  private void event(int proxy, long uid, long incarnation, MemberState state) {
     MemberAttributes attributes =
-        new MemberAttributes(
-            "p" + proxy, List.of(Role.PROXY), "", Optional.ofNullable(incarnation));
+        new MemberAttributes("p" + proxy, List.of(Role.PROXY), "", incarnation);
     members.onEvent(
         new MembershipEvent.Changed(new Endpoint("h", proxy), uid, attributes, "1", state), nowMs);
     members.forgetRemoved(nowMs);
@@ -107,17 +104,6 @@ class MembersTest {
     event(1, 8, 11L, JOINING);
     event(1, 7, 10L, MISSING);
     assertThat(member().state()).isEqualTo(JOINING);
-  }
-
-  @Test
-  void aRestartedProcessOfThePreviousReleaseReturnsWithItsFirstHeartbeat() {
-    heartbeat(SPARE, 1);
-    heartbeat(1, 10);
-    event(1, 7, null, MEMBER);
-    event(1, 7, null, LEFT);
-    assertThat(proxies()).isEmpty();
-    heartbeat(1, 11);
-    assertThat(proxies()).singleElement().matches(it -> it.isFresh(nowMs));
   }
 
   @Test

@@ -32,7 +32,7 @@ class PeerObservationTest {
           Optional.empty(),
           0,
           List.of(new DownVote("shard-0", "node-1", 1, false)),
-          Optional.of(""),
+          "",
           true,
           Optional.empty());
 

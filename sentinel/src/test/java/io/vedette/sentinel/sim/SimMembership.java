@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
@@ -78,7 +77,7 @@ final class SimMembership {
   private void update(SimNode node) {
     Changed known = members.get(node.control);
     MemberAttributes attributes =
-        new MemberAttributes(node.name, List.of(Role.NODE), "", Optional.of(node.incarnation));
+        new MemberAttributes(node.name, List.of(Role.NODE), "", node.incarnation);
     if (known != null && !known.state().isRemoved() && known.attributes().equals(attributes)) {
       boolean answers = node.isUp() && !node.isPaused();
       change(node.control, answers ? MemberState.MEMBER : MemberState.UNREACHABLE);

@@ -44,7 +44,7 @@ final class ReplicaReadClient implements ChaosClient {
   @Override
   public Optional<Outcome> step(ChaosConnection session) {
     if (!isModeSet) {
-      // A proxy of an earlier release rejects this and serves the reads from masters.
+
       session.call("CLIENT", "READ-FROM", "replica");
       isModeSet = true;
     }

@@ -8,7 +8,6 @@ import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitFsync;
 import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitReplicas;
 import io.vedette.node.subsystem.replication.WaitAofTracker;
 import io.vedette.node.subsystem.replication.WaitRequest;
-import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientUnblocker;
@@ -122,11 +121,7 @@ public final class ProxyHandlers {
       throw CommandError.NOT_AN_INTEGER;
     }
     ProxyWait wait = new ProxyWait(x.session(), id, false);
-    if (replicas == ProxyCommands.AS_MANY_AS_FOLLOW) {
-      int follow = replication.replicas().goodReplicaCount(clock.monotonicMs());
-      wait.needed = Math.min(follow, replication.quorum().minReplicas(ConfirmPolicy.IN_SYNC));
-      replicas = wait.needed;
-    }
+
     replication.on(
         new AwaitReplicas(wait, replication.offset(), (int) replicas, timeoutMs),
         clock.monotonicMs());
@@ -162,9 +157,6 @@ public final class ProxyHandlers {
     private final ReplyBuffer push = new ReplyBuffer();
     private boolean answered;
 
-    /** Of how many replicas it is to be told whether they have it; negative: tell how many do. */
-    private int needed = -1;
-
     /**
      * @param both whether the local count is told, too, as to WAITAOF
      */
@@ -186,7 +178,7 @@ public final class ProxyHandlers {
         push.array(2);
         push.integer(local);
       }
-      push.integer(needed < 0 ? replicas : replicas >= needed ? 1 : 0);
+      push.integer(replicas);
       send();
     }
 

@@ -124,7 +124,7 @@ public final class TransactionSubsystem implements Subsystem {
         .register("vedette|locks", KeyReservations::announce)
         .register("vedette|reserve", reservations::reserve)
         .register("vedette|release", reservations::release);
-    new LegacyProxyCommands(context, participant).register(copy.commands());
+
     copy.messages().register(ProcessQueue.class, _ -> process());
     copy.clients().onLeave(input::onClosed);
     copy.clients().onLeave(context.watches::onClosed);

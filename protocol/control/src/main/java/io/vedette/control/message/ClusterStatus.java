@@ -7,8 +7,7 @@ import java.util.List;
  * A sentinel's view of the state that Redis Cluster clients need in addition to the topology. The
  * lists may be partial, so the receiver keeps the last value of every entry that is absent.
  *
- * <p>Earlier releases do not know this message. It is sent only to nodes that request it with
- * {@link Announce#clientAddress}.
+ * <p>It is sent only to nodes that request it with {@link Announce#clientAddress}.
  */
 public record ClusterStatus(Endpoint from, List<NodeAddress> nodes, List<CopyStatus> copies)
     implements ToMember {

@@ -17,8 +17,7 @@ import java.util.Optional;
  *     with a newer one replies with {@link TopologyUpdate}
  * @param votedFor the control address of the candidate that the sender last voted for
  * @param votedEpoch the epoch of that vote; 0 before the first vote
- * @param zone the sender's {@code availability-zone}, which may be the empty string; absent if the
- *     sender's release does not know zones
+ * @param zone the sender's {@code availability-zone}; empty if not set
  * @param knowsVoters false if the sender's release would drop the voters from a topology
  * @param standing absent if the sender's release has a fixed set of sentinels
  */
@@ -35,7 +34,7 @@ public record DownVotes(
     Optional<Endpoint> votedFor,
     long votedEpoch,
     List<DownVote> down,
-    Optional<String> zone,
+    String zone,
     boolean knowsVoters,
     Optional<Standing> standing)
     implements ToSentinel {

@@ -49,22 +49,17 @@ final class MemberMessages {
                 in.readLong(),
                 TopologyCodec.readVersion(in))
             .withLeaving(in.readBoolean())
-            .withTrouble(in.hasMore() ? in.readString() : "");
+            .withTrouble(in.readString());
     MessageCodec.readCapability(in);
-    if (announce.role() == Role.NODE) {
-      MessageCodec.readCapability(in);
-    } else {
-      // Only nodes remove shard copies, so proxies of release 78e37f04 send false.
-      in.readBoolean();
-    }
+    MessageCodec.readCapability(in);
+    long capacityBytes = in.readLong();
+    MessageCodec.requireSupportedRelease(in.hasMore());
     announce =
         announce
-            .withCapacity(in.readLong())
+            .withCapacity(capacityBytes)
             .withClientAddress(
-                in.hasMore() && in.readBoolean()
-                    ? Optional.of(AnnouncedAddress.read(in))
-                    : Optional.empty())
-            .withZone(in.hasMore() ? in.readString() : "");
+                in.readBoolean() ? Optional.of(AnnouncedAddress.read(in)) : Optional.empty())
+            .withZone(in.readString());
     if (in.hasMore() && announce.role() == Role.NODE) {
       announce =
           announce.withStored(new TopologyStamp(in.readFixedLong(), TopologyCodec.readVersion(in)));
@@ -174,7 +169,7 @@ final class MemberMessages {
         in.readBoolean(),
         in.readList(SlotMoveProgress::read),
         in.readBoolean() ? Optional.of(CopyWeight.read(in)) : Optional.empty(),
-        in.hasMore() ? in.readLong() : HealthReport.NO_REVISION,
+        in.readLong(),
         Optional.empty());
   }
 
@@ -292,7 +287,7 @@ final class MemberMessages {
         in.readString(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean());
   }
 
-  /** This field ends its message, because earlier releases do not send it. */
+  /** This field ends its message, because release 0.4 does not send it. */
   private static ReplicationProgress readSyncedEpoch(WireReader in, ReplicationProgress read) {
     return in.hasMore()
         ? new ReplicationProgress(

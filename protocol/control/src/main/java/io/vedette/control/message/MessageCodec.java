@@ -158,15 +158,13 @@ public final class MessageCodec {
     out.writeLong(m.votedEpoch());
     writeDown(out, m.down());
     writeCapability(out);
-    if (m.zone().isPresent()) {
-      out.writeString(m.zone().get());
-      out.writeBoolean(m.knowsVoters());
-      if (m.standing().isPresent()) {
-        out.writeFixedLong(m.standing().get().databaseId());
-        out.writeBoolean(m.standing().get().asksToJoin());
-        TopologyCodec.writeSettings(out, m.standing().get().settings());
-        out.writeList(m.standing().get().configured(), TopologyCodec::write);
-      }
+    out.writeString(m.zone());
+    out.writeBoolean(m.knowsVoters());
+    if (m.standing().isPresent()) {
+      out.writeFixedLong(m.standing().get().databaseId());
+      out.writeBoolean(m.standing().get().asksToJoin());
+      TopologyCodec.writeSettings(out, m.standing().get().settings());
+      out.writeList(m.standing().get().configured(), TopologyCodec::write);
     }
   }
 
@@ -176,10 +174,14 @@ public final class MessageCodec {
   }
 
   static void readCapability(WireReader in) {
-    if (!in.hasMore() || !in.readBoolean()) {
+    requireSupportedRelease(in.hasMore() && in.readBoolean());
+  }
+
+  static void requireSupportedRelease(boolean isSupported) {
+    if (!isSupported) {
       throw new MalformedMessageException(
           "the sender's release is too old to run in one cluster with this one;"
-              + " see 'Upgrades' in the runbook");
+              + " a rolling upgrade must start from release 0.4 or later");
     }
   }
 
@@ -212,6 +214,7 @@ public final class MessageCodec {
     long votedEpoch = in.readLong();
     List<DownVote> down = readDown(in);
     readCapability(in);
+    requireSupportedRelease(in.hasMore());
     return new DownVotes(
         from,
         database,
@@ -225,7 +228,7 @@ public final class MessageCodec {
         votedFor,
         votedEpoch,
         down,
-        in.hasMore() ? Optional.of(in.readString()) : Optional.empty(),
+        in.readString(),
         in.hasMore() && in.readBoolean(),
         in.hasMore()
             ? Optional.of(

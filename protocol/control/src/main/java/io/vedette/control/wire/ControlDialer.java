@@ -20,9 +20,8 @@ import javax.net.ssl.SSLException;
 /**
  * Opens one outgoing control connection: connects, authenticates the peer and exchanges greetings.
  *
- * <p>A process with a secret always tries TLS first. It connects a second time, without TLS, in two
- * cases: the peer refuses the secret and {@code control-open yes} is set, or the peer closes the
- * connection without a reply and may need the {@link LegacyHandshake}. The owner enforces timeouts.
+ * <p>A process with a secret always tries TLS first. It connects a second time, without TLS, only
+ * if the peer refuses the secret and {@code control-open yes} is set. The owner enforces timeouts.
  * Confined to the event loop.
  */
 final class ControlDialer {
@@ -103,13 +102,13 @@ final class ControlDialer {
 
   /** Handles one TCP connection. */
   private final class Attempt extends FrameHandler {
-    private boolean isAwaitingServerHello;
+
     private boolean isOpen;
 
     void start(Optional<MemberTls> tls) {
       Channel connected = channel;
       if (tls.isPresent()) {
-        isAwaitingServerHello = true;
+
         // Adding the TLS handler starts the handshake, whose failure this handler has to see.
         addTo(connected.pipeline());
         connected
@@ -118,7 +117,6 @@ final class ControlDialer {
       } else {
         connected.write(Unpooled.wrappedBuffer(ControlFrames.PREFACE));
         addTo(connected.pipeline());
-        peerAuth.secrets().ifPresent(secrets -> LegacyHandshake.offer(connected, secrets));
       }
       write(connected, ControlFrames.greeting(self));
     }
@@ -130,8 +128,7 @@ final class ControlDialer {
       }
       if (isOpen) {
         listener.onFrame(frame);
-      } else if (!isEncrypted(from) && !peerAuth.isOpen()) {
-        fail(new RefusedException(TlsRefusal.NO_SECRET.reason()));
+
       } else if (new WireReader(frame).readByte() == ControlFrames.GREETING) {
         Greeting peer = Greeting.of(frame);
         isOpen = true;
@@ -157,14 +154,17 @@ final class ControlDialer {
     }
 
     private void onEnd(Channel ended, IOException cause) {
-      if (ended != channel) {
-        return;
+      if (ended == channel) {
+        fail(cause);
       }
-      if (isAwaitingServerHello && (peerAuth.isOpen() || !(cause instanceof RefusedException))) {
+    }
+
+    private void onTlsRefused(Channel refused, TlsRefusal refusal) {
+      if (refused == channel && peerAuth.isOpen()) {
         close();
         connect(Optional.empty());
       } else {
-        fail(cause);
+        onEnd(refused, new RefusedException(refusal.reason()));
       }
     }
 
@@ -179,9 +179,9 @@ final class ControlDialer {
             TlsRefusal.ofAlert(ByteBufUtil.getBytes(in, in.readerIndex(), TlsRefusal.ALERT_BYTES));
         if (refusal.isPresent()) {
           in.skipBytes(in.readableBytes());
-          onEnd(context.channel(), new RefusedException(refusal.get().reason()));
+          onTlsRefused(context.channel(), refusal.get());
         } else {
-          isAwaitingServerHello = false;
+
           context.pipeline().remove(this);
         }
       }

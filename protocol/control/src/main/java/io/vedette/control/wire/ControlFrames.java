@@ -24,8 +24,7 @@ final class ControlFrames {
   /** The first bytes of an Akka remoting connection without TLS. */
   static final byte[] REMOTING_PREFACE = "AKKA".getBytes(StandardCharsets.US_ASCII);
 
-  /** The protocol version of this release, and the first that supports TLS. */
-  static final int TLS_VERSION = 2;
+  private static final int VERSION = 2;
 
   static final int LENGTH_BYTES = 4;
 
@@ -35,7 +34,7 @@ final class ControlFrames {
   /** The maximum frame size for a peer that has not authenticated. */
   static final int MAX_GREETING_BYTES = 1 << 10;
 
-  // The frame kinds. LegacyHandshake uses 5 and 13.
+  // The frame kinds. 5 and 13 are reserved, because release 0.4 knows them.
   static final int GREETING = 1;
   static final int MESSAGE = 2;
 
@@ -73,10 +72,7 @@ final class ControlFrames {
    */
   record Greeting(int version, Endpoint control, long incarnation) {
     static Greeting of(byte[] frame) {
-      return read(new WireReader(frame));
-    }
-
-    static Greeting read(WireReader in) {
+      WireReader in = new WireReader(frame);
       if (in.readByte() != GREETING) {
         throw new MalformedMessageException("expected a handshake frame");
       }
@@ -93,7 +89,7 @@ final class ControlFrames {
 
   static byte[] greeting(ProcessIdentity self) {
     WireWriter out = start(GREETING);
-    out.writeByte(TLS_VERSION);
+    out.writeByte(VERSION);
     out.writeString(self.control().host());
     out.writeLong(self.control().port());
     out.writeFixedLong(self.incarnation());

@@ -197,9 +197,7 @@ final class ControlPort {
       if (Arrays.equals(preface, ControlFrames.PREFACE)) {
         in.skipBytes(preface.length);
         new Caller(channel).addTo(context.pipeline());
-        peerAuth
-            .secrets()
-            .ifPresent(all -> LegacyHandshake.accept(channel, identity, all, peerAuth.isOpen()));
+
         context.pipeline().remove(this);
       } else if (Arrays.equals(preface, ControlFrames.REMOTING_PREFACE) && peerAuth.isOpen()) {
         relay(context, in);

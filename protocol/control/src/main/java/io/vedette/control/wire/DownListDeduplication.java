@@ -11,10 +11,10 @@ import java.util.List;
  * number of shards. Each end of a connection has its own instance.
  */
 final class DownListDeduplication {
-  /** Shorter lists are always sent, because earlier releases do not restore an omitted list. */
+  /** Shorter lists are cheap enough to send every time. */
   private static final int MIN_VOTES = 16;
 
-  /** Stands for the previous list. To an earlier release, it is a vote about an unknown shard. */
+  /** Stands for the previous list. */
   private static final List<DownVote> UNCHANGED = List.of(new DownVote("", "", 0, false));
 
   private List<DownVote> previous = List.of();

@@ -30,7 +30,7 @@ abstract class FrameHandler extends ChannelInboundHandlerAdapter {
 
   /** Returns whether the frames that arrive are encrypted, and thus come from a member. */
   static boolean isEncrypted(Channel channel) {
-    return channel.pipeline().get(SslHandler.class) != null || LegacyHandshake.isInUse(channel);
+    return channel.pipeline().get(SslHandler.class) != null;
   }
 
   static void markAuthenticated(Channel channel) {

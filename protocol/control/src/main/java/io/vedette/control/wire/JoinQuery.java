@@ -65,10 +65,7 @@ public final class JoinQuery {
       throw new RefusedException(member + " rejected this process: " + e.getMessage(), e);
     } catch (SocketTimeoutException e) {
       throw new IOException(
-          member
-              + " did not reply in time; a firewall may be blocking the control port, or"
-              + " the process may run an earlier release",
-          e);
+          member + " did not reply in time; a firewall may be blocking the control port", e);
     } catch (EOFException e) {
       throw new IOException(member + " closed the connection", e);
     } catch (IOException e) {

@@ -86,10 +86,6 @@ public final class PeerAuthentication {
     return isOpen;
   }
 
-  Optional<MemberSecrets> secrets() {
-    return file.map(SecretFile::secrets);
-  }
-
   /** Returns the TLS of control connections; empty if this process has no secret. */
   Optional<MemberTls> controlTls() {
     return tls;

@@ -47,12 +47,6 @@ public final class SettingsReplication {
   /** The peers that have acknowledged the current entries. */
   private final Set<Endpoint> inSync = new HashSet<>();
 
-  /**
-   * Sentinels that do not request acknowledgements, as in release 78e37f04. They push changes only
-   * to a process that has sent its digest in the last five seconds.
-   */
-  private final Set<Endpoint> polledSentinels = new HashSet<>();
-
   private final AtomicLong submittedUpdates = new AtomicLong();
   private long appliedUpdates;
   private Supplier<List<Endpoint>> sentinels = List::of;
@@ -176,9 +170,6 @@ public final class SettingsReplication {
     Set<Endpoint> peers = peers();
     inSync.retainAll(peers);
     sendToOutOfSyncPeers(peers);
-    for (Endpoint sentinel : polledSentinels) {
-      sender.accept(sentinel, frame(true, List.of()));
-    }
   }
 
   /** Sends only the digest to the sentinels, which reply with their entries if they differ. */
@@ -191,12 +182,7 @@ public final class SettingsReplication {
     boolean requestsReply = in.readBoolean();
     long peerDigest = in.readFixedLong();
     List<String> lines = in.readList(WireReader::readString);
-    boolean retriesUntilAcknowledged = in.hasMore() && in.readBoolean();
-    if (retriesUntilAcknowledged) {
-      polledSentinels.remove(from);
-    } else if (sentinels.get().contains(from)) {
-      polledSentinels.add(from);
-    }
+
     boolean isChanged = entries.mergeLines(lines);
     if (isChanged) {
       onChange();
@@ -254,7 +240,7 @@ public final class SettingsReplication {
     out.writeBoolean(requestsReply);
     out.writeFixedLong(entries.digest());
     out.writeList(lines, WireWriter::writeString);
-    // This process retries until acknowledged, so its peers need not poll it.
+    // Without this flag, a peer of release 0.4 would poll this process.
     out.writeBoolean(true);
     return out.toByteArray();
   }

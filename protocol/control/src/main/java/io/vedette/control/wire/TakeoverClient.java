@@ -59,10 +59,7 @@ public final class TakeoverClient {
           "cannot take over from the process at " + control + ": " + e.getMessage(), e);
     } catch (SocketTimeoutException | EOFException e) {
       throw new IOException(
-          "the process at "
-              + control
-              + " does not support takeover (it may run an earlier release): stop it first",
-          e);
+          "the process at " + control + " did not accept the takeover: stop it first", e);
     }
   }
 }

@@ -72,25 +72,8 @@ class MessageCodecTest {
     }
   }
 
-  /** Returns the size of the trailing fields that release 78e37f04 does not send. */
+  /** Returns the size of the trailing fields that release 0.4 does not send. */
   private static int appendedBytes(ControlMessage message) {
-    WireWriter out = new WireWriter();
-    switch (message) {
-      case Announce m -> {
-        out.writeBoolean(false);
-        out.writeString(m.zone());
-      }
-      case HealthReport _ -> out.writeLong(0);
-      case DownVotes m -> out.writeString(m.zone().orElseThrow());
-      case Propose m -> TopologyCodec.writeZones(out, m.topology());
-      case TopologyUpdate m -> TopologyCodec.writeZones(out, m.topology());
-      default -> {}
-    }
-    return out.toByteArray().length + voterBytes(message);
-  }
-
-  /** Returns the size of the trailing fields that release 37cd47b2 does not send. */
-  private static int voterBytes(ControlMessage message) {
     WireWriter out = new WireWriter();
     switch (message) {
       case Announce m -> {
@@ -130,26 +113,12 @@ class MessageCodecTest {
   void aMessageOfAReleaseWithoutVotersIsRecognized() {
     for (ControlMessage message : new Samples(3).all()) {
       byte[] bytes = MessageCodec.encode(message);
-      switch (MessageCodec.decode(Arrays.copyOf(bytes, bytes.length - voterBytes(message)))) {
+      switch (MessageCodec.decode(Arrays.copyOf(bytes, bytes.length - appendedBytes(message)))) {
         case Announce m -> assertThat(m.stored()).isEmpty();
         case HealthReport m -> assertThat(m.condition()).isEmpty();
         case DownVotes m -> assertThat(m.knowsVoters()).isFalse();
         case Propose m -> assertThat(TopologyCodec.hasVoters(m.topology())).isFalse();
         case TopologyUpdate m -> assertThat(TopologyCodec.hasVoters(m.topology())).isFalse();
-        default -> {}
-      }
-    }
-  }
-
-  @Test
-  void aMessageOfThePreviousReleaseHasNoZones() {
-    for (ControlMessage message : new Samples(3).all()) {
-      byte[] bytes = MessageCodec.encode(message);
-      switch (MessageCodec.decode(Arrays.copyOf(bytes, bytes.length - appendedBytes(message)))) {
-        case Announce m -> assertThat(m.zone()).isEmpty();
-        case DownVotes m -> assertThat(m.zone()).isEmpty();
-        case Propose m -> assertThat(m.topology().hasZones()).isFalse();
-        case TopologyUpdate m -> assertThat(m.topology().hasZones()).isFalse();
         default -> {}
       }
     }
@@ -180,24 +149,13 @@ class MessageCodecTest {
 
     byte[] current = MessageCodec.encode(more.withRevision(7));
     assertThat(MessageCodec.decode(current)).isEqualTo(more.withRevision(7));
-    assertThat(MessageCodec.decode(Arrays.copyOf(current, current.length - appendedBytes(more))))
-        .as("the previous release sends no revision")
-        .isEqualTo(more);
   }
 
   @Test
-  void theClientAddressIsAppendedToWhatThePreviousReleaseSends() {
-    Announce plain = ((Announce) new Samples(2).all().getFirst()).withCapacity(7).withZone("");
+  void anAnnouncementCarriesTheClientAddress() {
     Announce addressed =
-        plain.withClientAddress(Optional.of(new AnnouncedAddress("a", "b", "c", 1, 2, 3)));
-    byte[] current = MessageCodec.encode(plain);
-    byte[] previous = Arrays.copyOf(current, current.length - appendedBytes(plain));
-    assertThat(
-            ((Announce) MessageCodec.decode(previous))
-                .withStored(plain.stored().orElseThrow())
-                .withNotices(plain.notices()))
-        .isEqualTo(plain);
-    assertThat(MessageCodec.encode(addressed)).startsWith(previous);
+        ((Announce) new Samples(2).all().getFirst())
+            .withClientAddress(Optional.of(new AnnouncedAddress("a", "b", "c", 1, 2, 3)));
     assertThat(MessageCodec.decode(MessageCodec.encode(addressed))).isEqualTo(addressed);
   }
 
@@ -210,11 +168,13 @@ class MessageCodecTest {
 
   @Test
   void anAnnouncementOfAnUnsupportedReleaseNamesTheCause() {
-    ControlMessage announce = new Samples(1).all().getFirst();
+    Announce announce = ((Announce) new Samples(1).all().getFirst()).withZone("");
     byte[] current = MessageCodec.encode(announce);
-    int capabilitiesAndLaterFields = 3 + appendedBytes(announce);
-    byte[] old = Arrays.copyOf(current, current.length - capabilitiesAndLaterFields);
-    assertThatThrownBy(() -> MessageCodec.decode(old)).hasMessageContaining("too old");
+    // Release 0.3 lacks the client address and the zone; 0.2 also the capacity and capabilities.
+    for (int missingBytes : new int[] {2, 5}) {
+      byte[] old = Arrays.copyOf(current, current.length - appendedBytes(announce) - missingBytes);
+      assertThatThrownBy(() -> MessageCodec.decode(old)).hasMessageContaining("too old");
+    }
   }
 
   @Test

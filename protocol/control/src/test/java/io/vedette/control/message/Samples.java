@@ -82,7 +82,7 @@ final class Samples {
             random.nextBoolean() ? Optional.of(endpoint()) : Optional.empty(),
             number(),
             List.of(new DownVote(text(), text(), number(), random.nextBoolean())),
-            Optional.of(text()),
+            text(),
             true,
             Optional.of(
                 new DownVotes.Standing(

@@ -23,7 +23,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,9 +33,6 @@ import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What reaches a process through its control port, from members and from others. */
 class ControlPortTest {
@@ -48,8 +44,6 @@ class ControlPortTest {
       new ProcessIdentity(new Endpoint("10.0.0.2", 7000), 2);
   private static final ControlMessage MESSAGE =
       new TopologyUpdate(THERE.control(), Topology.none());
-
-  static final byte[] PROOF = {5};
 
   @TempDir private Path directory;
   private final List<String> heard = new ArrayList<>();
@@ -99,12 +93,6 @@ class ControlPortTest {
         List.of("10.0.0.1"));
   }
 
-  /** How the test's end of a connection authenticates. */
-  enum Handshake {
-    TLS,
-    LEGACY
-  }
-
   /** A connection to a port, whose other end is this test. */
   private final class Line {
     private final EmbeddedChannel port = new EmbeddedChannel();
@@ -112,7 +100,6 @@ class ControlPortTest {
     private final ByteBuf received = Unpooled.buffer();
     private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
     private EmbeddedChannel tls;
-    private LegacyFrameCipher cipher;
 
     Line(PeerAuthentication admission) {
       controlPort = new ControlPort(Transport.NIO, port.eventLoop(), HERE, admission, listener);
@@ -131,7 +118,7 @@ class ControlPortTest {
     /** Returns the bytes that carry a frame on this connection. */
     byte[] encode(byte[] frame) {
       if (tls == null) {
-        return withLength(cipher == null ? frame : cipher.encrypt(frame));
+        return withLength(frame);
       }
       tls.writeOutbound(Unpooled.wrappedBuffer(withLength(frame)));
       return drain(tls.outboundMessages());
@@ -141,7 +128,7 @@ class ControlPortTest {
       return send(encode(frame));
     }
 
-    byte[] reply() throws GeneralSecurityException {
+    byte[] reply() {
       byte[] bytes = drain(port.outboundMessages());
       if (tls != null) {
         tls.writeInbound(Unpooled.wrappedBuffer(bytes));
@@ -152,7 +139,7 @@ class ControlPortTest {
       }
       byte[] frame = new byte[received.readInt()];
       received.readBytes(frame);
-      return cipher == null ? frame : cipher.decrypt(frame);
+      return frame;
     }
 
     Line sendClientHello(PeerAuthentication as) {
@@ -164,10 +151,8 @@ class ControlPortTest {
       return send(ControlFrames.PREFACE).frame(ControlFrames.greeting(THERE));
     }
 
-    Line greet(Handshake handshake, PeerAuthentication as) throws GeneralSecurityException {
-      if (handshake == Handshake.LEGACY) {
-        return greetLegacy(as, 1, 1);
-      }
+    Line greet(PeerAuthentication as) {
+
       if (sendClientHello(as).isOpen()) {
         reply();
         frame(ControlFrames.greeting(THERE));
@@ -176,31 +161,9 @@ class ControlPortTest {
       return this;
     }
 
-    /** Sends a legacy greeting whose version may be changed in transit. */
-    Line greetLegacy(PeerAuthentication as, int version, int versionInTransit)
-        throws GeneralSecurityException {
-      MemberSecrets.Secret secret = as.secrets().orElseThrow().first();
-      send(ControlFrames.PREFACE).frame(legacyGreeting(THERE, secret, versionInTransit));
-      byte[] reply = reply();
-      if (isOpen()) {
-        cipher = LegacyFrameCipher.ofClient(secret, legacyGreeting(THERE, secret, version), reply);
-        if (frame(PROOF).isOpen()) {
-          assertThat(reply()).isEqualTo(PROOF);
-        }
-      }
-      return this;
-    }
-
     boolean isOpen() {
       return port.isOpen();
     }
-  }
-
-  /** Builds a greeting of the previous release, which has version 1. */
-  static byte[] legacyGreeting(ProcessIdentity self, MemberSecrets.Secret secret, int version) {
-    byte[] start = ControlFrames.greeting(self);
-    start[1] = (byte) version;
-    return ByteBuffer.allocate(start.length + 8 + 32).put(start).putLong(secret.id()).array();
   }
 
   static byte[] withLength(byte[] frame) {
@@ -216,10 +179,9 @@ class ControlPortTest {
     return all.toByteArray();
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void aMemberIsHeardAndBothProveThemselves(Handshake handshake) throws Exception {
-    Line line = new Line(members).greet(handshake, members);
+  @Test
+  void aMemberIsHeardAndBothProveThemselves() throws Exception {
+    Line line = new Line(members).greet(members);
     line.frame(ControlFrames.message(Role.SENTINEL, MESSAGE)).frame(ControlFrames.ping());
     assertThat(heard).containsExactly("10.0.0.2:7000 2", "SENTINEL TopologyUpdate");
     assertThat(line.reply()).isEqualTo(ControlFrames.pong());
@@ -227,7 +189,7 @@ class ControlPortTest {
 
   @Test
   void anyFrameOfAListeningMemberMakesItARecentCaller() throws Exception {
-    Line line = new Line(members).greet(Handshake.TLS, members);
+    Line line = new Line(members).greet(members);
     line.frame(ControlFrames.inquiry("sentinels"));
     assertThat(line.reply()).isEqualTo(ControlFrames.reply(0, true, "sentinels"));
     assertThat(line.controlPort.recentCallers()).isEmpty();
@@ -238,16 +200,15 @@ class ControlPortTest {
   /** Only a process that is configured like this one, and on this machine, can. */
   @Test
   void nobodyElseTakesTheProcessesPlace() throws Exception {
-    new Line(members).greet(Handshake.TLS, members).frame(ControlFrames.takeover(1, ""));
+    new Line(members).greet(members).frame(ControlFrames.takeover(1, ""));
     assertThat(heard).containsExactly("10.0.0.2:7000 2");
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void whoeverCannotProveTheSecretIsRefusedWithoutEffect(Handshake handshake) throws Exception {
+  @Test
+  void whoeverCannotProveTheSecretIsRefusedWithoutEffect() throws Exception {
     for (PeerAuthentication stranger :
         List.of(admission("db", false, OTHER_SECRET), admission("other", true, SECRET))) {
-      assertThat(new Line(members).greet(handshake, stranger).isOpen()).isFalse();
+      assertThat(new Line(members).greet(stranger).isOpen()).isFalse();
     }
     assertThat(new Line(members).greetUnencrypted().isOpen()).isFalse();
     assertThat(new Line(members).send(ControlFrames.REMOTING_PREFACE).isOpen()).isFalse();
@@ -258,14 +219,6 @@ class ControlPortTest {
   void aClientHelloWithAnotherSecretGetsOnlyAnAlert() throws Exception {
     Line line = new Line(members).sendClientHello(admission("db", false, OTHER_SECRET));
     assertThat(drain(line.port.outboundMessages())).isEqualTo(TlsRefusal.OTHER_SECRET.alert());
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {1, ControlFrames.TLS_VERSION})
-  void aCurrentProcessCannotCompleteTheLegacyHandshake(int versionInTransit) throws Exception {
-    Line line = new Line(members).greetLegacy(members, ControlFrames.TLS_VERSION, versionInTransit);
-    assertThat(line.isOpen()).isFalse();
-    assertThat(heard).isEmpty();
   }
 
   @Test
@@ -285,17 +238,16 @@ class ControlPortTest {
   @Test
   void anUnencryptedMessageIsRejected() {
     Line line = new Line(members).send(ControlFrames.PREFACE);
-    line.frame(legacyGreeting(THERE, members.secrets().orElseThrow().first(), 1));
+    line.frame(ControlFrames.greeting(THERE));
     line.frame(ControlFrames.message(Role.SENTINEL, MESSAGE));
     assertThat(line.isOpen()).isFalse();
     assertThat(heard).isEmpty();
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void aFrameThatIsRepeatedChangedOrMissingEndsTheConnection(Handshake handshake) throws Exception {
+  @Test
+  void aFrameThatIsRepeatedChangedOrMissingEndsTheConnection() throws Exception {
     for (int how = 0; how < 3; how++) {
-      Line line = new Line(members).greet(handshake, members);
+      Line line = new Line(members).greet(members);
       heard.clear();
       byte[] bytes = line.encode(ControlFrames.message(Role.SENTINEL, MESSAGE));
       switch (how) {
@@ -310,20 +262,19 @@ class ControlPortTest {
         }
         default -> line.frame(ControlFrames.message(Role.SENTINEL, MESSAGE));
       }
-      if (handshake == Handshake.TLS) {
-        // The sender gets a fatal alert. BoringSSL fails on this side at the next record.
-        assertThatThrownBy(line::reply).hasCauseInstanceOf(SSLException.class);
-        line.send(bytes);
-      }
+
+      // The sender gets a fatal alert. BoringSSL fails on this side at the next record.
+      assertThatThrownBy(line::reply).hasCauseInstanceOf(SSLException.class);
+      line.send(bytes);
+
       assertThat(line.isOpen()).isFalse();
       assertThat(heard).isEmpty();
     }
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void aRecordedConnectionCannotBePlayedAgain(Handshake handshake) throws Exception {
-    Line first = new Line(members).greet(handshake, members);
+  @Test
+  void aRecordedConnectionCannotBePlayedAgain() throws Exception {
+    Line first = new Line(members).greet(members);
     first.frame(ControlFrames.message(Role.SENTINEL, MESSAGE));
     assertThat(heard).hasSize(2);
     heard.clear();
@@ -331,21 +282,19 @@ class ControlPortTest {
     assertThat(heard).isEmpty();
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void oneSecretFollowsAnotherWhileAllRun(Handshake handshake) throws Exception {
+  @Test
+  void oneSecretFollowsAnotherWhileAllRun() throws Exception {
     PeerAuthentication both = admission("db", false, OTHER_SECRET, SECRET);
-    new Line(both).greet(handshake, members);
-    new Line(both).greet(handshake, admission("db", false, OTHER_SECRET));
+    new Line(both).greet(members);
+    new Line(both).greet(admission("db", false, OTHER_SECRET));
     assertThat(heard).hasSize(2);
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void anOpenPortHearsThoseWithoutASecretToo(Handshake handshake) throws Exception {
+  @Test
+  void anOpenPortHearsThoseWithoutASecretToo() throws Exception {
     PeerAuthentication open = admission("db", true, SECRET);
     new Line(open).greetUnencrypted().frame(ControlFrames.message(Role.SENTINEL, MESSAGE));
-    new Line(open).greet(handshake, members);
+    new Line(open).greet(members);
     assertThat(heard).hasSize(3);
   }
 
@@ -353,7 +302,7 @@ class ControlPortTest {
   void noBytesOfAStrangerHaveAnEffect() throws Exception {
     long seed = Long.getLong("vedette.seed", System.nanoTime());
     Random random = new Random(seed);
-    byte[] greeting = legacyGreeting(THERE, members.secrets().orElseThrow().first(), 1);
+    byte[] greeting = ControlFrames.greeting(THERE);
     byte[] message = ControlFrames.message(Role.SENTINEL, MESSAGE);
     for (int i = 0; i < 1_000; i++) {
       Line line = new Line(members).send(ControlFrames.PREFACE);

@@ -2,13 +2,11 @@ package io.vedette.control.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.netty.channel.EventLoop;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.transport.Transport;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests which handshake an outgoing connection uses, over loopback sockets. */
 @Timeout(30)
@@ -85,77 +83,16 @@ class PeerConnectionTest {
     }
   }
 
-  private static byte[] readFrame(Socket socket) throws IOException {
-    DataInputStream in = new DataInputStream(socket.getInputStream());
-    return in.readNBytes(in.readInt());
-  }
-
-  private static byte[] readGreeting(Socket socket) throws IOException {
-    assertThat(socket.getInputStream().readNBytes(4)).isEqualTo(ControlFrames.PREFACE);
-    return readFrame(socket);
-  }
-
-  private static void writeFrame(Socket socket, byte[] frame) throws IOException {
-    socket.getOutputStream().write(ControlPortTest.withLength(frame));
-  }
-
   private static MemberCall call(Endpoint peer, PeerAuthentication auth) throws IOException {
     return MemberCall.open(new InetSocketAddress(peer.host(), peer.port()), SELF.control(), auth);
   }
 
-  @Test
-  void usesTheLegacyHandshakeWithAnOldPeerAndTlsWithItsReplacement() throws Exception {
-    PeerAuthentication auth = auth(SECRET, Openness.NO);
-    MemberSecrets.Secret secret = auth.secrets().orElseThrow().first();
-    Endpoint peer;
-    try (ServerSocket old = listen()) {
-      peer = address(old);
-      keepConnecting(peer, auth);
-      closeTlsAttempt(old);
-      try (Socket legacy = old.accept()) {
-        byte[] reply = ControlPortTest.legacyGreeting(new ProcessIdentity(peer, 2), secret, 1);
-        LegacyFrameCipher cipher = LegacyFrameCipher.ofServer(secret, readGreeting(legacy), reply);
-        writeFrame(legacy, reply);
-        assertThat(cipher.decrypt(readFrame(legacy))).isEqualTo(ControlPortTest.PROOF);
-        assertThat(opened).hasValue(0);
-        writeFrame(legacy, cipher.encrypt(ControlPortTest.PROOF));
-        assertThat(cipher.decrypt(readFrame(legacy))).isEqualTo(ControlFrames.ping());
-        assertThat(cipher.decrypt(readFrame(legacy))).isEqualTo(ControlFrames.pong());
-        assertThat(opened).hasValue(1);
-      }
-      closeTlsAttempt(old);
-    }
-    try (ControlTransport _ = ControlTransport.open(peer, BIND, 3, auth)) {
-      await().until(() -> opened.get() == 2);
-    }
-  }
-
-  /** The test is the network: it resets the TLS attempt and forwards the second one. */
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aResetDoesNotDowngradeTwoCurrentProcesses(boolean isVersionChanged) throws Exception {
-    PeerAuthentication auth = auth(SECRET, Openness.NO);
-    Endpoint target = freeAddress();
-    try (ControlTransport _ = ControlTransport.open(target, BIND, 2, auth);
-        ServerSocket path = listen()) {
-      keepConnecting(address(path), auth);
+  @EnumSource(names = {"YES", "NO"})
+  void aResetDoesNotCauseAnAttemptWithoutTls(Openness openness) throws Exception {
+    try (ServerSocket path = listen()) {
+      keepConnecting(address(path), auth(SECRET, openness));
       closeTlsAttempt(path);
-      try (Socket client = path.accept();
-          Socket server = new Socket(target.host(), target.port())) {
-        byte[] greeting = readGreeting(client);
-        greeting[1] = isVersionChanged ? 1 : greeting[1];
-        server.getOutputStream().write(ControlFrames.PREFACE);
-        writeFrame(server, greeting);
-        byte[] reply = readFrame(server);
-        reply[1] = isVersionChanged ? 1 : reply[1];
-        writeFrame(client, reply);
-        if (isVersionChanged) {
-          writeFrame(client, readFrame(server));
-          writeFrame(server, readFrame(client));
-        }
-        assertThat(client.getInputStream().read()).isEqualTo(-1);
-        assertThat(server.getInputStream().read()).isEqualTo(-1);
-      }
       closeTlsAttempt(path);
       assertThat(opened).hasValue(0);
     }

@@ -153,26 +153,12 @@ class SettingsReplicationTest {
   void aDifferingDigestAloneDoesNotCountAsKnowingTheEntries() {
     start(PROXY);
     network.clear();
-    deliver(previousReleaseFrame(0, PROXY, 42));
+    deliver(digestFrame(0, PROXY, 42));
     assertThat(processes[PROXY].hasCompared()).isFalse();
   }
 
-  @Test
-  void aSentinelOfThePreviousReleaseIsPolledUntilItIsUpgraded() {
-    deliver(previousReleaseFrame(0, PROXY, 0));
-    for (int i = 0; i < 3; i++) {
-      processes[PROXY].retry();
-      assertThat(network).extracting(Frame::to).containsExactly(0);
-      network.clear();
-    }
-    start(0);
-    deliverAll();
-    processes[PROXY].retry();
-    assertThat(network).isEmpty();
-  }
-
-  /** Returns a reply with only a digest, in the format of release 78e37f04. */
-  private static Frame previousReleaseFrame(int from, int to, long digest) {
+  /** Returns a reply with only a digest. */
+  private static Frame digestFrame(int from, int to, long digest) {
     WireWriter out = new WireWriter();
     out.writeByte(ControlFrames.USERS);
     out.writeBoolean(false);
