@@ -117,7 +117,7 @@ public final class ServingState implements CopyState, Subsystem {
 
   @Override
   public boolean isReplica() {
-    return !replication.isMaster();
+    return replication.isReplica();
   }
 
   @Override
@@ -137,14 +137,14 @@ public final class ServingState implements CopyState, Subsystem {
     }
     if (control != null
         && confirm.guardsReads(client)
-        && replication.isMaster()
+        && !replication.isReplica()
         && !mayAcknowledge()) {
       return "MASTERDOWN This master has no lease, so its data may be stale.";
     }
     if (replication.isDataReleased()) {
       return "LOADING This replica has no data until its full resync completes.";
     }
-    return replication.refusesStaleReads()
+    return replication.guards().refusesStaleReads()
         ? "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'."
         : null;
   }
@@ -181,15 +181,15 @@ public final class ServingState implements CopyState, Subsystem {
         return deposed;
       }
     }
-    if (replication.lacksReplicas()) {
+    if (replication.guards().lacksReplicas()) {
       return "NOREPLICAS Not enough good replicas to write.";
     }
-    boolean isMaster = replication.isMaster() && !awaitsRole();
+    boolean isMaster = !replication.isReplica() && !awaitsRole();
     String unconfirmable = isMaster ? confirm.writeRefusal(client) : null;
     if (unconfirmable != null) {
       return unconfirmable;
     }
-    if (replication.isReadOnly()) {
+    if (replication.guards().isReadOnly()) {
       return "READONLY You can't write against a read only replica.";
     }
     if (awaitsRole() && isLoading()) {

@@ -19,14 +19,14 @@ public final class ChunkedWrite implements ReplyVisitor {
     if (!begun) {
       stream.append(database, bytes, offset, length);
       begun = true;
-    } else if (stream.isMaster()) {
+    } else if (!stream.isReplica()) {
       stream.log().appendMore(bytes, offset, length);
     }
   }
 
   @Override
   public void pages(PagedBytes pages, int from, int length) {
-    if (stream.isMaster()) {
+    if (!stream.isReplica()) {
       stream.log().appendMore(pages);
     }
   }

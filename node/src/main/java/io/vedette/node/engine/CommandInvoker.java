@@ -231,7 +231,7 @@ public final class CommandInvoker {
     }
     stats.recordChanges(x.changes());
     wrote = true;
-    if (!stream.isMaster()) {
+    if (stream.isReplica()) {
       for (int key : x.spec().keysIn(x.batch(), x.commandIndex(), 0)) {
         replicaExpiry.onKeyWritten(x.session().db(), x.bytes(), x.offset(key), x.length(key));
       }

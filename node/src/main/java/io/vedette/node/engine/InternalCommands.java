@@ -100,7 +100,7 @@ public final class InternalCommands {
 
   /** Whether this copy is the master, holds its lease, is not fenced, and serves reads. */
   public boolean mayRead() {
-    return stream.isMaster()
+    return !stream.isReplica()
         && !scriptScheduler.isPaused()
         && !state.isLoading()
         && !state.holdsCommands()

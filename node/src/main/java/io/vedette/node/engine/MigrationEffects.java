@@ -42,7 +42,7 @@ final class MigrationEffects {
 
   /** Whether an importing shard reads the stream and needs these additional records. */
   boolean hasImporter() {
-    return slots != null && stream.isMaster();
+    return slots != null && !stream.isReplica();
   }
 
   /** Whether a command moves an element between a migrating key and another key. */

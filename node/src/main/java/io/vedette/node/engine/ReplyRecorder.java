@@ -105,7 +105,7 @@ public final class ReplyRecorder {
     if (mayWrite) {
       append(ReplyRecords.executed(id, NumberedCommands.NONE, List.of(result)));
     }
-    if (stream.isMaster()) {
+    if (!stream.isReplica()) {
       table.add(id, result);
     }
   }

@@ -249,7 +249,7 @@ public final class ShardCore {
     keyspace.advanceTo(clock.wallMs());
     long startedNs = clock.monotonicNs();
     boolean isBehind;
-    if (stream.isMaster()) {
+    if (!stream.isReplica()) {
       activeExpiry.run(clock::monotonicNs, budgetNs);
       invoker.replicaExpiry().clear();
       isBehind = activeExpiry.isBehind();

@@ -26,7 +26,7 @@ final class WritePropagation {
       migrationEffects.appendMove(execution);
       execution.effects().clear();
     } else if (execution.hasOwnEffects()) {
-      boolean binds = execution.effects().needTransaction() && stream.isMaster();
+      boolean binds = execution.effects().needTransaction() && !stream.isReplica();
       boolean began = binds && stream.log().beginMultiCommand();
       append(session.db(), execution.effects().written());
       if (began) {

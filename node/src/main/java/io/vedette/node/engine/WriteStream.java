@@ -10,8 +10,8 @@ import io.vedette.store.snapshot.SnapshotIdentity;
  * thread.
  */
 public interface WriteStream {
-  /** Whether this copy is the master, and therefore writes the stream itself. */
-  boolean isMaster();
+  /** Whether this copy follows a master. Otherwise it is the master, or has no role yet. */
+  boolean isReplica();
 
   /** Returns the number of stream bytes since the history began. */
   long offset();

@@ -46,7 +46,7 @@ final class ClusterPubSub {
               + " bytes; use SPUBLISH for larger ones");
     }
     // A master's replicas have it by the stream.
-    String only = replication.isMaster() ? "" : membership.node().name();
+    String only = replication.isReplica() ? membership.node().name() : "";
     Published message =
         new Published(membership.node().control(), membership.shard(), only, channel, payload);
     return () ->

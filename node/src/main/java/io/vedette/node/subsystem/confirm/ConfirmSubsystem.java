@@ -11,6 +11,7 @@ import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.replication.ReplicaQuorum;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.ReplicationListener;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.CommandBatch;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Implements write confirmation: a master replies to a write only after the shard copies or disks
  * required by {@code confirm-writes} have it. A connection or user can override the policy.
  */
-public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
+public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, ReplicationListener {
   /** Its numbers in Prometheus. */
   private static final String METRICS =
       """
@@ -107,7 +108,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     this.replication = replication;
     this.disk = disk;
     this.diskConfirms = diskConfirms;
-    replication.onAcknowledgement(this::heard);
+    replication.addListener(this);
     thresholds =
         Arrays.stream(ConfirmPolicy.values())
             .map(
@@ -323,7 +324,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
 
   @Override
   public boolean isOn() {
-    return isWanted && replication.isMaster();
+    return isWanted && !replication.isReplica();
   }
 
   @Override
@@ -338,7 +339,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
 
   @Override
   public ConfirmPolicy pushPolicy() {
-    return guardsReads && replication.isMaster()
+    return guardsReads && !replication.isReplica()
         ? policyResolver.writePolicy(null)
         : ConfirmPolicy.NO;
   }
@@ -423,5 +424,10 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
    */
   public boolean guardsReads(Session client) {
     return guardsReads && isWanted && policyResolver.readPolicy(client) != ConfirmPolicy.NO;
+  }
+
+  @Override
+  public void onAcknowledgement() {
+    heard();
   }
 }

@@ -129,7 +129,7 @@ final class ConfirmedOffset {
    * @param isGood selects the replicas that follow and have acknowledged recently
    */
   void trackMissingReplicas(Predicate<ReplicaProgress> isGood, long passedMs) {
-    boolean lacks = replication.isMaster() && !replication.quorum().isMet(policy, isGood);
+    boolean lacks = !replication.isReplica() && !replication.quorum().isMet(policy, isGood);
     lackingForMs = lacks ? lackingForMs + passedMs : 0;
   }
 

@@ -102,7 +102,7 @@ public final class ConditionReporter implements Subsystem {
       inSync.tick(shard, nowMs);
     }
     ReplicaQuorum quorum = replication.quorum();
-    boolean isMaster = replication.isMaster() && replication.epoch() > 0;
+    boolean isMaster = !replication.isReplica() && replication.epoch() > 0;
     isolation.onReplicas(
         !isMaster || quorum.isMajority(replica -> isInContact(replica, nowMs)),
         isMaster ? quorum.heldOffset(ConfirmPolicy.IN_SYNC) : Long.MAX_VALUE,

@@ -25,6 +25,7 @@ import io.vedette.node.subsystem.acl.AccessSubsystem;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationDirectives;
+import io.vedette.node.subsystem.replication.ReplicationListener;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
@@ -148,8 +149,18 @@ public final class ControlSubsystem implements Subsystem {
     ProxyHandlers.register(copy.commands(), control, replication, waits, clock);
     confirm.enableProxyNotifications();
     replicationSubsystem.onSynced(control::onSynced);
-    replication.onDataReleased(control::onDataReleased);
-    replication.onDataReloaded(control::onDataReloaded);
+    replication.addListener(
+        new ReplicationListener() {
+          @Override
+          public void onDataReleased() {
+            control.onDataReleased();
+          }
+
+          @Override
+          public void onDataReloaded() {
+            control.onDataReloaded();
+          }
+        });
   }
 
   @Override

@@ -54,7 +54,7 @@ final class InSyncTracker {
       detector.tick(ackedOffset(replica.node()), writtenOffset, passedMs);
       needsAckRequest |= detector.needsAckRequest();
     }
-    if (needsAckRequest && replication.isMaster()) {
+    if (needsAckRequest && !replication.isReplica()) {
       replication.requestAcks();
     }
   }

@@ -51,7 +51,7 @@ final class CopyReloads implements DebugCommands.Reloads {
 
   @Override
   public String refusal(boolean appendOnly) {
-    if (!stream.isMaster()) {
+    if (stream.isReplica()) {
       return "ERR cannot reload a replica; run the command on its master";
     }
     if (appendOnly && !disk.isEnabled()) {

@@ -12,7 +12,9 @@ import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.aof.AofSubsystem;
 import io.vedette.node.subsystem.replication.MasterView;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.ReplicationListener;
 import io.vedette.protocol.aof.LostWritesHeader;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.Directive;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Saves writes that are about to be lost. If a shard copy has writes that its new master lacks,
  * they go into a file before a full resync replaces the data.
  */
-public final class LostWritesSubsystem implements Subsystem {
+public final class LostWritesSubsystem implements Subsystem, ReplicationListener {
   private static final long DEFAULT_BYTES = 64L * 1024 * 1024;
 
   private static final Directive<Long> MAX_BYTES =
@@ -68,8 +70,7 @@ public final class LostWritesSubsystem implements Subsystem {
     this.replication = replication;
     copy.settings().subscribe(MAX_BYTES, bytes -> maxBytes = bytes);
     copy.messages().register(LostWritesActor.Result.class, this::on);
-    replication.onLeavingHistory(this::leaves);
-    replication.onMasterChange(_ -> isFollowing = false);
+    replication.addListener(this);
   }
 
   @Override
@@ -84,7 +85,7 @@ public final class LostWritesSubsystem implements Subsystem {
     timeline.add(
         new OffsetTimeline.Moment(
             offset, replication.identity().database(), copy.clock().wallMs()));
-    if (replication.isMaster()) {
+    if (!replication.isReplica()) {
       othersHaveBytes = Math.max(othersHaveBytes, replication.replicas().highestOffset());
     } else if (replication.master().map(MasterView::isUp).orElse(false)) {
       othersHaveBytes = offset;
@@ -93,7 +94,8 @@ public final class LostWritesSubsystem implements Subsystem {
   }
 
   /** The data are about to be replaced by those of a master that has this much of them. */
-  private void leaves(long sharedBytes) {
+  @Override
+  public void beforeLeavingHistory(long sharedBytes) {
     ReplicationLog log = replication.log();
     boolean isShared = sharedBytes != ReplicationHistory.UNKNOWN;
     // Masters may have changed too often for the present one to remember. Of a copy whose master an
@@ -163,5 +165,10 @@ public final class LostWritesSubsystem implements Subsystem {
       out.count("lost_writes_missing_bytes", missingBytes);
       out.text("lost_writes_last_file", lastFile);
     }
+  }
+
+  @Override
+  public void onMasterChange(Optional<Endpoint> master) {
+    isFollowing = false;
   }
 }

@@ -12,6 +12,7 @@ import io.vedette.node.subsystem.aof.AofDirectives;
 import io.vedette.node.subsystem.aof.AofSubsystem;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReader;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.ReplicationListener;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.node.subsystem.snapshot.SnapshotSaver;
 import java.io.IOException;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * <p>The files must be linked before the resync starts new ones, so this blocks the shard's thread
  * for a few directory operations. A copy that is only behind its master never gets here.
  */
-public final class ReplacedFilesSubsystem implements Subsystem {
+public final class ReplacedFilesSubsystem implements Subsystem, ReplicationListener {
   private static final String METRICS =
       """
       replaced_data_sets vedette_replaced_data_sets_total 1 \
@@ -64,7 +65,7 @@ public final class ReplacedFilesSubsystem implements Subsystem {
     this.replication = replication;
     this.saver = saver;
     this.aof = aof;
-    replication.onReplacement(this::beforeReplacement);
+    replication.addListener(this);
   }
 
   @Override
@@ -73,7 +74,8 @@ public final class ReplacedFilesSubsystem implements Subsystem {
         .ifPresent(loaded -> loadedOffset = loaded.history().offsetBytes());
   }
 
-  private void beforeReplacement(long sharedBytes, boolean isEmpty) {
+  @Override
+  public void beforeReplacement(long sharedBytes, boolean isEmpty) {
     long savedOffset = Math.max(loadedOffset, saver.lastSavedOffset());
     loadedOffset = SnapshotSaver.NOTHING;
     boolean isDiverged =

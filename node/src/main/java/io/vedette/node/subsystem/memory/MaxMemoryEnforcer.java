@@ -208,7 +208,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   }
 
   private void evict() {
-    boolean replica = !stream.isMaster();
+    boolean replica = stream.isReplica();
     if (replica && settings.replicaIgnores || !replica && !keyspace.expiryPolicy().mayDelete()) {
       // Its master says what goes; or nothing may go into the replication log at present.
       relieved();

@@ -35,17 +35,15 @@ public final class ConnectedReplicas {
 
   private final ReplicationSettings settings;
   private final ReplicationLog log;
-  private final ReplicationHistory history;
   private final ReplicationPort port;
   private final Map<Long, ConnectedReplica> members = new LinkedHashMap<>();
   private final AofCatchUpStarter catchUps;
   private final FullResyncs fullResyncs;
+  private final PartialResyncs partialResyncs;
   private final WriteThrottle throttle;
 
   private long lastKeepAliveMs;
   private long logOffsetSeen;
-  private long partialResyncs;
-  private long refusedPartialResyncs;
 
   ConnectedReplicas(
       ReplicationSettings settings,
@@ -56,11 +54,13 @@ public final class ConnectedReplicas {
       RandomGenerator random) {
     this.settings = settings;
     this.log = log;
-    this.history = history;
+
     this.port = port;
     this.throttle = new WriteThrottle(settings, log, port);
     this.catchUps = new AofCatchUpStarter(log, port);
     this.fullResyncs = new FullResyncs(settings, log, history, port, snapshots, random, members);
+    this.partialResyncs =
+        new PartialResyncs(log, history, port, catchUps, fullResyncs, this::close);
   }
 
   /** Says where older bytes of the log lie, while they can be trusted to be this log's. */
@@ -112,25 +112,7 @@ public final class ConnectedReplicas {
     member.setLink(port.openReplicaLink(sessionId, socket));
     replaceEarlier(member);
     log.keepBacklog();
-    PsyncDecision decision = PsyncDecision.decide(askedId, askedOffset, history, log);
-    switch (decision) {
-      case PsyncDecision.Continue c -> {
-        partialResyncs++;
-        member.progress.startPartialResync(log.read(c.fromOffset()), nowMs);
-        sendContinue(member);
-        member.streamLog();
-        port.requestTick(0);
-        port.logInfo(
-            "Partial resynchronization of " + member.describe() + " from " + c.fromOffset());
-      }
-      case PsyncDecision.FromFiles f -> fromFiles(member, f, nowMs);
-      case PsyncDecision.Full f -> {
-        if (!askedId.equals(PsyncDecision.NO_HISTORY)) {
-          refusedPartialResyncs++;
-        }
-        fullResyncs.add(member, f.reason(), nowMs);
-      }
-    }
+    partialResyncs.begin(member, askedId, askedOffset, nowMs);
   }
 
   /** Starts the snapshot of a backup; returns false while another snapshot is in progress. */
@@ -160,57 +142,10 @@ public final class ConnectedReplicas {
     }
   }
 
-  private void fromFiles(ConnectedReplica member, PsyncDecision.FromFiles decision, long nowMs) {
-    if (!catchUps.begin(member, decision.fromOffset(), nowMs)) {
-      refusedPartialResyncs++;
-      fullResyncs.add(member, decision.otherwise(), nowMs);
-    }
-  }
-
-  /** What a reader of the append-only file found for the replica that it reads for. */
   void onBacklog(BacklogEvent event, long nowMs) {
     ConnectedReplica member = members.get(event.reader());
-    if (member == null || member.catchUp == null) {
-      return;
-    }
-    AofCatchUp catchUp = member.catchUp;
-    switch (event) {
-      case BacklogEvent.Covered _ -> {
-        partialResyncs++;
-        member.progress.startAofCatchUp(catchUp.behind(), catchUp.from(), nowMs);
-        sendContinue(member);
-        port.requestTick(0);
-        port.logInfo(
-            "Partial resynchronization of " + member.describe() + " from the append only file");
-        catchUp.covered();
-      }
-      case BacklogEvent.Piece piece -> {
-        try {
-          if (catchUp.send(piece.bytes())) {
-            member.endCatchUp();
-            member.streamLog();
-          }
-        } catch (OutOfMemoryError e) {
-          // At the memory limit, the replica has to retry; the process keeps serving.
-          port.logWarning("Not enough memory to send the backlog to " + member.describe());
-          close(member);
-        }
-      }
-      case BacklogEvent.Failed failed -> {
-        member.endCatchUp();
-        if (member.progress.reader() == null) {
-          refusedPartialResyncs++;
-          fullResyncs.add(member, failed.reason(), nowMs);
-        } else {
-          catchUps.failed(nowMs);
-          port.logInfo(
-              "Partial resynchronization of replica "
-                  + member.describe()
-                  + " failed: "
-                  + failed.reason());
-          close(member);
-        }
-      }
+    if (member != null && member.catchUp != null) {
+      partialResyncs.onBacklog(member, event, nowMs);
     }
   }
 
@@ -257,11 +192,6 @@ public final class ConnectedReplicas {
     if (member.spill != null) {
       member.spill.spillDownTo(keptBytes);
     }
-  }
-
-  private void sendContinue(ConnectedReplica member) {
-    String id = member.progress.understandsPsync2() ? history.id() : null;
-    member.link().tell(new ReplicaLinkMessage.Continue(id));
   }
 
   void onPayloadSent(ReplicationMessage.PayloadSent sent) {
@@ -513,11 +443,11 @@ public final class ConnectedReplicas {
   }
 
   public long partialResyncs() {
-    return partialResyncs;
+    return partialResyncs.accepted();
   }
 
   /** Partial resyncs that were asked for in vain. */
   public long refusedPartialResyncs() {
-    return refusedPartialResyncs;
+    return partialResyncs.refused();
   }
 }

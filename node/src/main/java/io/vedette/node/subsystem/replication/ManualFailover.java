@@ -70,7 +70,7 @@ public final class ManualFailover {
     if (state != State.NONE) {
       return Optional.of("ERR FAILOVER already in progress.");
     }
-    if (!replication.isMaster()) {
+    if (replication.isReplica()) {
       return Optional.of("ERR FAILOVER is not valid when server is a replica.");
     }
     if (replication.replicas().attached().isEmpty()) {

@@ -1,16 +1,23 @@
 package io.vedette.node.subsystem.replication;
 
+import io.vedette.protocol.psync.MasterEpoch;
 import io.vedette.protocol.psync.Replconf;
+import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.ClientSocket;
+import io.vedette.store.keyspace.CachedScript;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.script.ScriptReplication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /** Handles a replica's handshake, up to its PSYNC. Confined to the shard's thread. */
 public final class ReplicaRequests {
   private final Replication replication;
+  private Supplier<SlotSet> exportedSlots = () -> SlotSet.NONE;
 
   /** Null outside a cluster. */
   private LongFunction<CutSnapshot> cutSnapshots;
@@ -44,7 +51,7 @@ public final class ReplicaRequests {
         default -> replication.replicas().member(sessionId, host, socket, nowMs).announced(option);
       }
       if (option instanceof Replconf.KnownEpoch known) {
-        reply = replication.masterEpoch().line();
+        reply = masterEpoch().line();
         if (known.epoch() > replication.epoch()) {
           replication.port().newerEpochSeen(known.epoch());
         }
@@ -66,7 +73,7 @@ public final class ReplicaRequests {
    * @return an error, its code word first, or empty
    */
   public Optional<String> takeOver(String id) {
-    if (replication.isMaster()) {
+    if (!replication.isReplica()) {
       return Optional.of("ERR PSYNC FAILOVER can't be sent to a master.");
     }
     if (!id.equals(replication.history().id())) {
@@ -100,7 +107,7 @@ public final class ReplicaRequests {
           ? Optional.empty()
           : Optional.of("TRYAGAIN another snapshot is in progress");
     }
-    if (!replication.mayExport(progress.slots())) {
+    if (!mayExport(progress.slots())) {
       return Optional.of(
           "NOMASTERLINK Can't SYNC: this copy has not been told about the slot migration yet");
     }
@@ -126,5 +133,42 @@ public final class ReplicaRequests {
     return master.upstream().contains(peer.runId())
         || (peer.listeningPort() == master.endpoint().port()
             && Objects.equals(peer.host(), master.endpoint().host()));
+  }
+
+  /**
+   * Sets the source of the slots that an importing shard may copy from here. A replica that wants
+   * all slots is always allowed.
+   */
+  public void setExportedSlots(Supplier<SlotSet> leaving) {
+    exportedSlots = leaving;
+  }
+
+  /**
+   * Whether these slots may be exported, which means that the stream is prepared for an importer.
+   * An empty set stands for an ordinary replica and is always allowed.
+   */
+  private boolean mayExport(SlotSet slots) {
+    return slots.isEmpty() || slots.without(exportedSlots.get()).isEmpty();
+  }
+
+  /**
+   * Appends what a snapshot of slots does not contain: whether this shard keeps data on disk, and
+   * which scripts come from SCRIPT LOAD and must not be evicted.
+   */
+  void announceToImporter(Keyspace keyspace) {
+    if (!replication.isReplica()) {
+      replication.persistence().announce();
+      keyspace.scripts().all().stream()
+          .filter(CachedScript::isKept)
+          .forEach(script -> replication.log().appendControl(ScriptReplication.of(script)));
+    }
+  }
+
+  /** Returns the epoch information that is sent to replicas. */
+  private MasterEpoch masterEpoch() {
+    long epoch = replication.epoch();
+    return replication.isReplica()
+        ? replication.replicaRole().masterEpoch(epoch)
+        : new MasterEpoch(epoch, replication.epochBeganAt(), replication.offset());
   }
 }

@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
@@ -17,9 +16,9 @@ import io.vedette.store.snapshot.SnapshotIdentity;
  * applies the received data.
  *
  * <pre>
- * (master) --begin--> connecting --Continued or Loaded--> streaming --Lost--> waiting to retry
- * waiting to retry --delay--> connecting            any --cut--> no link until begin
- * any --end--> (master)
+ * DISCONNECTED --startFollowing--> LINKED          any --disconnect--> DISCONNECTED
+ * LINKED --link lost or snapshot rejected--> RETRYING --delay--> LINKED
+ * LINKED --postponeResync--> POSTPONED --other copies have loaded--> LINKED
  * </pre>
  *
  * <p>A snapshot is loaded beside the old data while both fit. Otherwise the old data is {@linkplain
@@ -29,99 +28,84 @@ import io.vedette.store.snapshot.SnapshotIdentity;
  * ignored data again, from the offset reached. Confined to the shard's thread.
  */
 final class ReplicaRole {
-  private static final long NEVER = Long.MAX_VALUE;
-  private static final long ACK_PERIOD_MS = 1000;
-  private static final long NOT_ASKED = -1;
+  private enum State {
+    /** No link, and no retry until {@link ReplicaRole#startFollowing}. */
+    DISCONNECTED,
+    /** A link exists; {@link MasterView#link} has its progress. */
+    LINKED,
+    RETRYING,
+    /** The retry also waits until no other copy is loading a snapshot. */
+    POSTPONED
+  }
 
-  /** For how long the master is told of each piece after it asked for that. */
-  private static final long EACH_MS = 1000;
-
-  /** Tries that follow each other quickly: a new master may need a moment to know its role. */
+  /** The first retries are quick, because a new master may not know its role yet. */
   private static final int QUICK_TRIES = 40;
 
   private static final long QUICK_RETRY_MS = 50;
   private static final long RETRY_MS = 1000;
 
-  /** The delay after a snapshot that is too large. It doubles, because each costs the master. */
-  private static final long MIN_BACKOFF_MS = 5_000;
-
-  private static final long MAX_BACKOFF_MS = 160_000;
-
-  /** How long a resync pauses for the heap to shrink before it releases the old data. */
-  private static final long MAX_NEAR_LIMIT_MS = 3_000;
-
-  /** How often a resync gives way to those of other copies. The limit rules out a livelock. */
-  private static final int MAX_POSTPONEMENTS = 8;
-
   private final Replication replication;
   private final Keyspace keyspace;
+  private final DataReplacement replacement;
   private final ReleasedData released;
+  private final ResyncMemory memory;
+  private final AckSender acks;
   private final StreamApplier applier;
   private final ReplicationLog log;
   private final ReplicationHistory history;
 
-  /** Null at a master. */
   private MasterView master;
 
-  /** The master as CLIENT knows it, of the newest link. */
+  /** The newest link's entry in CLIENT LIST. */
   private Session session;
 
+  private State state = State.DISCONNECTED;
   private int linkNumber;
-  private boolean linkCut;
 
-  /** Whether the link has been told to read no further. */
-  private boolean paused;
+  /** Whether the link has been told to stop reading. */
+  private boolean isPaused;
 
-  /** Whether it is to read no further, however well the disk keeps up. */
-  private boolean held;
+  /** Whether the shard has asked to stop reading, regardless of disk and memory. */
+  private boolean isHeld;
 
   private boolean hasHistory;
 
-  /** What the master told of its epoch at the handshake, until we have all that it had; or null. */
+  /** The master's epoch at the handshake; null once this replica has caught up with it. */
   private MasterEpoch behind;
 
-  /** Tries since the stream flowed last. */
+  /** The connection attempts since the link was last up. */
   private int tries;
 
-  /** Why links were lost since then. */
   private final LinkErrorLogFilter errorLogFilter = new LinkErrorLogFilter();
 
-  private SnapshotMemory memory = SnapshotMemory.UNLIMITED;
-  private long backoffMs = MIN_BACKOFF_MS;
-  private int postponements;
-
-  /** Whether the next link waits until no other copy is loading a snapshot. */
-  private boolean isPostponed;
-
-  /** The last part of a snapshot that is paused near the memory limit; otherwise null. */
-  private LinkEvent.Receiving stalledPart;
-
-  private long stalledSinceMs;
-  private long retryAtMs = NEVER;
-  private long nextAckMs;
-  private long eachUntilMs;
-
-  /** The master is told when everything up to here is fsynced; -1: it did not ask. */
-  private long fsyncAskedAt = NOT_ASKED;
-
-  /** The last report that was sent on this link. */
-  private PersistenceReport reported;
+  private long retryAtMs;
 
   ReplicaRole(
-      Replication replication, Keyspace keyspace, ReleasedData released, StreamApplier applier) {
+      Replication replication,
+      Keyspace keyspace,
+      DataReplacement replacement,
+      StreamApplier applier) {
     this.replication = replication;
     this.keyspace = keyspace;
-    this.released = released;
+    this.replacement = replacement;
+    this.released = replacement.released();
+    this.memory = new ResyncMemory(this, keyspace, replacement);
+    this.acks = new AckSender(replication);
     this.applier = applier;
     this.log = replication.log();
     this.history = replication.history();
   }
 
   void setMemory(SnapshotMemory limit) {
-    memory = limit;
+    memory.setMemory(limit);
   }
 
-  /** The view of the master; null at a master. */
+  /** Sets whether the local data is valid for a partial resync, whichever master wrote it. */
+  void setHasHistory(boolean isValid) {
+    hasHistory = isValid;
+  }
+
+  /** Returns null unless this copy is a replica. */
   MasterView master() {
     return master;
   }
@@ -131,11 +115,6 @@ final class ReplicaRole {
     return applier.database();
   }
 
-  /** Marks the local data as valid for a partial resync, regardless of which master wrote it. */
-  void markHistoryValid() {
-    hasHistory = true;
-  }
-
   /** Called when the data and the log's position have been read from files. */
   void onRestored() {
     hasHistory = true;
@@ -143,10 +122,9 @@ final class ReplicaRole {
   }
 
   boolean alreadyFollows(Endpoint endpoint) {
-    return master != null && master.endpoint().equals(endpoint) && !linkCut;
+    return state != State.DISCONNECTED && master.endpoint().equals(endpoint);
   }
 
-  /** Follows a master, in place of the one before or of being one. */
   void startFollowing(Endpoint endpoint, long nowMs) {
     if (master == null) {
       hasHistory |= log.offset() > 0;
@@ -155,16 +133,14 @@ final class ReplicaRole {
       disconnect();
     }
     log.keepBacklog();
-    linkCut = false;
+
     tries = 0;
-    backoffMs = MIN_BACKOFF_MS;
-    postponements = 0;
+    memory.resetBackoff();
     errorLogFilter.forget();
     master = new MasterView(endpoint, nowMs);
     connect();
   }
 
-  /** Is a master from now on. */
   void stopFollowing() {
     disconnect();
     master = null;
@@ -174,13 +150,13 @@ final class ReplicaRole {
     released.cancelReload();
     if (released.isLoading()) {
       // The reloaded data would replace whatever the link has received by then.
+      state = State.RETRYING;
       retryAtMs = 0;
       return;
     }
-    paused = false;
-    retryAtMs = NEVER;
-    eachUntilMs = 0;
-    fsyncAskedAt = NOT_ASKED;
+    state = State.LINKED;
+    isPaused = false;
+    acks.reset();
     stopCatchingUp();
     linkNumber++;
     replication
@@ -201,63 +177,62 @@ final class ReplicaRole {
     if (master == null) {
       return;
     }
-    linkCut = true;
+    state = State.DISCONNECTED;
     linkNumber++;
-    fsyncAskedAt = NOT_ASKED;
-    retryAtMs = NEVER;
+    acks.reset();
     stopCatchingUp();
     applier.dropUnfinished();
     applier.from(null);
-    isPostponed = false;
-    forgetSnapshot();
+
+    memory.forgetSnapshot();
     master.cut();
     replication.port().disconnectFromMaster();
   }
 
-  /** The same, and there are no data here to continue from. */
-  void forget() {
-    disconnect();
-    hasHistory = false;
-  }
-
-  /**
-   * Tries again, or tells the master our offset, when it is time. While the disk here does not keep
-   * up, the stream is left to the sockets, and at last to the master's limit for replicas that lag.
-   */
+  /** Reconnects or acknowledges when that is due. */
   void tick(long nowMs) {
-    if (stalledPart != null) {
-      checkMemory(stalledPart, nowMs);
+    if (memory.isStalled()) {
+      memory.recheckStalled(nowMs);
+      updateReading();
       return;
     }
-    pause();
-    if (nowMs >= retryAtMs) {
-      isPostponed = isPostponed && memory.reserve(0).otherSnapshotBytes() > 0;
-      if (!isPostponed) {
-        connect();
-      }
-    } else if (master.isUp() && !reportIfChanged(nowMs) && nowMs >= nextAckMs) {
-      acknowledge(nowMs);
+    updateReading();
+    if (isRetryDue(nowMs)) {
+      connect();
+    } else if (master.isUp()) {
+      acks.tick(nowMs);
     }
   }
 
-  /** Reads no further for now, or does again unless the disk cannot keep up. */
+  private boolean isRetryDue(long nowMs) {
+    return switch (state) {
+      case DISCONNECTED, LINKED -> false;
+      case RETRYING -> nowMs >= retryAtMs;
+      case POSTPONED -> nowMs >= retryAtMs && !memory.isAnotherCopyLoading();
+    };
+  }
+
   void hold(boolean now) {
-    if (held != now) {
-      held = now;
-      pause();
+    if (isHeld != now) {
+      isHeld = now;
+      updateReading();
     }
   }
 
-  private void pause() {
-    if (master != null
-        && paused
-            != (held || stalledPart != null || replication.waitAofTracker().disk().holdsWrites())) {
-      paused = !paused;
-      replication.port().readFromMaster(!paused);
+  /** Applies backpressure. The master disconnects a replica that lags too far as a result. */
+  private void updateReading() {
+    boolean mustPause =
+        isHeld || memory.isStalled() || replication.waitAofTracker().disk().holdsWrites();
+    if (master != null && isPaused != mustPause) {
+      isPaused = mustPause;
+      replication.port().readFromMaster(!isPaused);
     }
   }
 
-  /** A message of the link to the master. */
+  void onFsynced(long offset, long nowMs) {
+    acks.onFsynced(offset, nowMs);
+  }
+
   void onLink(LinkEvent event, long nowMs) {
     if (master == null || event.linkNumber() != linkNumber) {
       if (event instanceof LinkEvent.Stream stream) {
@@ -275,7 +250,7 @@ final class ReplicaRole {
       case LinkEvent.Lost lost -> {
         applier.dropUnfinished();
         applier.from(null);
-        forgetSnapshot();
+        memory.forgetSnapshot();
         if (errorLogFilter.isNews(lost.reason(), nowMs)) {
           replication
               .port()
@@ -294,6 +269,7 @@ final class ReplicaRole {
 
   private void retryLater(long nowMs) {
     long delayMs = tries++ < QUICK_TRIES ? QUICK_RETRY_MS : RETRY_MS;
+    state = State.RETRYING;
     retryAtMs = nowMs + delayMs;
     replication.port().requestTick(delayMs);
   }
@@ -310,21 +286,11 @@ final class ReplicaRole {
       keyspace.expiryPolicy(before);
       replication.port().recycle(stream.batch());
     }
-    replication.receivedFromMaster(log.offset() - reachedBefore);
+    countInput(log.offset() - reachedBefore);
     replication.replicas().notifyLinks();
     caughtUp();
-    if (applier.takeAckEachRequested()) {
-      eachUntilMs = nowMs + EACH_MS;
-    }
-    boolean wantsAck = applier.takeAcknowledgementWanted() || nowMs < eachUntilMs;
-    if (wantsAck) {
-      acknowledge(nowMs);
-    }
-    boolean wantsFsync = applier.takeFsyncWanted();
-    if (wantsFsync) {
-      fsyncAndAcknowledge(nowMs);
-    }
-    replication.port().onStreamApplied(commands, wantsAck || wantsFsync);
+    boolean isMasterWaiting = acks.answerRequests(applier, nowMs);
+    replication.port().onStreamApplied(commands, isMasterWaiting);
     long saveOffset = applier.takeSaveWantedOffset();
     if (saveOffset != StreamApplier.NO_SAVE) {
       replication.persistence().saveUpTo(saveOffset);
@@ -342,138 +308,56 @@ final class ReplicaRole {
     }
   }
 
-  private void acknowledge(long nowMs) {
-    nextAckMs = nowMs + ACK_PERIOD_MS;
-    replication.port().acknowledgeToMaster(log.offset(), fsyncedOffset());
-  }
-
-  /** Sends an acknowledgement with a persistence report, if that is new; returns whether it did. */
-  private boolean reportIfChanged(long nowMs) {
-    PersistenceReport report = replication.persistence().report().orElse(null);
-    if (report == null || report.equals(reported)) {
-      return false;
-    }
-    reported = report;
-    nextAckMs = nowMs + ACK_PERIOD_MS;
-    replication.port().reportToMaster(log.offset(), fsyncedOffset(), report);
-    return true;
-  }
-
-  private long fsyncedOffset() {
-    return Math.min(replication.waitAofTracker().durableOffset(), log.offset());
-  }
-
-  private void fsyncAndAcknowledge(long nowMs) {
-    Durability disk = replication.waitAofTracker().disk();
-    if (disk.isEnabled()) {
-      // A file that cannot be synced now will cover the offset once it is repaired or replaced.
-      fsyncAskedAt = log.offset();
-      disk.requestSync(fsyncAskedAt);
-    }
-    if (!disk.canSync()) {
-      // The master learns at least which offset was applied.
-      acknowledge(nowMs);
-    }
-  }
-
-  /**
-   * Called when the fsynced offset advances or becomes unknown. Every step is reported until the
-   * offset that the master asked for is reached, because with a slow disk the master asks again
-   * before the previous request is satisfied.
-   */
-  void onFsynced(long offset, long nowMs) {
-    if (fsyncAskedAt == NOT_ASKED) {
-      return;
-    }
-    if (!replication.waitAofTracker().hasFile() || offset >= fsyncAskedAt) {
-      fsyncAskedAt = NOT_ASKED;
-    }
-    acknowledge(nowMs);
-  }
-
   private void receiving(LinkEvent.Receiving part, long nowMs) {
-    replication.receivedFromMaster(part.totalBytes() - master.receivedSnapshotBytes());
+    countInput(part.totalBytes() - master.receivedSnapshotBytes());
     master.receivedSnapshot(part.totalBytes(), nowMs);
-    checkMemory(part, nowMs);
+    memory.checkMemory(part, nowMs);
+    updateReading();
   }
 
-  private void checkMemory(LinkEvent.Receiving part, long nowMs) {
-    SnapshotMemory.Room room = memory.reserve(part.size().loadedBytes());
-    if (stalledPart == null) {
-      stalledSinceMs = nowMs;
-    }
-    stalledPart = null;
-    boolean mayWait = postponements < MAX_POSTPONEMENTS;
-    switch (SnapshotFit.of(part.size(), room, released.isReleased(), mayWait)) {
-      case FITS -> {}
-      case NEAR_LIMIT -> {
-        if (nowMs - stalledSinceMs < MAX_NEAR_LIMIT_MS) {
-          stalledPart = part;
-        } else {
-          releaseData(part, room);
-        }
-      }
-      case NEEDS_RELEASE -> releaseData(part, room);
-      case TOO_LARGE -> rejectSnapshot(room, nowMs);
-      case BLOCKED_BY_OTHERS -> postponeResync(nowMs);
-    }
-    pause();
-  }
-
-  private void releaseData(LinkEvent.Receiving part, SnapshotMemory.Room room) {
-    // Data that has outgrown the limit must not wait for more memory than its release frees.
-    long reloadBytes = Math.min(keyspace.memoryBytes(), room.freeBytes() + room.ownBytes());
-    replication.releaseData(part.origin().sharedBytes(), reloadBytes);
-    hasHistory = false;
-  }
-
-  private void forgetSnapshot() {
-    stalledPart = null;
-    if (!released.isLoading()) {
-      memory.reserve(0);
+  private void countInput(long bytes) {
+    for (ReplicationListener listener : replication.listeners()) {
+      listener.onInputFromMaster(bytes);
     }
   }
 
-  private void postponeResync(long nowMs) {
+  void postponeResync(long nowMs) {
     disconnect();
-    linkCut = false;
-    isPostponed = true;
-    postponements++;
+    state = State.POSTPONED;
+    retryAtMs = nowMs + RETRY_MS;
     replication
         .port()
         .logInfo(
             "Full resync from "
                 + master.endpoint()
                 + " postponed until this node's other shard copies have loaded their snapshots");
-    retryAtMs = nowMs + RETRY_MS;
     replication.failover().linkLost();
   }
 
-  private void rejectSnapshot(SnapshotMemory.Room room, long nowMs) {
+  void rejectSnapshot(long availableBytes, long delayMs, long nowMs) {
     disconnect();
-    linkCut = false;
+    state = State.RETRYING;
+    retryAtMs = nowMs + delayMs;
     replication
         .port()
         .logWarning(
             "Full resync from "
                 + master.endpoint()
                 + " failed: the master's data does not fit in the "
-                + (Math.max(0, room.freeBytes() + room.ownBytes()) >> 20)
+                + (availableBytes >> 20)
                 + " MB available to this replica. Restart it with a higher maxmemory or memory"
                 + " limit. Retrying in "
-                + backoffMs / 1000
+                + delayMs / 1000
                 + " s");
     released.reload();
-    retryAtMs = nowMs + backoffMs;
-    backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
     replication.failover().linkLost();
   }
 
   private void loaded(LinkEvent.Loaded loaded, long nowMs) {
-    replication.prepareReplacement(loaded.origin().sharedBytes(), loaded.data().size() == 0);
+    replacement.prepareReplacement(loaded.origin().sharedBytes(), loaded.data().size() == 0);
     keyspace.adopt(loaded.data());
-    forgetSnapshot();
-    pause();
+    memory.forgetSnapshot();
+    updateReading();
     SnapshotIdentity identity = loaded.identity();
     history.adopt(identity.replicationId());
     log.restart(identity.offsetBytes());
@@ -499,20 +383,16 @@ final class ReplicaRole {
     hasHistory = true;
     catchUp(origin.epoch());
     tries = 0;
-    backoffMs = MIN_BACKOFF_MS;
-    postponements = 0;
+    memory.resetBackoff();
     errorLogFilter.forget();
     master.upstream(origin.upstream());
     master.changed(MasterView.Link.CONNECTED, nowMs);
     applier.from(session);
     replication.failover().linkUp();
-    reported = null;
-    if (!reportIfChanged(nowMs)) {
-      acknowledge(nowMs);
-    }
+    acks.onLinkUp(nowMs);
   }
 
-  /** Our data belong to the master's epoch once we have what came before it, see there. */
+  /** The data enters the master's epoch when it reaches the offset at which that epoch began. */
   private void catchUp(MasterEpoch epoch) {
     behind = epoch;
     if (epoch.epoch() > history.epoch()) {
@@ -534,10 +414,8 @@ final class ReplicaRole {
   }
 
   /**
-   * What this replica's own replicas are told of the epoch. While it lacks something that its
-   * master had, they lack it too, and are told what the master said.
-   *
-   * @param ofRole epoch of the role
+   * Returns the epoch information for sub-replicas. Until this replica has caught up, they lack the
+   * same data, and get its master's information.
    */
   MasterEpoch masterEpoch(long ofRole) {
     return behind != null
@@ -551,7 +429,12 @@ final class ReplicaRole {
   }
 
   private HandshakeSettings handshakeSettings() {
-    return replication.handshake(
-        replication.epoch(), SlotSet.NONE, hasHistory ? history.path(log.offset()) : "");
+    return replication
+        .settings()
+        .handshake(
+            replication.runId(),
+            replication.epoch(),
+            SlotSet.NONE,
+            hasHistory ? history.path(log.offset()) : "");
   }
 }

@@ -7,21 +7,15 @@ import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
-import io.vedette.protocol.psync.MasterEpoch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.SlotSet;
-import io.vedette.store.keyspace.CachedScript;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.script.ScriptReplication;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotSource;
+import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -50,6 +44,8 @@ public final class Replication implements WriteStream {
   private final ReplicationHistory history;
   private final ConnectedReplicas replicas;
   private final ReplicaQuorum quorum;
+  private final ReplicationGuards guards;
+  private final DataReplacement replacement;
   private final ReleasedData released;
   private final ReplicaRole replicaRole;
   private final WaitTracker waits = WaitTracker.untilAcknowledged(this);
@@ -57,9 +53,8 @@ public final class Replication implements WriteStream {
   private final ManualFailover failover = new ManualFailover(this);
   private final WaitAofTracker waitAofTracker = new WaitAofTracker(this);
   private final ShardPersistence persistence = new ShardPersistence(this);
-  private Consumer<Optional<Endpoint>> masterListener = master -> {};
+  private ReplicationListener[] listeners = {};
 
-  /** The epoch of the current role; 0 if no sentinel assigned the role. */
   private long epoch;
 
   /** The log offset at which this copy became the master in this epoch. */
@@ -71,26 +66,12 @@ public final class Replication implements WriteStream {
    */
   private boolean restored;
 
-  private Runnable releaseListener = () -> {};
-  private Runnable reloadListener = () -> {};
-
-  /** The position in the replication stream of the data that was last released. */
-  private String releasedId = "";
-
-  private long releasedOffset;
-
   private Optional<MasterView> expected = Optional.empty();
-  private LongConsumer inputListener = bytes -> {};
-  private Runnable acknowledgementListener = () -> {};
-  private Supplier<SlotSet> given = () -> SlotSet.NONE;
-  private LongConsumer leavingListener = sharedBytes -> {};
-  private ReplacementListener replacementListener = (_, _) -> {};
-  private int goodReplicas;
   private long tickedAtMs;
   private long lastPingMs;
 
   /**
-   * Starts as a master with a new history and no epoch.
+   * Starts with a new history, no master and no epoch.
    *
    * @param executor executes the commands of a master's stream against the keyspace
    */
@@ -110,10 +91,13 @@ public final class Replication implements WriteStream {
     this.log = ReplicationLog.withoutBacklog(settings.backlogBytes);
     this.history = new ReplicationHistory(ReplicationHistory.newId(random));
     this.replicas = new ConnectedReplicas(settings, log, history, port, snapshots, random);
-    replicas.onSlotSnapshot(this::announceToImporter);
+    replicas.onSlotSnapshot(() -> requests.announceToImporter(keyspace));
     this.quorum = new ReplicaQuorum(replicas);
-    this.released = new ReleasedData(port, this::restoreReleased);
-    this.replicaRole = new ReplicaRole(this, keyspace, released, new StreamApplier(log, executor));
+    this.guards = new ReplicationGuards(this);
+    this.replacement = new DataReplacement(this, keyspace, random);
+    this.released = replacement.released();
+    this.replicaRole =
+        new ReplicaRole(this, keyspace, replacement, new StreamApplier(log, executor));
   }
 
   /** Handles a message, whether it comes from the mailbox or from the shard's current turn. */
@@ -121,10 +105,11 @@ public final class Replication implements WriteStream {
     switch (message) {
       case ReplicationMessage.FromMaster from -> replicaRole.onLink(from.event(), nowMs);
       case ReplicationMessage.ReplicaAck ack -> onAck(ack, nowMs);
-      case ReplicationMessage.AwaitReplicas wait -> await(wait, nowMs);
+      case ReplicationMessage.AwaitReplicas wait -> waits.awaitReplicas(wait, nowMs);
       case ReplicationMessage.AwaitFsync wait -> waitAofTracker.await(wait, nowMs);
-      case ReplicationMessage.Fsynced _ when isMaster() -> waitAofTracker.waits().resolve(nowMs);
-      case ReplicationMessage.Fsynced fsynced -> replicaRole.onFsynced(fsynced.offset(), nowMs);
+      case ReplicationMessage.Fsynced f when isReplica() ->
+          replicaRole.onFsynced(f.offset(), nowMs);
+      case ReplicationMessage.Fsynced _ -> waitAofTracker.waits().resolve(nowMs);
       case ReplicationMessage.WaitTimedOut _ -> {
         waits.expire(nowMs);
         waitAofTracker.waits().expire(nowMs);
@@ -140,28 +125,28 @@ public final class Replication implements WriteStream {
 
   @Override
   public void append(int database, byte[] resp, int offset, int length) {
-    if (isMaster()) {
+    if (!isReplica()) {
       log.append(database, resp, offset, length);
     }
   }
 
   @Override
   public void appendCommand(int database, byte[]... arguments) {
-    if (isMaster()) {
+    if (!isReplica()) {
       log.appendCommand(database, arguments);
     }
   }
 
   @Override
   public void beginTransaction() {
-    if (isMaster()) {
+    if (!isReplica()) {
       log.beginTransaction();
     }
   }
 
   @Override
   public void endTransaction() {
-    if (isMaster()) {
+    if (!isReplica()) {
       log.endTransaction();
     }
   }
@@ -176,10 +161,7 @@ public final class Replication implements WriteStream {
     return log.writtenOffset();
   }
 
-  /**
-   * Called after each message. Sends new log bytes to the replicas, and requests acknowledgments if
-   * a client waits for them.
-   */
+  /** Sends new log bytes to the replicas, and requests acknowledgments if a client waits. */
   public void afterBatch() {
     waits.askIfDue();
     waitAofTracker.waits().askIfDue();
@@ -189,13 +171,13 @@ public final class Replication implements WriteStream {
   /** Does periodic work, such as timeouts and heartbeats to the replicas. */
   public void tick(long nowMs) {
     tickedAtMs = nowMs;
-    replicas.tick(replicaRole.streamDatabase(), isMaster(), nowMs);
-    goodReplicas = settings.minReplicasToWrite > 0 ? replicas.goodReplicaCount(nowMs) : 0;
+    replicas.tick(replicaRole.streamDatabase(), !isReplica(), nowMs);
+    guards.countGoodReplicas(nowMs);
     waits.tick(nowMs);
     waitAofTracker.waits().tick(nowMs);
     failover.tick(nowMs);
     released.tick();
-    if (!isMaster()) {
+    if (isReplica()) {
       replicaRole.tick(nowMs);
     } else if (nowMs - lastPingMs >= settings.pingPeriodMs) {
       lastPingMs = nowMs;
@@ -206,14 +188,25 @@ public final class Replication implements WriteStream {
     }
   }
 
-  /** Returns the tracker of fsynced offsets and of the clients that wait for them. */
   public WaitAofTracker waitAofTracker() {
     return waitAofTracker;
   }
 
-  /** Returns the persistence state of the shard's copies. */
   public ShardPersistence persistence() {
     return persistence;
+  }
+
+  public void addListener(ReplicationListener listener) {
+    listeners = Arrays.copyOf(listeners, listeners.length + 1);
+    listeners[listeners.length - 1] = listener;
+  }
+
+  ReplicationListener[] listeners() {
+    return listeners;
+  }
+
+  public ReplicationGuards guards() {
+    return guards;
   }
 
   ReplicaRole replicaRole() {
@@ -222,87 +215,15 @@ public final class Replication implements WriteStream {
 
   @Override
   public void forceSelect() {
-    if (isMaster() && !restored) {
+    if (!isReplica() && !restored) {
       log.forgetDatabase();
     }
-  }
-
-  // ---- roles
-
-  /**
-   * Adds a listener for changes of master. It receives an empty value when this copy becomes the
-   * master.
-   */
-  public void onMasterChange(Consumer<Optional<Endpoint>> listener) {
-    masterListener = masterListener.andThen(listener);
-  }
-
-  /** Sets the listener that counts the bytes received from the master. */
-  public void onInput(LongConsumer bytes) {
-    inputListener = bytes;
-  }
-
-  /**
-   * Sets the listener that is called just before the local data is replaced or discarded, while the
-   * log and the files still hold the local writes. It receives the offset up to which the master
-   * has the same history, or {@link ReplicationHistory#UNKNOWN}.
-   */
-  public void onLeavingHistory(LongConsumer sharedBytes) {
-    leavingListener = sharedBytes;
-  }
-
-  /** Is called before a master's snapshot replaces the data, while the files still hold it. */
-  public interface ReplacementListener {
-    /**
-     * @param sharedBytes see {@link #onLeavingHistory}
-     * @param isEmpty whether the snapshot has no keys
-     */
-    void beforeReplacement(long sharedBytes, boolean isEmpty);
-  }
-
-  public void onReplacement(ReplacementListener listener) {
-    replacementListener = listener;
-  }
-
-  /** Prepares for a master's snapshot to replace the data. */
-  void prepareReplacement(long sharedBytes, boolean isEmpty) {
-    replacementListener.beforeReplacement(sharedBytes, isEmpty);
-    leaveHistory(sharedBytes);
-  }
-
-  /** Prepares for the replacement of the data, the log and the history. */
-  private void leaveHistory(long sharedBytes) {
-    leavingListener.accept(sharedBytes);
-    replicas.closeAll();
-    waitAofTracker.disk().historyReplaced();
-    released.markPresent();
-  }
-
-  /** Sets the listener that is called when all released data has returned from the files. */
-  public void onDataReloaded(Runnable listener) {
-    reloadListener = listener;
   }
 
   /** Sets the memory that limits a full resync, and the files that restore released data. */
   public void limitFullResyncs(SnapshotMemory memory, ReloadableFiles files) {
     released.connect(memory, files);
     replicaRole.setMemory(memory);
-  }
-
-  /**
-   * Adds a listener that is called when the data has been {@linkplain #isDataReleased released}.
-   */
-  public void onDataReleased(Runnable listener) {
-    Runnable earlier = releaseListener;
-    releaseListener =
-        () -> {
-          earlier.run();
-          listener.run();
-        };
-  }
-
-  void receivedFromMaster(long bytes) {
-    inputListener.accept(bytes);
   }
 
   /**
@@ -319,10 +240,10 @@ public final class Replication implements WriteStream {
         return;
       }
     }
-    boolean unchanged = isMaster() && inEpoch == epoch && !restored;
+    boolean unchanged = !isReplica() && inEpoch == epoch && !restored;
     epoch = inEpoch;
     history.epoch(Math.max(history.epoch(), inEpoch));
-    replicaRole.markHistoryValid();
+    replicaRole.setHasHistory(true);
     released.markPresent();
     if (unchanged) {
       return;
@@ -334,9 +255,9 @@ public final class Replication implements WriteStream {
   }
 
   private void openStream() {
-    if (!isMaster() || restored) {
+    if (isReplica() || restored) {
       restored = false;
-      if (!isMaster()) {
+      if (isReplica()) {
         on(new ReplicationMessage.RoleChanged(Optional.empty()), tickedAtMs);
         replicaRole.stopFollowing();
       }
@@ -361,7 +282,7 @@ public final class Replication implements WriteStream {
     }
     epoch = inEpoch;
     restored = false;
-    if (isMaster()) {
+    if (!isReplica()) {
       log.endTransaction();
       keyspace.expiryPolicy(ExpiryPolicy.HIDE);
     }
@@ -371,12 +292,14 @@ public final class Replication implements WriteStream {
   }
 
   private void onRoleChanged(Optional<Endpoint> master) {
-    if (isMaster()) {
+    if (!isReplica()) {
       waits.demoted();
       waitAofTracker.waits().demoted();
     }
     replicas.closeAll();
-    masterListener.accept(master);
+    for (ReplicationListener listener : listeners) {
+      listener.onMasterChange(master);
+    }
   }
 
   /** Whether data was restored and the copy has not been given a role yet. */
@@ -396,9 +319,14 @@ public final class Replication implements WriteStream {
    * role.
    */
   public void restore(RecoveredState.History from, long dataEpoch) {
+    restored = true;
+    adoptHistory(from, dataEpoch);
+  }
+
+  void adoptHistory(RecoveredState.History from, long dataEpoch) {
     replicas.closeAll();
     keyspace.expiryPolicy(ExpiryPolicy.HIDE);
-    restored = true;
+
     history.epoch(dataEpoch);
     if (from.isKnown()) {
       history.restore(from.id(), from.secondId(), from.secondOffset());
@@ -408,66 +336,6 @@ public final class Replication implements WriteStream {
     }
   }
 
-  private void restoreReleased(RecoveredState data) {
-    restore(data.history(), data.epoch());
-    // The copy is still a replica and needs no new role.
-    restored = false;
-    if (history.id().equals(releasedId) && offset() >= releasedOffset) {
-      reloadListener.run();
-    }
-  }
-
-  /**
-   * Sets the source of the slots that an importing shard may copy from here. A replica that wants
-   * all slots is always allowed.
-   */
-  public void setExportedSlots(Supplier<SlotSet> leaving) {
-    given = leaving;
-  }
-
-  /**
-   * Appends what a snapshot of slots does not contain: whether this shard keeps data on disk, and
-   * which scripts come from SCRIPT LOAD and must not be evicted.
-   */
-  private void announceToImporter() {
-    if (isMaster()) {
-      persistence.announce();
-      keyspace.scripts().all().stream()
-          .filter(CachedScript::isKept)
-          .forEach(script -> log.appendControl(ScriptReplication.of(script)));
-    }
-  }
-
-  /**
-   * Whether these slots may be exported, which means that the stream is prepared for an importer.
-   * An empty set stands for an ordinary replica and is always allowed.
-   */
-  boolean mayExport(SlotSet slots) {
-    return slots.isEmpty() || slots.without(given.get()).isEmpty();
-  }
-
-  /**
-   * Returns the settings for this copy's handshake with a master.
-   *
-   * @param knownEpoch the epoch that the master must know; 0 accepts any
-   * @param slots the slots to replicate; empty for all
-   * @param historyPath the histories that this copy's data comes from; empty if it has none
-   */
-  public HandshakeSettings handshake(long knownEpoch, SlotSet slots, String historyPath) {
-    String configured = settings.masterPassword;
-    String password = settings.memberPassword.apply(configured);
-    return new HandshakeSettings(
-        password.equals(configured) ? settings.masterUser : "",
-        password,
-        settings.announcedPort(),
-        settings.announceHost,
-        runId,
-        settings.node,
-        knownEpoch,
-        slots,
-        historyPath);
-  }
-
   /**
    * Disconnects from the master and deletes all data and its history, so that the next master must
    * do a full resync.
@@ -475,38 +343,10 @@ public final class Replication implements WriteStream {
    * @param mayBeUnique whether the shard's other copies may lack some of the data
    */
   public void discardData(boolean mayBeUnique) {
-    if (mayBeUnique) {
-      replacementListener.beforeReplacement(ReplicationHistory.UNKNOWN, false);
-    }
-    leaveHistory(ReplicationHistory.UNKNOWN);
-    replicaRole.forget();
-    clear();
+    replacement.discard(mayBeUnique);
     epoch = 0;
     restored = false;
     port.logInfo("This copy was removed from its shard; deleted all local data");
-  }
-
-  /**
-   * Frees the data and the log for a snapshot that does not fit beside them.
-   *
-   * @param reloadBytes the memory that a reload of the files must wait for
-   */
-  void releaseData(long sharedBytes, long reloadBytes) {
-    port.logInfo(
-        "Releasing " + keyspace.size() + " keys: the master's snapshot does not fit beside them");
-    prepareReplacement(sharedBytes, false);
-    releasedId = history.id();
-    releasedOffset = offset();
-    clear();
-    released.release(reloadBytes);
-    releaseListener.run();
-  }
-
-  private void clear() {
-    keyspace.reset();
-    history.adopt(ReplicationHistory.newId(random));
-    history.epoch(0);
-    log.restart(0);
   }
 
   @Override
@@ -533,36 +373,11 @@ public final class Replication implements WriteStream {
     replicaRole.hold(now);
   }
 
-  // ---- state that commands check
-
   @Override
-  public boolean isMaster() {
-    return replicaRole.master() == null;
+  public boolean isReplica() {
+    return replicaRole.master() != null;
   }
 
-  /** Whether a client's write must be refused because this is a replica. */
-  public boolean isReadOnly() {
-    return !isMaster() && settings.readOnly;
-  }
-
-  /** Whether there are fewer good replicas than {@code min-replicas-to-write} requires. */
-  public boolean lacksReplicas() {
-    if (!isMaster() || goodReplicas >= settings.minReplicasToWrite) {
-      return false;
-    }
-    // Recount: a replica may have connected, or the setting may have changed.
-    goodReplicas = replicas.goodReplicaCount(tickedAtMs);
-    return goodReplicas < settings.minReplicasToWrite;
-  }
-
-  /** Whether data commands are refused with MASTERDOWN. */
-  public boolean refusesStaleReads() {
-    return !isMaster() && !settings.serveStaleData && !replicaRole.master().isUp();
-  }
-
-  // ---- master side
-
-  /** Returns the handler for requests from current and prospective replicas. */
   public ReplicaRequests requests() {
     return requests;
   }
@@ -571,18 +386,14 @@ public final class Replication implements WriteStream {
     if (!replicas.recordAck(ack, nowMs)) {
       return;
     }
-    goodReplicas = settings.minReplicasToWrite > 0 ? replicas.goodReplicaCount(nowMs) : 0;
+    guards.countGoodReplicas(nowMs);
     waits.answered(ack.offset(), nowMs);
     waitAofTracker.waits().answered(ack.offset(), nowMs);
-    acknowledgementListener.run();
+    for (ReplicationListener listener : listeners) {
+      listener.onAcknowledgement();
+    }
   }
 
-  /** Sets the listener that is called for each acknowledgment from a replica. */
-  public void onAcknowledgement(Runnable listener) {
-    acknowledgementListener = listener;
-  }
-
-  /** Returns the time of the last tick. */
   long tickedAtMs() {
     return tickedAtMs;
   }
@@ -593,22 +404,12 @@ public final class Replication implements WriteStream {
     replicas.notifyLinks();
   }
 
-  /** Returns the state of the FAILOVER command. */
   public ManualFailover failover() {
     return failover;
   }
 
   ReplicationPort port() {
     return port;
-  }
-
-  private void await(ReplicationMessage.AwaitReplicas wait, long nowMs) {
-    int acknowledged = replicas.acknowledged(wait.offset());
-    if (acknowledged >= wait.replicas() && wait.replyTo().isHeld(wait.offset())) {
-      wait.replyTo().resolved(0, acknowledged);
-    } else {
-      waits.await(wait.replyTo(), wait.offset(), 0, wait.replicas(), wait.timeoutMs(), nowMs);
-    }
   }
 
   /** Called when a connection is closed. */
@@ -621,11 +422,6 @@ public final class Replication implements WriteStream {
   public void stopWaiting(Predicate<WaitRequest> whom) {
     waits.forget(whom);
     waitAofTracker.waits().forget(whom);
-  }
-
-  /** Applies a changed {@code repl-backlog-size}. */
-  public void backlogResized() {
-    log.resizeBacklog(settings.backlogBytes);
   }
 
   @Override
@@ -642,8 +438,6 @@ public final class Replication implements WriteStream {
   public void onAofDisabled() {
     waitAofTracker.switchedOff();
   }
-
-  // ---- accessors
 
   public ReplicationSettings settings() {
     return settings;
@@ -672,10 +466,7 @@ public final class Replication implements WriteStream {
     return Optional.ofNullable(replicaRole.master());
   }
 
-  /**
-   * Sets the master that this copy will follow after loading its data; empty if there is none or
-   * loading has finished.
-   */
+  /** Sets the master to follow after loading; empty if there is none, or loading has finished. */
   public void expectMaster(Optional<Endpoint> endpoint, long nowMs) {
     expected = endpoint.map(master -> new MasterView(master, nowMs));
   }
@@ -687,7 +478,7 @@ public final class Replication implements WriteStream {
 
   @Override
   public SnapshotIdentity identity() {
-    int database = isMaster() ? Math.max(0, log.selectedDatabase()) : replicaRole.streamDatabase();
+    int database = isReplica() ? replicaRole.streamDatabase() : Math.max(0, log.selectedDatabase());
     return new SnapshotIdentity(history.id(), log.offset(), database, history.epoch());
   }
 
@@ -696,14 +487,12 @@ public final class Replication implements WriteStream {
     return epoch;
   }
 
-  /** Returns the epoch information that is sent to replicas. */
-  MasterEpoch masterEpoch() {
-    MasterEpoch own = new MasterEpoch(epoch, epochBeganAt, log.offset());
-    return isMaster() ? own : replicaRole.masterEpoch(epoch);
-  }
-
   /** Returns the run ID, 40 hexadecimal digits that identify this process. */
   public String runId() {
     return runId;
+  }
+
+  long epochBeganAt() {
+    return epochBeganAt;
   }
 }

@@ -183,7 +183,7 @@ public final class ReplicationCommands {
     long nowMs = copy.clock().monotonicMs();
     long[] number = waitArguments(x, nowMs);
     long replicas = number[0];
-    if (!replication.isMaster()) {
+    if (replication.isReplica()) {
       throw new CommandError(
           "ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if"
               + " a replica is configured to be writable (which is not the default) writes to"
@@ -214,7 +214,7 @@ public final class ReplicationCommands {
     long nowMs = copy.clock().monotonicMs();
     long[] number = waitArguments(x, nowMs);
     int local = (int) number[0];
-    if (!replication.isMaster()) {
+    if (replication.isReplica()) {
       throw new CommandError(
           "ERR WAITAOF cannot be used with replica instances. Please also note that writes to"
               + " replicas are just local and are not propagated.");

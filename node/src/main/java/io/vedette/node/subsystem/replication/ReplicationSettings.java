@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.log.ReaderLimit;
 import io.vedette.node.log.ReplicationLog;
+import io.vedette.protocol.topology.SlotSet;
 import java.util.function.UnaryOperator;
 
 /**
@@ -72,5 +73,28 @@ public final class ReplicationSettings {
   /** The port by which the master is told to know this copy. */
   public int announcedPort() {
     return announcePort > 0 ? announcePort : listeningPort;
+  }
+
+  /**
+   * Returns the settings for this copy's handshake with a master.
+   *
+   * @param knownEpoch the epoch that the master must know; 0 accepts any
+   * @param slots the slots to replicate; empty for all
+   * @param historyPath the histories that this copy's data comes from; empty if it has none
+   */
+  public HandshakeSettings handshake(
+      String runId, long knownEpoch, SlotSet slots, String historyPath) {
+
+    String password = memberPassword.apply(masterPassword);
+    return new HandshakeSettings(
+        password.equals(masterPassword) ? masterUser : "",
+        password,
+        announcedPort(),
+        announceHost,
+        runId,
+        node,
+        knownEpoch,
+        slots,
+        historyPath);
   }
 }

@@ -16,6 +16,7 @@ import io.vedette.node.subsystem.aof.AofSubsystem;
 import io.vedette.node.subsystem.client.ClientDirectives;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.command.CommandCategory;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import java.util.Optional;
  * Connects {@link Replication} to a shard copy: applies its directives, registers its commands and
  * routes its messages.
  */
-public final class ReplicationSubsystem implements Subsystem {
+public final class ReplicationSubsystem implements Subsystem, ReplicationListener {
   public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(ReplicationDirectives.all(), ReplicationInfo.METRICS);
 
@@ -75,16 +76,16 @@ public final class ReplicationSubsystem implements Subsystem {
                     new ReplicationPortAdapter(
                         copy, descriptor.directory(), sockets, () -> synced.run())),
             copy.random());
-    replication.onInput(copy.stats().traffic()::recordFromMaster);
-    replication.onMasterChange(
-        master -> copy.subsystems().forEach(part -> part.onMasterChanged(master)));
+    replication.addListener(this);
     copy.clients().onLeave(session -> replication.disconnected(session.id()));
     copy.messages()
         .register(
             ReplicationMessage.class,
             message -> replication.on(message, copy.clock().monotonicMs()));
     copy.settings()
-        .subscribe(ReplicationDirectives.REPL_BACKLOG_SIZE, bytes -> replication.backlogResized());
+        .subscribe(
+            ReplicationDirectives.REPL_BACKLOG_SIZE,
+            bytes -> replication.log().resizeBacklog(own.backlogBytes));
     boolean managed = descriptor.isMember();
     copy.commands()
         .registerLazily(
@@ -155,7 +156,13 @@ public final class ReplicationSubsystem implements Subsystem {
   public void connect(ScriptScheduler scriptScheduler, RdbSaver saves, AofSubsystem aof) {
     snapshots.holdWhile(() -> scriptScheduler.isPaused() || replication.isDataReleased());
     // A running save would keep the old data in memory.
-    replication.onDataReleased(() -> saves.abort("a full resync needs the memory"));
+    replication.addListener(
+        new ReplicationListener() {
+          @Override
+          public void onDataReleased() {
+            saves.abort("a full resync needs the memory");
+          }
+        });
     replication.waitAofTracker().disk(aof.appendOnly());
     if (descriptor.isMember()) {
       replication.persistence().attach(saves);
@@ -191,5 +198,15 @@ public final class ReplicationSubsystem implements Subsystem {
           .forEach(
               (name, count) -> out.count(name, count - countersAtReset.getOrDefault(name, 0L)));
     }
+  }
+
+  @Override
+  public void onInputFromMaster(long bytes) {
+    copy.stats().traffic().recordFromMaster(bytes);
+  }
+
+  @Override
+  public void onMasterChange(Optional<Endpoint> master) {
+    copy.subsystems().forEach(subsystem -> subsystem.onMasterChanged(master));
   }
 }

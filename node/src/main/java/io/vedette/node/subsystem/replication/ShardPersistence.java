@@ -74,7 +74,7 @@ public final class ShardPersistence {
    * may hold different bytes at the following offsets, so it must not extend that history.
    */
   private boolean mayAppend() {
-    return replication.isMaster() && !replication.awaitsRole();
+    return !replication.isReplica() && !replication.awaitsRole();
   }
 
   private void appendAside(byte[] command) {

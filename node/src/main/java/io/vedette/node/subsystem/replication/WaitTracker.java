@@ -83,7 +83,7 @@ final class WaitTracker {
   /** Requests acknowledgments if a client is waiting and there are replicas to ask. */
   void askIfDue() {
     if (!waiters.isEmpty()
-        && replication.isMaster()
+        && !replication.isReplica()
         && replication.replicas().isFollowed()
         && waiters.takeAckRequest(replication.offset())) {
       long nowMs = replication.tickedAtMs();
@@ -139,5 +139,15 @@ final class WaitTracker {
   /** These wait no more, and are told nothing. */
   void forget(Predicate<WaitRequest> whom) {
     waiters.remove(whom);
+  }
+
+  /** Makes a client wait, or answers it at once if enough replicas have its offset. */
+  void awaitReplicas(ReplicationMessage.AwaitReplicas wait, long nowMs) {
+    int acknowledged = replication.replicas().acknowledged(wait.offset());
+    if (acknowledged >= wait.replicas() && wait.replyTo().isHeld(wait.offset())) {
+      wait.replyTo().resolved(0, acknowledged);
+    } else {
+      await(wait.replyTo(), wait.offset(), 0, wait.replicas(), wait.timeoutMs(), nowMs);
+    }
   }
 }

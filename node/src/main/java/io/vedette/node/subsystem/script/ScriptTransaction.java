@@ -117,7 +117,7 @@ public final class ScriptTransaction implements ScriptPort {
 
   /** A pause of writes does not hold this back, because it changes no key. A fence does. */
   private void tell(byte[] news) {
-    if (stream.isMaster() && copy.publishRefusal() == null) {
+    if (!stream.isReplica() && copy.publishRefusal() == null) {
       stream.log().appendRaw(news, 0, news.length);
     }
   }

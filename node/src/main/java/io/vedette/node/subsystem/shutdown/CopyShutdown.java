@@ -103,7 +103,7 @@ public final class CopyShutdown {
   }
 
   private boolean replicasHaveAll() {
-    return !replication.isMaster() || replication.replicas().allHave(offset);
+    return replication.isReplica() || replication.replicas().allHave(offset);
   }
 
   /** Looks whether the next step can be taken; to be called after every message. */

@@ -82,7 +82,7 @@ final class HiddenKeys {
   void onTopology() {
     checkForStaleData();
     copy.keyspace().moving(present());
-    List<SlotMove> toClean = replication.isMaster() ? moving.toClean() : List.of();
+    List<SlotMove> toClean = replication.isReplica() ? List.of() : moving.toClean();
     List<TopologyVersion> names = toClean.stream().map(SlotMove::since).toList();
     long epoch = moving.shard().map(Shard::epoch).orElse(0L);
     if (names.isEmpty()) {
@@ -102,7 +102,7 @@ final class HiddenKeys {
   /** A shard without slots has no keys, but copies of an earlier one may not have heard of that. */
   private void cleanRest(boolean isAppointed) {
     SlotSet own = moving.shard().map(Shard::slots).orElse(SlotSet.NONE);
-    boolean isMaster = replication.isMaster() && moving.shard().isPresent();
+    boolean isMaster = !replication.isReplica() && moving.shard().isPresent();
     boolean begins =
         (isAppointed && own.isEmpty() || mayHaveStaleKeys) && copy.keyspace().size() > 0;
     if (rest != null && (!isMaster || rest.isDone())) {
@@ -131,9 +131,9 @@ final class HiddenKeys {
   /** Starts a search for stale keys after a full resynchronization or a promotion. */
   private void checkForStaleData() {
     long now = copy.keyspace().exchanges();
-    mayHaveStaleKeys |= wasReplica && (now != exchanges || replication.isMaster());
+    mayHaveStaleKeys |= wasReplica && (now != exchanges || !replication.isReplica());
     exchanges = now;
-    wasReplica = !replication.isMaster();
+    wasReplica = replication.isReplica();
     // Until slots have moved, direct clients may store any key on any shard.
     if (moving.shard().isPresent() && !moving.topology().hasMoved()) {
       mayHaveMisplacedKeys |= mayHaveStaleKeys;

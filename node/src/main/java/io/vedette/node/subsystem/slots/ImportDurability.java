@@ -83,7 +83,7 @@ final class ImportDurability {
       pending = null;
       hasTimedOut = true;
     }
-    if (afterHandover != null && (!replication.isMaster() || afterHandover.isComplete())) {
+    if (afterHandover != null && (replication.isReplica() || afterHandover.isComplete())) {
       afterHandover = null;
     } else if (afterHandover != null) {
       afterHandover.tick();
@@ -148,7 +148,7 @@ final class ImportDurability {
 
   /** Starts the second checkpoint at the master of a shard that has received slots. */
   void onTopology() {
-    TopologyVersion move = replication.isMaster() ? moving.received().orElse(null) : null;
+    TopologyVersion move = replication.isReplica() ? null : moving.received().orElse(null);
     if (move == null) {
       afterHandover = null;
     } else if (!move.equals(received)) {

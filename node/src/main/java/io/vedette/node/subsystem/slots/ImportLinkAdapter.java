@@ -59,7 +59,7 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
         new MasterTarget(
             number,
             master,
-            replication.handshake(epoch, move.slots(), ""),
+            replication.settings().handshake(replication.runId(), epoch, move.slots(), ""),
             historyId,
             nextByte,
             false,

@@ -108,7 +108,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     this.memory = memory;
     this.weightSampler = new SlotWeightSampler(copy, recorder, memory);
     this.durability = new ImportDurability(copy, migrationState, replication);
-    replication.setExportedSlots(migrationState::leaving);
+    replication.requests().setExportedSlots(migrationState::leaving);
     control.slots(this);
     copy.keyspace().setReplacementListener(this::beforeReplacing);
     copy.messages().register(ImportLinkEvent.class, this::on);
@@ -236,7 +236,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     boolean isHere =
         migrationState.shard().flatMap(shard -> shard.copy(membership.node().name())).isPresent();
     Optional<SlotMove> wanted =
-        isHere && replication.isMaster() ? migrationState.arriving() : Optional.empty();
+        isHere && !replication.isReplica() ? migrationState.arriving() : Optional.empty();
     if (arriving != null
         && wanted.filter(move -> move.since().equals(arriving.move().since())).isEmpty()) {
       endImport();
@@ -254,7 +254,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   /** The shard is gone: it had no key any more, and one of that name later shall have none. */
   private void rest() {
-    if (replication.isMaster()) {
+    if (!replication.isReplica()) {
       ImportedKeys keys = new ImportedKeys(copy, replication);
       keys.execute(List.of(ascii("FLUSHALL")));
       keys.execute(List.of(ascii("FUNCTION"), ascii("FLUSH")));
@@ -341,7 +341,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   @Override
   public CopyWeight weight() {
     SlotSet own = migrationState.shard().map(Shard::slots).orElse(SlotSet.NONE);
-    return weightSampler.weight(replication.isMaster() ? own : SlotSet.NONE);
+    return weightSampler.weight(replication.isReplica() ? SlotSet.NONE : own);
   }
 
   @Override

@@ -73,7 +73,7 @@ public final class UnownedKeyCleaner {
 
   /** Whether keys may go that no client deletes: then the stream is this copy's to write, too. */
   private boolean mayDelete() {
-    return stream.isMaster()
+    return !stream.isReplica()
         && copy.keyspace().expiryPolicy().mayDelete()
         && !scriptPaused.getAsBoolean();
   }

@@ -93,7 +93,7 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
 
   /** A replica only records locks; its reads may be stale anyway. */
   private boolean isLocked(byte[] key, int offset, int length, boolean isWrite) {
-    return locks.isLocked(key, offset, length, isWrite) && stream.isMaster();
+    return locks.isLocked(key, offset, length, isWrite) && !stream.isReplica();
   }
 
   @Override
@@ -137,7 +137,7 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
 
   @Override
   public boolean beforeReplacingDatabase() {
-    if (!locks.isEmpty() && stream.isMaster()) {
+    if (!locks.isEmpty() && !stream.isReplica()) {
       throw LOCKED;
     }
     if (!speculation.hasAllShards()) {

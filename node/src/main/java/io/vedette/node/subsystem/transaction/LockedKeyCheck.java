@@ -106,7 +106,7 @@ final class LockedKeyCheck implements TransactionHooks.Admission {
   /** Returns all keys that a command needs if any of them is locked; otherwise null. */
   private LockScope lockedScope(
       Session session, CommandSpec spec, CommandBatch batch, int command) {
-    if (spec == null || locks.isEmpty() || !stream.isMaster()) {
+    if (spec == null || locks.isEmpty() || stream.isReplica()) {
       return null;
     }
     Needs needs = new Needs();

@@ -112,7 +112,7 @@ final class TransactionContext {
   }
 
   boolean isMaster() {
-    return stream.isMaster();
+    return !stream.isReplica();
   }
 
   boolean owns(String key) {

@@ -141,7 +141,7 @@ public final class TransactionSubsystem implements Subsystem {
   }
 
   private static byte[] login(Replication replication) {
-    return replication.handshake(0, SlotSet.NONE, "").login();
+    return replication.settings().handshake(replication.runId(), 0, SlotSet.NONE, "").login();
   }
 
   @Override

@@ -67,10 +67,10 @@ class FullResyncMemoryTest implements ReloadableFiles {
   void aPromotionReloadsTheFilesFirst() {
     release();
     replication.becomeMaster(0);
-    assertThat(replication.isMaster()).isFalse();
+    assertThat(replication.isReplica()).isTrue();
     assertThat(replication.isDataReleased()).isTrue();
     completeLoad();
-    assertThat(replication.isMaster()).isTrue();
+    assertThat(replication.isReplica()).isFalse();
     assertThat(replication.isDataReleased()).isFalse();
   }
 
@@ -83,7 +83,7 @@ class FullResyncMemoryTest implements ReloadableFiles {
     assertThat(links).hasSize(1);
     completeLoad();
     pass(100);
-    assertThat(replication.isMaster()).isFalse();
+    assertThat(replication.isReplica()).isTrue();
     assertThat(links).hasSize(2);
   }
 
@@ -92,7 +92,7 @@ class FullResyncMemoryTest implements ReloadableFiles {
     hasFiles = false;
     release();
     replication.becomeMaster(0);
-    assertThat(replication.isMaster()).isTrue();
+    assertThat(replication.isReplica()).isFalse();
     assertThat(replication.isDataReleased()).isFalse();
   }
 
@@ -190,7 +190,13 @@ class FullResyncMemoryTest implements ReloadableFiles {
             snapshots,
             settings,
             new RdbSaver.Copy(replication::identity, () -> 0, () -> 0, () -> 0, _ -> {}));
-    replication.onDataReleased(() -> saves.abort("released"));
+    replication.addListener(
+        new ReplicationListener() {
+          @Override
+          public void onDataReleased() {
+            saves.abort("released");
+          }
+        });
     Durability disk = isSyncing ? idle(Durability.class) : Durability.NONE;
     CopyShutdown shutdown =
         new CopyShutdown(

@@ -17,7 +17,7 @@ class ReplicationInfoTest {
     assertThat(client.send("ROLE")).contains("master");
     rig.replication.expectMaster(Optional.of(new Endpoint("10.0.0.1", 6379)), rig.nowMs);
     assertThat(client.send("ROLE")).contains("slave", "10.0.0.1", "connect");
-    assertThat(rig.replication.isMaster()).as("it follows nobody yet").isTrue();
+    assertThat(rig.replication.isReplica()).as("it follows nobody yet").isFalse();
     rig.replication.expectMaster(Optional.empty(), rig.nowMs);
     assertThat(client.send("ROLE")).contains("master");
   }

@@ -156,7 +156,7 @@ class ReplicationSimTest {
       assertThat(master.holds(key)).as("%s in %s", key, schedule.describe()).isTrue();
     }
     for (SimCopy copy : schedule.copies) {
-      assertThat(copy.replication.isMaster()).isEqualTo(copy == master);
+      assertThat(copy.replication.isReplica()).isEqualTo(copy != master);
       assertThat(copy.replication.offset())
           .as(schedule::describe)
           .isEqualTo(master.replication.offset());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
 import io.vedette.node.subsystem.memory.MemoryShareAccess;
+import io.vedette.node.subsystem.replication.ReplicationListener;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.workload.SimClients;
 import io.vedette.tests.simulation.workload.SimRespConnection;
@@ -148,7 +149,15 @@ class FullReplicaSimTest {
     scheduler.runFor(1_000);
     network.heal();
     network.block(master, lagging);
-    resyncing.replication(shard().name()).onDataReleased(() -> network.block(master, resyncing));
+    resyncing
+        .replication(shard().name())
+        .addListener(
+            new ReplicationListener() {
+              @Override
+              public void onDataReleased() {
+                network.block(master, resyncing);
+              }
+            });
   }
 
   private void cutOff(SimNode replica) {
