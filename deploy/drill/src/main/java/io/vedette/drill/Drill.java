@@ -16,6 +16,7 @@ import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.load.ClientRoute;
 import io.vedette.drill.load.ConfirmationMode;
 import io.vedette.drill.load.LoadClient;
+import io.vedette.drill.load.LoadThreads;
 import io.vedette.drill.load.PinnedClient;
 import io.vedette.drill.load.RegisterWorkload;
 import io.vedette.drill.load.ShardKeys;
@@ -216,19 +217,17 @@ public final class Drill {
     WriteLog viaSentinels =
         WriteLog.ofClients("via sentinels", isForProxies ? 0 : SENTINEL_CLIENTS);
     List<LoadClient> proxyClients =
-        clients(viaProxy, ClientRoute.fixed(proxy), access, keys, proxyShards::get, intervalNanos);
+        clients(viaProxy, ClientRoute.fixed(proxy), access, keys, proxyShards::get);
     List<LoadClient> sentinelClients =
         clients(
             viaSentinels,
             ClientRoute.sentinels(roster.sentinels(), access, shardName),
             access,
             keys,
-            _ -> List.of(options.shard()),
-            intervalNanos);
+            _ -> List.of(options.shard()));
     WriteLog atOldMaster =
         WriteLog.ofClients("at the old master", isForProxies ? 0 : STAYING_CLIENTS);
-    List<PinnedClient> stayingClients =
-        staying(atOldMaster, oldMaster, access, keys, intervalNanos);
+    List<PinnedClient> stayingClients = staying(atOldMaster, oldMaster, access, keys);
     List<Consumer<SentinelEventRecorder.Event>> reconnecting =
         List.of(
             event -> {
@@ -242,11 +241,10 @@ public final class Drill {
     OptionalLong rejoinedNanos;
     try (SentinelEventRecorder watch =
         SentinelEventRecorder.of(roster.sentinels(), access, reconnecting)) {
-      List<Thread> threads =
-          Stream.of(proxyClients, sentinelClients, stayingClients)
-              .flatMap(List::stream)
-              .map(client -> Thread.ofPlatform().daemon().start(client))
-              .toList();
+      LoadThreads threads = new LoadThreads();
+      Stream.of(proxyClients, sentinelClients, stayingClients)
+          .flatMap(List::stream)
+          .forEach(client -> threads.start(client, intervalNanos));
       RegisterWorkload registers =
           new RegisterWorkload(
               proxy,
@@ -256,7 +254,7 @@ public final class Drill {
               run,
               roster.replicas(),
               options.databaseConfirms());
-      RegisterWorkload.Verdict order;
+      registers.start(threads);
       long start = System.nanoTime();
       try {
         progress.accept(
@@ -286,13 +284,7 @@ public final class Drill {
         rejoinedNanos = awaitFollowing(access, oldMaster, healedNanos + leftMs * 1_000_000);
         sleepUntil(healedNanos, leftMs);
       } finally {
-        proxyClients.forEach(LoadClient::stop);
-        sentinelClients.forEach(LoadClient::stop);
-        stayingClients.forEach(PinnedClient::stop);
-        for (Thread thread : threads) {
-          thread.join(Duration.ofSeconds(20));
-        }
-        order = registers.end(stayingClients);
+        threads.stop(Duration.ofSeconds(20));
         injector.release();
       }
       OptionalLong allInSync = awaitAllInSync();
@@ -319,7 +311,7 @@ public final class Drill {
           viaProxy,
           viaSentinels,
           atOldMaster,
-          order);
+          registers.check(stayingClients));
     }
   }
 
@@ -339,8 +331,7 @@ public final class Drill {
       ClientRoute route,
       ClientAccess access,
       ShardKeys keys,
-      IntFunction<List<Integer>> shardsOfClient,
-      long intervalNanos) {
+      IntFunction<List<Integer>> shardsOfClient) {
     List<LoadClient> clients = new ArrayList<>();
     for (WriteLog.Page page : ledger.pages()) {
       String name = run + "." + ledger.initial() + clients.size();
@@ -349,14 +340,13 @@ public final class Drill {
               ? ConfirmationMode.BY_DATABASE
               : clients.size() % 2 == 1 ? ConfirmationMode.BY_WAIT : ConfirmationMode.NOT;
       List<Integer> shards = shardsOfClient.apply(clients.size());
-      clients.add(
-          new LoadClient(name, route, access, shards, keys, intervalNanos, confirming, page));
+      clients.add(new LoadClient(name, route, access, shards, keys, confirming, page));
     }
     return clients;
   }
 
   private List<PinnedClient> staying(
-      WriteLog ledger, Address server, ClientAccess access, ShardKeys keys, long intervalNanos) {
+      WriteLog ledger, Address server, ClientAccess access, ShardKeys keys) {
     boolean mayRead = options.databaseConfirms() && options.fault().showsInClocks();
     List<String> shared = RegisterWorkload.keys(keys, options.shard(), run);
     List<PinnedClient> clients = new ArrayList<>();
@@ -371,7 +361,6 @@ public final class Drill {
               keys,
               mayRead && clients.size() % 2 == 1 ? shared : List.of(),
               options.databaseConfirms(),
-              intervalNanos,
               page));
     }
     return clients;

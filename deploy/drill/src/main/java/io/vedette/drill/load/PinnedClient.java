@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
  * waiting for replies. A suspended master thus resumes with queued commands, possibly before it
  * learns that it has been replaced.
  */
-public final class PinnedClient implements Runnable {
+public final class PinnedClient implements LoadThreads.Client {
   /** The maximum number of commands in flight. */
   private static final int MAX_PENDING = 10_000;
 
@@ -31,16 +31,14 @@ public final class PinnedClient implements Runnable {
   private record Asked(Write write, int key, long callNanos) {}
 
   private final String name;
-  private final Address server;
-  private final ClientAccess access;
+  private final LazyConnection connection;
+  private final BlockingQueue<Asked> pending = new ArrayBlockingQueue<>(MAX_PENDING);
   private final int shard;
   private final ShardKeys keys;
   private final List<String> sharedKeys;
   private final boolean isConfirmed;
-  private final long intervalNanos;
   private final Page page;
   private final List<RegisterClient.Operation> reads = new ArrayList<>();
-  private volatile boolean stopped;
   private Thread reader = Thread.ofPlatform().unstarted(() -> {});
   private int number;
 
@@ -48,7 +46,6 @@ public final class PinnedClient implements Runnable {
    * @param shard the shard of the client's own keys
    * @param sharedKeys the keys to read; if empty, the client writes its own keys
    * @param isConfirmed whether the database acknowledges only confirmed writes
-   * @param intervalNanos the time between commands
    */
   public PinnedClient(
       String name,
@@ -58,22 +55,16 @@ public final class PinnedClient implements Runnable {
       ShardKeys keys,
       List<String> sharedKeys,
       boolean isConfirmed,
-      long intervalNanos,
       Page page) {
     this.name = name;
-    this.server = server;
-    this.access = access;
+    this.connection =
+        new LazyConnection(() -> RespClient.connect(server, CONNECT_MS, access), _ -> {});
     this.shard = shard;
     this.keys = keys;
     this.sharedKeys = sharedKeys;
     this.isConfirmed = isConfirmed;
-    this.intervalNanos = intervalNanos;
-    this.page = page;
-  }
 
-  /** Stops the client after its outstanding replies arrive. */
-  public void stop() {
-    stopped = true;
+    this.page = page;
   }
 
   /** Returns the reads of shared keys. Call it only after the client's thread has finished. */
@@ -82,59 +73,62 @@ public final class PinnedClient implements Runnable {
   }
 
   @Override
-  public void run() {
+  public boolean step() throws InterruptedException {
     try {
-      while (!stopped) {
-        connect();
-        // The last replies must be recorded before the results are read.
-        reader.join();
-        LockSupport.parkNanos(PAUSE_NANOS);
+      if (!connection.isOpen()) {
+        RespClient client = connection.get();
+        client.setReadTimeoutMs(0);
+        reader = Thread.ofPlatform().daemon().start(() -> read(client));
       }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private void connect() throws InterruptedException {
-    BlockingQueue<Asked> pending = new ArrayBlockingQueue<>(MAX_PENDING);
-    try (RespClient client = RespClient.connect(server, CONNECT_MS, access)) {
-      client.setReadTimeoutMs(0);
-      reader = Thread.ofPlatform().daemon().start(() -> read(client, pending));
-      ask(client, pending);
+      if (reader.isAlive()) {
+        send(connection.get());
+        return true;
+      }
     } catch (IOException _) {
       // The server is down or restarting.
     }
+    disconnect();
+    LockSupport.parkNanos(PAUSE_NANOS);
+    return true;
   }
 
-  private void ask(RespClient client, BlockingQueue<Asked> pending)
-      throws IOException, InterruptedException {
-    while (!stopped && reader.isAlive()) {
-      if (sharedKeys.isEmpty()) {
-        String token = name + "." + number + ";";
-        Write write = new Write(shard, keys.key(shard, name + "." + number), token, now());
-        page.writes.add(write);
-        pending.put(new Asked(write, 0, write.startNanos));
-        client.send("APPEND", write.key, token);
-      } else {
-        int key = number % sharedKeys.size();
-        pending.put(new Asked(null, key, now()));
-        client.send("MULTI");
-        client.send("GET", sharedKeys.get(key));
-        client.send("ROLE");
-        client.send("EXEC");
-      }
-      client.flush();
-      number++;
-      LockSupport.parkNanos(intervalNanos);
+  private void disconnect() throws InterruptedException {
+    connection.close();
+    // The last replies must be recorded before the results are read.
+    reader.join();
+    pending.clear();
+  }
+
+  private void send(RespClient client) throws IOException, InterruptedException {
+    if (sharedKeys.isEmpty()) {
+      String token = name + "." + number + ";";
+      Write write = new Write(shard, keys.key(shard, name + "." + number), token, now());
+      page.writes.add(write);
+      pending.put(new Asked(write, 0, write.startNanos));
+      client.send("APPEND", write.key, token);
+    } else {
+      int key = number % sharedKeys.size();
+      pending.put(new Asked(null, key, now()));
+      client.send("MULTI");
+      client.send("GET", sharedKeys.get(key));
+      client.send("ROLE");
+      client.send("EXEC");
     }
+    client.flush();
+    number++;
+  }
+
+  @Override
+  public void finish() throws InterruptedException {
     long untilNanos = now() + FAREWELL_NANOS;
     while (!pending.isEmpty() && reader.isAlive() && now() - untilNanos < 0) {
-      LockSupport.parkNanos(intervalNanos);
+      LockSupport.parkNanos(PAUSE_NANOS);
     }
+    disconnect();
   }
 
   /** Records each reply until the connection closes. */
-  private void read(RespClient client, BlockingQueue<Asked> pending) {
+  private void read(RespClient client) {
     try {
       while (true) {
         Reply first = client.read();

@@ -8,17 +8,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * A client thread that reads and writes a few shared keys and records the history. An operation
  * counts as complete only when enough replicas have confirmed it. If the client confirms with WAIT,
  * it follows each read with a write, so that there is something to confirm.
  */
-final class RegisterClient implements Runnable {
-  private static final int READ_TIMEOUT_MS = 15_000;
+final class RegisterClient implements LoadThreads.Client {
   private static final String WAIT_TIMEOUT_MS = "500";
-  private static final long PAUSE_NANOS = 5_000_000;
 
   /**
    * A recorded read or write.
@@ -29,13 +26,11 @@ final class RegisterClient implements Runnable {
   record Operation(int key, boolean isWrite, String value, long callNanos, long answerNanos) {}
 
   private final String name;
-  private final Address server;
-  private final ClientAccess access;
+  private final LazyConnection connection;
   private final List<String> keys;
   private final int replicas;
   private final Random random;
   private final List<Operation> operations = new ArrayList<>();
-  private volatile boolean stopped;
   private int number;
 
   /**
@@ -45,16 +40,15 @@ final class RegisterClient implements Runnable {
   RegisterClient(
       String name, Address server, ClientAccess access, List<String> keys, int replicas) {
     this.name = name;
-    this.server = server;
-    this.access = access;
+    this.connection =
+        new LazyConnection(
+            () ->
+                RespClient.connect(server, LazyConnection.LOAD_TIMEOUT_MS, access)
+                    .readFromMasters(),
+            _ -> {});
     this.keys = keys;
     this.replicas = replicas;
     this.random = new Random(name.hashCode());
-  }
-
-  /** Stops the client after its current operation. */
-  void stop() {
-    stopped = true;
   }
 
   /** Call this only after the client's thread has finished. */
@@ -63,24 +57,24 @@ final class RegisterClient implements Runnable {
   }
 
   @Override
-  public void run() {
-    while (!stopped) {
-      try (RespClient client =
-          RespClient.connect(server, READ_TIMEOUT_MS, access).readFromMasters()) {
-        while (!stopped) {
-          int key = random.nextInt(keys.size());
-          if (random.nextInt(3) == 0) {
-            write(client, key);
-          } else {
-            read(client, key);
-          }
-          LockSupport.parkNanos(PAUSE_NANOS);
-        }
-      } catch (IOException e) {
-        // The operation is already recorded as unanswered. The write log counts errors.
-        LockSupport.parkNanos(PAUSE_NANOS);
+  public void finish() {
+    connection.close();
+  }
+
+  @Override
+  public boolean step() {
+    int key = random.nextInt(keys.size());
+    try {
+      if (random.nextInt(3) == 0) {
+        write(connection.get(), key);
+      } else {
+        read(connection.get(), key);
       }
+    } catch (IOException e) {
+      // The operation is already recorded as unanswered. The write log counts errors.
+      connection.close();
     }
+    return true;
   }
 
   private void write(RespClient client, int key) throws IOException {

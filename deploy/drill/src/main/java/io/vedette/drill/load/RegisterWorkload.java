@@ -2,7 +2,6 @@ package io.vedette.drill.load;
 
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.stream.IntStream;
 public final class RegisterWorkload {
   private static final int KEYS = 4;
   private static final int CLIENTS = 3;
-  private static final Duration LAST_ANSWER = Duration.ofSeconds(20);
+  private static final long INTERVAL_NANOS = 5_000_000;
 
   /**
    * The result of the check.
@@ -39,10 +38,9 @@ public final class RegisterWorkload {
   }
 
   private final List<RegisterClient> clients = new ArrayList<>();
-  private final List<Thread> threads = new ArrayList<>();
 
   /**
-   * Starts the clients.
+   * Creates the clients.
    *
    * @param run distinguishes the keys from those of other drills
    * @param replicas the shard's replica count
@@ -61,7 +59,10 @@ public final class RegisterWorkload {
     for (int i = 0; i < CLIENTS; i++) {
       clients.add(new RegisterClient("c" + i, proxy, access, names, confirming));
     }
-    clients.forEach(client -> threads.add(Thread.ofPlatform().daemon().start(client)));
+  }
+
+  public void start(LoadThreads threads) {
+    clients.forEach(client -> threads.start(client, INTERVAL_NANOS));
   }
 
   public static List<String> keys(ShardKeys keys, int shard, String run) {
@@ -69,15 +70,11 @@ public final class RegisterWorkload {
   }
 
   /**
-   * Stops the clients and checks the history.
+   * Checks the history. The clients must have stopped.
    *
    * @param others stopped clients that have read the same keys
    */
-  public Verdict end(List<PinnedClient> others) throws InterruptedException {
-    clients.forEach(RegisterClient::stop);
-    for (Thread thread : threads) {
-      thread.join(LAST_ANSWER);
-    }
+  public Verdict check(List<PinnedClient> others) {
     List<LinearizabilityChecker> histories = new ArrayList<>();
     for (int i = 0; i < KEYS; i++) {
       histories.add(new LinearizabilityChecker());

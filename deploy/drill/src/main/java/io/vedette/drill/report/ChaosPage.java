@@ -3,6 +3,9 @@ package io.vedette.drill.report;
 import static io.vedette.drill.report.Markup.element;
 import static io.vedette.drill.report.Markup.fill;
 import static io.vedette.drill.report.Markup.text;
+import static io.vedette.drill.report.ReportPage.headline;
+import static io.vedette.drill.report.ReportPage.section;
+import static io.vedette.drill.report.ReportPage.table;
 
 import io.vedette.drill.check.Findings.Result;
 import io.vedette.drill.check.Outcome;
@@ -53,19 +56,15 @@ public final class ChaosPage {
             + "</div></div>");
   }
 
-  private static String section(String title, String html) {
-    return "<section>" + element("h2", title) + html + "</section>";
-  }
-
   private String headlines() {
     return "<dl id=\"headlines\">"
-        + ReportPage.headline(
+        + headline(
             "violations",
             Long.toString(report.checks().stream().mapToLong(Result::violations).sum()),
             "over all checks")
-        + ReportPage.headline(
+        + headline(
             "faults injected", Long.toString(report.injectedFaults()), "in " + axisSeconds + " s")
-        + ReportPage.headline(
+        + headline(
             "confirmed operations",
             Long.toString(report.statistics().total(Outcome.CONFIRMED)),
             "with CLIENT CONFIRM " + report.policy())
@@ -172,18 +171,5 @@ public final class ChaosPage {
     rows.add(List.of("error", "count"));
     report.statistics().errors().forEach((kind, n) -> rows.add(List.of(kind, n.toString())));
     return rows.size() == 1 ? element("p", "None.") : table(rows);
-  }
-
-  /** The first row is the heading, and the first column names the rows. */
-  private static String table(List<List<String>> rows) {
-    StringBuilder out = new StringBuilder("<table class=\"named\"><thead><tr>");
-    rows.getFirst().forEach(cell -> out.append("<th scope=\"col\">" + text(cell) + "</th>"));
-    out.append("</tr></thead><tbody>");
-    for (List<String> row : rows.subList(1, rows.size())) {
-      out.append("<tr><th scope=\"row\">" + text(row.getFirst()) + "</th>");
-      row.stream().skip(1).forEach(cell -> out.append(element("td", cell)));
-      out.append("</tr>");
-    }
-    return out.append("</tbody></table>").toString();
   }
 }

@@ -2,17 +2,19 @@ package io.vedette.drill.report;
 
 import static io.vedette.drill.report.Markup.element;
 import static io.vedette.drill.report.Markup.fill;
-import static io.vedette.drill.report.Markup.text;
+import static io.vedette.drill.report.ReportPage.headline;
+import static io.vedette.drill.report.ReportPage.section;
+import static io.vedette.drill.report.ReportPage.table;
 
 import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.load.RegisterWorkload;
 import io.vedette.drill.load.WriteLog;
 import io.vedette.drill.report.WritePlot.Moment;
 import java.time.ZonedDateTime;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Renders a {@link DrillReport} as a self-contained HTML page with plots, verdicts and settings.
@@ -78,35 +80,31 @@ public final class DrillPage {
     StringBuilder out = new StringBuilder("<dl id=\"headlines\">");
     for (WriteLog ledger : ledgers) {
       double first = report.firstWriteMs(ledger);
-      headline(
-          out,
-          "first write " + ledger.route(),
-          WritePlot.time(Math.rint(first)),
-          first <= target
-              ? "target of " + target + " ms met"
-              : "target of " + target + " ms missed");
+      out.append(
+          headline(
+              "first write " + ledger.route(),
+              WritePlot.time(Math.rint(first)),
+              first <= target
+                  ? "target of " + target + " ms met"
+                  : "target of " + target + " ms missed"));
     }
-    headline(
-        out,
-        "longest stall",
-        WritePlot.time(
-            Math.rint(
-                Math.max(
-                    report.longestStallMs(report.viaProxy()),
-                    report.longestStallMs(report.viaSentinels())))),
-        "between two writes");
+    out.append(
+        headline(
+            "longest stall",
+            WritePlot.time(
+                Math.rint(
+                    Math.max(
+                        report.longestStallMs(report.viaProxy()),
+                        report.longestStallMs(report.viaSentinels())))),
+            "between two writes"));
     long lost = report.ledgers().stream().mapToLong(WriteLog::lostReplicated).sum();
     long confirmed = report.ledgers().stream().mapToLong(WriteLog::replicated).sum();
-    headline(
-        out,
-        "confirmed writes lost",
-        Long.toString(lost),
-        "of " + confirmed + " confirmed by " + options.confirmedBy());
+    out.append(
+        headline(
+            "confirmed writes lost",
+            Long.toString(lost),
+            "of " + confirmed + " confirmed by " + options.confirmedBy()));
     return out.append("</dl>").toString();
-  }
-
-  private static void headline(StringBuilder out, String name, String value, String beside) {
-    out.append(ReportPage.headline(name, value, beside));
   }
 
   private static String legend() {
@@ -170,85 +168,74 @@ public final class DrillPage {
   }
 
   private String ledger() {
-    Map<String, List<Object>> rows = new LinkedHashMap<>();
-    rows.put("clients", report.ledgers().stream().<Object>map(one -> one.pages().size()).toList());
-    rows.put(
-        "writes acknowledged",
-        report.ledgers().stream().<Object>map(WriteLog::acknowledged).toList());
-    rows.put(
-        "… and confirmed by " + options.confirmedBy(),
-        report.ledgers().stream().<Object>map(WriteLog::replicated).toList());
-    rows.put("lost", report.ledgers().stream().<Object>map(WriteLog::lost).toList());
-    rows.put(
-        "… confirmed but lost",
-        report.ledgers().stream().<Object>map(WriteLog::lostReplicated).toList());
-    rows.put("duplicated", report.ledgers().stream().<Object>map(WriteLog::duplicated).toList());
-    rows.put("outcome unknown", report.ledgers().stream().<Object>map(WriteLog::unknown).toList());
-    rows.put("reads", report.ledgers().stream().<Object>map(WriteLog::reads).toList());
-    StringBuilder out =
-        new StringBuilder("<section><h2>Write verification</h2><table><thead><tr><td></td>");
-    report
-        .ledgers()
-        .forEach(one -> out.append("<th scope=\"col\">").append(text(one.route())).append("</th>"));
-    out.append("</tr></thead><tbody>");
-    rows.forEach(
-        (name, values) -> {
-          out.append("<tr><th scope=\"row\">").append(text(name)).append("</th>");
-          values.forEach(value -> out.append(element("td", value)));
-          out.append("</tr>");
-        });
-    out.append("</tbody></table>");
+    List<List<String>> rows =
+        List.of(
+            row("", WriteLog::route),
+            row("clients", log -> log.pages().size()),
+            row("writes acknowledged", WriteLog::acknowledged),
+            row("… and confirmed by " + options.confirmedBy(), WriteLog::replicated),
+            row("lost", WriteLog::lost),
+            row("… confirmed but lost", WriteLog::lostReplicated),
+            row("duplicated", WriteLog::duplicated),
+            row("outcome unknown", WriteLog::unknown),
+            row("reads", WriteLog::reads));
+    StringBuilder out = new StringBuilder(table(rows));
     for (WriteLog one : ledgers) {
       one.errorsByKind()
           .forEach(
               (kind, count) -> out.append(element("p", one.route() + ": " + count + " × " + kind)));
     }
-    return out.append("</section>").toString();
+    return section("Write verification", out.toString());
+  }
+
+  private List<String> row(String name, Function<WriteLog, Object> cell) {
+    return Stream.concat(Stream.of(name), report.ledgers().stream().map(cell).map(String::valueOf))
+        .toList();
   }
 
   private String order() {
     RegisterWorkload.Verdict verdict = report.registers();
-    return "<section><h2>Linearizability</h2>"
-        + element(
-            "p",
-            fill(
-                "%d concurrent operations on %d shared keys: %s",
-                verdict.operations(),
-                verdict.keys(),
-                verdict.isLinearizable() ? "linearizable" : "not linearizable"))
-        + verdict.contradictions().stream()
-            .map(one -> element("p", one))
-            .collect(Collectors.joining())
-        + "</section>";
+    return section(
+        "Linearizability",
+        element(
+                "p",
+                fill(
+                    "%d concurrent operations on %d shared keys: %s",
+                    verdict.operations(),
+                    verdict.keys(),
+                    verdict.isLinearizable() ? "linearizable" : "not linearizable"))
+            + verdict.contradictions().stream()
+                .map(one -> element("p", one))
+                .collect(Collectors.joining()));
   }
 
   private String settings() {
-    return "<section><h2>Settings</h2>"
-        + element(
-            "code",
-            fill(
-                "vedette drill %s --shard %d --rate %d --seconds %d%s",
-                options.fault().command(),
-                options.shard(),
-                options.ratePerSecond(),
-                options.seconds(),
-                options.databaseConfirms() ? " --confirm " + options.confirmWrites() : ""))
-        + element(
-            "p",
-            fill(
-                "%d writes per second in total for %d s. The %s starts after %.1f s%s. %s.",
-                options.ratePerSecond(),
-                options.seconds(),
-                injector(),
-                options.faultAfterMs() / 1e3,
-                options.fault() == MasterFault.HANDOVER
-                    ? ""
-                    : fill(
-                        " and lasts %.1f s",
-                        (options.healAfterMs() - options.faultAfterMs()) / 1e3),
-                options.databaseConfirms()
-                    ? "The database confirms every write"
-                    : "Half of the clients send WAIT 1 after each write"))
-        + "</section>";
+    return section(
+        "Settings",
+        element(
+                "code",
+                fill(
+                    "vedette drill %s --shard %d --rate %d --seconds %d%s",
+                    options.fault().command(),
+                    options.shard(),
+                    options.ratePerSecond(),
+                    options.seconds(),
+                    options.databaseConfirms() ? " --confirm " + options.confirmWrites() : ""))
+            + element(
+                "p",
+                fill(
+                    "%d writes per second in total for %d s. The %s starts after %.1f s%s. %s.",
+                    options.ratePerSecond(),
+                    options.seconds(),
+                    injector(),
+                    options.faultAfterMs() / 1e3,
+                    options.fault() == MasterFault.HANDOVER
+                        ? ""
+                        : fill(
+                            " and lasts %.1f s",
+                            (options.healAfterMs() - options.faultAfterMs()) / 1e3),
+                    options.databaseConfirms()
+                        ? "The database confirms every write"
+                        : "Half of the clients send WAIT 1 after each write")));
   }
 }

@@ -11,9 +11,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 
-/** The HTML that the reports of all drills share: head, styles, title and verdict. */
+/** The HTML that the reports of all drills share: head, styles, verdict, sections and tables. */
 final class ReportPage {
   private static final DateTimeFormatter WHEN =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx", Locale.ROOT);
@@ -66,5 +67,22 @@ final class ReportPage {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  static String section(String title, String html) {
+    return "<section>" + element("h2", title) + html + "</section>";
+  }
+
+  /** The first row is the heading, and the first column names the rows. */
+  static String table(List<List<String>> rows) {
+    StringBuilder out = new StringBuilder("<table class=\"named\"><thead><tr>");
+    rows.getFirst().forEach(cell -> out.append("<th scope=\"col\">" + text(cell) + "</th>"));
+    out.append("</tr></thead><tbody>");
+    for (List<String> row : rows.subList(1, rows.size())) {
+      out.append("<tr><th scope=\"row\">" + text(row.getFirst()) + "</th>");
+      row.stream().skip(1).forEach(cell -> out.append(element("td", cell)));
+      out.append("</tr>");
+    }
+    return out.append("</tbody></table>").toString();
   }
 }

@@ -1,14 +1,15 @@
 package io.vedette.drill.report;
 
-import static io.vedette.drill.report.Markup.element;
+import static io.vedette.drill.report.ReportPage.section;
+import static io.vedette.drill.report.ReportPage.table;
 
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The result of a restore drill, and its text, JSON and HTML forms.
@@ -112,22 +113,15 @@ public record RestoreDrillReport(
   }
 
   public String html(ZonedDateTime at) {
-    String rows =
-        summary().entrySet().stream()
-            .map(row -> row(row.getKey(), row.getValue()))
-            .collect(Collectors.joining());
-    String failures =
-        violations.stream().map(text -> row("FAILED", text)).collect(Collectors.joining());
+    List<List<String>> rows = new ArrayList<>(List.of(List.of("item", "result")));
+    summary().forEach((name, value) -> rows.add(List.of(name, value)));
+    violations.forEach(text -> rows.add(List.of("FAILED", text)));
     return ReportPage.of(
         "Restore drill",
         isGreen(),
         sourceShards + " shards into " + targetShards,
         at,
-        "<section><h2>Results</h2><table>" + rows + failures + "</table></section>");
-  }
-
-  private static String row(String name, String value) {
-    return "<tr>" + element("td", name) + element("td", value) + "</tr>";
+        section("Results", table(rows)));
   }
 
   private static String format(String template, Object... arguments) {

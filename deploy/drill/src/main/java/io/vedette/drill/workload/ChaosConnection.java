@@ -6,6 +6,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.drill.check.Outcome;
+import io.vedette.drill.load.LazyConnection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +33,8 @@ final class ChaosConnection implements AutoCloseable {
   }
 
   private final Endpoint endpoint;
-  private final int timeoutMs;
   private final Consumer<String> errors;
-  private RespClient connection;
+  private final LazyConnection connection;
   private String lastError = "";
 
   /**
@@ -42,7 +42,12 @@ final class ChaosConnection implements AutoCloseable {
    */
   ChaosConnection(Endpoint endpoint, int timeoutMs, Consumer<String> errors) {
     this.endpoint = endpoint;
-    this.timeoutMs = timeoutMs;
+    this.connection =
+        new LazyConnection(
+            () ->
+                RespClient.connect(endpoint.proxy(), timeoutMs, endpoint.access())
+                    .readFromMasters(),
+            e -> errors.accept("cannot close: " + e.getMessage()));
     this.errors = errors;
   }
 
@@ -97,12 +102,16 @@ final class ChaosConnection implements AutoCloseable {
 
   private Result exchange(Exchange exchange) {
     try {
-      connect();
+      boolean isNew = !connection.isOpen();
+      RespClient client = connection.get();
+      if (isNew && !endpoint.confirmPolicy().isEmpty()) {
+        client.require("CLIENT", "CONFIRM", endpoint.confirmPolicy());
+      }
     } catch (IOException e) {
       return disconnect(Outcome.REFUSED, "cannot connect: " + e.getMessage());
     }
     try {
-      Reply reply = exchange.run(connection);
+      Reply reply = exchange.run(connection.get());
       Stream.concat(Stream.of(reply), reply.items().stream())
           .filter(Reply.Failure.class::isInstance)
           .findFirst()
@@ -110,16 +119,6 @@ final class ChaosConnection implements AutoCloseable {
       return new Result(Outcome.of(reply), reply);
     } catch (IOException e) {
       return disconnect(Outcome.UNKNOWN, "connection lost: " + e.getMessage());
-    }
-  }
-
-  private void connect() throws IOException {
-    if (connection == null) {
-      connection =
-          RespClient.connect(endpoint.proxy(), timeoutMs, endpoint.access()).readFromMasters();
-      if (!endpoint.confirmPolicy().isEmpty()) {
-        connection.require("CLIENT", "CONFIRM", endpoint.confirmPolicy());
-      }
     }
   }
 
@@ -137,13 +136,6 @@ final class ChaosConnection implements AutoCloseable {
 
   @Override
   public void close() {
-    if (connection != null) {
-      try {
-        connection.close();
-      } catch (IOException e) {
-        errors.accept("cannot close: " + e.getMessage());
-      }
-      connection = null;
-    }
+    connection.close();
   }
 }

@@ -10,22 +10,21 @@ import io.vedette.drill.check.Check;
 import io.vedette.drill.check.Findings;
 import io.vedette.drill.check.Outcome;
 import io.vedette.drill.check.Violation;
+import io.vedette.drill.load.LazyConnection;
+import io.vedette.drill.load.LoadThreads;
 import io.vedette.drill.workload.ChaosConnection.Result;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** Runs the clients of a chaos or restore drill, each on its own thread, and removes their keys. */
 public final class ChaosLoad {
   private static final int CLIENTS_PER_WORKLOAD = 2;
-
-  /** Longer than any fault: a command without a reply by then has an unknown outcome. */
-  private static final int LOAD_TIMEOUT_MS = 15_000;
 
   private static final int FINAL_TIMEOUT_MS = 5_000;
   private static final Duration FINAL_RETRIES = Duration.ofSeconds(10);
@@ -40,8 +39,7 @@ public final class ChaosLoad {
   private final Accounts accounts;
   private final StallProbe probe;
   private final List<ChaosClient> clients = new ArrayList<>();
-  private final List<Thread> threads = new ArrayList<>();
-  private volatile boolean isStopped;
+  private final LoadThreads threads = new LoadThreads();
 
   /**
    * @param confirmPolicy the argument of {@code CLIENT CONFIRM} on every connection; empty for the
@@ -71,8 +69,7 @@ public final class ChaosLoad {
     List<String> lists = keys.keys("jobs", 2);
     // With one job for each list, lists are often empty and BLMOVE blocks.
     List<String> jobs = new ArrayList<>();
-    try (ChaosConnection session =
-        new ChaosConnection(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
+    try (ChaosConnection session = connect()) {
       for (String list : lists) {
         jobs.add("job-" + jobs.size());
         session.require("LPUSH", list, jobs.getLast());
@@ -110,8 +107,7 @@ public final class ChaosLoad {
 
   private void createAccounts() {
     String balance = Integer.toString(Accounts.INITIAL_BALANCE);
-    try (ChaosConnection session =
-        new ChaosConnection(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
+    try (ChaosConnection session = connect()) {
       accounts.keys().forEach(key -> session.require("HSET", key, Accounts.BALANCE, balance));
     }
   }
@@ -127,29 +123,43 @@ public final class ChaosLoad {
   }
 
   private void startClient(ChaosClient client, long intervalNanos) {
-    threads.add(Thread.ofPlatform().daemon().start(() -> run(client, intervalNanos)));
+    ChaosConnection session = connect();
+    threads.start(
+        new LoadThreads.Client() {
+          @Override
+          public boolean step() {
+            return runStep(client, session);
+          }
+
+          @Override
+          public void finish() {
+            session.close();
+          }
+        },
+        intervalNanos);
+  }
+
+  private ChaosConnection connect() {
+    return new ChaosConnection(endpoint, LazyConnection.LOAD_TIMEOUT_MS, statistics::addError);
+  }
+
+  private boolean runStep(ChaosClient client, ChaosConnection session) {
+    try {
+      Optional<Outcome> outcome = client.step(session);
+      outcome.ifPresent(known -> statistics.addOperation(client.workload(), known));
+      if (outcome.isPresent() && outcome.get() != Outcome.CONFIRMED) {
+        PollSleep.ms(BACKOFF_MS);
+      }
+      return true;
+    } catch (RuntimeException e) {
+      reportCrash(client, e);
+      return false;
+    }
   }
 
   private void addWriter(ChaosWorkload workload, String name, List<String> targets, Random seeds) {
     Random random = new Random(seeds.nextLong());
     clients.add(new ReceiptClient(workload, name, keys, targets, random, findings, elapsedMs));
-  }
-
-  private void run(ChaosClient client, long intervalNanos) {
-    try (ChaosConnection session =
-        new ChaosConnection(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
-      while (!isStopped) {
-        long nextNanos = System.nanoTime() + intervalNanos;
-        Optional<Outcome> outcome = client.step(session);
-        outcome.ifPresent(known -> statistics.addOperation(client.workload(), known));
-        if (outcome.isPresent() && outcome.get() != Outcome.CONFIRMED) {
-          PollSleep.ms(BACKOFF_MS);
-        }
-        LockSupport.parkNanos(nextNanos - System.nanoTime());
-      }
-    } catch (RuntimeException e) {
-      reportCrash(client, e);
-    }
   }
 
   /** A reply of an impossible shape must not end a client unnoticed. */
@@ -162,10 +172,7 @@ public final class ChaosLoad {
 
   /** Waits until every client has finished its current operation. */
   public void stop() {
-    isStopped = true;
-    while (threads.stream().anyMatch(Thread::isAlive)) {
-      PollSleep.ms(BACKOFF_MS);
-    }
+    threads.stop(ChronoUnit.FOREVER.getDuration());
   }
 
   /** Runs the final checks of all clients. Call it after {@link #stop}. */
