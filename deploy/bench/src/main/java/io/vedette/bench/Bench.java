@@ -7,63 +7,75 @@ import io.vedette.bench.result.Round;
 import io.vedette.bench.server.BenchDirectory;
 import io.vedette.bench.server.BenchServer;
 import io.vedette.client.Address;
-import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.LocalCluster;
-import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /**
  * The default benchmark of CPU time and throughput. Rounds alternate between Vedette and {@code
- * redis-server}, so that drift in machine speed affects both equally. Blocking; stops the processes
- * that it starts.
+ * redis-server}, so that drift in machine speed affects both equally.
  */
-public final class Bench {
+@Command(
+    name = "bench",
+    description = {
+      "Benchmark CPU time and throughput against the installed redis-server, and the proxy"
+          + " against a direct connection. Starts its own servers.",
+      "With --sentinel or --dir, benchmarks that cluster from this machine instead. Writes"
+          + " 10000 keys and deletes them afterward."
+    },
+    mixinStandardHelpOptions = true,
+    subcommands = {
+      PeerBench.class,
+      PersistenceBench.class,
+      TypeBench.class,
+      ScriptBench.class,
+      MemoryBench.class,
+      ValueBench.class,
+      KeyBench.class,
+      LayerBench.class
+    })
+public final class Bench extends Benchmark {
   private static final int WARM_UP_ROUNDS = 3;
 
-  private final List<BenchWorkload> workloads;
-  private final int rounds;
-  private final Consumer<String> progress;
-  private final Launcher launcher = Launcher.ofCheckout();
+  @Option(names = "--quick", description = "Quick run with a fifth of the commands.")
+  private boolean quick;
 
-  /**
-   * @param quick whether to run only a fifth of the commands
-   * @param rounds runs per workload and server; the median is reported
-   */
-  public Bench(boolean quick, int rounds, Consumer<String> progress) {
-    if (rounds < 1) {
-      throw new ClusterException("--rounds must be at least 1");
+  @Option(names = "--rounds", defaultValue = "5", description = "Rounds per workload (default: 5).")
+  private int rounds;
+
+  @Mixin private ClusterSelection selection;
+
+  @Override
+  public Integer call() {
+    requirePositive("--rounds", rounds);
+    if (!selection.isNamed()) {
+      return super.call();
     }
-    int single = quick ? 40_000 : 200_000;
-    int pipelined = quick ? 300_000 : 1_500_000;
-    this.workloads =
-        List.of(
-            new BenchWorkload("SET", 1, single, 1.15),
-            new BenchWorkload("GET", 1, single, 1.15),
-            new BenchWorkload("SET", 16, pipelined, 1.0),
-            new BenchWorkload("GET", 16, pipelined, 1.0));
-    this.rounds = rounds;
-    this.progress = progress;
+    ClusterBench.Report report = new ClusterBench(selection.inventory(), quick, rounds).run();
+    print(report.stats(), report.text());
+    return 0;
   }
 
   /** Compares the server with redis-server, then the proxy with a direct connection. */
-  public BenchReport run() {
-    try (BenchDirectory scratch = new BenchDirectory(launcher, progress)) {
-      List<BenchReport.Row> server = compareServers(scratch);
-      List<BenchReport.Row> proxy = compareProxy(scratch.resolve("cluster"));
-      return new BenchReport(rounds, server, proxy);
-    } catch (IOException e) {
-      throw new ClusterException("cannot prepare the benchmark: " + e.getMessage(), e);
-    }
+  @Override
+  void run(BenchDirectory scratch) throws IOException {
+
+    List<BenchReport.Row> server = compareServers(scratch);
+    List<BenchReport.Row> proxy = compareProxy(scratch.resolve("cluster"));
+    BenchReport report = new BenchReport(rounds, server, proxy);
+    print(report.stats(), report.text());
   }
 
   private List<BenchReport.Row> compareServers(BenchDirectory scratch) {
@@ -74,11 +86,11 @@ public final class Bench {
   }
 
   private List<BenchReport.Row> compareProxy(Path dir) {
-    LocalCluster cluster = new LocalCluster(dir, launcher);
+    LocalCluster cluster = new LocalCluster(dir, launcher());
     ClusterOptions smallest =
         new ClusterOptions(1, 1, 0, 1, ClusterOptions.defaults().port() + 10_000, false, List.of());
-    progress.accept("starting a proxy and one shard");
-    ClusterStateFile state = cluster.up(smallest, Timeout.whileProgressing(), progress);
+    progress("starting a proxy and one shard");
+    ClusterStateFile state = cluster.up(smallest, Timeout.whileProgressing(), Benchmark::progress);
     try {
       Address direct = ClusterView.look(state.inventory()).shards().getFirst().master().address();
       ProcessId node = state.members(ProcessRole.NODE).getFirst().id();
@@ -96,8 +108,16 @@ public final class Bench {
   }
 
   private List<BenchReport.Row> compare(Side measured, Side reference) {
-    List<BenchReport.Row> rows = new ArrayList<>();
-    progress.accept("warming up " + measured.name());
+    int single = quick ? 40_000 : 200_000;
+    int pipelined = quick ? 300_000 : 1_500_000;
+    List<BenchWorkload> workloads =
+        List.of(
+            new BenchWorkload("SET", 1, single, 1.15),
+            new BenchWorkload("GET", 1, single, 1.15),
+            new BenchWorkload("SET", 16, pipelined, 1.0),
+            new BenchWorkload("GET", 16, pipelined, 1.0));
+    List<BenchReport.Row> results = new ArrayList<>();
+    progress("warming up " + measured.name());
     for (int i = 0; i < WARM_UP_ROUNDS; i++) {
       for (BenchWorkload workload : workloads) {
         RedisBenchmark.run(measured.at(), measured.process(), workload);
@@ -107,15 +127,15 @@ public final class Bench {
       }
     }
     for (BenchWorkload workload : workloads) {
-      progress.accept(measured.name() + " and " + reference.name() + ": " + workload.title());
+      progress(measured.name() + " and " + reference.name() + ": " + workload.title());
       List<Round> ours = new ArrayList<>();
       List<Round> theirs = new ArrayList<>();
       for (int i = 0; i < rounds; i++) {
         ours.add(RedisBenchmark.run(measured.at(), measured.process(), workload));
         theirs.add(RedisBenchmark.run(reference.at(), reference.process(), workload));
       }
-      rows.add(new BenchReport.Row(workload, ours, theirs));
+      results.add(new BenchReport.Row(workload, ours, theirs));
     }
-    return rows;
+    return results;
   }
 }

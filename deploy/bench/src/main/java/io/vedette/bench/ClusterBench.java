@@ -1,5 +1,6 @@
 package io.vedette.bench;
 
+import io.vedette.bench.load.LoadPipeline;
 import io.vedette.bench.result.Latencies;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
@@ -19,7 +20,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
 
 /**
  * Benchmarks a running cluster, local or remote, with clients on this machine. It uses its own keys
@@ -31,12 +31,10 @@ public final class ClusterBench {
   private static final int VALUE_BYTES = 100;
   private static final String EXPIRY_SECONDS = "600";
   private static final int TIMEOUT_MS = 10_000;
-  private static final int GROUP = 500;
 
   private final ClusterInventory roster;
   private final int rounds;
   private final int groupsOfClient;
-  private final Consumer<String> progress;
   private final String prefix =
       "vedette:bench:" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + ":";
 
@@ -44,15 +42,11 @@ public final class ClusterBench {
    * @param quick whether to run only a fifth of the commands
    * @param rounds runs per workload
    */
-  public ClusterBench(
-      ClusterInventory roster, boolean quick, int rounds, Consumer<String> progress) {
-    if (rounds < 1) {
-      throw new ClusterException("--rounds must be at least 1");
-    }
+  public ClusterBench(ClusterInventory roster, boolean quick, int rounds) {
+
     this.roster = roster;
     this.rounds = rounds;
     this.groupsOfClient = quick ? 200 : 1_000;
-    this.progress = progress;
   }
 
   /** The result of one workload. Latencies are per pipeline, not per command. */
@@ -119,7 +113,7 @@ public final class ClusterBench {
       for (Map.Entry<String, Address> way : ways.entrySet()) {
         for (int pipeline : new int[] {1, 16}) {
           for (String command : List.of("SET", "GET")) {
-            progress.accept(command + " pipeline " + pipeline + " via " + way.getKey());
+            Benchmark.progress(command + " pipeline " + pipeline + " via " + way.getKey());
             rows.add(measure(command, pipeline, way.getKey(), way.getValue()));
           }
         }
@@ -209,18 +203,13 @@ public final class ClusterBench {
   }
 
   private void clean(Address at) {
-    try (RespClient client = RespClient.connect(at, TIMEOUT_MS, roster.access())) {
-      for (int from = 0; from < KEYS; from += GROUP) {
-        for (int i = from; i < from + GROUP; i++) {
-          client.send("UNLINK", prefix + i);
-        }
-        client.flush();
-        for (int i = 0; i < GROUP; i++) {
-          requireDone(client.read());
-        }
+    try (RespClient client = RespClient.connect(at, TIMEOUT_MS, roster.access());
+        LoadPipeline pipeline = new LoadPipeline(client)) {
+      for (int i = 0; i < KEYS; i++) {
+        pipeline.send("UNLINK", prefix + i);
       }
     } catch (IOException e) {
-      progress.accept(
+      Benchmark.progress(
           "cannot delete the keys "
               + prefix
               + "*, which expire in "

@@ -7,7 +7,6 @@ import io.vedette.bench.server.BenchServer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Runs the default test suite of {@code redis-benchmark}, with the same order and arguments.
@@ -66,19 +65,12 @@ final class CommandSuite {
   private final BenchServer redis;
   private final int requests;
   private final int rounds;
-  private final Consumer<String> progress;
 
-  CommandSuite(
-      BenchServer vedette,
-      BenchServer redis,
-      boolean quick,
-      int rounds,
-      Consumer<String> progress) {
+  CommandSuite(BenchServer vedette, BenchServer redis, boolean quick, int rounds) {
     this.vedette = vedette;
     this.redis = redis;
     this.requests = (quick ? 20_000 : 150_000) / TURNS;
     this.rounds = rounds;
-    this.progress = progress;
   }
 
   private static List<String> mset() {
@@ -95,14 +87,14 @@ final class CommandSuite {
   }
 
   private void measure(int pipeline, Bound bound, List<Row> rows) throws IOException {
-    progress.accept("warming up");
+    Benchmark.progress("warming up");
     for (Test test : TESTS) {
       round(vedette, test, pipeline);
       round(redis, test, pipeline);
     }
     for (Test test : TESTS) {
       String name = test.name() + (pipeline > 1 ? ", pipeline of " + pipeline : "");
-      progress.accept(name);
+      Benchmark.progress(name);
       rows.add(
           Row.ofTurns(
               name,

@@ -2,27 +2,31 @@ package io.vedette.bench;
 
 import io.vedette.bench.load.KeyLoad;
 import io.vedette.bench.result.Latencies;
-import io.vedette.bench.result.ResultTable;
 import io.vedette.bench.result.ResultTable.Bound;
 import io.vedette.bench.result.ResultTable.Row;
 import io.vedette.bench.server.BenchDirectory;
 import io.vedette.bench.server.BenchServer;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Benchmarks random key access with a small data set that fits in the CPU cache and a large one
- * that does not. Alternates between Vedette and {@code redis-server}. Blocking; stops the processes
- * that it starts.
+ * that does not. Alternates between Vedette and {@code redis-server}.
  */
-public final class KeyBench {
+@Command(
+    name = "keys",
+    description =
+        "Benchmark random access to 100,000 and 10 million keys against redis-server: CPU"
+            + " time, and latency at half load.",
+    mixinStandardHelpOptions = true)
+final class KeyBench extends Benchmark {
   private static final List<Integer> SIZES = List.of(100_000, 10_000_000);
 
   /** The target CPU time relative to redis-server, by pipeline depth. */
@@ -49,62 +53,51 @@ public final class KeyBench {
   private static final int WARM_UP_TURNS = 4;
   private static final double[] PERCENTILES = {0.5, 0.99, 0.999};
 
-  private final boolean quick;
-  private final List<Integer> sizes;
-  private final List<Integer> pipelines;
-  private final int connections;
-  private final int rounds;
-  private final Consumer<String> progress;
-  private final List<Row> rows = new ArrayList<>();
+  @Option(names = "--quick", description = "Quick run with a fifth of the commands.")
+  private boolean quick;
+
+  @Option(
+      names = "--keys",
+      paramLabel = "<keys>",
+      description = "Number of keys (default: 100000 and 10000000).")
+  private List<Integer> sizes = SIZES;
+
+  @Option(names = "--pipeline", description = "Pipeline depth (default: 1, 16 and 64).")
+  private List<Integer> pipelines = List.copyOf(PIPELINES.keySet());
+
+  @Option(names = "--connections", description = "Number of connections (default: 50).")
+  private int connections = KeyLoad.CONNECTIONS;
+
+  @Option(
+      names = "--rounds",
+      defaultValue = "1",
+      description = "Number of rounds, with 9 measurements each (default: 1).")
+  private int rounds;
+
   private long seed;
 
-  /**
-   * @param quick whether to run only a fifth of the commands, for a rough result
-   * @param sizes the numbers of keys; empty for the defaults
-   * @param pipelines the pipeline depths; empty for the defaults
-   * @param rounds how often each result is measured, in {@value #TURNS} turns each
-   */
-  public KeyBench(
-      boolean quick,
-      List<Integer> sizes,
-      List<Integer> pipelines,
-      int connections,
-      int rounds,
-      Consumer<String> progress) {
-    if (rounds < 1 || connections < 1) {
-      throw new ClusterException("--rounds and --connections must be at least 1");
-    }
+  @Override
+  void run(BenchDirectory scratch) throws IOException {
+    requirePositive("--rounds and --connections", rounds, connections);
     if (sizes.stream().anyMatch(size -> size < 1) || !PIPELINES.keySet().containsAll(pipelines)) {
       throw new ClusterException(
           "--keys must be at least 1, and --pipeline one of " + PIPELINES.keySet());
     }
-    this.quick = quick;
-    this.sizes = sizes.isEmpty() ? SIZES : List.copyOf(sizes);
-    this.pipelines = pipelines.isEmpty() ? List.copyOf(PIPELINES.keySet()) : pipelines;
-    this.connections = connections;
-    this.rounds = rounds;
-    this.progress = progress;
-  }
-
-  public ResultTable run() {
     // The previous run's connections may still be open.
     String[] limit = {"--maxclients", Integer.toString(2 * connections + KeyLoad.CONNECTIONS)};
-    try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress)) {
-      for (int keys : sizes) {
-        try (BenchServer vedette = scratch.vedette("keys-" + keys, limit);
-            BenchServer redis = scratch.redis("r-keys-" + keys, limit)) {
-          for (BenchServer server : List.of(vedette, redis)) {
-            progress.accept(
-                String.format(Locale.ROOT, "loading %,d keys into %s", keys, server.name()));
-            KeyLoad.fill(server.at(), keys);
-          }
-          compare(vedette, redis, keys);
+
+    for (int keys : sizes) {
+      try (BenchServer vedette = scratch.vedette("keys-" + keys, limit);
+          BenchServer redis = scratch.redis("r-keys-" + keys, limit)) {
+        for (BenchServer server : List.of(vedette, redis)) {
+          progress(String.format(Locale.ROOT, "loading %,d keys into %s", keys, server.name()));
+          KeyLoad.fill(server.at(), keys);
         }
+        compare(vedette, redis, keys);
       }
-    } catch (IOException e) {
-      throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
     }
-    return new ResultTable("RANDOM KEYS", rows);
+
+    printRows("RANDOM KEYS");
   }
 
   private void compare(BenchServer vedette, BenchServer redis, int keys) throws IOException {
@@ -113,20 +106,11 @@ public final class KeyBench {
         String name =
             String.format(
                 Locale.ROOT, "%s, pipeline of %d, %,d keys", mix.getKey(), pipeline, keys);
-        progress.accept(name);
+        progress(name);
         Load load = new Load(keys, pipeline, mix.getValue());
-        for (int i = 0; i < WARM_UP_TURNS; i++) {
-          load.cpuMicros(vedette);
-          load.cpuMicros(redis);
-        }
-        rows.add(
-            Row.ofTurns(
-                name,
-                "us/op",
-                rounds * TURNS,
-                () -> load.cpuMicros(vedette),
-                () -> load.cpuMicros(redis),
-                Bound.ratioAtMost(PIPELINES.get(pipeline))));
+        warmUp(WARM_UP_TURNS, vedette, redis, load::cpuMicros);
+        Bound bound = Bound.ratioAtMost(PIPELINES.get(pipeline));
+        rows.add(alternate(name, "us/op", rounds * TURNS, vedette, redis, load::cpuMicros, bound));
       }
     }
     if (pipelines.contains(1)) {
@@ -140,7 +124,7 @@ public final class KeyBench {
     long startedNanos = System.nanoTime();
     load.cpuMicros(redis);
     double half = load.commands * 1e9 / (System.nanoTime() - startedNanos) / 2;
-    progress.accept(String.format(Locale.ROOT, "%,.0f commands per second, %,d keys", half, keys));
+    progress(String.format(Locale.ROOT, "%,.0f commands per second, %,d keys", half, keys));
     List<Latencies> ours = new ArrayList<>();
     List<Latencies> theirs = new ArrayList<>();
     for (int i = 0; i < rounds * TURNS; i++) {

@@ -9,7 +9,6 @@ import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 
 /** Measures the client-side latency of commands on values with a million elements. */
 final class LargeValues {
@@ -23,25 +22,18 @@ final class LargeValues {
   private final int size;
   private final int requests;
   private final int rounds;
-  private final Consumer<String> progress;
 
-  LargeValues(
-      BenchServer vedette,
-      BenchServer redis,
-      boolean quick,
-      int rounds,
-      Consumer<String> progress) {
+  LargeValues(BenchServer vedette, BenchServer redis, boolean quick, int rounds) {
     this.vedette = vedette;
     this.redis = redis;
     this.size = quick ? 100_000 : 1_000_000;
     this.requests = quick ? 50_000 : 400_000;
     this.rounds = rounds;
-    this.progress = progress;
   }
 
   void run(List<Row> rows) throws IOException {
     for (BenchServer server : List.of(vedette, redis)) {
-      progress.accept("filling " + server.name());
+      Benchmark.progress("filling " + server.name());
       try (RespClient client = server.connect();
           LoadPipeline pipeline = new LoadPipeline(client)) {
         for (int i = 0; i < size; i++) {
@@ -67,20 +59,11 @@ final class LargeValues {
 
   private void compare(String name, int weight, List<String> command, List<Row> rows)
       throws IOException {
-    progress.accept(name);
+    Benchmark.progress(name);
     int count = Math.max(100, requests / weight);
-    for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-      round(vedette, weight, count, command);
-      round(redis, weight, count, command);
-    }
-    rows.add(
-        Row.ofTurns(
-            name,
-            "us",
-            rounds,
-            () -> round(vedette, weight, count, command),
-            () -> round(redis, weight, count, command),
-            Bound.ratioAtMost(1)));
+    Benchmark.Measured<BenchServer> load = server -> round(server, weight, count, command);
+    Benchmark.warmUp(WARM_UP_ROUNDS, vedette, redis, load);
+    rows.add(Benchmark.alternate(name, "us", rounds, vedette, redis, load, Bound.ratioAtMost(1)));
   }
 
   /** Returns the microseconds per command on a saturated server. */

@@ -3,7 +3,6 @@ package io.vedette.bench;
 import io.vedette.bench.load.KeyLoad;
 import io.vedette.bench.server.BenchDirectory;
 import io.vedette.bench.server.BenchServer;
-import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.text.TextTable;
 import java.io.IOException;
@@ -13,26 +12,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/** Breaks down the CPU time per command by {@link Layer}. Blocking. */
-public final class LayerBench {
+/** Breaks down the CPU time per command by {@link Layer}. */
+@Command(
+    name = "layers",
+    description =
+        "Break down the CPU time per command by server layer, from the kernel to the reply.",
+    mixinStandardHelpOptions = true)
+final class LayerBench extends Benchmark {
   private static final List<Integer> PIPELINES = List.of(1, 16, 64);
   private static final String LOOP = "loop-1-1";
   private static final Duration WARM_UP = Duration.ofSeconds(5);
   private static final Duration MEASURED = Duration.ofSeconds(5);
   private static final int GROUPS_A_TURN = 20_000;
 
-  private final int keys;
-  private final Consumer<String> progress;
-
-  public LayerBench(int keys, Consumer<String> progress) {
-    if (keys < 1) {
-      throw new ClusterException("--keys must be at least 1");
-    }
-    this.keys = keys;
-    this.progress = progress;
-  }
+  @Option(
+      names = "--keys",
+      defaultValue = "1000000",
+      description = "Number of keys (default: 1000000).")
+  private int keys;
 
   /**
    * CPU time per command, in microseconds.
@@ -57,28 +57,32 @@ public final class LayerBench {
     }
   }
 
-  public Report run() {
+  @Override
+  Launcher launcher() {
+    return super.launcher().withJvmOptions(LayerSamples.JVM_OPTIONS);
+  }
+
+  @Override
+  void run(BenchDirectory scratch) throws IOException {
+    requirePositive("--keys", keys);
     Map<String, Map<String, Double>> loads = new LinkedHashMap<>();
-    Launcher launcher = Launcher.ofCheckout().withJvmOptions(LayerSamples.JVM_OPTIONS);
-    try (BenchDirectory scratch = new BenchDirectory(launcher, progress);
-        BenchServer server = scratch.vedette("layers")) {
+
+    try (BenchServer server = scratch.vedette("layers")) {
       LayerSamples samples = new LayerSamples(server.process(), scratch.resolve("layers"));
-      progress.accept(String.format(Locale.ROOT, "loading %,d keys", keys));
+      progress(String.format(Locale.ROOT, "loading %,d keys", keys));
       KeyLoad.fill(server.at(), keys);
       for (int pipeline : PIPELINES) {
         for (boolean writes : new boolean[] {false, true}) {
           String name = (writes ? "SET" : "GET") + " x" + pipeline;
-          progress.accept(name);
+          progress(name);
           cpuMicros(server, pipeline, writes, WARM_UP);
           samples.begin();
           double micros = cpuMicros(server, pipeline, writes, MEASURED);
           loads.put(name, byLayer(micros, samples.end(LOOP)));
         }
       }
-    } catch (IOException e) {
-      throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
     }
-    return new Report(loads);
+    print(loads, new Report(loads).text());
   }
 
   private double cpuMicros(BenchServer server, int pipeline, boolean writes, Duration time)

@@ -9,18 +9,22 @@ import io.vedette.bench.result.ResultTable.Bound;
 import io.vedette.bench.result.ResultTable.Row;
 import io.vedette.bench.server.BenchDirectory;
 import io.vedette.bench.server.BenchServer;
-import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Benchmarks a cache at its {@code maxmemory} limit against {@code redis-server}: memory use,
- * eviction cost and hit ratio. Blocking; stops the processes that it starts.
+ * eviction cost and hit ratio.
  */
-public final class MemoryBench {
+@Command(
+    name = "memory",
+    description =
+        "Benchmark a cache with maxmemory against redis-server: eviction cost, hit ratio,"
+            + " and resident memory with mixed value sizes.",
+    mixinStandardHelpOptions = true)
+final class MemoryBench extends Benchmark {
   private static final long MIB = 1 << 20;
   private static final double RESIDENT_FACTOR = 1.3;
   private static final long RESIDENT_BYTES = 200 * MIB;
@@ -29,53 +33,44 @@ public final class MemoryBench {
   /** Keys per MiB of the limit, chosen so that about a third of them fit. */
   private static final int PAGES_PER_MIB = 10_000;
 
-  private final int seconds;
-  private final int limitMib;
-  private final int rounds;
-  private final Consumer<String> progress;
-  private final List<Row> rows = new ArrayList<>();
-  private String plot = "";
+  @Option(
+      names = "--seconds",
+      defaultValue = "120",
+      description = "Duration of the mixed-size load on each server, in seconds (default: 120).")
+  private int seconds;
 
-  /**
-   * @param seconds duration of the mixed-size load on each server
-   * @param limitMib {@code maxmemory}
-   * @param rounds measurements of the eviction cost per server
-   */
-  public MemoryBench(int seconds, int limitMib, int rounds, Consumer<String> progress) {
-    if (seconds < 1 || limitMib < 1 || rounds < 1) {
-      throw new ClusterException("--seconds, --maxmemory and --rounds must be at least 1");
+  @Option(
+      names = "--maxmemory",
+      defaultValue = "256",
+      description = "Memory limit in MiB (default: 256).")
+  private int limitMib;
+
+  @Option(
+      names = "--rounds",
+      defaultValue = "3",
+      description = "Rounds per measurement (default: 3).")
+  private int rounds;
+
+  @Override
+  void run(BenchDirectory scratch) throws IOException {
+    requirePositive("--seconds, --maxmemory and --rounds", seconds, limitMib, rounds);
+
+    String[] limit = {"--maxmemory", limitMib + "mb", "--maxmemory-policy", "allkeys-lru"};
+    try (BenchServer vedette = scratch.vedette("full", limit);
+        BenchServer redis = scratch.redis("r-full", limit)) {
+      measureEviction(vedette, redis);
     }
-    this.seconds = seconds;
-    this.limitMib = limitMib;
-    this.rounds = rounds;
-    this.progress = progress;
-  }
-
-  public ResultTable run() {
-    try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress)) {
-      String[] limit = {"--maxmemory", limitMib + "mb", "--maxmemory-policy", "allkeys-lru"};
-      try (BenchServer vedette = scratch.vedette("full", limit);
-          BenchServer redis = scratch.redis("r-full", limit)) {
-        measureEviction(vedette, redis);
-      }
-      try (BenchServer vedette = scratch.vedette("hits", limit);
-          BenchServer redis = scratch.redis("r-hits", limit)) {
-        measureHits(vedette, redis);
-      }
-      measureChurn(scratch, limit);
-      return new ResultTable("FULL MEMORY", rows);
-    } catch (IOException e) {
-      throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
+    try (BenchServer vedette = scratch.vedette("hits", limit);
+        BenchServer redis = scratch.redis("r-hits", limit)) {
+      measureHits(vedette, redis);
     }
-  }
-
-  /** Returns the plot of resident memory over time. Valid after {@link #run}. */
-  public String plot() {
-    return plot;
+    String plot = measureChurn(scratch, limit);
+    ResultTable table = new ResultTable("FULL MEMORY", rows);
+    print(table.stats(), table.text() + plot);
   }
 
   private void measureEviction(BenchServer vedette, BenchServer redis) throws IOException {
-    progress.accept("SET with eviction");
+    progress("SET with eviction");
     int requests = limitMib * PAGES_PER_MIB;
     for (BenchServer server : List.of(vedette, redis)) {
       set(server, requests);
@@ -98,7 +93,7 @@ public final class MemoryBench {
   }
 
   private void measureHits(BenchServer vedette, BenchServer redis) throws IOException {
-    progress.accept("cache hit ratio");
+    progress("cache hit ratio");
     int pages = limitMib * PAGES_PER_MIB;
     CacheLoad load = new CacheLoad(pages);
     rows.add(
@@ -110,14 +105,15 @@ public final class MemoryBench {
             Bound.ratioAtLeast(0.99)));
   }
 
-  private void measureChurn(BenchDirectory scratch, String... limit) throws IOException {
+  /** Returns the plot of resident memory over time. */
+  private String measureChurn(BenchDirectory scratch, String... limit) throws IOException {
     List<Long> ours;
     List<Long> theirs;
-    progress.accept("values of 16 B to 10 MB, vedette");
+    progress("values of 16 B to 10 MB, vedette");
     try (BenchServer vedette = scratch.vedette("churn", limit)) {
       ours = Churn.residentBytes(vedette, seconds);
     }
-    progress.accept("values of 16 B to 10 MB, redis");
+    progress("values of 16 B to 10 MB, redis");
     try (BenchServer redis = scratch.redis("r-churn", limit)) {
       theirs = Churn.residentBytes(redis, seconds);
     }
@@ -129,6 +125,6 @@ public final class MemoryBench {
             (double) MemoryPlot.max(ours) / MIB,
             (double) MemoryPlot.max(theirs) / MIB,
             Bound.atMost((double) bound / MIB)));
-    plot = MemoryPlot.draw(ours, theirs, bound);
+    return MemoryPlot.draw(ours, theirs, bound);
   }
 }

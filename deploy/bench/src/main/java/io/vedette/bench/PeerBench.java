@@ -9,21 +9,26 @@ import io.vedette.bench.result.Round;
 import io.vedette.bench.server.BenchDirectory;
 import io.vedette.bench.server.BenchServer;
 import io.vedette.bench.server.BenchTarget;
-import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Compares Vedette with given Redis or Valkey programs, as a server or a cluster. They take short
- * turns, so that drift in machine speed affects all of them equally. Blocking; stops the processes
- * that it starts.
+ * turns, so that drift in machine speed affects all of them equally.
  */
-public final class PeerBench {
+@Command(
+    name = "compare",
+    description =
+        "Compare Vedette with Redis or Valkey servers: common commands, large values, new keys,"
+            + " durable writes and expiry.",
+    mixinStandardHelpOptions = true)
+final class PeerBench extends Benchmark {
   private static final int KEYS = 100_000;
   private static final int WARM_UP_ROUNDS = 4;
 
@@ -78,53 +83,54 @@ public final class PeerBench {
   /** The JIT compilers of four processes share the cores with the load, so they take longer. */
   private static final int CLUSTER_WARM_UP_PASSES = 5;
 
-  private final List<String> peers;
-  private final int divisor;
-  private final int rounds;
-  private final Consumer<String> progress;
+  @Option(
+      names = "--peer",
+      paramLabel = "PROGRAM",
+      defaultValue = "redis-server",
+      description =
+          "A redis-server or valkey-server program; may be repeated (default: redis-server).")
+  private List<String> peers;
+
+  @Option(
+      names = "--twemproxy",
+      paramLabel = "PROGRAM",
+      description =
+          "Compare clusters instead: a proxy, a master and two replicas. PROGRAM is twemproxy's"
+              + " nutcracker, which runs in front of each peer.")
+  private String twemproxy;
+
+  @Option(names = "--quick", description = "Quick run with a fifth of the commands.")
+  private boolean quick;
+
+  @Option(names = "--rounds", defaultValue = "7", description = "Rounds per workload (default: 7).")
+  private int rounds;
+
   private final List<List<Row>> rowsByPeer = new ArrayList<>();
 
-  /**
-   * Creates the benchmark.
-   *
-   * @param peers the paths or names of the other servers' programs
-   * @param quick whether to send only a fifth of the commands
-   */
-  public PeerBench(List<String> peers, boolean quick, int rounds, Consumer<String> progress) {
-    if (rounds < 1) {
-      throw new ClusterException("--rounds must be at least 1");
+  @Override
+  void run(BenchDirectory scratch) throws IOException {
+    requirePositive("--rounds", rounds);
+    peers = peers.stream().distinct().toList();
+    peers.forEach(_ -> rowsByPeer.add(new ArrayList<>()));
+    if (twemproxy == null) {
+      compareCpuTime(scratch);
+      compareDurableWrites(scratch);
+      compareExpiry(scratch);
+    } else {
+      compareClusters(scratch);
     }
-    this.peers = peers.stream().distinct().toList();
-    this.divisor = quick ? 5 : 1;
-    this.rounds = rounds;
-    this.progress = progress;
-    this.peers.forEach(_ -> rowsByPeer.add(new ArrayList<>()));
-  }
-
-  /** Compares single servers. Returns one table for each peer, with its program as the title. */
-  public List<ResultTable> compareServers() {
-    return run(
-        scratch -> {
-          compareCpuTime(scratch);
-          compareDurableWrites(scratch);
-          compareExpiry(scratch);
-        });
-  }
-
-  /** Compares clusters with two replicas. Each peer is behind the given twemproxy program. */
-  public List<ResultTable> compareClusters(String twemproxy) {
-    return run(scratch -> compareClusters(scratch, twemproxy));
-  }
-
-  private List<ResultTable> run(Consumer<BenchDirectory> comparison) {
-    try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress)) {
-      comparison.accept(scratch);
-    } catch (IOException e) {
-      throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
+    Map<String, Object> stats = new LinkedHashMap<>();
+    List<String> texts = new ArrayList<>();
+    for (int i = 0; i < peers.size(); i++) {
+      ResultTable table = new ResultTable(peers.get(i), rowsByPeer.get(i));
+      stats.put(table.title(), table.stats());
+      texts.add(table.text());
     }
-    return IntStream.range(0, peers.size())
-        .mapToObj(i -> new ResultTable(peers.get(i), rowsByPeer.get(i)))
-        .toList();
+    print(stats, String.join("\n", texts));
+  }
+
+  private int divisor() {
+    return quick ? 5 : 1;
   }
 
   private void compareCpuTime(BenchDirectory scratch) {
@@ -160,15 +166,13 @@ public final class PeerBench {
     ExpiryLoad run(BenchServer server, int divisor) throws IOException;
   }
 
-  private void compareExpiry(BenchDirectory scratch) {
+  private void compareExpiry(BenchDirectory scratch) throws IOException {
     List<BenchServer> servers = new ArrayList<>();
     try {
       servers.add(scratch.vedette("expiry"));
       peers.forEach(peer -> servers.add(scratch.peer(peer, "expiry-" + servers.size())));
       compareExpiry(servers, "short-lived keys", ExpiryLoad::shortLivedKeys);
       compareExpiry(servers, "mass expiry", ExpiryLoad::massExpiry);
-    } catch (IOException e) {
-      throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
     } finally {
       servers.forEach(BenchTarget::close);
     }
@@ -176,13 +180,13 @@ public final class PeerBench {
 
   private void compareExpiry(List<BenchServer> servers, String name, ExpiryRun load)
       throws IOException {
-    progress.accept(name);
-    load.run(servers.getFirst(), divisor);
+    progress(name);
+    load.run(servers.getFirst(), divisor());
     List<List<ExpiryLoad>> results = new ArrayList<>();
     servers.forEach(_ -> results.add(new ArrayList<>()));
     for (int round = 0; round < rounds; round++) {
       for (int i = 0; i < servers.size(); i++) {
-        results.get(i).add(load.run(servers.get(i), divisor));
+        results.get(i).add(load.run(servers.get(i), divisor()));
       }
     }
     addRows(name + ", memory", "MB", results, it -> it.usedBytes() / 1e6, Bound.ratioAtMost(1));
@@ -200,7 +204,7 @@ public final class PeerBench {
     }
   }
 
-  private void compareClusters(BenchDirectory scratch, String twemproxy) {
+  private void compareClusters(BenchDirectory scratch) {
     List<BenchTarget> clusters = new ArrayList<>();
     try {
       // The peers start first, so that a missing program is reported at once.
@@ -209,7 +213,7 @@ public final class PeerBench {
       }
       clusters.addFirst(scratch.vedetteCluster("vedette"));
       for (int pass = 1; pass <= CLUSTER_WARM_UP_PASSES; pass++) {
-        progress.accept("warming up, pass " + pass + " of " + CLUSTER_WARM_UP_PASSES);
+        progress("warming up, pass " + pass + " of " + CLUSTER_WARM_UP_PASSES);
         CLUSTER_LOADS.forEach(load -> repeat(clusters.getFirst(), load, WARM_UP_ROUNDS));
       }
       for (Load load : CLUSTER_LOADS) {
@@ -223,7 +227,7 @@ public final class PeerBench {
 
   /** Gives the JIT compiler time to compile the load. New keys go to all servers equally. */
   private void warmUp(List<BenchTarget> servers, Load load) {
-    progress.accept(load.name());
+    progress(load.name());
     boolean addsKeys = load.keys() > KEYS;
     for (BenchTarget server : servers) {
       repeat(server, load, server == servers.getFirst() && !addsKeys ? WARM_UP_ROUNDS : 1);
@@ -254,7 +258,7 @@ public final class PeerBench {
         server.processes(),
         load.clients(),
         load.pipeline(),
-        load.requests() / divisor,
+        load.requests() / divisor(),
         load.keys(),
         List.of(load.args().split(" ")));
   }

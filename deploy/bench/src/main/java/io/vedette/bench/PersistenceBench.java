@@ -5,7 +5,6 @@ import io.vedette.bench.load.RedisBenchmark;
 import io.vedette.bench.result.BenchWorkload;
 import io.vedette.bench.result.Latencies;
 import io.vedette.bench.result.Median;
-import io.vedette.bench.result.ResultTable;
 import io.vedette.bench.result.ResultTable.Bound;
 import io.vedette.bench.result.ResultTable.Row;
 import io.vedette.bench.result.Round;
@@ -16,22 +15,27 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Directories;
-import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Benchmarks persistence. Alternates between Vedette and {@code redis-server} in the same
- * directories and reports medians of several rounds. Blocking; stops the processes that it starts.
+ * directories and reports medians of several rounds.
  */
-public final class PersistenceBench {
+@Command(
+    name = "persistence",
+    description =
+        "Benchmark persistence against redis-server: AOF writes, WAITAOF, BGSAVE and loading.",
+    mixinStandardHelpOptions = true)
+final class PersistenceBench extends Benchmark {
   private static final Duration SYNC = Duration.ofSeconds(30);
   private static final int CLIENTS = 50;
   private static final int VALUE_BYTES = 64;
@@ -39,83 +43,65 @@ public final class PersistenceBench {
   /** Warm-up runs, a million commands in total. */
   private static final int WARM_UPS = 5;
 
-  private final int rounds;
-  private final int keys;
-  private final int requests;
-  private final int pairs;
-  private final int seconds;
-  private final Consumer<String> progress;
-  private final Launcher launcher = Launcher.ofCheckout();
-  private final List<Row> rows = new ArrayList<>();
+  private static final int KEYS = 5_000_000;
+  private static final int QUICK_KEYS = 300_000;
+
+  @Option(names = "--quick", description = "Quick run with fewer commands and keys.")
+  private boolean quick;
+
+  @Option(
+      names = "--keys",
+      description = "Number of keys to save and load (default: 5000000, or 300000 with --quick).")
+  private int keys;
+
+  @Option(
+      names = "--rounds",
+      defaultValue = "3",
+      description = "Rounds per measurement (default: 3).")
+  private int rounds;
+
   private BenchDirectory scratch;
 
-  /**
-   * @param quick whether to run fewer commands
-   * @param keys the size of the data set that is saved and loaded
-   * @param rounds measurements per server
-   */
-  public PersistenceBench(boolean quick, int keys, int rounds, Consumer<String> progress) {
-    if (rounds < 1 || keys < 1) {
-      throw new ClusterException("--rounds and --keys must be at least 1");
+  @Override
+  void run(BenchDirectory scratch) throws IOException {
+    requirePositive("--rounds", rounds);
+    if (keys <= 0) {
+      keys = quick ? QUICK_KEYS : KEYS;
     }
-    this.rounds = rounds;
-    this.keys = keys;
-    this.requests = quick ? 40_000 : 200_000;
-    this.pairs = quick ? 300 : 3_000;
-    this.seconds = quick ? 2 : 5;
-    this.progress = progress;
-  }
 
-  public ResultTable run() {
-    try (BenchDirectory directory = new BenchDirectory(launcher, progress)) {
-      scratch = directory;
-      compareWrites(
-          "always", "SET, always", "requests/s", Bound.ratioAtLeast(1), Round::requestsPerSecond);
-      compareWrites(
-          "everysec",
-          "SET, everysec, server CPU",
-          "us/op",
-          Bound.ratioAtMost(1.1),
-          Round::cpuMicros);
-      measureDurableWrites();
-      compareSnapshots();
-      compareLoads();
-      return new ResultTable("DISK", rows);
-    } catch (IOException e) {
-      throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
-    }
+    this.scratch = scratch;
+    compareWrites(
+        "always", "SET, always", "requests/s", Bound.ratioAtLeast(1), Round::requestsPerSecond);
+    compareWrites(
+        "everysec", "SET, everysec, server CPU", "us/op", Bound.ratioAtMost(1.1), Round::cpuMicros);
+    measureDurableWrites();
+    compareSnapshots();
+    compareLoads();
+    printRows("DISK");
   }
 
   private void compareWrites(
       String policy, String name, String unit, Bound bound, ToDoubleFunction<Round> result)
       throws IOException {
-    progress.accept(name);
+    progress(name);
     String[] directives = {
       "--appendonly", "yes", "--appendfsync", policy, "--auto-aof-rewrite-percentage", "0"
     };
-    BenchWorkload workload = new BenchWorkload("SET", 1, requests, bound.limit());
+    BenchWorkload workload = new BenchWorkload("SET", 1, quick ? 40_000 : 200_000, bound.limit());
     try (BenchServer ours = scratch.vedette("v-" + policy, directives);
         BenchServer theirs = scratch.redis("r-" + policy, directives)) {
-      for (int i = 0; i < WARM_UPS; i++) {
-        RedisBenchmark.run(ours.at(), ours.process(), workload);
-        RedisBenchmark.run(theirs.at(), theirs.process(), workload);
-      }
-      rows.add(
-          Row.ofTurns(
-              name,
-              unit,
-              rounds,
-              () -> result.applyAsDouble(RedisBenchmark.run(ours.at(), ours.process(), workload)),
-              () ->
-                  result.applyAsDouble(RedisBenchmark.run(theirs.at(), theirs.process(), workload)),
-              bound));
+      Measured<BenchServer> load =
+          server ->
+              result.applyAsDouble(RedisBenchmark.run(server.at(), server.process(), workload));
+      warmUp(WARM_UPS, ours, theirs, load);
+      rows.add(alternate(name, unit, rounds, ours, theirs, load, bound));
     }
   }
 
   /** Measures only Vedette, because Redis 7.0 has no WAITAOF. */
   private void measureDurableWrites() throws IOException {
     for (String policy : List.of("everysec", "always")) {
-      progress.accept("WAITAOF 1 1 0, " + policy);
+      progress("WAITAOF 1 1 0, " + policy);
       String[] directives = {"--appendonly", "yes", "--appendfsync", policy};
       try (BenchServer master = scratch.vedette("m-" + policy, directives);
           BenchServer _ = scratch.vedette("p-" + policy, following(master, directives))) {
@@ -123,7 +109,7 @@ public final class PersistenceBench {
         List<Double> half = new ArrayList<>();
         List<Double> maximum = new ArrayList<>();
         for (int i = 0; i < rounds; i++) {
-          Latencies waits = DurableWrites.oneClient(master, pairs);
+          Latencies waits = DurableWrites.oneClient(master, quick ? 300 : 3_000);
           half.add(waits.percentileMs(0.5));
           maximum.add(waits.percentileMs(0.99));
         }
@@ -135,7 +121,7 @@ public final class PersistenceBench {
             Median.of(maximum),
             Bound.atMost(everysec ? 10 : 5));
         if (everysec) {
-          double rate = DurableWrites.pairsPerSecond(master, CLIENTS, seconds);
+          double rate = DurableWrites.pairsPerSecond(master, CLIENTS, quick ? 2 : 5);
           alone("SET + WAITAOF, 50 clients", "pairs/s", rate, Bound.atLeast(5000));
         }
       }
@@ -185,7 +171,7 @@ public final class PersistenceBench {
   }
 
   private void snapshots(BenchServer server, List<SnapshotCost> costs) throws IOException {
-    progress.accept("BGSAVE of " + keys + " keys, " + server.name());
+    progress("BGSAVE of " + keys + " keys, " + server.name());
     try (RespClient client = server.connect()) {
       Reply filled =
           client.call(
@@ -218,9 +204,9 @@ public final class PersistenceBench {
   }
 
   private void compareLoads() throws IOException {
-    progress.accept("loading the RDB file");
+    progress("loading the RDB file");
     loads("load of the dump", "save");
-    progress.accept("loading an append-only file of " + keys + " SETs");
+    progress("loading an append-only file of " + keys + " SETs");
     String[] directives = {"--appendonly", "yes", "--auto-aof-rewrite-percentage", "0"};
     try (BenchServer redis = scratch.redis("aof", directives)) {
       RedisBenchmark.fill(redis.at(), keys, VALUE_BYTES);

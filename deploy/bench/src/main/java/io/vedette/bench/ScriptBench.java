@@ -1,26 +1,28 @@
 package io.vedette.bench;
 
 import io.vedette.bench.load.RedisBenchmark;
-import io.vedette.bench.result.ResultTable;
 import io.vedette.bench.result.ResultTable.Bound;
 import io.vedette.bench.result.ResultTable.Row;
 import io.vedette.bench.server.BenchDirectory;
 import io.vedette.bench.server.BenchServer;
 import io.vedette.client.RespClient;
-import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Benchmarks Lua scripts: the server cost of short scripts, and the duration of loops, JSON
  * processing and a script's first call. Alternates between Vedette and {@code redis-server}.
- * Blocking; stops the processes that it starts.
  */
-public final class ScriptBench {
+@Command(
+    name = "scripts",
+    description =
+        "Benchmark Lua scripts against redis-server: short scripts, loops, JSON and first"
+            + " calls.",
+    mixinStandardHelpOptions = true)
+final class ScriptBench extends Benchmark {
   private static final int CONNECTIONS = 50;
   private static final int PIPELINE = 16;
 
@@ -66,30 +68,22 @@ public final class ScriptBench {
           + JSON_PASSES
           + " do text = cjson.encode(cjson.decode(text)) end return #text";
 
-  private final boolean quick;
-  private final int rounds;
-  private final Consumer<String> progress;
-  private final List<Row> rows = new ArrayList<>();
+  @Option(names = "--quick", description = "Quick run with fewer calls.")
+  private boolean quick;
+
+  @Option(
+      names = "--rounds",
+      defaultValue = "3",
+      description = "Rounds per measurement (default: 3).")
+  private int rounds;
 
   /** A counter that makes each script unique, so that it misses the script cache. */
   private int scripts;
 
-  /**
-   * @param quick whether to make only a few calls, for a rough result
-   * @param rounds how often each result is measured on each server
-   */
-  public ScriptBench(boolean quick, int rounds, Consumer<String> progress) {
-    if (rounds < 1) {
-      throw new ClusterException("--rounds must be at least 1");
-    }
-    this.quick = quick;
-    this.rounds = rounds;
-    this.progress = progress;
-  }
-
-  public ResultTable run() {
-    try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress);
-        BenchServer vedette = scratch.vedette("scripts");
+  @Override
+  void run(BenchDirectory scratch) throws IOException {
+    requirePositive("--rounds", rounds);
+    try (BenchServer vedette = scratch.vedette("scripts");
         BenchServer redis = scratch.redis("r-scripts");
         RespClient toVedette = vedette.connect();
         RespClient toRedis = redis.connect()) {
@@ -113,9 +107,7 @@ public final class ScriptBench {
           client -> timeMs(client, JSON, json) / JSON_PASSES);
       newScripts(toVedette, toRedis);
       held(vedette, redis, toVedette, toRedis);
-      return new ResultTable("SCRIPTS", rows);
-    } catch (IOException e) {
-      throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
+      printRows("SCRIPTS");
     }
   }
 
@@ -136,21 +128,13 @@ public final class ScriptBench {
       double maximum,
       List<String> call)
       throws IOException {
-    progress.accept(name);
+    progress(name);
     int requests = (quick ? 20_000 : 100_000) * (pipeline > 1 ? 4 : 1);
     // Both servers get the same number of calls, because each call grows the rate limiter's keys.
-    for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-      cpuMicros(vedette, pipeline, requests, call);
-      cpuMicros(redis, pipeline, requests, call);
-    }
+    Measured<BenchServer> load = server -> cpuMicros(server, pipeline, requests, call);
+    warmUp(WARM_UP_ROUNDS, vedette, redis, load);
     rows.add(
-        Row.ofTurns(
-            name,
-            "us/op",
-            rounds * TURNS,
-            () -> cpuMicros(vedette, pipeline, requests, call),
-            () -> cpuMicros(redis, pipeline, requests, call),
-            Bound.ratioAtMost(maximum)));
+        alternate(name, "us/op", rounds * TURNS, vedette, redis, load, Bound.ratioAtMost(maximum)));
   }
 
   private static double cpuMicros(
@@ -160,24 +144,13 @@ public final class ScriptBench {
         .cpuMicros();
   }
 
-  private interface Measured {
-    double of(RespClient client) throws IOException;
-  }
-
-  private void times(String name, RespClient vedette, RespClient redis, Measured result)
+  private void times(String name, RespClient vedette, RespClient redis, Measured<RespClient> result)
       throws IOException {
-    progress.accept(name);
+    progress(name);
     for (int i = 0; i < WARM_UP_CALLS; i++) {
       result.of(vedette);
     }
-    rows.add(
-        Row.ofTurns(
-            name,
-            "ms",
-            rounds * TURNS,
-            () -> result.of(vedette),
-            () -> result.of(redis),
-            Bound.ratioAtMost(1)));
+    rows.add(alternate(name, "ms", rounds * TURNS, vedette, redis, result, Bound.ratioAtMost(1)));
   }
 
   private static double timeMs(RespClient client, String script, String argument)
@@ -204,7 +177,7 @@ public final class ScriptBench {
   }
 
   private void newScripts(RespClient vedette, RespClient redis) throws IOException {
-    progress.accept("first calls");
+    progress("first calls");
     for (int i = 0; i < WARM_UP_CALLS; i++) {
       firstCallMs(vedette);
     }
@@ -238,7 +211,7 @@ public final class ScriptBench {
       BenchServer vedette, BenchServer redis, RespClient toVedette, RespClient toRedis)
       throws IOException {
     String name = String.format(Locale.ROOT, "scripts kept of %,d by EVAL", MANY_SCRIPTS);
-    progress.accept(name);
+    progress(name);
     rows.add(
         new Row(name, "", kept(vedette, toVedette), kept(redis, toRedis), Bound.atMost(MAX_KEPT)));
   }

@@ -2,66 +2,57 @@ package io.vedette.bench;
 
 import io.vedette.bench.load.MemoryDataset;
 import io.vedette.bench.load.RedisBenchmark;
-import io.vedette.bench.result.ResultTable;
 import io.vedette.bench.result.ResultTable.Bound;
 import io.vedette.bench.result.ResultTable.Row;
 import io.vedette.bench.server.BenchDirectory;
 import io.vedette.bench.server.BenchServer;
 import io.vedette.client.RespClient;
-import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Benchmarks the data types: the {@code redis-benchmark} suite, commands on large values, memory
  * use and hash table growth. Reports medians of several rounds.
  *
  * <p>Speed comparisons alternate between Vedette and {@code redis-server}; for the other
- * measurements each server runs alone. Blocking; stops the processes that it starts.
+ * measurements each server runs alone.
  */
-public final class TypeBench {
+@Command(
+    name = "types",
+    description =
+        "Benchmark the data types against redis-server: the redis-benchmark suite, large"
+            + " values, memory use and hash table growth.",
+    mixinStandardHelpOptions = true)
+final class TypeBench extends Benchmark {
   /** Memory is measured several times, because heap usage has a granularity of 2 MiB. */
   private static final int FILLINGS = 3;
 
   private static final int USED_BYTES = 400;
 
-  private final boolean quick;
-  private final int rounds;
-  private final Consumer<String> progress;
-  private final Launcher launcher = Launcher.ofCheckout();
-  private final List<Row> rows = new ArrayList<>();
+  @Option(names = "--quick", description = "Quick run with fewer commands.")
+  private boolean quick;
 
-  /**
-   * @param quick whether to use fewer commands and smaller values
-   * @param rounds measurements per server
-   */
-  public TypeBench(boolean quick, int rounds, Consumer<String> progress) {
-    if (rounds < 1) {
-      throw new ClusterException("--rounds must be at least 1");
-    }
-    this.quick = quick;
-    this.rounds = rounds;
-    this.progress = progress;
-  }
+  @Option(
+      names = "--rounds",
+      defaultValue = "3",
+      description = "Rounds per measurement (default: 3).")
+  private int rounds;
 
-  public ResultTable run() {
-    try (BenchDirectory scratch = new BenchDirectory(launcher, progress)) {
-      try (BenchServer vedette = scratch.vedette("speed");
-          BenchServer redis = scratch.redis("r-speed")) {
-        useMemory(vedette);
-        useMemory(redis);
-        new CommandSuite(vedette, redis, quick, rounds, progress).run(rows);
-        new LargeValues(vedette, redis, quick, rounds, progress).run(rows);
-      }
-      measureMemory(scratch);
-      measureGrowth(scratch);
-      return new ResultTable("DATA TYPES", rows);
-    } catch (IOException e) {
-      throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
+  @Override
+  void run(BenchDirectory scratch) throws IOException {
+    requirePositive("--rounds", rounds);
+
+    try (BenchServer vedette = scratch.vedette("speed");
+        BenchServer redis = scratch.redis("r-speed")) {
+      useMemory(vedette);
+      useMemory(redis);
+      new CommandSuite(vedette, redis, quick, rounds).run(rows);
+      new LargeValues(vedette, redis, quick, rounds).run(rows);
     }
+    measureMemory(scratch);
+    measureGrowth(scratch);
+    printRows("DATA TYPES");
   }
 
   /**
@@ -70,7 +61,7 @@ public final class TypeBench {
    * commands.
    */
   private void useMemory(BenchServer server) throws IOException {
-    progress.accept("warming up the memory of " + server.name());
+    progress("warming up the memory of " + server.name());
     RedisBenchmark.fill(server.at(), quick ? 200_000 : 5_000_000, USED_BYTES);
     try (RespClient client = server.connect()) {
       client.require("FLUSHALL");
@@ -80,7 +71,7 @@ public final class TypeBench {
   private void measureMemory(BenchDirectory scratch) throws IOException {
     int size = quick ? 100_000 : 1_000_000;
     for (MemoryDataset filling : MemoryDataset.values()) {
-      progress.accept("memory: " + filling.title(size));
+      progress("memory: " + filling.title(size));
       rows.add(
           Row.ofTurns(
               filling.title(size),
@@ -92,12 +83,8 @@ public final class TypeBench {
     }
   }
 
-  private interface Measured {
-    double of(BenchServer server) throws IOException;
-  }
-
   /** Takes one measurement on a freshly started server, then stops the server. */
-  private static double alone(BenchServer server, Measured result) throws IOException {
+  private static double alone(BenchServer server, Measured<BenchServer> result) throws IOException {
     try (server) {
       return result.of(server);
     }
@@ -107,8 +94,8 @@ public final class TypeBench {
     int size = quick ? 1_000_000 : 10_000_000;
     for (GrowingTable table : GrowingTable.values()) {
       String title = "stall while " + table.title(size);
-      progress.accept(title);
-      Measured longestMs = server -> table.longestWaitMs(server, size, rounds);
+      progress(title);
+      Measured<BenchServer> longestMs = server -> table.longestWaitMs(server, size, rounds);
       double ours = alone(scratch.vedette("growth"), longestMs);
       double theirs = alone(scratch.redis("r-growth"), longestMs);
       rows.add(new Row(title, "ms", ours, theirs, Bound.atMost(5)));

@@ -1,26 +1,28 @@
 package io.vedette.bench;
 
 import io.vedette.bench.load.RedisBenchmark;
-import io.vedette.bench.result.ResultTable;
 import io.vedette.bench.result.ResultTable.Bound;
 import io.vedette.bench.result.ResultTable.Row;
 import io.vedette.bench.result.Round;
 import io.vedette.bench.server.BenchDirectory;
 import io.vedette.bench.server.BenchServer;
-import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Benchmarks values from 10 kB to 10 MB. Alternates between Vedette and {@code redis-server} and
- * reports medians of several rounds. Blocking; stops the processes that it starts.
+ * reports medians of several rounds.
  */
-public final class ValueBench {
+@Command(
+    name = "values",
+    description = "Benchmark SET and GET with values from 10 kB to 10 MB against redis-server.",
+    mixinStandardHelpOptions = true)
+final class ValueBench extends Benchmark {
   private static final int CONNECTIONS = 20;
   private static final int PIPELINE = 4;
   private static final int[] SIZES = {10_000, 100_000, 1_000_000, 10_000_000};
@@ -31,43 +33,33 @@ public final class ValueBench {
   private static final int MAX_REQUESTS = 50_000;
   private static final int WARM_UPS = 2;
 
-  private final long roundBytes;
-  private final int rounds;
-  private final Consumer<String> progress;
+  @Option(names = "--quick", description = "Quick run with fewer commands.")
+  private boolean quick;
 
-  /**
-   * @param quick whether to run only a tenth of the commands
-   * @param rounds measurements per server
-   */
-  public ValueBench(boolean quick, int rounds, Consumer<String> progress) {
-    if (rounds < 1) {
-      throw new ClusterException("--rounds must be at least 1");
-    }
-    this.roundBytes = quick ? ROUND_BYTES / 10 : ROUND_BYTES;
-    this.rounds = rounds;
-    this.progress = progress;
-  }
+  @Option(
+      names = "--rounds",
+      defaultValue = "3",
+      description = "Rounds per measurement (default: 3).")
+  private int rounds;
 
-  public ResultTable run() {
-    List<Row> rows = new ArrayList<>();
-    try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress);
-        BenchServer vedette = scratch.vedette("values");
+  @Override
+  void run(BenchDirectory scratch) throws IOException {
+    requirePositive("--rounds", rounds);
+
+    try (BenchServer vedette = scratch.vedette("values");
         BenchServer redis = scratch.redis("r-values")) {
       for (int size : SIZES) {
         for (String command : List.of("SET", "GET")) {
-          compare(vedette, redis, command, size, rows);
+          compare(vedette, redis, command, size);
         }
       }
-    } catch (IOException e) {
-      throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
     }
-    return new ResultTable("VALUES", rows);
+    printRows("VALUES");
   }
 
-  private void compare(
-      BenchServer vedette, BenchServer redis, String command, int size, List<Row> rows) {
+  private void compare(BenchServer vedette, BenchServer redis, String command, int size) {
     String name = command + " of " + size / 1000 + " kB";
-    progress.accept(name);
+    progress(name);
     for (int i = 0; i < WARM_UPS; i++) {
       round(vedette, command, size);
       round(redis, command, size);
@@ -100,7 +92,7 @@ public final class ValueBench {
   }
 
   private Round round(BenchServer server, String command, int size) {
-    int requests = Math.clamp(roundBytes / size, 20, MAX_REQUESTS);
+    int requests = Math.clamp(ROUND_BYTES / (quick ? 10 : 1) / size, 20, MAX_REQUESTS);
     List<String> words =
         List.of("-d", Integer.toString(size), "-t", command.toLowerCase(Locale.ROOT));
     return RedisBenchmark.run(

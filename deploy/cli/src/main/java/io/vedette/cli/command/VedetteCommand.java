@@ -1,6 +1,6 @@
 package io.vedette.cli.command;
 
-import io.vedette.bench.command.BenchCommand;
+import io.vedette.bench.Bench;
 import io.vedette.cluster.ClusterException;
 import io.vedette.drill.MasterDrillCommand;
 import io.vedette.runtime.config.Usage;
@@ -24,7 +24,7 @@ import picocli.CommandLine.ParameterException;
       RecoverCommand.class,
       ReshardCommand.class,
       MasterDrillCommand.class,
-      BenchCommand.class,
+      Bench.class,
       ImportCommand.class,
       BackupCommand.class,
       RestoreBackupCommand.class,
