@@ -190,11 +190,6 @@ public final class RespClient implements Closeable {
     out.write(command);
   }
 
-  /** The same of the commands with which an array begins. */
-  public void send(byte[] commands, int length) throws IOException {
-    out.write(commands, 0, length);
-  }
-
   public void flush() throws IOException {
     try {
       out.flush();

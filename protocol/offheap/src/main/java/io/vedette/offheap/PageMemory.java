@@ -62,16 +62,6 @@ public final class PageMemory {
     return leakTracker;
   }
 
-  /** Bytes that values of this process take outside of the heap. */
-  public static long usedBytes() {
-    return ofProcess().pool.usedBytes();
-  }
-
-  /** Bytes that the process has for such values beyond that. */
-  public static long unusedBytes() {
-    return ofProcess().pool.unusedBytes();
-  }
-
   /** Has a lot of values let go by another thread than the caller's, within a second. */
   public static void releaseLater(Runnable release) {
     ofProcess().tasks.add(release);

@@ -24,10 +24,6 @@ public record SlotRange(int first, int last) {
     return new SlotRange(SLOTS * index / count, SLOTS * (index + 1) / count - 1);
   }
 
-  public boolean contains(int slot) {
-    return slot >= first && slot <= last;
-  }
-
   /** {@code first-last}. */
   @Override
   public String toString() {

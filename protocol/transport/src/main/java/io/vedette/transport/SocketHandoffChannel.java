@@ -1,7 +1,6 @@
 package io.vedette.transport;
 
 import io.netty.channel.unix.DomainSocketAddress;
-import io.netty.channel.unix.FileDescriptor;
 import io.netty.channel.unix.Socket;
 import java.io.EOFException;
 import java.io.IOException;
@@ -167,11 +166,6 @@ public final class SocketHandoffChannel implements AutoCloseable {
       LockSupport.parkNanos(PAUSE_NS);
     }
     return bytes;
-  }
-
-  /** Gives up a socket that has come. */
-  public static void discard(Arrival arrival) throws IOException {
-    new FileDescriptor(arrival.descriptor()).close();
   }
 
   @Override

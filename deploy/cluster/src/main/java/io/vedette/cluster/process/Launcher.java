@@ -94,12 +94,7 @@ public final class Launcher {
     return ExternalProgram.run(command, bound);
   }
 
-  /** Starts one process of a cluster; its output is appended to its log file. */
-  public ProcessId start(ClusterMember member, Path dir) {
-    return start(member, dir, List.of());
-  }
-
-  /** Starts a cluster process with additional arguments. */
+  /** Starts a cluster process with additional arguments, appending to its log file. */
   public ProcessId start(ClusterMember member, Path dir, List<String> more) {
     List<String> arguments = new ArrayList<>();
     arguments.add(member.role().command());

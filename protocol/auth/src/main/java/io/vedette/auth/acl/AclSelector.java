@@ -44,10 +44,6 @@ public final class AclSelector {
     return unlimited;
   }
 
-  boolean allowsAllChannels() {
-    return allChannels;
-  }
-
   /** The commands' part of its rules: {@code -@all +get}. */
   public String commandRules() {
     String all = futureCommands ? "+@all" : "-@all";

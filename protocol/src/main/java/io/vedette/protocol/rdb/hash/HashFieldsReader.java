@@ -23,7 +23,6 @@ public final class HashFieldsReader implements RdbDecoder {
   /** The only one of Redis's types that we write. */
   public static final int TABLE = 24;
 
-  private static final int EARLY_TABLE = 22;
   private static final int EARLY_LISTPACK = 23;
   private static final int LISTPACK = 25;
 
