@@ -248,7 +248,8 @@ final class ForwardedTransaction {
   /** Takes {@code *3 :<used undeclared keys> *<n> <written shards> <reply>} apart. */
   private void onResult(byte[] result, int from, int to) {
     int at = ReplyBytes.afterLine(result, from);
-    boolean usedUndeclaredKeys = ReplyBytes.numberOf(result, at) != 0;
+    // 0 for no, 1 for yes, and 2 if the coordinator cannot tell.
+    long usedUndeclaredKeys = ReplyBytes.numberOf(result, at);
     at = ReplyBytes.afterLine(result, at);
     long shards = ReplyBytes.numberOf(result, at);
     at = ReplyBytes.afterLine(result, at);
@@ -260,11 +261,11 @@ final class ForwardedTransaction {
       at += length + 2;
     }
     if (commands.callsScripts()) {
-      core.crossShardScripts().recordExecution(parsed, usedUndeclaredKeys);
+      core.crossShardScripts().recordExecution(parsed, usedUndeclaredKeys == 1);
     }
     core.answer(place, result, at, to);
     // No shard tracks these reads, so the client must not keep them.
-    if (isCached && usedUndeclaredKeys) {
+    if (isCached && usedUndeclaredKeys != 0) {
       core.trackers().invalidateAll(session);
     } else if (isCached) {
       core.trackers().invalidateKeys(session, keys);

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.engine.InternalCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
@@ -64,7 +65,7 @@ record LocalExecution(
       }
       if (plan.isOnCoordinator(i)) {
         session.select(step.database());
-        replies[i] = context.commands.call(session, step.batch(), step.index(), step.spec());
+        replies[i] = call(context, session, step, steps.killedScripts());
       }
     }
     requireMemory(speculation, router, locks);
@@ -73,6 +74,24 @@ record LocalExecution(
     Operation time = CommitAnnotations.time(context.copy.keyspace().nowMs());
     router.operations().values().forEach(operations -> operations.addFirst(time));
     return new LocalExecution(speculation.end(), replies, router.operations(), written);
+  }
+
+  private static byte[] call(
+      TransactionContext context,
+      Session session,
+      TransactionStep step,
+      Map<TransactionStep, byte[]> killed) {
+    if (!killed.isEmpty() && killed.containsKey(step)) {
+      return killed.get(step);
+    }
+    byte[] reply = context.commands.call(session, step.batch(), step.index(), step.spec());
+    if (step.spec().runsScript()
+        && reply.length > 0
+        && reply[0] == '-'
+        && RespArrayBuilder.text(reply).startsWith("-ERR Script killed by user")) {
+      killed.put(step, reply);
+    }
+    return reply;
   }
 
   private static void requireMemory(

@@ -53,7 +53,7 @@ final class RunningTransactions {
     this.results = results;
     this.confirmation = confirmation;
     this.sequenceId = context.copy.random().nextLong();
-    this.batcher = new TransactionBatcher(context::post, this::start);
+    this.batcher = new TransactionBatcher(context.shard(), context::post, this::start);
   }
 
   /** Handles {@code VEDETTE TRANSACT}. */

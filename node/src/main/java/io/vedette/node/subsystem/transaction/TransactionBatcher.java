@@ -44,15 +44,19 @@ final class TransactionBatcher {
     private List<Member> locking;
   }
 
+  private final String self;
   private final Consumer<Runnable> post;
   private final BiConsumer<List<Member>, Runnable> start;
   private final Map<Group, Queue> queues = new LinkedHashMap<>();
 
   /**
+   * @param self the coordinator's shard
    * @param post runs a task after the transactions that have already arrived are added
    * @param start starts a batch, and runs the callback when the batch no longer waits for locks
    */
-  TransactionBatcher(Consumer<Runnable> post, BiConsumer<List<Member>, Runnable> start) {
+  TransactionBatcher(
+      String self, Consumer<Runnable> post, BiConsumer<List<Member>, Runnable> start) {
+    this.self = self;
     this.post = post;
     this.start = start;
   }
@@ -74,6 +78,10 @@ final class TransactionBatcher {
     for (TransactionStep step : steps.all()) {
       // A step without keys cannot be rolled back. A move would have to ship its destination.
       if (step.keys().isEmpty() || ElementMove.isMove(step.spec())) {
+        return false;
+      }
+      // The replies of a participant share one message and one record, whose sizes are limited.
+      if (step.shard() != null && !step.shard().equals(self) && step.mayReturnValues()) {
         return false;
       }
       step.keys().forEach(key -> shards.add(steps.ownerOf(key)));

@@ -4,6 +4,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * One unit of work in a cross-shard transaction: a client's command, or the portion of it for one
@@ -22,6 +23,21 @@ record TransactionStep(
     int index,
     List<String> keys,
     String shard) {
+
+  /** Returns whether the reply may contain stored values, and so have any size. */
+  boolean mayReturnValues() {
+    return switch (spec.name()) {
+      case "incr", "incrby", "decr", "decrby", "hincrby", "zincrby" -> false;
+      case "xclaim", "xautoclaim" -> true;
+      case "set" ->
+          IntStream.range(3, batch.argumentCount(index))
+              .anyMatch(
+                  i ->
+                      RespArrayBuilder.text(batch.copy(index, i, Integer.MAX_VALUE))
+                          .equalsIgnoreCase("get"));
+      default -> spec.keySpecs().stream().anyMatch(keys -> keys.flags().contains("access"));
+    };
+  }
 
   /** Returns the step as RESP. */
   byte[] encode() {

@@ -19,9 +19,11 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.type.stream.ReadOptions;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 
@@ -62,6 +64,8 @@ final class TransactionSteps {
 
   /** The words of split commands; null until there is one. */
   private CommandBatch pieces;
+
+  private Map<TransactionStep, byte[]> killedScripts = new HashMap<>();
 
   /**
    * Parses and splits commands; throws {@link CommandError} if one cannot be part of a transaction.
@@ -111,6 +115,7 @@ final class TransactionSteps {
     hasWriteCommand = true;
     for (TransactionSteps part : parts) {
       steps.addAll(part.steps);
+      part.killedScripts = killedScripts;
       runsScript |= part.runsScript;
       hasUndeclaredKeys |= part.hasUndeclaredKeys;
     }
@@ -295,6 +300,11 @@ final class TransactionSteps {
         .filter(shard -> !shard.slots().isEmpty())
         .map(Shard::name)
         .toList();
+  }
+
+  /** Returns the replies of the scripts that were killed, which no later run may start again. */
+  Map<TransactionStep, byte[]> killedScripts() {
+    return killedScripts;
   }
 
   Topology topology() {

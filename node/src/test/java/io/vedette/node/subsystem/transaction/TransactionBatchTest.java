@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
 import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.LockScope;
@@ -24,13 +25,7 @@ class TransactionBatchTest {
   @Test
   void transactionsOnTheSameKeysShareOneLock() {
     List<FakeClient> clients = sendTogether(Collections.nCopies(20, TRANSFER));
-    Set<String> lockIds = new HashSet<>();
-    rig.runUntil(
-        () -> {
-          rig.shards.getFirst().keyspace.locks().all().forEach(lock -> lockIds.add(lock.id()));
-          return !clients.getLast().session.hasUnanswered();
-        });
-    assertThat(lockIds).hasSizeLessThan(5);
+    assertThat(locksUntilAnswered(clients)).hasSizeLessThan(5);
     for (int i = 1; i <= clients.size(); i++) {
       assertThat(replyOf(clients.get(i - 1))).endsWith("*2|:" + i + "|:" + i);
     }
@@ -65,6 +60,38 @@ class TransactionBatchTest {
         sendTogether(List.of(TRANSFER, TRANSFER, "MULTI|INCR {a}x|INCR {b}x|EXEC"));
     assertThat(replyOf(clients.getLast())).endsWith("*2|:1|:1");
     assertThat(clients.getFirst().session.hasUnanswered()).isTrue();
+  }
+
+  @Test
+  void aTransactionWithALargeRemoteReplyRunsAlone() {
+    List<FakeClient> clients = sendTogether(Collections.nCopies(10, "MULTI|INCR a|LPOP b|EXEC"));
+    assertThat(locksUntilAnswered(clients)).hasSize(10);
+  }
+
+  @Test
+  void aKilledScriptDoesNotRunAgainWhenItsBatchSplits() {
+    String loop = "EVAL while(true)do(function()end)()end 2 a b";
+    List<FakeClient> clients =
+        sendTogether(List.of(TRANSFER, loop, "EVAL return(redis.call('incr','c')) 2 a b"));
+    ShardRig coordinator = rig.shards.get(2);
+    replyOf(clients.getFirst());
+    rig.runUntil(() -> !coordinator.connect().send("EXISTS {a}0").equals(":0"));
+    coordinator.nowMs += 6000;
+    coordinator.fireTimers();
+    assertThat(rig.ask(2, "SCRIPT", "KILL")).contains("OK");
+    coordinator.fireTimers();
+    assertThat(replyOf(clients.get(1))).startsWith("-ERR Script killed");
+    assertThat(replyOf(clients.get(2))).isEqualTo(":1");
+  }
+
+  private Set<String> locksUntilAnswered(List<FakeClient> clients) {
+    Set<String> ids = new HashSet<>();
+    rig.runUntil(
+        () -> {
+          rig.shards.getFirst().keyspace.locks().all().forEach(lock -> ids.add(lock.id()));
+          return !clients.getLast().session.hasUnanswered();
+        });
+    return ids;
   }
 
   /** The first transaction gets no vote until the others have queued behind it. */
