@@ -78,6 +78,11 @@ public record Voters(Map<String, Long> current, Set<String> next, Set<String> ou
     return !hasRemoval() && members().containsAll(next);
   }
 
+  /** Returns whether the change in progress only readmits members. */
+  public boolean isReadmitting() {
+    return next.containsAll(nodes()) && members().containsAll(next);
+  }
+
   /** Returns whether all members but the master are out of sync. */
   public boolean isMasterAlone() {
     return current.size() == 1 && !outOfSync.isEmpty();

@@ -41,7 +41,7 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
       return Verdict.WAIT;
     }
     List<CopyFailureDetector> absent = absent(answers, nowMs);
-    if (absent.isEmpty() && !hasOnlyOutOfSyncData(answers)) {
+    if (absent.isEmpty() && !isExcludedCopyAhead(answers)) {
       return Verdict.ALL_COPIES;
     }
     // A copy that is loading or busy will answer.
@@ -55,15 +55,15 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
   }
 
   /**
-   * Returns whether the voters have no data to offer, while a copy that is out of sync has some.
-   * Promoting either would lose confirmed writes. Such a copy is elected only if it has caught up
-   * with the data of a voter.
+   * Returns whether a copy that is out of sync is ahead of every voter that has answered. The
+   * voters have then lost data, so promoting any of the copies may lose confirmed writes.
    */
-  public boolean hasOnlyOutOfSyncData(List<Answer> answers) {
-    List<String> holders =
-        answers.stream().filter(it -> it.progress.appliedOffset() > 0).map(Answer::node).toList();
-    return holders.stream().noneMatch(shard.voters()::contains)
-        && holders.stream().anyMatch(shard.voters()::isMember);
+  public boolean isExcludedCopyAhead(List<Answer> answers) {
+    List<Answer> voters = answers.stream().filter(it -> shard.voters().contains(it.node)).toList();
+    return answers.stream()
+        .filter(
+            it -> shard.voters().outOfSync().contains(it.node) && it.progress.appliedOffset() > 0)
+        .anyMatch(it -> voters.stream().allMatch(voter -> it.progress.isAheadOf(voter.progress)));
   }
 
   private long trusted(List<Answer> answers) {

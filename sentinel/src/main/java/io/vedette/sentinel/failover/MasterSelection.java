@@ -111,7 +111,7 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
   private Set<String> absentNodes() {
     Set<String> nodes = new TreeSet<>();
     quorum.absent(asAnswers(), nowMs).forEach(copy -> nodes.add(copy.copy().node()));
-    if (quorum.hasOnlyOutOfSyncData(asAnswers())) {
+    if (quorum.isExcludedCopyAhead(asAnswers())) {
       nodes.addAll(quorum.shard().voters().nodes());
     }
     return nodes;

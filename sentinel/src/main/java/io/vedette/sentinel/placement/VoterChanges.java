@@ -147,7 +147,8 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
             .filter(it -> !inSync(master).lagging().contains(it))
             .filter(it -> isUsable(shard, it))
             .count();
-    return isUsable(shard, shard.master()) && replicas >= nodes.size() / 2;
+    return (isUsable(shard, shard.master()) || shard.voters().changingTo(nodes).isReadmitting())
+        && replicas >= nodes.size() / 2;
   }
 
   private boolean isUsable(Shard shard, String node) {

@@ -79,11 +79,11 @@ final class RecoveryDiagnosis {
     List<CopyFailureDetector> absent = quorum.absent(answers, nowMs);
     if (ready.isEmpty()) {
       block(shard, false, "no copy is ready: " + describe(copies(shard).toList()));
-    } else if (absent.isEmpty() && quorum.hasOnlyOutOfSyncData(answers)) {
+    } else if (absent.isEmpty() && quorum.isExcludedCopyAhead(answers)) {
       block(
           shard,
           false,
-          "only copies that are out of sync have data; restore the directory of "
+          "the copy with the newest data is out of sync; restore the directory of "
               + String.join(" or ", shard.voters().nodes())
               + ", or "
               + RECOVER);

@@ -77,6 +77,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
 
   private long tickedAtMs;
   private long timeouts;
+  private boolean isClusterReplica;
 
   public ConfirmSubsystem(ShardCopyContext copy) {
     this.copy = copy;
@@ -153,12 +154,17 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     }
   }
 
+  /** A replica in a cluster saves this work, because {@link #onAppointed} hides all its keys. */
+  private boolean tracksChanges() {
+    return guardsReads && isWanted && !isClusterReplica;
+  }
+
   private void decideWhetherWanted() {
     isWanted = policyResolver.isAnyConfirmed();
     if (isWanted) {
       replication.quorum().markAwaited();
     }
-    if ((guardsReads && isWanted) != (changes != null)) {
+    if (tracksChanges() != (changes != null)) {
       // What the database acknowledged without a confirmation may be read without one.
       boolean ofAll = policyResolver.defaultPolicy() != ConfirmPolicy.NO;
       watch(ofAll ? Durability.NOTHING : replication.writtenOffset());
@@ -174,7 +180,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     if (changes != null) {
       copy.keyspace().removeChangeListener(changes);
     }
-    changes = guardsReads && isWanted ? new UnconfirmedKeys(since) : null;
+    changes = tracksChanges() ? new UnconfirmedKeys(since) : null;
     if (changes != null) {
       copy.keyspace().addChangeListener(changes);
     }
@@ -207,9 +213,15 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     askWhereAwaited();
   }
 
-  /** Returns {@code min-in-sync-copies}; 0 if no client uses the policy {@code in-sync}. */
+  /**
+   * Returns {@code min-in-sync-copies}; 0 if no client uses {@code in-sync}, or if the database has
+   * a stricter policy, whose cross-shard commits an exclusion would weaken.
+   */
   public int minInSyncCopies() {
-    return policyResolver.isWanted(ConfirmPolicy.IN_SYNC) ? minInSyncCopies : 0;
+    return policyResolver.isWanted(ConfirmPolicy.IN_SYNC)
+            && !policyResolver.defaultPolicy().countsAllMembers()
+        ? minInSyncCopies
+        : 0;
   }
 
   public boolean hasWaitingReplies() {
@@ -224,11 +236,16 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   @Override
   public void onMasterChanged(Optional<Endpoint> master) {
     master.ifPresent(_ -> held.refuseAll(DEMOTED));
+    if (master.isPresent() && replication.epoch() > 0) {
+      isClusterReplica = true;
+      watch(Durability.NOTHING);
+    }
     begin();
   }
 
   /** Sentinels made this copy the master: what only it has may be lost with it. */
   public void onAppointed() {
+    isClusterReplica = false;
     begin();
     watch(replication.writtenOffset());
   }

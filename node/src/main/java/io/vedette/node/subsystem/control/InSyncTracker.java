@@ -51,7 +51,7 @@ final class InSyncTracker {
     for (CopyLocation replica : shard.replicas()) {
       ReplicaLagDetector detector =
           detectors.computeIfAbsent(replica.node(), _ -> new ReplicaLagDetector());
-      detector.tick(ackedOffset(replica.node()), writtenOffset, passedMs);
+      detector.tick(ackedOffset(shard, replica.node()), writtenOffset, passedMs);
       needsAckRequest |= detector.needsAckRequest();
     }
     if (needsAckRequest && replication.isMaster()) {
@@ -59,9 +59,12 @@ final class InSyncTracker {
     }
   }
 
-  private long ackedOffset(String node) {
+  /** A copy that cannot fsync yet must not start to vote, because commits would wait for it. */
+  private long ackedOffset(Shard shard, String node) {
     for (ReplicaProgress replica : replication.replicas().attached()) {
-      if (replica.node().equals(node) && replica.state() == ReplicaProgress.State.ONLINE) {
+      if (replica.node().equals(node)
+          && replica.state() == ReplicaProgress.State.ONLINE
+          && (shard.voters().contains(node) || !replica.isRebuildingAof())) {
         return replica.appliedOffset();
       }
     }

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.Voters;
 import java.util.function.Predicate;
 
@@ -20,6 +21,7 @@ public final class Checkpoint {
   private final Predicate<Predicate<ReplicaProgress>> isMajority;
   private final ShardPersistence persistence;
   private final boolean savesSnapshots;
+  private final boolean needsOwnDisk;
   private final long offset;
   private final long startedMs;
   private long requestAtMs;
@@ -27,27 +29,39 @@ public final class Checkpoint {
 
   /** Creates a checkpoint at the master's last write. */
   public Checkpoint(ShardCopyContext copy, Replication replication) {
-    this(copy, replication, replication.quorum()::isMajority, true);
+    this(
+        copy,
+        replication,
+        test -> replication.quorum().isMet(ConfirmPolicy.MAJORITY, test),
+        true,
+        true);
   }
 
   /**
    * Creates a checkpoint that the voters being removed need not reach. Excluding or readmitting a
-   * copy deletes no files and must be quick, so it waits for no snapshot.
+   * copy deletes no files and must be quick, so it waits for no snapshot. A master with a failed
+   * disk can still readmit its successor.
    */
   public static Checkpoint ofNextVoters(
       ShardCopyContext copy, Replication replication, Voters voters) {
     return new Checkpoint(
-        copy, replication, replication.quorum()::isNextMajority, !voters.keepsMembers());
+        copy,
+        replication,
+        replication.quorum()::isNextMajority,
+        !voters.keepsMembers(),
+        !voters.isReadmitting());
   }
 
   private Checkpoint(
       ShardCopyContext copy,
       Replication replication,
       Predicate<Predicate<ReplicaProgress>> isMajority,
-      boolean savesSnapshots) {
+      boolean savesSnapshots,
+      boolean needsOwnDisk) {
     this.copy = copy;
     this.isMajority = isMajority;
     this.savesSnapshots = savesSnapshots;
+    this.needsOwnDisk = needsOwnDisk;
     this.persistence = replication.persistence();
     this.offset = replication.writtenOffset();
     this.startedMs = copy.clock().monotonicMs();
@@ -86,7 +100,7 @@ public final class Checkpoint {
    */
   public boolean isCompleteUpTo(long laterOffset) {
     long snapshotOffset = needsSnapshot() ? offset : -1;
-    return persistence.isPersisted(laterOffset, snapshotOffset)
+    return (!needsOwnDisk || persistence.isPersisted(laterOffset, snapshotOffset))
         && isMajority.test(
             replica -> ShardPersistence.hasPersisted(replica, laterOffset, snapshotOffset));
   }

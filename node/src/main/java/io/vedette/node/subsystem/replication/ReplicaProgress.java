@@ -335,6 +335,13 @@ public final class ReplicaProgress {
     return Optional.ofNullable(persistence);
   }
 
+  /** Returns whether the replica's append-only file is incomplete, as after a full resync. */
+  public boolean isRebuildingAof() {
+    return persistence != null
+        && persistence.mode() == PersistenceReport.Mode.AOF
+        && fsyncedOffset < 0;
+  }
+
   /** Milliseconds since it was last heard of. */
   public long lagMs(long nowMs) {
     return Math.max(0, nowMs - lastAckMs);

@@ -38,7 +38,6 @@ public final class ReplicaQuorum {
   /** Includes the copies that are out of sync; the same as {@link #current} if there are none. */
   private Group members = current;
 
-  private boolean isMasterAlone;
   private boolean wasAwaited;
 
   ReplicaQuorum(ConnectedReplicas replicas) {
@@ -53,7 +52,6 @@ public final class ReplicaQuorum {
     current = Group.of(voters.nodes(), true);
     next = voters.isChanging() ? Group.of(voters.next(), false) : current;
     members = voters.outOfSync().isEmpty() ? current : Group.of(voters.members(), true);
-    isMasterAlone = voters.isMasterAlone() && !voters.isChanging();
   }
 
   /**
@@ -62,7 +60,7 @@ public final class ReplicaQuorum {
    */
   public boolean needsOwnDisk(ConfirmPolicy policy, Durability disk) {
     return policy.wantsDisk()
-        || policy == ConfirmPolicy.IN_SYNC && isMasterAlone && disk.isEnabled();
+        || policy == ConfirmPolicy.IN_SYNC && current.size == 1 && disk.isEnabled();
   }
 
   private Group widest(ConfirmPolicy policy) {

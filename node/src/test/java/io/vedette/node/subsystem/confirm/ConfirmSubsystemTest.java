@@ -363,7 +363,7 @@ class ConfirmSubsystemTest {
     assertThat(client.send("CLIENT CONFIRM all"))
         .isEqualTo(
             "-ERR CLIENT CONFIRM argument must be one of the following: default, no,"
-                + " replica, majority, disk, majority-disk");
+                + " replica, majority, disk, majority-disk, in-sync");
     assertThatThrownBy(() -> users("ledger=all")).hasMessageContaining("'ledger': 'all' must be");
     assertThatThrownBy(() -> users("ledger")).hasMessageContaining("not of the form USER=POLICY");
     assertThatThrownBy(() -> users("a=no a=disk"))

@@ -146,7 +146,7 @@ final class RecoverySimulation {
       }
       if (scenario.policy().equals("in-sync")
           && awaitHealthy(TIMEOUT_MS).isPresent()
-          && operator.seesOnlyOutOfSyncData()) {
+          && operator.seesExcludedCopyAhead()) {
         operator.recover();
       }
       checkRecovery();

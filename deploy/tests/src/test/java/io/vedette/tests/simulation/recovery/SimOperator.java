@@ -85,9 +85,9 @@ final class SimOperator {
   }
 
   /** Returns whether a shard waits because its voters have lost their data. */
-  boolean seesOnlyOutOfSyncData() {
+  boolean seesExcludedCopyAhead() {
     return cluster.sentinels().getFirst().recoveryReport().problems().stream()
-        .anyMatch(problem -> problem.contains("only copies that are out of sync have data"));
+        .anyMatch(problem -> problem.contains("the copy with the newest data is out of sync"));
   }
 
   private static boolean isDown(RecoveryReport.CopyHolding copy) {

@@ -85,7 +85,7 @@ class InSyncSimTest {
     scheduler.runFor(OUTAGE_MS);
     assertThat(shard().epoch()).isEqualTo(epoch);
     assertThat(problems())
-        .anyMatch(it -> it.contains("only copies that are out of sync have data"));
+        .anyMatch(it -> it.contains("the copy with the newest data is out of sync"));
 
     cluster
         .sentinels()
@@ -130,6 +130,60 @@ class InSyncSimTest {
     assertThat(replicas()).containsExactly(added);
     master().kill();
     increment();
+  }
+
+  @Test
+  void aMasterThatHasForgottenItsReplicaStillWaitsForItsDisk() {
+    SimNode replica = startAndExcludeReplica();
+    cluster.removeNode(replica);
+    scheduler.runFor(OUTAGE_MS);
+    cluster
+        .sentinels()
+        .getFirst()
+        .requestRecovery(new RecoveryRequest.Forget(Set.of(replica.host())));
+    heal();
+    for (int i = 0; i < 20; i++) {
+      increment();
+    }
+    master().powerOff();
+    heal();
+    increment();
+  }
+
+  @Test
+  void aLoneMasterWithAHungDiskHandsOverWhenItsReplicaReturns() {
+    SimNode replica = startAndExcludeReplica();
+    master().setDiskHung(true);
+    call("SET other 1");
+    replica.thaw();
+    assertThat(scheduler.runUntil(() -> master() == replica, TIMEOUT_MS)).isTrue();
+    increment();
+  }
+
+  @Test
+  void anExcludedCopyDoesNotReplaceAMasterWithOlderFiles() {
+    start(2);
+    Runnable rollBack = master().backUpDirectory();
+    increment();
+    replicas().getFirst().freeze();
+    increment();
+    long epoch = shard().epoch();
+    master().powerOff();
+    rollBack.run();
+    master().start();
+    replicas().getFirst().thaw();
+    scheduler.runFor(OUTAGE_MS);
+    assertThat(shard().epoch()).isEqualTo(epoch);
+  }
+
+  @Test
+  void oneConnectionDoesNotShrinkTheVotersOfAMajorityDatabase() {
+    start(2);
+    call("CONFIG SET confirm-writes majority");
+    call("CLIENT CONFIRM in-sync");
+    replicas().getFirst().freeze();
+    assertThat(call("INCR counter")).isInstanceOf(Reply.Failure.class);
+    assertThat(shard().isSettled()).isTrue();
   }
 
   private void start(int copies, String... more) {
