@@ -168,4 +168,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.instance }} spends more than 1% of its time in garbage collection pauses'
-          description: 'The heap is too small for the live data. See "Memory" in docs/LIMITS.md.'
+          description: 'The heap is too small for the live data. See "Memory" in docs/CONFIGURATION.md.'

@@ -1,5 +1,5 @@
 # Each pod hosts one shard copy and a proxy that routes to the master. `maxmemory` is 512 MB; see Memory in
-# LIMITS.md for the additional memory that the process needs.
+# CONFIGURATION.md for the additional memory that the process needs.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

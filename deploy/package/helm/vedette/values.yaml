@@ -1,4 +1,4 @@
-# docs/KUBERNETES.md describes what `helm upgrade` does when a value changes.
+# docs/INSTALLATION.md describes what `helm upgrade` does when a value changes.
 
 # Shards of the new database. To change the number later, run `vedette reshard`; `helm upgrade` refuses another value.
 shards: 1
@@ -52,7 +52,7 @@ nodes:
   count: 3
   # Directives, as in redis.conf. A list repeats the directive.
   config:
-    # For all copies on a node. See "Memory" in docs/LIMITS.md for the memory limit that it needs.
+    # For all copies on a node. See "Memory" in docs/CONFIGURATION.md for the memory limit that it needs.
     maxmemory: 512mb
   persistence:
     # true: an append-only file on a persistent volume, and `confirm-writes in-sync` in a new release.

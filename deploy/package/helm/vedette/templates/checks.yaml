@@ -32,7 +32,7 @@
 {{- end }}
 {{- $limit := include "vedette.bytes" (dig "limits" "memory" 0 (.Values.nodes.resources | default dict)) | int64 }}
 {{- if and $limit (ge (include "vedette.bytes" (dig "maxmemory" 0 (.Values.nodes.config | default dict)) | int64) $limit) }}
-{{- fail "nodes.config.maxmemory must be less than nodes.resources.limits.memory; see Memory in docs/LIMITS.md" }}
+{{- fail "nodes.config.maxmemory must be less than nodes.resources.limits.memory; see Memory in docs/CONFIGURATION.md" }}
 {{- end }}
 
 {{- $managed := list "name" "bind" "port" "tls-port" "port-base" "proxy-port" "control-port" "http-port" "dir" "announce-host" "announce-ip" "join" "control-secret-file" }}
@@ -69,7 +69,7 @@
 {{- fail (printf "the installed release has a fixed set of sentinels: upgrade with sentinels.count=%d first, and change the count afterwards" $running) }}
 {{- end }}
 {{- if lt $sentinels $running }}
-{{- fail (printf "the rolling update would lose the majority while the removed sentinels still vote: first run kubectl scale and vedette leave, as Upgrades in docs/KUBERNETES.md describes, or keep sentinels.count=%d" $running) }}
+{{- fail (printf "the rolling update would lose the majority while the removed sentinels still vote: first run kubectl scale and vedette leave, as Helm upgrades in docs/INSTALLATION.md describes, or keep sentinels.count=%d" $running) }}
 {{- end }}
 {{- end }}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-nodes" $name) }}

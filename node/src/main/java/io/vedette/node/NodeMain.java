@@ -62,7 +62,7 @@ public final class NodeMain {
 
             vedette server /etc/redis/redis.conf --port 7000 --appendonly yes
 
-          See docs/CONFIGURATION.md for all directives.""";
+          See docs/reference/DIRECTIVES.md for all directives.""";
       case "node" ->
           """
           usage: vedette node --config FILE [--DIRECTIVE VALUE]...
@@ -70,7 +70,7 @@ public final class NodeMain {
           Runs a cluster node, which hosts the shard copies (masters and replicas) that the
           sentinels assign to it. FILE must set name, port-base, control-port and sentinels.
 
-          See docs/CONFIGURATION.md for all directives.""";
+          See docs/reference/DIRECTIVES.md for all directives.""";
       default ->
           """
           usage: vedette proxy --config FILE [--DIRECTIVE VALUE]...
@@ -78,7 +78,7 @@ public final class NodeMain {
           Runs a proxy, which lets clients use a cluster as if it were a single server. FILE must
           set name, control-port and sentinels.
 
-          See docs/CONFIGURATION.md for all directives.""";
+          See docs/reference/DIRECTIVES.md for all directives.""";
     };
   }
 }

@@ -90,8 +90,8 @@ public final class SentinelMain {
         usage: vedette sentinel --config FILE [--DIRECTIVE VALUE]...
 
         Runs a sentinel, which monitors the shards of a database and fails over their masters.
-        FILE must set name, control-port, sentinels and dir. See docs/CONFIGURATION.md for all
-        directives. If FILE is a Redis sentinel.conf, the sentinel monitors the Redis masters
+        FILE must set name, control-port, sentinels and dir. See docs/reference/DIRECTIVES.md for
+        all directives. If FILE is a Redis sentinel.conf, the sentinel monitors the Redis masters
         listed in it.""");
   }
 

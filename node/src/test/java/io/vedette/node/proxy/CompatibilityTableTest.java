@@ -22,7 +22,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The last table of docs/COMPATIBILITY.md says what the command table and the proxy do. */
+/** Compares docs/reference/COMMANDS.md with the command table and the proxy's routes. */
 class CompatibilityTableTest {
   private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
@@ -111,7 +111,7 @@ class CompatibilityTableTest {
   }
 
   private static Map<String, Row> rows() {
-    Path file = Path.of("..", "docs", "COMPATIBILITY.md");
+    Path file = Path.of("..", "docs", "reference", "COMMANDS.md");
     List<String> lines;
     try {
       lines = Files.readAllLines(file);

@@ -32,7 +32,7 @@ class DirectivesTest {
 
   private static String page() {
     try {
-      return Files.readString(Launcher.checkout().resolve("docs/CONFIGURATION.md"));
+      return Files.readString(Launcher.checkout().resolve("docs/reference/DIRECTIVES.md"));
     } catch (IOException e) {
       throw new AssertionError(e);
     }

@@ -158,7 +158,7 @@ final class TestHosts implements AutoCloseable {
     names.silence(now);
   }
 
-  /** Follows the instructions in docs/DEPLOY.md for hosts that share a file system. */
+  /** Follows docs/INSTALLATION.md, adapted to hosts that share a file system. */
   private void configure() throws IOException {
     String all = name(1) + "," + name(2) + "," + name(3);
     Path made = directory.resolve("made");

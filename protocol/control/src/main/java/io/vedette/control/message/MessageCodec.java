@@ -179,7 +179,7 @@ public final class MessageCodec {
     if (!in.hasMore() || !in.readBoolean()) {
       throw new MalformedMessageException(
           "the sender's release is too old to run in one cluster with this one;"
-              + " see 'Upgrades' in the runbook");
+              + " see docs/CHANGELOG.md for upgrades");
     }
   }
 
