@@ -254,7 +254,7 @@ final class SlotPlan {
     long maximum = Math.max(PART_BYTES, weights.bytes(all) / MAX_PARTS);
     List<SlotSet> parts = new ArrayList<>();
     SlotSet left = all;
-    while (weights.bytes(left) > maximum) {
+    while (weights.bytes(left) > maximum && left.size() > 1) {
       SlotSet part = left.last(fitting(left, maximum));
       parts.add(part);
       left = left.without(part);

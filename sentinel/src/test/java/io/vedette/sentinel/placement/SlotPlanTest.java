@@ -75,6 +75,15 @@ class SlotPlanTest {
   }
 
   @Test
+  void aSlotLargerThanAPartLeavesNoEmptyMove() {
+    Topology topology = topology(2, 2);
+    bytes[SlotRange.SLOTS / 2] = 100_000 * MB;
+    assertThat(new SlotPlan(topology, weights(topology), 1).moves(7))
+        .isNotEmpty()
+        .noneMatch(move -> move.slots().isEmpty());
+  }
+
+  @Test
   void withoutWeightsEachGetsAsManySlots() {
     for (int before : new int[] {1, 2, 3, 7}) {
       for (int after : new int[] {1, 2, 5, 9}) {
