@@ -181,7 +181,7 @@ public final class MessageCodec {
     if (!isSupported) {
       throw new MalformedMessageException(
           "the sender's release is too old to run in one cluster with this one;"
-              + " a rolling upgrade must start from release 0.4 or later");
+              + " see docs/CHANGELOG.md for upgrades");
     }
   }
 
