@@ -63,7 +63,14 @@ class MessageCodecTest {
   void everyCutIsRefused() {
     for (ControlMessage message : new Samples(3).all()) {
       byte[] bytes = MessageCodec.encode(message);
-      int required = bytes.length - appendedBytes(message);
+      // Zones are optional, because the journals of release 0.3 hold topologies without them.
+      WireWriter zones = new WireWriter();
+      switch (message) {
+        case Propose m -> TopologyCodec.writeZones(zones, m.topology());
+        case TopologyUpdate m -> TopologyCodec.writeZones(zones, m.topology());
+        default -> {}
+      }
+      int required = bytes.length - appendedBytes(message) - zones.toByteArray().length;
       for (int length = 0; length < required; length++) {
         byte[] cut = Arrays.copyOf(bytes, length);
         assertThatThrownBy(() -> MessageCodec.decode(cut))
