@@ -1,26 +1,38 @@
 package io.vedette.node.engine;
 
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.ProxySocket;
+import io.vedette.store.reply.BatchRecord;
 import io.vedette.store.reply.NumberedCommands;
 import io.vedette.store.reply.NumberedCommands.Deferred;
 import io.vedette.store.reply.RecordedReply;
 import io.vedette.store.reply.ReplyRecords;
 import io.vedette.store.reply.ReplyTable;
 import io.vedette.store.reply.WriteSequence;
-import java.util.Arrays;
 import java.util.List;
 
 /**
  * Records the replies of the commands that proxies have numbered, in the {@link ReplyTable} and in
- * the replication stream. A write and its record share one {@code MULTI} block, so every copy has
- * both or neither. Confined to the shard's thread.
+ * the replication stream. Consecutive writes of a connection form a batch, which shares one {@code
+ * MULTI} block with its record, so every copy has both or neither. Confined to the shard's thread.
  */
 public final class ReplyRecorder {
+  /** A batch ends at this size, because a replica buffers it before applying it. */
+  private static final int MAX_BATCH_BYTES = 32 * 1024;
+
   private final ReplyTable table;
   private final WriteStream stream;
   private final CommandInvoker invoker;
+  private final BatchRecord batchRecord = new BatchRecord();
+  private final ReplyBuffer encoded = new ReplyBuffer();
+
+  /** The connection whose writes are in the log without their record yet; null if there is none. */
+  private NumberedCommands batchSource;
+
+  private long batchOffset;
 
   ReplyRecorder(ReplyTable table, WriteStream stream, CommandInvoker invoker) {
     this.table = table;
@@ -41,26 +53,55 @@ public final class ReplyRecorder {
     table.remove(id);
   }
 
+  /**
+   * Whether a command may run inside a batch. It must only access keys: other commands may pause,
+   * read the log or take a snapshot. A write without a number is too large for a batch.
+   */
+  static boolean joinsBatch(CommandSpec spec, boolean isNumbered) {
+    return spec != null
+        && !spec.keySpecs().isEmpty()
+        && !spec.runsScript()
+        && (spec.isWrite() ? isNumbered : spec.has(CommandFlag.READONLY));
+  }
+
   /** Called before a numbered command runs; one of the {@code end} methods must follow. */
   void begin() {
-    stream.log().beginGroup();
+    if (batchSource == null) {
+      batchOffset = stream.log().offset();
+      stream.log().beginGroup();
+    }
+  }
+
+  /** Logs the record of the open batch. Must precede any reply and any other client's command. */
+  void endBatch() {
+    if (batchSource != null) {
+      endGroup(batchSource);
+    }
   }
 
   /**
    * Called after the running command of a connection.
    *
    * @param start the size of the buffer before the reply, including large values
+   * @param joinsBatch whether the record may wait for {@link #endBatch}
    */
-  void end(NumberedCommands commands, ReplyBuffer replies, long start) {
-    keep(commands, replies, start);
-    endGroup(commands);
+  void end(NumberedCommands commands, ReplyBuffer replies, long start, boolean joinsBatch) {
+    boolean hasWrites = stream.log().hasGroupWrites();
+    if (hasWrites || !commands.isRepeatable()) {
+      keep(commands, replies, start);
+    }
+    if (hasWrites && joinsBatch && stream.log().offset() - batchOffset < MAX_BATCH_BYTES) {
+      batchSource = commands;
+    } else {
+      endGroup(commands);
+    }
   }
 
   /** Called after a blocked command has run again. The buffer holds only its reply, if any. */
   void end(Deferred command, ReplyBuffer reply) {
     NumberedCommands source = command.source();
     if (stream.log().hasGroupWrites() && !reply.isEmpty()) {
-      source.keep(new RecordedReply(command.number(), source.deferredPosition(), copy(reply, 0)));
+      keep(source, command.number(), source.deferredPosition(), reply, 0);
     }
     endGroup(source);
   }
@@ -68,22 +109,32 @@ public final class ReplyRecorder {
   /** Keeps the reply of a connection's running command without writing to the stream. */
   void keep(NumberedCommands commands, ReplyBuffer replies, long start) {
     long number = commands.current();
-    if (number == NumberedCommands.NONE) {
-      return;
-    }
-    byte[] reply = copy(replies, start);
-    if (!isRetried(reply)) {
-      commands.keep(new RecordedReply(number, number, reply));
+    if (number != NumberedCommands.NONE) {
+      keep(commands, number, number, replies, start);
     }
   }
 
-  private static boolean isRetried(byte[] reply) {
-    return reply.length > 0
-        && reply[0] == '-'
-        && ProxySocket.isRetried(RespArrayBuilder.text(reply, 1, reply.length - 1));
+  private static void keep(
+      NumberedCommands commands, long number, long position, ReplyBuffer replies, long start) {
+    long length = replies.totalBytes() - start;
+    if (replies.isOverfull() || length > RecordedReply.MAX_BYTES) {
+      commands.keep(number, position, RecordedReply.NO_REPLY, 0, 0);
+      return;
+    }
+    byte[] bytes = replies.hasLargeValues() ? replies.toByteArray() : replies.bytes();
+    if (!isRetried(bytes, (int) start, (int) length)) {
+      commands.keep(number, position, bytes, (int) start, (int) length);
+    }
+  }
+
+  private static boolean isRetried(byte[] bytes, int offset, int length) {
+    return length > 0
+        && bytes[offset] == '-'
+        && ProxySocket.isRetried(RespArrayBuilder.text(bytes, offset + 1, length - 1));
   }
 
   private void endGroup(NumberedCommands commands) {
+    batchSource = null;
     if (stream.log().hasGroupWrites()) {
       log(commands);
     }
@@ -92,7 +143,7 @@ public final class ReplyRecorder {
 
   /** Records that a cross-shard transaction commits, inside its transaction of the stream. */
   public void recordCommit(Deferred command, byte[] reply) {
-    command.source().keep(new RecordedReply(command.number(), RecordedReply.UNSENT, reply));
+    command.source().keep(command.number(), RecordedReply.UNSENT, reply, 0, reply.length);
     log(command.source());
   }
 
@@ -122,24 +173,16 @@ public final class ReplyRecorder {
   }
 
   private void log(NumberedCommands commands) {
-    long id = commands.sequenceId();
-    append(ReplyRecords.executed(id, commands.acknowledged(), commands.unlogged()));
-    for (RecordedReply reply : commands.unlogged()) {
-      table.add(id, reply);
-    }
-    commands.clearUnlogged();
+    batchRecord.drain(commands, table, encoded);
+    append(encoded.bytes(), encoded.size());
+    encoded.clear();
   }
 
   private void append(byte[] command) {
-    stream.append(Math.max(0, stream.log().selectedDatabase()), command, 0, command.length);
+    append(command, command.length);
   }
 
-  private static byte[] copy(ReplyBuffer replies, long start) {
-    long end = replies.totalBytes();
-    if (replies.isOverfull() || end - start > RecordedReply.MAX_BYTES) {
-      return RecordedReply.NO_REPLY;
-    }
-    byte[] all = replies.hasLargeValues() ? replies.toByteArray() : replies.bytes();
-    return Arrays.copyOfRange(all, (int) start, (int) end);
+  private void append(byte[] command, int length) {
+    stream.append(Math.max(0, stream.log().selectedDatabase()), command, 0, length);
   }
 }

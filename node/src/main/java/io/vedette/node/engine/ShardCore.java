@@ -211,6 +211,7 @@ public final class ShardCore {
           && !inTurn
           && !scriptScheduler.isPaused()
           && scriptScheduler.isNeeded(session, spec)) {
+        replyRecorder.endBatch();
         return false;
       }
       client.advance();
@@ -286,6 +287,7 @@ public final class ShardCore {
   }
 
   private void flush(ClientInputQueue client) {
+    replyRecorder.endBatch();
     ReplyBuffer reply = execContext.reply();
     boolean wrote = invoker.takeWrote();
     long written = stream.writtenOffset();
@@ -338,6 +340,10 @@ public final class ShardCore {
     NumberedCommands numbered = session.numberedCommands();
     boolean isNumbered = numbered != null && numbered.advance();
     long replyStart = isNumbered ? reply.totalBytes() : 0;
+    boolean joinsBatch = numbered != null && ReplyRecorder.joinsBatch(spec, isNumbered);
+    if (!joinsBatch) {
+      replyRecorder.endBatch();
+    }
     String refusal = preconditions.refusal(spec, session, batch, command);
     if (refusal == null && scriptScheduler.isPaused()) {
       refusal = scriptScheduler.refusal(spec, batch, command);
@@ -371,7 +377,7 @@ public final class ShardCore {
         await(session, batch, command, spec, execution.waiting());
       }
       if (isRecorded) {
-        replyRecorder.end(numbered, reply, replyStart);
+        replyRecorder.end(numbered, reply, replyStart, joinsBatch);
       }
       serveBlocked();
     }
@@ -415,6 +421,7 @@ public final class ShardCore {
   /** Serves the clients that are blocked on keys that the running client wrote. */
   private void serveBlocked() {
     if (blocking.hasWork() && !pause.holdsWrites() && !scriptScheduler.isPaused()) {
+      replyRecorder.endBatch();
       blocking.serve();
     }
   }

@@ -255,7 +255,7 @@ final class CommandRouter implements CommandDispatch {
     if (judged == null) {
       send(session, batch, command, spec, shard);
     } else {
-      scatter.judged(session, judged, RouteTable.kindOf(spec), shard);
+      scatter.judged(session, judged, RouteTable.kindOf(spec), spec.runsScript(), shard);
     }
   }
 
@@ -342,7 +342,9 @@ final class CommandRouter implements CommandDispatch {
       PendingCommand pending = session.begin(kind, length, batch.pages(command, value), at);
       upstream.add(pending, batch.bytes(), start, length);
     } else if (length > 0) {
-      upstream.add(session.begin(kind, length), batch.bytes(), start, length);
+      PendingCommand pending = session.begin(kind, length);
+      pending.callsScript = spec.runsScript();
+      upstream.add(pending, batch.bytes(), start, length);
     } else {
       ReplyBuffer request = core.request(batch, command);
       upstream.add(session.begin(kind, request.size()), request.bytes(), 0, request.size());

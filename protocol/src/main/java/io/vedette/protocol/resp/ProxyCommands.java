@@ -117,7 +117,8 @@ package io.vedette.protocol.resp;
  * <p>{@code VEDETTE NUMBER <acknowledged> <first> <mask>} (reply {@code +OK}) precedes a batch. The
  * mask has one digit per command; those with {@code 1} get consecutive numbers from {@code first}.
  * The master records their replies, and drops those that the proxy had received when it got the
- * reply to number {@code acknowledged}.
+ * reply to number {@code acknowledged}. A colon and one hint per digit may follow the digits:
+ * {@code r} if the command needs no record when it changes nothing, otherwise {@code -}.
  *
  * <p><b>Multiplexing.</b> A proxy or replica may send {@code VEDETTE TRUNK} on a new connection,
  * preceded by nothing but {@code AUTH}. After the reply {@code +TRUNK <loop> <port>}, the

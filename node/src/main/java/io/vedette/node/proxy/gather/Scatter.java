@@ -259,10 +259,12 @@ public final class Scatter {
    *
    * @param batch holds the command, wrapped in {@code VEDETTE FOR}
    */
-  public void judged(ProxySession session, CommandBatch batch, Kind kind, int shard) {
+  public void judged(
+      ProxySession session, CommandBatch batch, Kind kind, boolean callsScript, int shard) {
     ReplyBuffer request = core.request(batch, 0);
     PendingCommand place = session.begin(kind, request.size());
     PendingCommand part = core.pool().take(session, kind);
+    part.callsScript = callsScript;
     part.db = session.db();
     part.whole = place;
     part.gather = (_, bytes, from, to) -> core.answer(place, bytes, from, to);

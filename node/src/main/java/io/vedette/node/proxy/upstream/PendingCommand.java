@@ -122,6 +122,12 @@ public final class PendingCommand {
   /** For a read, the number of writes that its client had sent before it. */
   long writesBefore;
 
+  /** Whether the command calls a script, which counts as a write but may only read. */
+  public boolean callsScript;
+
+  /** Whether it was sent with the hint that it needs no record if it changes nothing. */
+  boolean isRepeatable;
+
   /** The generation in which a master reported that this write was not executed; 0 for none. */
   long clearedIn;
 
@@ -289,6 +295,8 @@ public final class PendingCommand {
       pending.refused = false;
       pending.number = 0;
       pending.writesBefore = 0;
+      pending.callsScript = false;
+      pending.isRepeatable = false;
       pending.clearedIn = 0;
       pending.carried = null;
       pending.lacked = null;

@@ -159,7 +159,8 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
     }
     if (pending.isWrite()) {
       pending.client.written().add(shard);
-    } else if (numbering.isEnabled()) {
+    }
+    if (numbering.isEnabled()) {
       pending.writesBefore = pending.client.written().count();
     }
     if (preface == null) {
@@ -341,6 +342,18 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
   @Override
   public void endWait(long id) {
     addInternal(Kind.UNBLOCK, UpstreamWaits.request(ProxyCommands.UNBLOCK, id));
+  }
+
+  /** Answers a client's queued blocking commands with nil, unless a master may have run them. */
+  public void withdrawUnsent(Requester client) {
+    List<PendingCommand> unsent =
+        queue.removeIf(
+            sentCount, each -> each.client == client && each.number == 0 && each.clearedIn == 0);
+    recountParking();
+    for (PendingCommand pending : unsent) {
+      release(pending);
+      core.answer(pending, core.nullArray(protocol));
+    }
   }
 
   /** Cancels the blocked commands of a client that has disconnected. */

@@ -27,6 +27,8 @@ final class WriteNumbering {
               + NumberedCommands.UNCONFIRMED_PUSH
               + "\r\n");
 
+  private final StringBuilder mask = new StringBuilder();
+  private final StringBuilder hints = new StringBuilder();
   private boolean isEnabled;
 
   /** Whether the master has announced that its next reply replaces an unconfirmed one. */
@@ -104,11 +106,14 @@ final class WriteNumbering {
     return false;
   }
 
-  /** Whether sending must wait, because a write could overtake a read that has no number. */
+  /** Whether sending must wait, because a write could overtake a read that leaves no record. */
   boolean awaitsRead(PendingQueue queue, int sent) {
     if (isActive()) {
       for (int i = 0; i < sent; i++) {
-        if (queue.get(i).number == 0 && isReadBeforeWrite(queue.get(i))) {
+        PendingCommand pending = queue.get(i);
+        if (pending.number == 0
+            ? isReadBeforeWrite(pending)
+            : pending.isRepeatable && isBeforeWrite(pending)) {
           return true;
         }
       }
@@ -117,7 +122,11 @@ final class WriteNumbering {
   }
 
   private static boolean isReadBeforeWrite(PendingCommand pending) {
-    return pending.kind == Kind.READ && pending.client.written().count() > pending.writesBefore;
+    return pending.kind == Kind.READ && isBeforeWrite(pending);
+  }
+
+  private static boolean isBeforeWrite(PendingCommand pending) {
+    return pending.client.written().count() > pending.writesBefore;
   }
 
   /**
@@ -160,7 +169,8 @@ final class WriteNumbering {
       return null;
     }
     long first = lastNumber + 1;
-    StringBuilder mask = new StringBuilder();
+    mask.setLength(0);
+    hints.setLength(0);
     int selected = db;
     for (int i = sent; i < end; i++) {
       PendingCommand pending = queue.get(i);
@@ -168,8 +178,15 @@ final class WriteNumbering {
           pending.isWrite() ? !isOversizedWrite(pending) : isReadBeforeWrite(pending);
       pending.number = isNumbered ? ++lastNumber : 0;
       mask.repeat('0', pending.blockReplies + (pending.db == selected ? 0 : 1));
+      pending.isRepeatable = isNumbered && pending.callsScript && !isBeforeWrite(pending);
+      if (pending.isRepeatable) {
+        hints.repeat('-', mask.length() - hints.length()).append(NumberedCommands.REPEATABLE);
+      }
       mask.append(isNumbered ? '1' : '0');
       selected = pending.db;
+    }
+    if (!hints.isEmpty()) {
+      mask.append(NumberedCommands.HINTS).append(hints);
     }
     return lastNumber < first
         ? null

@@ -288,4 +288,17 @@ class ExactlyOnceTest {
   private static Topology slotOfKeyMoved() {
     return ProxyHarness.moved(topology(2, 1, 1), SlotSet.even(0, 4), 0, 1, 2);
   }
+
+  @Test
+  void aWriteWaitsForItsClientsScriptThatMayLeaveNoRecord() {
+    client.send("EVALSHA x 1 b", "EVALSHA y 1 b");
+    assertThat(link().received()).startsWith("VEDETTE NUMBER 1 2 11:-r,");
+    link().reply("+OK", ":1");
+    for (int i = 0; i < 100; i++) {
+      client.send("INCR b");
+    }
+    assertThat(link().received()).isEmpty();
+    link().reply(":2");
+    assertThat(link().received()).contains("INCR b");
+  }
 }

@@ -137,4 +137,38 @@ class ExactlyOnceSubsystemTest {
       rig.tick();
     }
   }
+
+  @Test
+  void aBatchOfWritesSharesOneSmallRecord() {
+    proxy.send("VEDETTE RESUME 7 1 0");
+    proxy.send("VEDETTE NUMBER 0 1 " + "10".repeat(16));
+    String set = "*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\n1\r\n";
+    long offset = rig.log.offset();
+    proxy.sendRaw((set + "GET a\r\n").repeat(16));
+    assertThat(rig.logged(offset)).containsOnlyOnce("vedette-reply:").containsOnlyOnce("EXEC");
+    assertThat(rig.log.offset() - offset).isLessThan(16L * set.length() + 100);
+    assertThat(recorded()).hasSize(16);
+  }
+
+  @Test
+  void aBatchEndsBeforeAScriptAndBeforeABlockedClientIsServed() {
+    rig.connect().send("BLPOP q 0");
+    proxy.send("VEDETTE RESUME 7 1 0");
+    proxy.send("VEDETTE NUMBER 0 1 111");
+    long offset = rig.log.offset();
+    proxy.sendRaw("RPUSH q 1\r\nINCR a\r\nEVAL \"redis.call('DECR','a')\" 0\r\n");
+    assertThat(rig.logged(offset))
+        .containsSubsequence(
+            "RPUSH", "reply:", "EXEC", "LPOP", "INCR", "reply:", "EXEC", "DECR", "reply:", "EXEC");
+  }
+
+  @Test
+  void aRepeatableScriptIsRecordedOnlyIfItWrites() {
+    proxy.send("VEDETTE RESUME 7 1 0");
+    proxy.send("VEDETTE NUMBER 0 1 111:-rr");
+    proxy.send("EVAL \"return 1\" 0");
+    proxy.send("EVAL \"return 2\" 0");
+    proxy.send("EVAL \"redis.call('INCR','a')\" 0");
+    assertThat(recorded()).containsExactly(1L, 3L);
+  }
 }

@@ -1,7 +1,5 @@
 package io.vedette.store.reply;
 
-import java.util.ArrayDeque;
-import java.util.Collection;
 
 /**
  * Assigns a proxy's numbers to the commands of one socket, which carries one generation of a {@link
@@ -20,6 +18,12 @@ public final class NumberedCommands {
   /** The push frame before an error that replaces an unconfirmed reply; no script can send it. */
   public static final String UNCONFIRMED_PUSH = "unconfirmed";
 
+  /** Ends the digits of a mask. One hint per digit follows, which earlier releases ignore. */
+  public static final char HINTS = ':';
+
+  /** The hint for a command that needs no record if it changes nothing. */
+  public static final char REPEATABLE = 'r';
+
   /** Beyond this, only the numbers of commands that changed nothing are kept. */
   private static final long MAX_UNLOGGED_BYTES = 8L * 1024 * 1024;
 
@@ -27,10 +31,10 @@ public final class NumberedCommands {
   public record Deferred(NumberedCommands source, long number) {}
 
   private final long sequenceId;
-  private final ArrayDeque<RecordedReply> unlogged = new ArrayDeque<>();
-  private long unloggedBytes;
+  private final ReplyQueue unlogged = new ReplyQueue();
   private byte[] mask = {};
   private int maskIndex;
+  private int digitCount;
   private long lastNumber;
   private long current;
   private long acknowledged;
@@ -56,9 +60,11 @@ public final class NumberedCommands {
     lastNumber = first - 1;
     mask = numbered;
     maskIndex = 0;
-    while (!unlogged.isEmpty() && unlogged.peek().position() <= received) {
-      unloggedBytes -= unlogged.remove().memoryBytes();
+    digitCount = 0;
+    while (digitCount < mask.length && mask[digitCount] != HINTS) {
+      digitCount++;
     }
+    unlogged.acknowledge(received);
   }
 
   public long acknowledged() {
@@ -67,13 +73,19 @@ public final class NumberedCommands {
 
   /** Moves on to the next command and returns whether it has a number. */
   public boolean advance() {
-    current = maskIndex < mask.length && mask[maskIndex++] == '1' ? ++lastNumber : NONE;
+    current = maskIndex < digitCount && mask[maskIndex++] == '1' ? ++lastNumber : NONE;
     return current != NONE;
   }
 
   /** Returns the number of the running command; {@link #NONE} also once it is deferred. */
   public long current() {
     return current;
+  }
+
+  /** Whether the running numbered command has the hint {@link #REPEATABLE}. */
+  public boolean isRepeatable() {
+    int hint = digitCount + maskIndex;
+    return hint < mask.length && mask[hint] == REPEATABLE;
   }
 
   /** Defers the reply of the running command. Returns null if the command has no number. */
@@ -89,23 +101,13 @@ public final class NumberedCommands {
   }
 
   /** Keeps a reply until the next write. */
-  public void keep(RecordedReply reply) {
-    RecordedReply kept =
-        unloggedBytes < MAX_UNLOGGED_BYTES
-            ? reply
-            : new RecordedReply(reply.number(), reply.position(), RecordedReply.NO_REPLY);
-    unlogged.add(kept);
-    unloggedBytes += kept.memoryBytes();
+  public void keep(long number, long position, byte[] bytes, int offset, int length) {
+    boolean fits = length <= RecordedReply.MAX_BYTES && unlogged.memoryBytes() < MAX_UNLOGGED_BYTES;
+    unlogged.add(number, position, bytes, offset, fits ? length : 0);
   }
 
-  /** Returns the kept replies, oldest first. */
-  public Collection<RecordedReply> unlogged() {
+  ReplyQueue unlogged() {
     return unlogged;
-  }
-
-  public void clearUnlogged() {
-    unlogged.clear();
-    unloggedBytes = 0;
   }
 
   /** Forbids all further writes of this generation, because the proxy may resend them. */

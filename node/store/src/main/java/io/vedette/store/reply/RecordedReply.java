@@ -18,7 +18,7 @@ public record RecordedReply(long number, long position, byte[] reply) {
   /** Stands for a reply that is not available. */
   public static final byte[] NO_REPLY = {};
 
-  private static final int OVERHEAD_BYTES = 64;
+  static final int OVERHEAD_BYTES = 64;
 
   public RecordedReply {
     reply = reply.length > MAX_BYTES ? NO_REPLY : reply;

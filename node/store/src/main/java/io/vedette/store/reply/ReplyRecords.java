@@ -11,11 +11,12 @@ import java.util.List;
 /**
  * Encodes changes to the {@link ReplyTable}. In the replication stream a record is the argument of
  * {@code REPLCONF capa}, and in a snapshot an auxiliary field. Redis and earlier releases ignore
- * both. Records are binary because one accompanies every write: a type byte, then 64-bit numbers.
+ * both. Records are binary: a type byte, then 64-bit numbers.
  *
  * <pre>
  * G id generation previous                                    a generation starts
  * R id acknowledged reply...                                  commands were executed
+ * B id ...                                                    see {@link BatchRecord}
  * X id                                                        the sequence has expired
  * S id generation completeSince evictedNumber evictedPosition reply...     in a snapshot
  *
@@ -26,10 +27,11 @@ public final class ReplyRecords {
   /** The name of the auxiliary fields of a snapshot that hold records. */
   public static final String FIELD = "vedette-reply";
 
-  private static final byte[] STREAM_PREFIX = RespArrayBuilder.bytes(FIELD + ":");
+  static final byte[] STREAM_PREFIX = RespArrayBuilder.bytes(FIELD + ":");
   private static final byte[] NO_PREFIX = {};
-  private static final byte[] REPLCONF = RespArrayBuilder.bytes("REPLCONF");
-  private static final byte[] CAPA = RespArrayBuilder.bytes("capa");
+  static final byte[] REPLCONF = RespArrayBuilder.bytes("REPLCONF");
+  static final byte[] CAPA = RespArrayBuilder.bytes("capa");
+  static final byte BATCH = 'B';
   private static final byte GENERATION = 'G';
   private static final byte REPLIES = 'R';
   private static final byte EXPIRED = 'X';
@@ -112,6 +114,7 @@ public final class ReplyRecords {
         table.acknowledge(id, in.getLong());
         addReplies(in, id, table);
       }
+      case BATCH -> BatchRecord.apply(in, id, table);
       case SEQUENCE -> {
         table.put(id, new WriteSequence(in.getLong(), in.getLong(), in.getLong(), in.getLong()));
         addReplies(in, id, table);

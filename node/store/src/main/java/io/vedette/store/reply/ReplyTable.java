@@ -18,9 +18,18 @@ public final class ReplyTable {
   private long memoryBytes;
   private long evictions;
 
+  /** Caches the last lookup, so that the replies of a batch do not each box the ID. */
+  private WriteSequence recent;
+
+  private long recentId;
+
   /** Returns null for an unknown ID. */
   public WriteSequence get(long id) {
-    return sequences.get(id);
+    if (recent == null || recentId != id) {
+      recentId = id;
+      recent = sequences.get(id);
+    }
+    return recent;
   }
 
   public Set<Long> ids() {
@@ -58,13 +67,14 @@ public final class ReplyTable {
   }
 
   public void remove(long id) {
+    recent = null;
     WriteSequence removed = sequences.remove(id);
     memoryBytes -= removed == null ? 0 : removed.memoryBytes();
   }
 
   /** Drops the replies that the proxy has received. */
   public void acknowledge(long id, long number) {
-    WriteSequence sequence = sequences.get(id);
+    WriteSequence sequence = get(id);
     if (sequence != null) {
       memoryBytes -= sequence.memoryBytes();
       sequence.acknowledge(number);
@@ -74,12 +84,16 @@ public final class ReplyTable {
 
   /** Adds a reply. An unknown sequence stays unknown, because its earlier replies are missing. */
   public void add(long id, RecordedReply reply) {
-    WriteSequence sequence = sequences.get(id);
+    add(id, reply.number(), reply.position(), reply.reply(), 0, reply.reply().length);
+  }
+
+  void add(long id, long number, long position, byte[] bytes, int offset, int length) {
+    WriteSequence sequence = get(id);
     if (sequence == null) {
       return;
     }
     memoryBytes -= sequence.memoryBytes();
-    sequence.add(reply);
+    sequence.add(number, position, bytes, offset, length);
     memoryBytes += sequence.memoryBytes();
     while (memoryBytes > MAX_BYTES) {
       WriteSequence largest =
@@ -93,6 +107,7 @@ public final class ReplyTable {
 
   /** Takes over the content of a table that is not used afterwards. */
   public void replaceBy(ReplyTable other) {
+    recent = null;
     sequences.clear();
     sequences.putAll(other.sequences);
     memoryBytes = other.memoryBytes;

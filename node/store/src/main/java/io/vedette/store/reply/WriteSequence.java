@@ -1,7 +1,6 @@
 package io.vedette.store.reply;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +14,13 @@ import java.util.Map;
  * nothing in this copy's history.
  */
 public final class WriteSequence {
-  private final ArrayDeque<RecordedReply> sent = new ArrayDeque<>();
+  private final ReplyQueue sent = new ReplyQueue();
   private final Map<Long, RecordedReply> unsent = new LinkedHashMap<>();
   private long generation;
   private long completeSince;
   private long evictedNumber;
   private long evictedPosition;
-  private long memoryBytes;
+  private long unsentBytes;
 
   WriteSequence(long generation, long completeSince, long evictedNumber, long evictedPosition) {
     this.generation = generation;
@@ -49,11 +48,11 @@ public final class WriteSequence {
   }
 
   long memoryBytes() {
-    return memoryBytes;
+    return sent.memoryBytes() + unsentBytes;
   }
 
   public List<RecordedReply> replies() {
-    List<RecordedReply> all = new ArrayList<>(sent);
+    List<RecordedReply> all = sent.toList();
     all.addAll(unsent.values());
     return all;
   }
@@ -65,30 +64,32 @@ public final class WriteSequence {
 
   /** Returns the number of the newest sent reply that is kept; 0 if there is none. */
   public long newestNumber() {
-    return sent.isEmpty() ? 0 : sent.getLast().number();
+    return sent.newestNumber();
   }
 
   /** The old socket delivers nothing more, so the first acknowledgment covers all its replies. */
   void advanceTo(long next) {
     generation = next;
-    unsent.values().forEach(r -> sent.add(new RecordedReply(r.number(), r.number(), r.reply())));
+    unsent.values().forEach(r -> sent.add(r.number(), r.number(), r.reply(), 0, r.reply().length));
     unsent.clear();
+    unsentBytes = 0;
   }
 
-  void add(RecordedReply reply) {
-    RecordedReply replaced = unsent.isEmpty() ? null : unsent.remove(reply.number());
-    memoryBytes += reply.memoryBytes() - (replaced == null ? 0 : replaced.memoryBytes());
-    if (reply.position() == RecordedReply.UNSENT) {
-      unsent.put(reply.number(), reply);
+  void add(long number, long position, byte[] bytes, int offset, int length) {
+    RecordedReply replaced = unsent.isEmpty() ? null : unsent.remove(number);
+    unsentBytes -= replaced == null ? 0 : replaced.memoryBytes();
+    if (position == RecordedReply.UNSENT) {
+      RecordedReply reply =
+          new RecordedReply(number, position, Arrays.copyOfRange(bytes, offset, offset + length));
+      unsent.put(number, reply);
+      unsentBytes += reply.memoryBytes();
     } else {
-      sent.add(reply);
+      sent.add(number, position, bytes, offset, length);
     }
   }
 
   void acknowledge(long number) {
-    while (!sent.isEmpty() && sent.peek().position() <= number) {
-      memoryBytes -= sent.remove().memoryBytes();
-    }
+    sent.acknowledge(number);
     if (evictedPosition <= number) {
       evictedNumber = 0;
       evictedPosition = 0;
@@ -97,10 +98,18 @@ public final class WriteSequence {
 
   /** Drops the oldest reply. There must be one. */
   void evict() {
-    RecordedReply oldest =
-        sent.isEmpty() ? unsent.remove(unsent.keySet().iterator().next()) : sent.remove();
-    memoryBytes -= oldest.memoryBytes();
-    evictedNumber = Math.max(evictedNumber, oldest.number());
-    evictedPosition = Math.max(evictedPosition, oldest.position());
+    if (sent.isEmpty()) {
+      RecordedReply oldest = unsent.remove(unsent.keySet().iterator().next());
+      unsentBytes -= oldest.memoryBytes();
+      markEvicted(oldest.number(), oldest.position());
+    } else {
+      markEvicted(sent.number(), sent.position());
+      sent.remove();
+    }
+  }
+
+  private void markEvicted(long number, long position) {
+    evictedNumber = Math.max(evictedNumber, number);
+    evictedPosition = Math.max(evictedPosition, position);
   }
 }

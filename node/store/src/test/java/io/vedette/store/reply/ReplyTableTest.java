@@ -2,8 +2,14 @@ package io.vedette.store.reply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RequestParser;
+import io.vedette.protocol.resp.RespLimits;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class ReplyTableTest {
@@ -70,5 +76,33 @@ class ReplyTableTest {
 
     assertThat(loaded.get(7)).usingRecursiveComparison().isEqualTo(table.get(7));
     assertThat(loaded.memoryBytes()).isEqualTo(table.memoryBytes());
+  }
+
+  @Test
+  void aBatchRecordGivesAReplicaTheSameReplies() throws Exception {
+    Random random = new Random(1);
+    List<RecordedReply> replies = new ArrayList<>();
+    for (long number = 300; number < 3000; number += 1 + random.nextInt(5) / 4) {
+      byte[] other = new byte[random.nextInt(300)];
+      random.nextBytes(other);
+      replies.add(new RecordedReply(number, number, random.nextBoolean() ? OK : other));
+    }
+    replies.add(new RecordedReply(2, 3000, OK));
+    replies.add(new RecordedReply(3, RecordedReply.UNSENT, OK));
+    NumberedCommands commands = new NumberedCommands(7);
+    commands.expect(299, 300, new byte[0]);
+    replies.forEach(r -> commands.keep(r.number(), r.position(), r.reply(), 0, r.reply().length));
+    ReplyTable replica = new ReplyTable();
+    replica.resume(7, 1, 0);
+    table.resume(7, 1, 0);
+    ReplyBuffer command = new ReplyBuffer();
+    new BatchRecord().drain(commands, table, command);
+    CommandBatch batch = new CommandBatch();
+    batch.append(command.bytes(), 0, command.size());
+    new RequestParser().parse(batch, RespLimits.AUTHENTICATED);
+    ReplyRecords.apply(batch, 0, replica);
+    assertThat(ReplyRecords.executed(7, 0, replica.get(7).replies()))
+        .isEqualTo(ReplyRecords.executed(7, 0, table.get(7).replies()))
+        .isEqualTo(ReplyRecords.executed(7, 0, replies));
   }
 }
