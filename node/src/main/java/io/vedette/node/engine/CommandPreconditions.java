@@ -157,10 +157,7 @@ public final class CommandPreconditions {
     if (diskRefusal != null && (writes || spec.name().equals(PING))) {
       return diskRefusal;
     }
-    if (writes
-        || session.proxy() != null
-            && runsScript(spec, executed)
-            && !spec.has(CommandFlag.READONLY)) {
+    if (writes || session.proxy() != null && mayWrite(spec, executed)) {
       // A proxy can resend only a request that was refused as a whole, so such a refusal must come
       // before a script starts. Any other refusal reaches the script at its first write.
       String refusal = copy.writeRefusal(session);
@@ -200,6 +197,14 @@ public final class CommandPreconditions {
         spec.has(CommandFlag.LOADING)
             && (executed == null || executed.allHave(CommandFlag.LOADING));
     return allowed ? null : LOADING;
+  }
+
+  /** Whether a command that is not a write may change data: a script, or PFCOUNT with its cache. */
+  private static boolean mayWrite(CommandSpec spec, Transaction executed) {
+    if (executed != null) {
+      return executed.runsScript() || executed.anyHas(CommandFlag.MAY_REPLICATE);
+    }
+    return spec.has(CommandFlag.READONLY) ? spec.has(CommandFlag.MAY_REPLICATE) : spec.runsScript();
   }
 
   private static boolean runsScript(CommandSpec spec, Transaction executed) {

@@ -42,6 +42,9 @@ final class MultiShardRead {
     /** Whether a late reply may hold entries that count as delivered to the client. */
     boolean needsAllReplies();
 
+    /** Ends the reads that no shard has received, as if they had found nothing. */
+    void withdrawUnsent();
+
     /** Whether the client's connection is closed. */
     boolean isClientGone();
 
@@ -227,6 +230,7 @@ final class MultiShardRead {
   private void onRepliesOverdue() {
     if (world.needsAllReplies()) {
       hurry = world.after(WAIT_TIMEOUT_MS, this::onRepliesOverdue);
+      world.withdrawUnsent();
     } else {
       finish();
     }

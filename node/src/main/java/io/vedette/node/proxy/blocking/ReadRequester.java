@@ -93,6 +93,13 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
   }
 
   @Override
+  public void withdrawUnsent() {
+    for (Part part : List.copyOf(asked.values())) {
+      upstream(shardOf(part.streams[0])).withdrawUnsent(this);
+    }
+  }
+
+  @Override
   public void onBlocked(PendingCommand wait, WaitLocation at) {
     locations.put(wait.waitId, at);
     asked.get(wait.waitId).markBlocked();

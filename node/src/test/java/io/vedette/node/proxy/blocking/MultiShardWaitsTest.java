@@ -353,4 +353,17 @@ class MultiShardWaitsTest {
     proxy.link(0).reply(">3|$4|wait|:2|*1|*2|$3|bar|*0", "+OK");
     assertThat(client.replies()).isEqualTo("*1|*2|$3|bar|*0");
   }
+
+  @Test
+  void aConsumerDoesNotWaitForAShardThatHasNotReceivedItsRead() {
+    proxy.exchange(client, "GET bar", 0, "$-1");
+    client.replies();
+    client.send("XREADGROUP GROUP g c BLOCK 0 STREAMS foo bar > >");
+    proxy.link(0).reply("+OK", "*1|*2|$3|bar|*0");
+    proxy.advance(250);
+    proxy.advance(250);
+    assertThat(client.replies()).isEqualTo("*1|*2|$3|bar|*0");
+    proxy.accept();
+    assertThat(proxy.link(1).received()).doesNotContain("XREADGROUP");
+  }
 }
