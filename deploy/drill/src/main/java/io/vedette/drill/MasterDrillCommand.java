@@ -92,9 +92,9 @@ public final class MasterDrillCommand implements Callable<Integer> {
       paramLabel = "POLICY",
       defaultValue = "",
       description =
-          "Set confirm-writes for the duration of the drill: replica, majority, disk or"
-              + " majority-disk. Without this option the policy is unchanged, and half of the"
-              + " drill's writers send WAIT after each write.")
+          "Set confirm-writes for the duration of the drill: in-sync, replica, majority,"
+              + " disk or majority-disk. Without this option the policy is unchanged; if it can"
+              + " lose writes, half of the drill's writers send WAIT after each write.")
   private String confirm;
 
   /** The faults' names. */
@@ -130,7 +130,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
     return report.green() ? 0 : 1;
   }
 
-  /** On the cluster that there is. */
+  /** Runs the drill on an existing cluster. */
   private DrillReport inUse(DrillOptions options) {
     return new Drill(
             cluster::inventory,
@@ -140,7 +140,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
         .run();
   }
 
-  /** On one that is made for it. */
+  /** Runs a power loss drill on a temporary cluster. */
   private DrillReport withoutPower(DrillOptions options) {
     if (cluster.isNamed()) {
       throw new ClusterException(

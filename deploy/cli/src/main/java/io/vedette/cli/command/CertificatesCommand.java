@@ -19,7 +19,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code certificates}. */
+/** The {@code certificates} command. */
 @Command(
     name = "certificates",
     description = {
@@ -63,7 +63,7 @@ final class CertificatesCommand implements Callable<Integer> {
       names = "--installed",
       paramLabel = "DIR",
       description =
-          "Directory where the files will be installed on each host (default: /etc/vedette).")
+          "Directory where the files will be installed on each host; {host} is replaced by the host name (default: /etc/vedette).")
   private Path installed;
 
   @Option(

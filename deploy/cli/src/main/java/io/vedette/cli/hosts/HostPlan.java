@@ -2,6 +2,7 @@ package io.vedette.cli.hosts;
 
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.protocol.topology.Zones;
 import io.vedette.runtime.config.ConfigTokenizer;
@@ -30,15 +31,16 @@ public record HostPlan(
     String password,
     String installed,
     String data,
-    List<String> zones) {
+    List<String> zones,
+    DurabilityPreset durability) {
   static final int PROXY_PORT = 6379;
   static final int COPY_PORT = 7000;
   static final int SENTINEL_PORT = 26379;
 
-  /** Where monitoring asks nodes; proxies and sentinels have the next ones. */
+  /** The HTTP port of nodes. Proxies and sentinels use the following ports. */
   static final int HTTP_PORT = 9121;
 
-  /** Members speak to each other so many ports above that for clients. */
+  /** The offset from a client port to the control port. */
   static final int CONTROL = 10_000;
 
   static final String SECRET = "control.secret";
@@ -93,7 +95,7 @@ public record HostPlan(
     return Math.min(MAX_REPLICAS, hosts.size() - 1);
   }
 
-  /** Whether the others go on with all data when any one fails. */
+  /** Returns whether the cluster survives the loss of any one host with all its data. */
   boolean mayOneFail() {
     return sentinels() > 2;
   }
@@ -121,9 +123,8 @@ public record HostPlan(
     }
     lines.add("port-base " + COPY_PORT);
     lines.add("dir " + quoted(of(data, host).resolve("node")));
-    lines.add(
-        "# Log every write to the append-only file, which is synced to disk once per second.");
-    lines.add("appendonly yes");
+    lines.add("# Where a write is stored before the reply. Use the same values on all nodes.");
+    durability.settings().forEach(it -> lines.add(it.directive() + " " + it.value()));
     lines.add("# Memory limit for data (default: a quarter of the machine's memory).");
     lines.add("# maxmemory 4gb");
     lines.add("# Allow 'vedette drill' to inject faults into this node. For test clusters only.");
@@ -177,7 +178,7 @@ public record HostPlan(
       String own = host.indexOf(':') < 0 ? "127.0.0.1" : "::1";
       lines.add("bind " + host + (host.equals(own) ? "" : " " + own));
     } else {
-      // Its own name may lead a host to a loopback address.
+      // A host may resolve its own name to a loopback address.
       lines.add("bind * -::*");
       lines.add(announce + " " + host);
     }

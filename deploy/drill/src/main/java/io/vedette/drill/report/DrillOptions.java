@@ -2,6 +2,7 @@ package io.vedette.drill.report;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.drill.fault.MasterFault;
+import io.vedette.protocol.confirm.ConfirmPolicy;
 
 /**
  * The settings of a single-fault drill.
@@ -31,17 +32,24 @@ public record DrillOptions(
     }
   }
 
-  /** With clients that confirm by WAIT. */
+  /** Creates options for clients that confirm writes with WAIT. */
   public DrillOptions(MasterFault fault, int shard, int ratePerSecond, int seconds) {
     this(fault, shard, ratePerSecond, seconds, "");
   }
 
-  /** Whether the database confirms every write, and no client has to ask. */
+  /** Returns whether the database confirms every write, so that clients need no WAIT. */
   public boolean databaseConfirms() {
     return !confirmWrites.isEmpty();
   }
 
-  /** What confirms writes, as a reader knows it. */
+  /** Returns options that rely on the database's policy, if that promises to survive a failover. */
+  public DrillOptions under(String policy) {
+    return ConfirmPolicy.of(policy).filter(ConfirmPolicy::countsCopies).isPresent()
+        ? new DrillOptions(fault, shard, ratePerSecond, seconds, policy)
+        : this;
+  }
+
+  /** Returns the confirmation method, for display. */
   public String confirmedBy() {
     return databaseConfirms() ? "confirm-writes " + confirmWrites : "WAIT 1";
   }

@@ -104,6 +104,7 @@ class MessageCodecTest {
         out.writeLong(m.progress().syncedEpoch());
         m.condition().ifPresent(condition -> CopyCondition.write(out, condition));
       }
+      case Fence m -> out.writeBoolean(m.mayMoveSlots());
       case FenceAck m -> out.writeLong(m.progress().syncedEpoch());
       case DownVotes m -> {
         out.writeBoolean(m.knowsVoters());
@@ -111,6 +112,7 @@ class MessageCodecTest {
         out.writeFixedLong(standing.databaseId());
         out.writeBoolean(standing.asksToJoin());
         TopologyCodec.writeSettings(out, standing.settings());
+        out.writeList(standing.configured(), TopologyCodec::write);
       }
       case Propose m -> writeAfterZones(out, m.topology());
       case TopologyUpdate m -> writeAfterZones(out, m.topology());
