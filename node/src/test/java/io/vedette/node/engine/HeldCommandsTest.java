@@ -3,6 +3,7 @@ package io.vedette.node.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.ProxySocket;
 import org.junit.jupiter.api.Test;
 
 class HeldCommandsTest {
@@ -131,5 +132,13 @@ class HeldCommandsTest {
   private String eval(String script) {
     return client.sendRaw(
         "*3\r\n$4\r\nEVAL\r\n$" + script.length() + "\r\n" + script + "\r\n$1\r\n0\r\n");
+  }
+
+  @Test
+  void aProxyRetriesPfcountAtTheMasterThatCanCacheTheEstimate() {
+    client.send("PFADD h a");
+    client.client.session().proxy(new ProxySocket("proxy"));
+    rig.state.writeRefusal = "READONLY This master is handing over.";
+    assertThat(client.send("PFCOUNT h")).startsWith("-READONLY");
   }
 }

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class OneServerSimIT {
   private static final int DEFAULT_SEEDS = 25;
   private static final int RANDOM_COMMANDS = 12;
+  private static final int MAX_WATCH_ATTEMPTS = 4;
+  private static final int BATCHES_PER_WATCH = 4;
   private static final int CACHED_HASHES = 400;
 
   /** Random commands that would race with the clock or the worker: all keys, or a short TTL. */
@@ -155,7 +157,12 @@ class OneServerSimIT {
     }
 
     void run() {
-      new PlannedOperations(actual, log).runWith(this::compareBatch);
+      new PlannedOperations(actual, log)
+          .runWith(
+              () -> {
+                compareBatch();
+                compareWatch();
+              });
       scheduler.runFor(2_000);
       actual.checkClients();
       assertEqual("messages", expected.received(), actual.received());
@@ -201,6 +208,35 @@ class OneServerSimIT {
               .isEqualTo(wanted.get(i));
         }
       }
+    }
+
+    /** A handover or reshard may abort a transaction, but must never hide a conflict. */
+    private void compareWatch() {
+      if (batches % BATCHES_PER_WATCH != 0) {
+        return;
+      }
+      String first = "watched:" + batches % 7;
+      String second = "watched:" + batches % 5;
+      String between = scheduler.pick(List.of("GET ", "INCR ", "DEL ")) + second;
+      List<String> lines =
+          List.of(
+              "WATCH " + first + " " + second,
+              between,
+              "MULTI",
+              "INCR " + first,
+              "INCR total",
+              "EXEC");
+      RespReply wanted = lastReply(expected, lines);
+      RespReply got = lastReply(actual, lines);
+      for (int i = 1; i < MAX_WATCH_ATTEMPTS && got.isNull() && !wanted.isNull(); i++) {
+        got = lastReply(actual, lines);
+      }
+      assertThat(got).as("%s", lines).isEqualTo(wanted);
+    }
+
+    private static RespReply lastReply(SimApplication application, List<String> lines) {
+      lines.forEach(application.writer::send);
+      return application.writer.await(lines.size()).getLast();
     }
 
     private static ReplyRule scenarioRule(byte[][] command) {
