@@ -105,7 +105,7 @@ class VedetteTest {
     await().until(VedetteTest::threads, List::isEmpty);
   }
 
-  /** A library that does not compile is logged only if it is compiled without being called. */
+  /** Eager compilation ensures that errors are logged even if a library is never called. */
   @Test
   void compilesTheLibrariesOfANewerSnapshotBeforeTheirFirstUse(@TempDir Path directory)
       throws IOException {
@@ -118,7 +118,7 @@ class VedetteTest {
     }
   }
 
-  /** Patient: the first SAVE in a JVM waits until there are actors, on a busy machine for long. */
+  /** Uses a long timeout, because the first SAVE in a JVM waits for the actor system. */
   private static Jedis client(Vedette redis) {
     return new Jedis(redis.host(), redis.port(), WAIT_TIMEOUT_MS);
   }
@@ -132,7 +132,7 @@ class VedetteTest {
     }
   }
 
-  /** Those of servers that are there now. */
+  /** Returns the names of the running server threads. */
   private static List<String> threads() {
     return Thread.getAllStackTraces().keySet().stream()
         .map(Thread::getName)

@@ -41,7 +41,7 @@ public final class VedetteExtension implements BeforeEachCallback, ParameterReso
 
   private final VedetteOptions options;
 
-  /** Of a server without options. Called by JUnit. */
+  /** Provides a server with default options. Called by JUnit. */
   public VedetteExtension() {
     this(new VedetteOptions());
   }
@@ -50,17 +50,17 @@ public final class VedetteExtension implements BeforeEachCallback, ParameterReso
     this.options = options;
   }
 
-  /** Of a server with options, by the directives of redis.conf. */
+  /** Returns an extension whose server is configured with a redis.conf directive. */
   public static VedetteExtension with(String directive, String... values) {
     return new VedetteExtension(Vedette.with(directive, values));
   }
 
-  /** The same and one directive more. */
+  /** Returns a copy of this extension with one more directive. */
   public VedetteExtension and(String directive, String... values) {
     return new VedetteExtension(options.with(directive, values));
   }
 
-  /** The server, which begins now if it has not yet. */
+  /** Returns the server, starting it if necessary. */
   public Vedette server() {
     return SERVERS.computeIfAbsent(options, VedetteOptions::start);
   }
@@ -73,12 +73,15 @@ public final class VedetteExtension implements BeforeEachCallback, ParameterReso
     return server().port();
   }
 
-  /** Where it is, as clients take it: {@code redis://127.0.0.1:41234}. */
+  /** Returns the server's URI, such as {@code redis://127.0.0.1:41234}. */
   public String uri() {
     return server().uri();
   }
 
-  /** The server is emptied, and ends with the run. JUnit 5 knows no other name of the last call. */
+  /**
+   * Empties the server and arranges for it to stop after the test run. The deprecated store method
+   * has no replacement in JUnit 5.
+   */
   @Override
   @SuppressWarnings("deprecation")
   public void beforeEach(ExtensionContext context) {
@@ -97,7 +100,7 @@ public final class VedetteExtension implements BeforeEachCallback, ParameterReso
     return server();
   }
 
-  /** What JUnit closes of its own accord, by the one name or the other. */
+  /** Stops the server. JUnit calls it through either interface, depending on its version. */
   @SuppressWarnings("deprecation")
   private record End(VedetteOptions options) implements Store.CloseableResource, AutoCloseable {
     @Override

@@ -13,7 +13,7 @@ public final class BufferedEffects {
   private static final int PIECE_BYTES = 16 * 1024;
   private static final int LARGE_PIECE_BYTES = 1024 * 1024;
 
-  /** Effects in a row that belong to one database. */
+  /** Consecutive writes to the same database. */
   private static final class Run {
     final int database;
     long bytes;
@@ -33,7 +33,7 @@ public final class BufferedEffects {
     pieces.add(first);
   }
 
-  /** Begins the bytes of a command. */
+  /** Starts a new command. */
   void begin(int database) {
     commands++;
     if (runs.isEmpty() || runs.getLast().database != database) {
@@ -41,7 +41,7 @@ public final class BufferedEffects {
     }
   }
 
-  /** More bytes of the command that was begun. */
+  /** Appends bytes to the current command. */
   void add(byte[] bytes, int from, int length) {
     runs.getLast().bytes += length;
     int copied = 0;
@@ -59,7 +59,7 @@ public final class BufferedEffects {
     }
   }
 
-  /** The same of a long value. */
+  /** Appends a large value to the current command. */
   void add(PagedBytes pages) {
     pages.visit(0, pages.length(), this::add);
   }
@@ -73,7 +73,7 @@ public final class BufferedEffects {
     }
   }
 
-  /** Counts a command that is not begun by itself. */
+  /** Counts an extra command, for a write that consists of several commands. */
   void countAnother() {
     commands++;
   }
@@ -82,10 +82,10 @@ public final class BufferedEffects {
     return commands;
   }
 
-  /** How much there was at a moment. */
+  /** A savepoint in the buffer. */
   public record Mark(int commands, int runs, long lastRunBytes, int pieces, int filled) {}
 
-  /** Where a transaction begins. */
+  /** The savepoint at the start of a transaction. */
   public static final Mark NOTHING = new Mark(0, 0, 0, 1, 0);
 
   Mark mark() {
@@ -93,7 +93,7 @@ public final class BufferedEffects {
     return new Mark(commands, runs.size(), lastRunBytes, pieces.size(), filled);
   }
 
-  /** Forgets what was added since. */
+  /** Discards everything added since the savepoint. */
   void rollBackTo(Mark mark) {
     runs.subList(mark.runs, runs.size()).clear();
     if (!runs.isEmpty()) {
@@ -104,7 +104,7 @@ public final class BufferedEffects {
     commands = mark.commands;
   }
 
-  /** Hands everything to the log, which says the databases between, and forgets it. */
+  /** Appends all writes to the log, with SELECT where needed, and clears the buffer. */
   void moveTo(ReplicationLog log) {
     int piece = 0;
     int at = 0;

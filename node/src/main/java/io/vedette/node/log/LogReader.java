@@ -24,14 +24,14 @@ public final class LogReader implements AutoCloseable {
     return chunk.start + index;
   }
 
-  /** Bytes written that this reader has not passed. */
+  /** Returns the number of bytes that this reader has not consumed. */
   public long lagBytes() {
     return log.offset() - position();
   }
 
   /**
-   * How many bytes lie ready in one piece, in {@link #pages} or else at {@link #array}, from {@link
-   * #from}; 0 only at the end of the log.
+   * Returns the number of contiguous bytes available at {@link #from} in {@link #pages} or {@link
+   * #array}; 0 only at the end of the log.
    */
   public int readable() {
     while (index == chunk.length && chunk.next != null) {
@@ -41,12 +41,12 @@ public final class LogReader implements AutoCloseable {
     return chunk.length - index;
   }
 
-  /** The long value that the {@link #readable} bytes are of, or null. */
+  /** Returns the large value that holds the {@link #readable} bytes, or null. */
   public PagedBytes pages() {
     return chunk.pages;
   }
 
-  /** The array of {@link #readable} bytes; valid until the reader passes them. */
+  /** Returns the array with the {@link #readable} bytes; valid until they are consumed. */
   public byte[] array() {
     return chunk.bytes;
   }
@@ -56,7 +56,7 @@ public final class LogReader implements AutoCloseable {
     return chunk.from + index;
   }
 
-  /** Passes {@code bytes} readable bytes. */
+  /** Consumes {@code bytes} readable bytes. */
   public void advance(int bytes) {
     if (bytes > chunk.length - index) {
       throw new IllegalArgumentException(bytes + " bytes are not readable");
@@ -64,7 +64,7 @@ public final class LogReader implements AutoCloseable {
     index += bytes;
   }
 
-  /** Passes up to this many bytes and returns a copy of them. */
+  /** Consumes up to {@code maxBytes} and returns a copy of them. */
   public byte[] take(int maxBytes) {
     byte[] taken = new byte[(int) Math.min(maxBytes, lagBytes())];
     for (int at = 0; at < taken.length; ) {
@@ -96,7 +96,7 @@ public final class LogReader implements AutoCloseable {
     return closed;
   }
 
-  /** Lets the log go on without this reader. */
+  /** Unregisters this reader, so that the log no longer retains bytes for it. */
   @Override
   public void close() {
     if (!closed) {

@@ -19,15 +19,15 @@ public record ReaderLimit(long hardBytes, long softBytes, long softMs) {
     return new ReaderLimit(hardBytes / 2, softBytes, softMs / 2);
   }
 
-  /** When a reader went over the soft limit. */
+  /** Tracks how long a reader has exceeded the soft limit. */
   public static final class Watch {
     private static final long NOT_OVER = -1;
     private long overSinceMs = NOT_OVER;
 
     /**
-     * Whether the reader is too slow to be kept.
+     * Whether the reader lags so much that it must be disconnected.
      *
-     * @param backlogBytes bytes kept in any case; a hard limit below it would be senseless
+     * @param backlogBytes a lower bound for the hard limit, since the backlog is kept anyway
      */
     public boolean exceeded(ReaderLimit limit, long lagBytes, long backlogBytes, long nowMs) {
       if (limit.hardBytes > 0 && lagBytes > Math.max(limit.hardBytes, backlogBytes)) {

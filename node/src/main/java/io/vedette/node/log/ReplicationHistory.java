@@ -17,21 +17,21 @@ public final class ReplicationHistory {
   /** Length of an id in hexadecimal digits. */
   public static final int ID_LENGTH = 40;
 
-  /** The second id of a history that continues no other. */
+  /** The secondary ID of a history that has no predecessor. */
   public static final String NO_ID = "0".repeat(ID_LENGTH);
 
-  /** The answer about a history that nobody here knows. */
+  /** The result of {@link #sharedBytes} if no common history is known. */
   public static final long UNKNOWN = -1;
 
   private static final long NO_OFFSET = -1;
 
-  /** Masters follow each other seldom; who was away for longer shares nothing any more. */
+  /** How many earlier IDs are remembered. Failovers are rare, so a few are enough. */
   private static final int MAX_FORMER = 16;
 
-  /** A history, and up to where it led here. */
+  /** A replication ID and the offset at which its part of the history ends. */
   private record Part(String id, long endBytes) {}
 
-  /** Those before the second one, the latest last. */
+  /** The histories before the secondary one, oldest first. */
   private final ArrayDeque<Part> former = new ArrayDeque<>();
 
   private String id;
@@ -86,7 +86,7 @@ public final class ReplicationHistory {
     id = checked(newId);
   }
 
-  /** Takes over the history of a master whose snapshot is loaded. */
+  /** Adopts the history of the master whose snapshot was loaded. */
   public void adopt(String masterId) {
     id = checked(masterId);
     former.clear();
@@ -94,7 +94,7 @@ public final class ReplicationHistory {
     secondOffset = NO_OFFSET;
   }
 
-  /** Goes on with a history that a former process of the same copy has left on disk. */
+  /** Restores the history that this copy saved to disk before a restart. */
   public void restore(String oldId, String oldSecondId, long oldSecondOffset) {
     id = checked(oldId);
     secondId = checked(oldSecondId);
@@ -106,7 +106,7 @@ public final class ReplicationHistory {
     return epoch;
   }
 
-  /** The bytes from now on are those of a master of this epoch. */
+  /** Sets the epoch of the master that writes the following bytes. */
   public void epoch(long ofMaster) {
     epoch = ofMaster;
   }
@@ -122,8 +122,8 @@ public final class ReplicationHistory {
   }
 
   /**
-   * The histories that led here, for another copy to say how much of that it has: {@code
-   * ID:BYTES,ID:BYTES}, each with the offset that it led to.
+   * Encodes the histories and their end offsets as {@code ID:BYTES,ID:BYTES}, for {@link
+   * #sharedBytes} on another copy.
    */
   public String path(long offsetBytes) {
     return parts(offsetBytes).stream()
@@ -132,11 +132,11 @@ public final class ReplicationHistory {
   }
 
   /**
-   * Up to where another copy has the same as this one; {@link #UNKNOWN} if the two have no history
-   * in common that is remembered here.
+   * Returns the offset up to which another copy's log matches this one; {@link #UNKNOWN} if no
+   * common history is known.
    *
-   * @param path the other's
-   * @param offsetBytes where this one is
+   * @param path the other copy's {@link #path}
+   * @param offsetBytes this copy's offset
    */
   public long sharedBytes(String path, long offsetBytes) {
     long shared = UNKNOWN;
@@ -153,7 +153,7 @@ public final class ReplicationHistory {
     return shared;
   }
 
-  /** The id of the history in which the byte behind an offset was written. */
+  /** Returns the ID of the history in which the byte after an offset was written. */
   public String idBehind(long offsetBytes) {
     return parts(Long.MAX_VALUE).stream()
         .filter(part -> part.endBytes > offsetBytes)
@@ -163,8 +163,8 @@ public final class ReplicationHistory {
   }
 
   /**
-   * Whether a replica of history {@code askedId} that wants byte {@code askedOffset} (counted from
-   * 1) next has seen nothing else than what this history contains.
+   * Whether a replica's log is a prefix of this history, given its replication ID and the next
+   * offset that it requests (counted from 1).
    */
   public boolean contains(String askedId, long askedOffset) {
     return askedId.equals(id)

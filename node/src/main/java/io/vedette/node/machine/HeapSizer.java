@@ -24,10 +24,10 @@ import javax.management.openmbean.CompositeData;
  * when necessary. It is not used for an embedded server.
  */
 public final class HeapSizer {
-  /** Garbage that may gather however little is alive. With 32 MB ZGC never came to rest. */
+  /** The minimum headroom for garbage. With only 32 MB, ZGC collects continuously. */
   private static final long ROOM_BYTES = 256L << 20;
 
-  /** What the program is at work with, garbage included, however much lies outside of the heap. */
+  /** The minimum heap target, however much off-heap memory is in use. */
   private static final long MIN_BYTES = 64L << 20;
 
   /**
@@ -42,10 +42,10 @@ public final class HeapSizer {
 
   private static final String OPTION = "SoftMaxHeapSize";
 
-  /** What the names of ZGC's beans begin with. */
+  /** The name prefix of ZGC's management beans. */
   private static final String ZGC = "ZGC";
 
-  /** Its collections, which it tells apart from their pauses. */
+  /** Identifies ZGC's beans for collection cycles, as opposed to those for pauses. */
   private static final String COLLECTIONS = "Cycles";
 
   private final IdleGcPolicy garbage = new IdleGcPolicy();
@@ -53,12 +53,12 @@ public final class HeapSizer {
   private volatile boolean isCollectionRequested;
   private boolean follows;
 
-  /** In the heap after the last collection; {@link #ANY} until one was looked at. */
+  /** Heap use after the last collection; {@link #ANY} until one has been observed. */
   private long aliveBytes = ANY;
 
   private long allocatedBytes;
 
-  /** Allocated in a second. It rises at once, and falls by halves: loads have gaps. */
+  /** Bytes allocated per second. It at most halves each second, to smooth bursty load. */
   private long rateBytes;
 
   private long pageBytes;
@@ -66,7 +66,7 @@ public final class HeapSizer {
 
   private HeapSizer() {}
 
-  /** Looks after the heap of this process from now on. */
+  /** Starts managing the heap size of this process. */
   public static HeapSizer begin() {
     HeapSizer goal = new HeapSizer();
     Thread.ofPlatform().daemon().name("vedette-heap").start(goal::lookForEver);
@@ -74,7 +74,7 @@ public final class HeapSizer {
     return goal;
   }
 
-  /** There are so many bytes of data more, or less; from any thread. */
+  /** Records a positive or negative change of the data size. Thread-safe. */
   public void dataChanged(long moreBytes) {
     dataBytes.addAndGet(moreBytes);
   }
@@ -91,7 +91,7 @@ public final class HeapSizer {
       try {
         look(threads.getTotalThreadAllocatedBytes());
       } catch (RuntimeException | Error _) {
-        // No heap needs another look more than a full one.
+        // Keep monitoring after an error, which may mean that the heap is full.
         garbage.collected(usedBytes(), dataBytes.get());
       }
     }
@@ -110,12 +110,12 @@ public final class HeapSizer {
       if (stopsNobody()) {
         System.gc();
       }
-      // What was deleted meanwhile may have been taken for alive.
+      // Data deleted during the collection may still have counted as live.
       garbage.collected(usedBytes(), Math.max(data, dataBytes.get()));
     }
   }
 
-  /** Any collector but ZGC would keep all clients waiting. */
+  /** Whether the collector is ZGC. Any other would pause all clients. */
   private static boolean stopsNobody() {
     return ManagementFactory.getGarbageCollectorMXBeans().stream()
         .allMatch(collector -> collector.getName().startsWith(ZGC));
@@ -130,7 +130,7 @@ public final class HeapSizer {
     for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
       if (collector.getName().endsWith(COLLECTIONS)
           && collector instanceof NotificationEmitter of) {
-        // The JVM's thread for such news ends for good when a listener throws.
+        // The JVM's notification thread dies if a listener throws.
         of.addNotificationListener(
             (notification, _) ->
                 new PeriodicTask("sizing the heap", () -> collected(notification)).run(),
@@ -158,7 +158,7 @@ public final class HeapSizer {
     aim();
   }
 
-  /** Long values have so much memory of their own; from any thread. */
+  /** Sets the amount of off-heap memory used by large values. Thread-safe. */
   private synchronized void outside(long bytes) {
     pageBytes = bytes;
     aim();
@@ -174,11 +174,11 @@ public final class HeapSizer {
   }
 
   /**
-   * What a heap is to keep to.
+   * Returns the target heap size.
    *
-   * @param aliveBytes in it
-   * @param outsideBytes that the process has taken beside it, for which the heap leaves room
-   * @param limitBytes that it may grow to
+   * @param aliveBytes the live data on the heap
+   * @param outsideBytes the off-heap memory, for which the heap leaves room
+   * @param limitBytes the maximum heap size
    */
   static long of(long aliveBytes, long outsideBytes, long limitBytes) {
     long left = Math.min(limitBytes, Math.max(MIN_BYTES, limitBytes - outsideBytes));

@@ -6,30 +6,30 @@ package io.vedette.node.machine;
  * Has no side effects.
  */
 final class IdleGcPolicy {
-  /** Less is not worth looking at everything that is alive. */
+  /** Less garbage than this does not justify a full collection. */
   static final long MIN_BYTES = 12L << 20;
 
   /**
-   * Looks between two collections. Nor is garbage collected that would be there again within as
-   * many: the collector comes by itself to a process that is at work.
+   * The number of checks between forced collections. No collection is forced if the garbage would
+   * build up again in that time, because a busy process collects anyway.
    */
   static final int PAUSE_LOOKS = 30;
 
   private int looksToPause;
 
-  /** The data at the last collection. */
+  /** The data size at the last collection. */
   private long formerDataBytes;
 
-  /** What is in use beside the data, as far as the last collection could not help. */
+  /** The memory other than data that survived the last collection. */
   private long keptBytes;
 
   /**
-   * Looks once more; to be done every second.
+   * Checks whether to collect now. Call it every second.
    *
-   * @param rateBytes allocated from one look to the next, of late
-   * @param usedBytes garbage included
-   * @param dataBytes that are known to be alive
-   * @return whether to collect now; {@link #collected} is to follow
+   * @param rateBytes the recent allocation per check
+   * @param usedBytes the memory in use, including garbage
+   * @param dataBytes the size of the live data
+   * @return true if the caller must collect and then call {@link #collected}
    */
   boolean isDue(long rateBytes, long usedBytes, long dataBytes) {
     boolean areMostGone = formerDataBytes - 2 * dataBytes > MIN_BYTES;
@@ -41,7 +41,7 @@ final class IdleGcPolicy {
         && garbageBytes > Math.max(MIN_BYTES, dataBytes / 8);
   }
 
-  /** A collection has ended with so much in use. */
+  /** Records the memory in use after a collection. */
   void collected(long usedBytes, long dataBytes) {
     looksToPause = PAUSE_LOOKS;
     formerDataBytes = dataBytes;

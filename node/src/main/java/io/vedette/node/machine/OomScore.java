@@ -12,7 +12,7 @@ import java.util.List;
 public final class OomScore {
   private static final int MAX_SCORE = 1000;
 
-  /** The words of the directive. */
+  /** The values of {@code oom-score-adj}. */
   public enum Mode {
     NO,
     YES,
@@ -22,10 +22,12 @@ public final class OomScore {
 
   private final Path file;
 
-  /** What the process was started with; null until the score was changed. */
+  /** The score at process start; null until it is first changed. */
   private Integer inherited;
 
-  /** The score of the process that the file is about: {@code /proc/self/oom_score_adj}. */
+  /**
+   * @param file the kernel's score file, normally {@code /proc/self/oom_score_adj}
+   */
   public OomScore(Path file) {
     this.file = file;
   }
@@ -33,8 +35,8 @@ public final class OomScore {
   /**
    * Sets the score.
    *
-   * @param values of a master, of a replica, and of a child process, of which there is none
-   * @throws IOException if the process may not, or the machine has no such score
+   * @param values the scores for a master, a replica and a child process (unused)
+   * @throws IOException if permission is denied or the system has no OOM score
    */
   public void adjust(Mode mode, List<Integer> values, boolean isReplica) throws IOException {
     if (mode == Mode.NO && inherited == null) {

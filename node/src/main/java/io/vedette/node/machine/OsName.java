@@ -4,7 +4,6 @@ package io.vedette.node.machine;
 public final class OsName {
   private OsName() {}
 
-  /** Name, release and architecture. */
   public static String text() {
     String architecture = System.getProperty("os.arch");
     return System.getProperty("os.name")

@@ -31,7 +31,7 @@ public final class CopyMetrics {
   }
 
   /**
-   * Those of a process with these copies.
+   * Returns the metrics of a process that hosts these copies.
    *
    * @param ofParts the metric definitions of the subsystems
    */
@@ -60,7 +60,6 @@ public final class CopyMetrics {
     }
   }
 
-  /** Labels of a copy's metrics. */
   private static String[] labels(CopyStatsSnapshot copy, String... more) {
     if (copy.shard().isEmpty()) {
       return more;

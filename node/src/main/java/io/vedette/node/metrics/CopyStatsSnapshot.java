@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * handed to any other thread.
  */
 public final class CopyStatsSnapshot implements StatsSink {
-  /** More slow commands than that are no news. */
+  /** The maximum number of slow commands in a snapshot. */
   private static final int SLOW_COMMANDS = 20;
 
   private final String shard;
@@ -39,9 +39,7 @@ public final class CopyStatsSnapshot implements StatsSink {
   private HotKeys hotKeys = HotKeys.NONE;
 
   /**
-   * Begins with nothing.
-   *
-   * @param shard whose copy it is; empty for a server alone
+   * @param shard the shard's name; empty for a standalone server
    */
   public CopyStatsSnapshot(String shard) {
     this.shard = shard;
@@ -125,17 +123,16 @@ public final class CopyStatsSnapshot implements StatsSink {
     return shard;
   }
 
-  /** A number by INFO's name; 0 if it is not told at present. */
+  /** Returns a numeric INFO field; 0 if it was not reported. */
   public double number(String name) {
     return numbers.getOrDefault(name, 0.0);
   }
 
-  /** Whether that number is told. */
   public boolean has(String name) {
     return numbers.containsKey(name);
   }
 
-  /** A text by INFO's name; empty if it is not told at present. */
+  /** Returns a text INFO field; empty if it was not reported. */
   public String text(String name) {
     return texts.getOrDefault(name, "");
   }
@@ -144,7 +141,7 @@ public final class CopyStatsSnapshot implements StatsSink {
     return text("role").equals("master");
   }
 
-  /** Why it cannot serve what its role asks of it; empty if it can. */
+  /** Returns why the copy cannot serve in its role; empty if it can. */
   public String trouble() {
     if (number("loading") != 0) {
       return "is loading its data";
@@ -174,22 +171,21 @@ public final class CopyStatsSnapshot implements StatsSink {
     return replicas;
   }
 
-  /** How often each code was answered. */
+  /** Returns the number of error replies by error prefix. */
   public Map<String, Long> errors() {
     return errors;
   }
 
-  /** The last commands that took long, the latest first. */
+  /** Returns the recent slow commands, newest first. */
   List<SlowCommand> slowCommands() {
     return slowCommands;
   }
 
-  /** What clients did in the last minutes; empty if nobody has told. */
+  /** Returns the traffic of the last few minutes; empty if it was not reported. */
   Map<RecentStats.Measure, long[]> recent() {
     return recent;
   }
 
-  /** How long commands took. */
   FamilyLatencies times() {
     return times;
   }

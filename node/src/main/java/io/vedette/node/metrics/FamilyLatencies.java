@@ -11,7 +11,7 @@ import java.util.Map;
 public final class FamilyLatencies {
   private static final double NANOS = 1e9;
 
-  /** Longest times of the buckets in which calls are counted. */
+  /** The upper bounds of the histogram buckets. */
   private static final long[] HIGHEST_NS = {
     1_000,
     5_000,
@@ -48,12 +48,12 @@ public final class FamilyLatencies {
     times.addTo(of(spec).counts, spec, HIGHEST_NS);
   }
 
-  /** All calls of a command took so long together. */
+  /** Adds the total execution time of a command. */
   void took(CommandSpec spec, long nanos) {
     of(spec).nanos += nanos;
   }
 
-  /** So many calls took so long each. */
+  /** Records {@code calls} calls that each took {@code nanos}. */
   public void add(CommandSpec spec, long nanos, int calls) {
     Times times = of(spec);
     int bucket = 0;
@@ -64,7 +64,6 @@ public final class FamilyLatencies {
     times.nanos += nanos * calls;
   }
 
-  /** Adds what others have counted. */
   public void add(FamilyLatencies others) {
     others.byFamily.forEach(
         (family, more) -> {
@@ -77,9 +76,9 @@ public final class FamilyLatencies {
   }
 
   /**
-   * Tells Prometheus: a histogram for each family of which calls were counted.
+   * Reports a Prometheus histogram for each family that has calls.
    *
-   * @param labels beside the family's
+   * @param labels added to the family label
    */
   public void tell(MetricSet out, String name, String help, String... labels) {
     byFamily.forEach(

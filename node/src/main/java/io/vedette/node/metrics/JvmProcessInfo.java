@@ -19,11 +19,9 @@ public final class JvmProcessInfo implements ProcessInfo {
   private volatile long peakBytes;
 
   /**
-   * Facts of the running process.
-   *
-   * @param transport how sockets are driven
-   * @param configFile the configuration file, empty if there is none
-   * @param supervision which service manager hears of the process
+   * @param transport the name of the network transport
+   * @param configFile the configuration file; empty if there is none
+   * @param supervision the service manager that supervises the process
    */
   public JvmProcessInfo(String transport, String configFile, Supervision supervision) {
     String version = JvmProcessInfo.class.getPackage().getImplementationVersion();
@@ -110,9 +108,9 @@ public final class JvmProcessInfo implements ProcessInfo {
   }
 
   /**
-   * Memory of the machine that a process could still have: what is free, and what caches give back.
+   * Returns the machine's available memory, including reclaimable caches.
    *
-   * @return as good as endless where the system does not say
+   * @return a practically unlimited value if the system does not report it
    */
   public static long availableMemoryBytes() {
     long bytes = bytes(read("/proc/meminfo"), "MemAvailable");
@@ -154,7 +152,7 @@ public final class JvmProcessInfo implements ProcessInfo {
     return CpuTimes.ofThread().systemSeconds();
   }
 
-  /** A small file of the kernel's; empty where there is none. */
+  /** Reads a small kernel file; returns an empty string if it is missing. */
   private static String read(String path) {
     try {
       return Files.readString(Path.of(path)).strip();

@@ -18,7 +18,7 @@ final class MetricNames {
     }
   }
 
-  /** The same for all copies of a process. */
+  /** The process-wide metrics. */
   static final List<Entry> OF_PROCESS =
       entries(
           """
@@ -31,7 +31,7 @@ final class MetricNames {
           used_cpu_user redis_cpu_user_seconds_total 1 User CPU time
           """);
 
-  /** Of a copy that follows a master. */
+  /** The metrics that only replicas have. */
   static final List<Entry> OF_REPLICA =
       entries(
           """
@@ -45,7 +45,7 @@ final class MetricNames {
 
   private MetricNames() {}
 
-  /** Reads a table of them: see {@code Subsystem}. */
+  /** Parses a table of metric definitions; see {@code Subsystem}. */
   static List<Entry> entries(String table) {
     return table
         .lines()

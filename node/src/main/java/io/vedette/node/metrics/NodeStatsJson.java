@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 public final class NodeStatsJson {
   private NodeStatsJson() {}
 
-  /** Memory, and what clients did in the last minutes. */
+  /** Returns the memory use and recent traffic. */
   public static String of(List<CopyStatsSnapshot> copies) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("usedBytes", sum(copies, "used_memory"));

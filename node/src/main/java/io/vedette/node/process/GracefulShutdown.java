@@ -27,20 +27,20 @@ import org.slf4j.LoggerFactory;
  * signal number.
  */
 public final class GracefulShutdown implements ShutdownCoordinator {
-  /** A copy that does not answer within this time is left behind: it was ready before. */
+  /** How long to wait for the copies to retire. They have already prepared to stop. */
   private static final long RETIRE_MS = 500;
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
-  /** What becomes of the process itself. */
+  /** Stops the process after a shutdown or a fatal error. */
   public interface Exit {
-    /** All copies are ready: {@link #retireAll} follows, and the end. */
+    /** Called when all copies are ready to stop; leads to {@link #retireAll} and the exit. */
     void proceedToExit();
 
-    /** The copies cannot serve, for a reason that the operator reads. */
+    /** Called when the copies cannot serve, with a reason for the operator. */
     void fail(String reason);
 
-    /** The same where a copy failed in a way that nobody foresaw, or for want of memory. */
+    /** Called when a copy fails unexpectedly or runs out of memory. */
     void fail(Throwable cause);
   }
 
@@ -60,7 +60,7 @@ public final class GracefulShutdown implements ShutdownCoordinator {
 
   private int notReady;
 
-  /** Runs what it is given when the masters have gone to others, or cannot. */
+  /** Tries to hand the masters over to other nodes, then runs the given callback. */
   private volatile Consumer<Runnable> handover = Runnable::run;
 
   public GracefulShutdown(Exit exit) {
@@ -75,15 +75,15 @@ public final class GracefulShutdown implements ShutdownCoordinator {
     }
   }
 
-  /** Says how the masters go to others. */
   void setHandover(Consumer<Runnable> way) {
     handover = way;
   }
 
   /**
-   * Says what follows when all copies have retired; to be called once, after a full start.
+   * Installs the shutdown hook and signal handlers. Call it once, after startup.
    *
-   * @param onSignal what SIGTERM and SIGINT mean, given their names without SIG
+   * @param onSignal maps a signal name (TERM or INT) to a shutdown request
+   * @param last runs after all copies have retired
    */
   void installHooks(Function<String, ShutdownRequest> onSignal, Runnable last) {
     Runtime.getRuntime()
@@ -191,12 +191,12 @@ public final class GracefulShutdown implements ShutdownCoordinator {
     exit.proceedToExit();
   }
 
-  /** Ends the process at once: it cannot serve, for a reason that the operator reads. */
+  /** Stops the process immediately, with a reason for the operator. */
   public void fail(String reason) {
     exit.fail(reason);
   }
 
-  /** The same where a copy failed in a way that nobody foresaw, or for want of memory. */
+  /** Stops the process immediately after an unexpected failure or out-of-memory error. */
   public void fail(Throwable cause) {
     exit.fail(cause);
   }

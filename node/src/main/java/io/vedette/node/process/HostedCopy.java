@@ -15,10 +15,10 @@ record HostedCopy(ShardInbox inbox, Port port) {
     /** Waits until the port of a copy that has just been started listens. */
     void awaitOpen() throws IOException;
 
-    /** Listens again. */
+    /** Reopens the port. */
     void open() throws IOException;
 
-    /** Listens no more; open connections stay. */
+    /** Stops listening; open connections stay open. */
     void close();
   }
 }

@@ -88,12 +88,12 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
     LEAVE
   }
 
-  /** What the database has decided about this very process. */
+  /** Handles the removal of this node from the database. */
   interface Stay {
-    /** Whether it shall leave the database. */
+    /** Whether the node must leave the database. */
     boolean isOver();
 
-    /** It has no copies any more: ends the process. */
+    /** Stops the process. Called when it has no copies left. */
     void end();
   }
 
@@ -101,8 +101,8 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   @FunctionalInterface
   interface CopyStarter {
     /**
-     * @param index which shard of the topology it is, from 0
-     * @param role what the copy is to know before its port listens
+     * @param index the shard's index in the topology
+     * @param role the topology that the copy receives before its port opens
      * @throws IOException if its port is in use, or its files cannot be used
      */
     HostedCopy start(ActorContext<Command> context, Shard shard, int index, TopologyUpdate role)
@@ -122,13 +122,13 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   private final NodeCapacity capacity = new NodeCapacity();
   private final Map<String, HostedCopy> copies = new HashMap<>();
 
-  /** Those that the topology does not name any more. */
+  /** The idle copies, which are no longer in the topology. */
   private final Set<String> resting = new HashSet<>();
 
   private Topology topology = Topology.none();
   private TopologyUpdate newest;
 
-  /** Why a copy that this node is to have is not here; empty if all are. */
+  /** Why an assigned copy could not start; empty if all are running. */
   private String trouble = "";
 
   private String loggedAddressWarning = "";

@@ -32,14 +32,14 @@ public final class NodeDirectives {
 
   static final Directive<List<String>> SENTINELS = Directive.texts("sentinels").immutable();
 
-  /** The address that others are told; the first address of {@code bind} if empty. */
+  /** The address announced to other processes; if empty, the first one in {@code bind}. */
   static final Directive<String> ANNOUNCE = Directive.text("announce-host", "").immutable();
 
   /** Port of a proxy inside this process; 0 for none. */
   static final Directive<Integer> PROXY_PORT =
       Directive.integer("proxy-port", 0, 0, 65_535).immutable();
 
-  /** From so many copies on an event loop, connections to and from it share sockets. */
+  /** The number of copies on an event loop from which its connections are multiplexed. */
   static final Directive<Integer> TRUNK_MIN_COPIES =
       Directive.integer("trunk-min-copies", 32, MuxPorts.MIN_COPIES, Integer.MAX_VALUE).immutable();
 
@@ -81,7 +81,7 @@ public final class NodeDirectives {
         .prepareTls();
   }
 
-  /** A directive that has no default. */
+  /** Returns the value of a mandatory directive, or throws if it is not set. */
   static <T> T required(ConfigSet config, Directive<T> directive) throws ConfigException {
     if (config.isDefault(directive)) {
       throw new ConfigException("'" + directive.name() + "' is required");

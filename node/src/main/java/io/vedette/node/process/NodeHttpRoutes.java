@@ -41,21 +41,21 @@ import java.util.function.Supplier;
  */
 public final class NodeHttpRoutes {
   /**
-   * A copy.
+   * The source of a copy's statistics.
    *
-   * @param thread its own
-   * @param teller reports its statistics on that thread
+   * @param thread the copy's thread
+   * @param teller reports the statistics on that thread
    */
   private record Source(Executor thread, Consumer<StatsSink> teller) {}
 
   private final Map<String, Source> copies = new ConcurrentSkipListMap<>();
 
-  /** Those whose shards are gone, of which nothing is told. */
+  /** The copies of removed shards, which are not reported. */
   private final Map<String, Source> resting = new ConcurrentHashMap<>();
 
   private final WebRoutes routes = new WebRoutes();
 
-  /** Empty if there is no port. */
+  /** Empty if there is no HTTP port. */
   private Optional<WebUsers> users = Optional.empty();
 
   private volatile Topology topology = Topology.none();
@@ -63,13 +63,12 @@ public final class NodeHttpRoutes {
       CopyReadiness::ofServer;
 
   /**
-   * Opens the port if {@code http-port} asks for it.
+   * Opens the HTTP port if {@code http-port} is set.
    *
-   * @param port 0: plain connections are not taken
-   * @param threads that serve clients
-   * @param proxy inside the process
-   * @param gracefulShutdown of the process
-   * @throws IOException if it cannot be had, or if the file of the users cannot be read
+   * @param port 0 to accept only TLS connections
+   * @param threads the threads that serve clients
+   * @param proxy the embedded proxy, if any
+   * @throws IOException if the port cannot be bound or the ACL file cannot be read
    */
   static NodeHttpRoutes open(
       ConfigSet config,
@@ -135,31 +134,29 @@ public final class NodeHttpRoutes {
     Dashboard.register(routes, node.name(), DashboardQueries.to(sentinels, peerQueries));
   }
 
-  /** For the thread that tells users. */
   Optional<WebUsers> users() {
     return users;
   }
 
-  /** A user was changed, or deleted. */
+  /** Called when an ACL user is changed or deleted. */
   public void onUserChanged(String name, String rules) {
     users.ifPresent(known -> known.applyRemoteChanges(Map.of(name, rules)));
   }
 
   /**
-   * A copy has begun.
+   * Registers a copy that has started.
    *
-   * @param shard empty for a server alone
+   * @param shard empty for a standalone server
    */
   public void addCopy(String shard, Executor thread, Consumer<StatsSink> teller) {
     copies.put(shard, new Source(thread, teller));
   }
 
-  /** A copy's shard is gone. */
   void onShardRemoved(String shard) {
     move(shard, copies, resting);
   }
 
-  /** There is a shard of that name again. */
+  /** Called when a removed shard is created again. */
   void onShardRestored(String shard) {
     move(shard, resting, copies);
   }
@@ -171,7 +168,7 @@ public final class NodeHttpRoutes {
     }
   }
 
-  /** What each copy tells at present. */
+  /** Collects the current statistics of each copy. */
   CompletableFuture<List<CopyStatsSnapshot>> stats() {
     List<CompletableFuture<CopyStatsSnapshot>> asked = new ArrayList<>();
     copies.forEach(

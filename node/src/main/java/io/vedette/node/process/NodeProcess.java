@@ -72,7 +72,7 @@ public final class NodeProcess {
   private static final long SHUTDOWN_MS = 200;
   private static final long LEAVE_MS = 2_000;
 
-  /** Copies give up their leases before anything else of the process goes. */
+  /** Disables Akka's shutdown hook, because the copies must give up their leases first. */
   private static final Config END =
       ConfigFactory.parseString("akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off");
 
@@ -178,7 +178,10 @@ public final class NodeProcess {
     Systemd.notifyReady(System.getenv(), threads);
   }
 
-  /** Returns when the node has the settings that held when it ended: copies load by them. */
+  /**
+   * Subscribes to the database-wide settings. Blocks until the stored ones are applied, because the
+   * copies need them to load their data.
+   */
   private static void followDatabase(
       ConfigSet config,
       ControlTransport controlTransport,
@@ -197,7 +200,7 @@ public final class NodeProcess {
     known.join();
   }
 
-  /** Tells the other members that this one goes; they manage if there is no time for it. */
+  /** Notifies the other members that this one is leaving, on a best-effort basis. */
   private static void leave(ActorSystem<Void> system) {
     try {
       CoordinatedShutdown.get(system)
@@ -212,7 +215,7 @@ public final class NodeProcess {
     }
   }
 
-  /** The node's actor gave up, which the log explains: a node without copies is of no use. */
+  /** Halts the process after the node's actor has failed; the cause is in the log. */
   private static Behavior<Void> fail(Terminated node) {
     Runtime.getRuntime().halt(1);
     return Behaviors.stopped();
@@ -304,7 +307,7 @@ public final class NodeProcess {
                 host.loops()
                     .muxPorts(loop)
                     .setAcceptsMuxes(wantsMuxes(host, identity, role.topology(), loop));
-                // Not the topology's word: this may be an earlier process's port.
+                // Do not use the topology's port, which may be that of an earlier process.
                 int number = identity.copy(index).port();
                 CopyPort listener = new CopyPort(host, shard.name(), number);
                 listener.check();

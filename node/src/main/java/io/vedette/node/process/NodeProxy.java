@@ -28,7 +28,7 @@ import java.util.TreeMap;
 record NodeProxy(ProxyConfig config, ProxyPort port) {
   private static final int EVENT_LOOPS = 1;
 
-  /** What CONFIG GET through this proxy answers from the node's own directives. */
+  /** The directives for which CONFIG GET on this proxy returns the node's values. */
   private static final List<String> SHARED =
       List.of(
           "name",

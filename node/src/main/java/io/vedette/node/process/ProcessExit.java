@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 final class ProcessExit implements GracefulShutdown.Exit {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
-  /** Ready to be written when there is no memory to say anything else. */
+  /** Preallocated, so that it can be written when memory is exhausted. */
   private static final byte[] LAST_WORDS =
       "vedette: exiting after a fatal error (out of memory or internal error); check the log\n"
           .getBytes(StandardCharsets.US_ASCII);

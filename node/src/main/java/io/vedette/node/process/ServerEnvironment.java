@@ -27,19 +27,17 @@ final class ServerEnvironment {
     this.service = new Service(config, config.get(ServerDirectives.DIR));
   }
 
-  /** Tells the log from now on. */
   void openLog() throws ConfigException {
     ServerLog.setReplica(config.get(ServerDirectives.REPLICAOF).isPresent());
     config.onChange(ServerDirectives.REPLICAOF, master -> ServerLog.setReplica(master.isPresent()));
     service.openLog();
   }
 
-  /** The server's ports are open. */
   void onListening() throws IOException {
     try {
       adjustOomScore();
     } catch (InvalidValueException _) {
-      // The log tells, and nobody is kept from serving by it.
+      // Already logged, and no reason to stop serving.
     }
     config.onApply(
         List.of(ServerDirectives.OOM_SCORE_ADJ, ServerDirectives.OOM_SCORE_ADJ_VALUES),
@@ -52,7 +50,7 @@ final class ServerEnvironment {
     try {
       adjustOomScore();
     } catch (InvalidValueException _) {
-      // The log tells.
+      // Already logged.
     }
   }
 

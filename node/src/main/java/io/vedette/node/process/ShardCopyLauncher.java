@@ -42,12 +42,11 @@ import java.util.Optional;
 /** Starts one shard copy, with its subsystems and its port on one event loop. */
 public final class ShardCopyLauncher {
   /**
-   * The process that copies live in.
+   * The process that hosts the copies.
    *
-   * @param file that it was configured by
-   * @param memory for all copies together
-   * @param gracefulShutdown what ends it
-   * @param web its HTTP port
+   * @param file its configuration file
+   * @param memory the memory budget shared by all copies
+   * @param web its HTTP endpoints
    */
   public record Host(
       EventLoops loops,
@@ -66,14 +65,14 @@ public final class ShardCopyLauncher {
     }
   }
 
-  /** Has a copy's port listen. */
+  /** Opens a copy's port. */
   @FunctionalInterface
   public interface Opening {
     /**
      * Called once.
      *
-     * @param copy whose port it is; what it is told here it knows before any client comes
-     * @throws IOException if an address cannot be had; the message is for the operator
+     * @param copy the port's copy, which handles messages sent here before its first client
+     * @throws IOException with a message for the operator if an address cannot be bound
      */
     void open(ShardPort port, ShardRunner copy) throws IOException;
   }
@@ -186,7 +185,7 @@ public final class ShardCopyLauncher {
     return assembly.start();
   }
 
-  /** A user was changed, or deleted, at this copy. */
+  /** Propagates a change or deletion of an ACL user that was made on this copy. */
   private void changed(String name, String rules) {
     membership.ifPresentOrElse(
         cluster -> cluster.users().publish(name, rules),

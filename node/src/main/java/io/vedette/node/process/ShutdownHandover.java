@@ -12,7 +12,7 @@ import java.util.Set;
  * It asks one sentinel at a time, because two would compete in the leader election. Does no I/O.
  */
 final class ShutdownHandover {
-  /** How long a sentinel has for it before the next one is asked. */
+  /** How long to wait for one sentinel before asking the next. */
   static final int TURN_MS = 2_000;
 
   private final String node;
@@ -21,8 +21,8 @@ final class ShutdownHandover {
   private final long timeoutMs;
 
   /**
-   * @param control the node's own address: a sentinel beside it may be about to end, too
-   * @param timeoutMs how long others may take to be ready for its masters
+   * @param control the node's own address; a co-located sentinel may be stopping too
+   * @param timeoutMs how long to wait for replicas that can take over
    */
   ShutdownHandover(
       String node, Endpoint control, List<Endpoint> sentinels, long timeoutMs, long nowMs) {
@@ -36,10 +36,10 @@ final class ShutdownHandover {
   }
 
   /**
-   * The sentinel to ask now; empty if the node may go.
+   * Returns the sentinel to ask now; empty if the node may stop.
    *
-   * @param reached sentinels that can be told something; without a majority of them nobody can
-   *     appoint a master, as when a whole cluster ends
+   * @param reached the reachable sentinels. Without a majority, as when the whole cluster stops, no
+   *     handover is possible
    */
   Optional<Endpoint> sentinelToAsk(Topology topology, Set<Endpoint> reached, long nowMs) {
     List<Endpoint> present = sentinels.stream().filter(reached::contains).toList();

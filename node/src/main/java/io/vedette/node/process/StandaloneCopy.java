@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * takes longer than the rest of startup. Thread-safe.
  */
 public final class StandaloneCopy {
-  /** What every such copy wants of Akka. */
+  /** The Akka settings common to all standalone copies. */
   private static final String AKKA =
       """
       akka.logger-startup-timeout = 60s
@@ -46,11 +46,11 @@ public final class StandaloneCopy {
   private final CompletableFuture<ActorSystem<Void>> actors = new CompletableFuture<>();
 
   /**
-   * Starts it; returns when its port is open.
+   * Starts the copy and returns when its port is open.
    *
-   * @param akka settings of this process for the actor system
-   * @param serves told when the copy has loaded what its files hold; on its thread
-   * @throws Exception if the port, or a file, is refused; the message is for the operator
+   * @param akka additional settings for the actor system
+   * @param serves called on the copy's thread when it has loaded its data files
+   * @throws Exception with a message for the operator if the port or a file cannot be used
    */
   public StandaloneCopy(
       ShardCopyLauncher.Host host, String akka, ShardCopyLauncher.Opening opening, Runnable serves)
@@ -73,7 +73,7 @@ public final class StandaloneCopy {
     }
   }
 
-  /** Has the copy become an actor, unless it is one or ends; does not wait. */
+  /** Starts the copy's actor in the background, unless it was already started or stopped. */
   public void startActor() {
     if (decided.compareAndSet(false, true)) {
       Thread.ofPlatform().daemon().name("vedette-actors").start(this::startActors);
@@ -82,7 +82,7 @@ public final class StandaloneCopy {
 
   private void startActors() {
     if (copy.handle((_, failure) -> failure != null).join()) {
-      // Who started the copy knows.
+      // The copy failed to start, which the constructor reports.
       return;
     }
     try {
@@ -108,12 +108,12 @@ public final class StandaloneCopy {
     }
   }
 
-  /** Returns when there is an actor system, which keeps a process alive. */
+  /** Waits until the actor system is running; its threads keep the JVM alive. */
   void awaitActors() {
     actors.join();
   }
 
-  /** Ends the actor system if there is one. The copy's event loops are the caller's to end. */
+  /** Stops the actor system, if any. The caller must stop the event loops. */
   public void stopActors() {
     if (decided.compareAndSet(false, true)) {
       return;

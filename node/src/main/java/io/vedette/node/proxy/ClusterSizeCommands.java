@@ -27,7 +27,7 @@ final class ClusterSizeCommands {
   private final Executor loop;
 
   /**
-   * @param loop that all of this runs on
+   * @param loop the event loop to which this instance is confined
    */
   ClusterSizeCommands(ProxyCore core, ProxySettings settings, Executor loop) {
     this.core = core;
@@ -65,7 +65,6 @@ final class ClusterSizeCommands {
         });
   }
 
-  /** Changes one. */
   void set(LocalCall call, String name, String value) {
     change(call, DatabaseSize.CHANGE, name + " " + value);
   }

@@ -16,7 +16,7 @@ final class CommandCounter {
     all.add(commands);
   }
 
-  /** Since the start, or the last reset. */
+  /** Returns the count since startup or the last reset. */
   long sum() {
     return all.sum() - before;
   }
@@ -25,7 +25,7 @@ final class CommandCounter {
     before = all.sum();
   }
 
-  /** Time passed; any event loop may say so. */
+  /** Samples the rate if a sample is due. Any event loop may call it. */
   void sample(long nowMs) {
     if (nowMs - sampledMs >= SAMPLE_MS) {
       synchronized (rate) {

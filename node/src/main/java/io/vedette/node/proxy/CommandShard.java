@@ -27,7 +27,7 @@ final class CommandShard {
     return shard;
   }
 
-  /** Where no keys are found, any shard refuses the command as Redis does. */
+  /** A command without valid keys goes to an arbitrary shard, which returns Redis's error. */
   private static int of(SlotRouting routing, CommandBatch batch, int command, int[] keys) {
     int shard = routing.shardOf(batch.bytes(), 0, 0);
     for (int i = 0; i < keys.length; i++) {

@@ -16,12 +16,12 @@ import org.slf4j.LoggerFactory;
 final class HandoffReceiver {
   private static final Logger LOG = LoggerFactory.getLogger("Proxy");
 
-  /** In which the other process has to begin. */
+  /** How long to wait for the old process to connect. */
   private static final long BEGIN_MS = 10_000;
 
   private HandoffReceiver() {}
 
-  /** Begins to expect them; ends when the other process has no more. */
+  /** Starts a thread that receives connections until the old process has none left. */
   static void expect(Listener acceptor, ProxyPort port) {
     Thread.ofPlatform().daemon().name("arrivals").start(() -> take(acceptor, port));
   }
@@ -44,7 +44,7 @@ final class HandoffReceiver {
     }
   }
 
-  /** One that cannot come over is no reason for the others to stay away. */
+  /** Adopts one connection. A failure does not affect the others. */
   private static boolean adopt(Arrival client, ProxyPort port) {
     try {
       port.adopt(client);
@@ -56,12 +56,12 @@ final class HandoffReceiver {
     }
   }
 
-  /** It would wait for ever. */
+  /** Closes a connection that was not adopted, so that its client does not hang. */
   private static void hangUp(Arrival client) {
     try {
       new Socket(client.descriptor()).close();
     } catch (IOException _) {
-      // It is closed.
+      // The socket is closed regardless.
     }
   }
 }

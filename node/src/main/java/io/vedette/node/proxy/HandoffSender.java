@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * time.
  */
 final class HandoffSender {
-  /** How long to wait for that moment: clients may wait for keys, or be amid a transaction. */
+  /** How long to wait for a client that is blocked or in a transaction to become idle. */
   private static final long MOVE_MS = 5_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(HandoffSender.class);
@@ -26,9 +26,9 @@ final class HandoffSender {
   private SocketHandoffChannel way;
 
   /**
-   * @param idleAtATime how many clients that ask nothing are closed in a tick, since all come back
-   *     at once
-   * @param way to the process that takes over; null if there is none that can take connections
+   * @param idleAtATime the maximum number of idle clients closed per tick, to avoid a reconnect
+   *     storm
+   * @param way the channel to the new process; null if no process takes the connections
    */
   HandoffSender(long idleAtATime, SocketHandoffChannel way, long nowMs) {
     this.idleAtATime = idleAtATime;

@@ -25,7 +25,7 @@ import java.util.Locale;
 final class KeyShardResolver implements ShardResolver {
   private static final int ANY = SlotRouting.ANY_SHARD;
 
-  /** Index of the command that {@link ProxyCommands#FOR} carries. */
+  /** The argument index of the command wrapped in {@link ProxyCommands#FOR}. */
   private static final int CARRIED = 4;
 
   private static final String AS =
@@ -169,9 +169,12 @@ final class KeyShardResolver implements ShardResolver {
     return true;
   }
 
-  /** A command, or a transaction without its frame; null if it is neither, or can't be parted. */
+  /**
+   * Extracts a single command, or a transaction without MULTI and EXEC. Returns null if the request
+   * is neither, or cannot run across shards.
+   */
   private CrossShardCommands joint(CommandBatch request, List<byte[]> lacked) {
-    // Whose it is was said to the shard where it was.
+    // Skip the client ID preface, which was meant for the original shard.
     int first = specOf(request, 0).name().equals(AS) ? 1 : 0;
     boolean isTransaction =
         request.size() > first + 1 && specOf(request, first).name().equals("multi");

@@ -59,17 +59,14 @@ final class LocalCommands {
             new ClusterSizeCommands(core, processInfo.settings(), loop));
   }
 
-  /** Who the clients are. */
   ProxyUsers users() {
     return users;
   }
 
-  /** The clients that watch what all others ask. */
   ProxyMonitors monitors() {
     return monitors;
   }
 
-  /** What the proxy was told at its start. */
   ProxyConfig config() {
     return atStart;
   }
@@ -85,8 +82,8 @@ final class LocalCommands {
     out.protocol(session.protocol());
     LocalCall call = new LocalCall(session, batch, command, spec, out);
     String family = spec.container() == null ? spec.name() : spec.container().name();
-    // Behind these its commands may take other upstream connections, where they could overtake
-    // earlier ones.
+    // These may switch the client to other upstream connections, where later commands could
+    // overtake earlier ones.
     boolean needsQuiet =
         switch (spec.name()) {
           case "hello", "reset", "client|confirm", "client|read-from" -> true;
@@ -108,7 +105,7 @@ final class LocalCommands {
     return true;
   }
 
-  /** What the proxy has to add to the shards' answers; null for nothing. */
+  /** Returns the proxy's own reply to merge with those of the shards; null for none. */
   byte[] localContribution(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     if (!spec.name().equals("acl|log")) {
@@ -221,7 +218,7 @@ final class LocalCommands {
     }
   }
 
-  /** The clients' password is no directive of one process: it is the default user's. */
+  /** Handles CONFIG. Setting {@code requirepass} changes the default user database-wide. */
   private void config(LocalCall call) {
     if (call.spec().ownName().equals("set") && call.arguments() == 4 && call.is(2, "requirepass")) {
       users.password(call.latin1(3));

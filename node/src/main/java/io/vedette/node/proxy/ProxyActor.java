@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Command> {
   private static final Duration ANNOUNCE_EVERY = Duration.ofSeconds(1);
 
-  /** Until a topology is known, clients are waiting. */
+  /** Short, because clients cannot be served until a topology is known. */
   private static final Duration ANNOUNCE_EVERY_AT_START = Duration.ofMillis(200);
 
   /** A message to this actor. */
@@ -76,11 +76,11 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
   }
 
   /**
-   * To be spawned as {@link ControlPlane#PROXY_ACTOR}.
+   * Creates the actor. Spawn it as {@link ControlPlane#PROXY_ACTOR}.
    *
-   * @param port the open port
-   * @param incarnation random, of this process
-   * @param wire to the sentinels
+   * @param port the open client port
+   * @param incarnation the random ID of this process
+   * @param wire the transport to the sentinels
    */
   public static Behavior<Command> create(
       ProxyConfig config, ProxyPort port, long incarnation, ControlTransport wire) {

@@ -26,8 +26,8 @@ import java.util.TreeMap;
  */
 final class ProxyConfigCommands {
   /**
-   * What nodes let only some of their clients change, or none but their operator: behind the proxy
-   * they cannot tell who asks.
+   * Directives that only privileged clients may change on a node. The proxy refuses them, because a
+   * node cannot identify the client behind it.
    */
   static final Set<String> GUARDED = Set.of("dir", "dbfilename", "masteruser");
 
@@ -123,14 +123,17 @@ final class ProxyConfigCommands {
     }
   }
 
-  /** What holds for the whole database holds for nodes that join it later, too. */
+  /**
+   * Returns an action that publishes the settings database-wide, also for nodes that join later;
+   * empty if any of them is node-local.
+   */
   private Optional<Runnable> keeper(List<String> pairs) {
     Map<String, String> shared = new TreeMap<>();
     for (int i = 0; i < pairs.size(); i += 2) {
       String value = pairs.get(i + 1);
       DatabaseSettings.nameOf(pairs.get(i)).ifPresent(name -> shared.put(name, value));
     }
-    // A setting that is a node's own has to reach all of them now.
+    // A node-local setting must reach every node now.
     return shared.size() * 2 < pairs.size()
         ? Optional.empty()
         : Optional.of(() -> shared.forEach(own::publishSetting));

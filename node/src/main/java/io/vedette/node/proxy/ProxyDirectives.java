@@ -34,7 +34,7 @@ public final class ProxyDirectives {
   static final Directive<String> DATABASE = Directive.text("database", "vedette").immutable();
   static final Directive<List<String>> BIND = Directive.texts("bind", "127.0.0.1").immutable();
 
-  /** The address that others are told; the first address of {@code bind} if empty. */
+  /** The address announced to other processes; if empty, the first one in {@code bind}. */
   static final Directive<String> ANNOUNCE = Directive.text("announce-host", "").immutable();
 
   static final Directive<Integer> PORT = Directive.integer("port", 6379, 0, 65_535).immutable();
@@ -60,18 +60,18 @@ public final class ProxyDirectives {
   static final Directive<Integer> IO_THREADS =
       Directive.integer("io-threads", 1, 1, 128).immutable();
 
-  /** Whether to take the place of a process that runs with the same configuration. */
+  /** Whether to replace a running proxy that has the same configuration. */
   static final Directive<Boolean> TAKE_OVER = Directive.yesNo("take-over", false).immutable();
 
   /** Longest time that a command waits for a master. */
   public static final Directive<Long> PARK_TIMEOUT =
       Directive.number("proxy-park-timeout-ms", 10_000, 1, 3_600_000).immutable();
 
-  /** Most bytes of commands that wait for masters. */
+  /** The maximum total size of the commands that wait for masters. */
   public static final Directive<Long> PARK_BYTES =
       Directive.memory("proxy-park-max-bytes", 64L << 20, 0, Long.MAX_VALUE).immutable();
 
-  /** Whether MGET, MSET, DEL and their like are atomic over shards. */
+  /** Whether MGET, MSET, DEL and similar commands are atomic across shards. */
   public static final Directive<Boolean> ATOMIC =
       Directive.yesNo("proxy-atomic-commands", false).immutable();
 
@@ -141,10 +141,10 @@ public final class ProxyDirectives {
   }
 
   /**
-   * What the values mean.
+   * Builds the configuration from the parsed directives.
    *
-   * @throws ConfigException if an address among them is none
-   * @throws IOException if members have to tell where the sentinels are, and none does
+   * @throws ConfigException if an address is invalid
+   * @throws IOException if the sentinels must be discovered and no member reports them
    */
   public static ProxyConfig config(ConfigSet values, PeerAuthentication peerAuthentication)
       throws ConfigException, IOException {

@@ -47,7 +47,7 @@ public final class ProxyGuardian {
   private static final Logger LOG = LoggerFactory.getLogger("Proxy");
   private static final int RUN_ID_BYTES = 20;
 
-  /** Clients that are let go one after the other may take their time. */
+  /** Allows enough time at shutdown to drain the clients gradually. */
   private static final Config END =
       ConfigFactory.parseString(
           "akka.coordinated-shutdown.phases.service-unbind.timeout = "
@@ -58,9 +58,9 @@ public final class ProxyGuardian {
 
   /**
    * Starts with {@code --config FILE [--directive value]...}; the process then runs until SIGTERM.
-   * One that takes another's place returns when it serves.
+   * In a takeover, returns once this process serves clients.
    *
-   * @throws ConfigException if the configuration is refused, with file, line and reason
+   * @throws ConfigException if the configuration is invalid, with file, line and reason
    * @throws IOException if a port cannot be bound
    */
   public static ActorSystem<Void> start(List<String> arguments)
@@ -90,7 +90,7 @@ public final class ProxyGuardian {
             CoordinatedShutdown.PhaseServiceUnbind(),
             "close-proxy-port",
             () -> CompletableFuture.supplyAsync(() -> end(port, web, wire)));
-    // Last, since the running process hears of no new masters from then on.
+    // Done last, because the old process gets no topology updates from here on.
     Optional<ProxyTakeover> former =
         takesOver ? ProxyTakeover.begin(config, peerAuthentication) : Optional.empty();
     if (former.isPresent()) {
@@ -144,7 +144,7 @@ public final class ProxyGuardian {
       web.close();
       port.closeAfterTakeover();
       LOG.info("Handoff to the new proxy process is complete");
-      // The cluster's members know that one under this process's address by now.
+      // Halt without leaving the cluster: the new process now has this address.
       Runtime.getRuntime().halt(0);
     }
     port.close();
@@ -152,7 +152,7 @@ public final class ProxyGuardian {
   }
 
   /**
-   * Opens a proxy's port, for a {@link ProxyActor} to be told of.
+   * Opens a proxy's port, to be passed to a {@link ProxyActor}.
    *
    * @param shown its settings as CONFIG GET shows them
    * @throws IOException if it cannot be bound

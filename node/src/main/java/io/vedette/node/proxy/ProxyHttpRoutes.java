@@ -42,8 +42,8 @@ final class ProxyHttpRoutes {
   /**
    * Opens the port.
    *
-   * @param beside whether another process listens there, and allows it
-   * @throws IOException if it cannot be had
+   * @param beside whether to share the port with a process that already listens on it
+   * @throws IOException if it cannot be bound
    */
   void listen(boolean beside) throws IOException {
     Tls.Entry entry = values.get(ProxyDirectives.PORT) == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER;
@@ -82,12 +82,11 @@ final class ProxyHttpRoutes {
     }
   }
 
-  /** Who may read. */
   WebUsers users() {
     return users;
   }
 
-  /** Lets another process of the same user listen there. */
+  /** Allows another process of the same OS user to listen on the port. */
   void share() {
     port.ifPresent(WebPort::share);
   }

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 final class ProxyInfo {
   private static final Set<String> EVERYTHING = Set.of("default", "all", "everything");
 
-  /** Sections that the proxy tells alone. */
+  /** The sections that need no data from the shards. */
   private static final Set<String> OWN = Set.of("server");
 
   private static final byte[] INFO = {'I', 'N', 'F', 'O'};
@@ -40,9 +40,8 @@ final class ProxyInfo {
   }
 
   /**
-   * INFO [section ...]: about the database, put together from what the shards' masters say; of
-   * clients, connections and the process the proxy tells its own. Who asks for nothing but that is
-   * answered whatever the shards do.
+   * INFO [section ...]. Database fields come from the masters; client, connection and process
+   * fields come from the proxy. A request for only {@link #OWN} sections works without shards.
    */
   void info(LocalCall call) {
     Set<String> wanted = new HashSet<>();
@@ -97,7 +96,7 @@ final class ProxyInfo {
       case "clients" -> {
         fields.put("connected_clients", processInfo.clients().count());
         fields.put("maxclients", processInfo.clients().maxClients());
-        // The shards see shared connections, and a client with keys on several shards on each.
+        // The shards see only shared connections, and would count a multi-shard wait repeatedly.
         fields.put("blocked_clients", countClients(ProxyClientInfo::isBlocked));
         fields.put("tracking_clients", countClients(ProxyClientInfo::isTracking));
         fields.put("pubsub_clients", countClients(ProxyClientInfo::isSubscriber));

@@ -45,7 +45,7 @@ final class ProxyLoop implements ProxyCore.Shell {
   private static final long TICK_MS = 5;
   private static final long IDLE_CHECK_MS = 1000;
 
-  /** The kernel may say of a socket that it has nothing yet, then that it has, and give it last. */
+  /** A socket may need three polls: one finds nothing, one signals input, one delivers it. */
   private static final int READS = 3;
 
   private static final int KEEP_BATCH_BYTES = 128 * 1024;
@@ -64,7 +64,7 @@ final class ProxyLoop implements ProxyCore.Shell {
   private List<ProxyConnection> touched = new ArrayList<>();
   private List<ProxyConnection> flushing = new ArrayList<>();
 
-  /** Empty between reads: most reads hold whole commands, and need no memory of their own. */
+  /** Shared by all connections and empty between reads, as most reads hold whole commands. */
   private CommandBatch batch = new CommandBatch().enableLargeValues();
 
   private final Runnable flushTask = this::flush;
@@ -73,7 +73,7 @@ final class ProxyLoop implements ProxyCore.Shell {
   private long probeAgainMs;
   private volatile boolean hasClients;
 
-  /** All event loops of the proxy, this one among them. */
+  /** All event loops of the proxy, including this one. */
   private Collection<ProxyLoop> all = List.of();
 
   private long idleCheckedMs;
@@ -126,7 +126,7 @@ final class ProxyLoop implements ProxyCore.Shell {
     return users;
   }
 
-  /** See {@link ProxyPort#join}. From any thread. */
+  /** See {@link ProxyPort#join}. Thread-safe. */
   void join(ControlTransport database) {
     processInfo.settings().setPublisher(database.settings()::publish);
     processInfo
@@ -164,7 +164,7 @@ final class ProxyLoop implements ProxyCore.Shell {
     return handshake;
   }
 
-  /** From any thread. */
+  /** May be called from any thread. */
   void onTopology(Topology topology) {
     loop.execute(
         () -> {
@@ -174,12 +174,11 @@ final class ProxyLoop implements ProxyCore.Shell {
         });
   }
 
-  /** Brings the core's clock up to date. */
   void updateClock() {
     core.updateClock(System.nanoTime());
   }
 
-  /** An empty batch; given back by {@link #recycleBatch}. */
+  /** Returns an empty batch, to be returned with {@link #recycleBatch}. */
   CommandBatch takeBatch() {
     CommandBatch taken = batch;
     batch = null;
@@ -203,7 +202,7 @@ final class ProxyLoop implements ProxyCore.Shell {
     hasClients = !clients.isEmpty();
   }
 
-  /** Says which event loops there are; before the first client comes. */
+  /** Must be called before the first client connects. */
   void setLoops(Collection<ProxyLoop> loops) {
     all = loops;
   }
@@ -242,8 +241,8 @@ final class ProxyLoop implements ProxyCore.Shell {
   }
 
   /**
-   * A loop reads, then runs its tasks, also those that come meanwhile; but what a task schedules
-   * waits until it has read once more.
+   * Runs a task after the loop has polled its sockets this many times. Unlike a queued task, a
+   * scheduled one waits for the next poll.
    */
   private void afterReading(int times, Runnable task) {
     loop.schedule(
@@ -259,7 +258,6 @@ final class ProxyLoop implements ProxyCore.Shell {
         TimeUnit.NANOSECONDS);
   }
 
-  /** The client has replies to be flushed. */
   void markForFlush(ProxyConnection client) {
     touched.add(client);
     scheduleFlush();
@@ -322,9 +320,9 @@ final class ProxyLoop implements ProxyCore.Shell {
   }
 
   /**
-   * Connects to all masters as soon as they are known. From any thread.
+   * Connects to all masters as soon as they are known. Thread-safe.
    *
-   * @return done when all have answered
+   * @return completes when all have answered
    */
   Future<Void> connect() {
     Promise<Void> connected = loop.newPromise();
@@ -342,11 +340,11 @@ final class ProxyLoop implements ProxyCore.Shell {
   }
 
   /**
-   * Lets the clients go. From any thread.
+   * Hands off or closes all client connections. Thread-safe.
    *
-   * @param idleOverMs the time over which idle ones are closed
-   * @param way to the process that takes over; null if there is none
-   * @return done when none is left
+   * @param idleOverMs the period over which idle clients are closed
+   * @param way the channel to the new process; null if there is none
+   * @return completes when no client is left
    */
   Future<Void> drainClients(long idleOverMs, SocketHandoffChannel way) {
     Promise<Void> gone = loop.newPromise();
@@ -369,7 +367,7 @@ final class ProxyLoop implements ProxyCore.Shell {
     }
   }
 
-  /** Closes all clients. From any other thread; returns when they are closed. */
+  /** Closes all clients and waits for that. Must not be called on this event loop. */
   void closeClients() {
     loop.submit(() -> List.copyOf(clients).forEach(ProxyConnection::close)).awaitUninterruptibly();
   }
@@ -404,7 +402,7 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   @Override
   public UpstreamSocket connect(SocketOwner upstream) {
-    // With fewer shards no node has reason to say yes.
+    // With fewer shards, no node accepts multiplexed connections.
     boolean mayShare =
         upstream.sharesSockets()
             && core.routing().topology().shards().size() >= MuxPorts.MIN_COPIES;

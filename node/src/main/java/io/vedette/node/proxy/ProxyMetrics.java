@@ -10,10 +10,10 @@ final class ProxyMetrics {
   private ProxyMetrics() {}
 
   /**
-   * Adds them.
+   * Adds the proxy's metrics to {@code out}.
    *
-   * @param parkedBytes of commands that wait for a master
-   * @param times of all event loops
+   * @param parkedBytes the size of the commands that wait for a master
+   * @param times the latencies of all event loops
    */
   static void report(
       MetricSet out,

@@ -43,10 +43,10 @@ import org.slf4j.LoggerFactory;
  * Listens for client connections and owns the proxy's event loops, with one {@link ProxyLoop} each.
  */
 public final class ProxyPort implements AutoCloseable {
-  /** Unsent reply bytes at which a client is taken for one that does not read ... */
+  /** The number of unsent reply bytes at which backpressure starts. */
   static final int OUTPUT_HIGH = 1024 * 1024;
 
-  /** ... and at which it reads. */
+  /** The number of unsent reply bytes at which backpressure ends. */
   static final int OUTPUT_LOW = 256 * 1024;
 
   /** How long clients have to receive their outstanding replies when the proxy stops. */
@@ -58,10 +58,10 @@ public final class ProxyPort implements AutoCloseable {
    */
   static final long HANDOFF_TIMEOUT_MS = 10_000;
 
-  /** Then idle clients are closed one after the other, since many come back at once. */
+  /** In a takeover, idle clients are closed over this period to avoid a reconnect storm. */
   private static final long IDLE_OVER_MS = 1_000;
 
-  /** Connections that began before the successor listened may need so long to arrive. */
+  /** A grace period for connections initiated before the new process began to listen. */
   private static final long LATE_MS = 300;
 
   private static final Logger LOG = LoggerFactory.getLogger("Proxy");
@@ -76,7 +76,7 @@ public final class ProxyPort implements AutoCloseable {
   private volatile boolean isShuttingDown;
   private volatile Topology topology = Topology.none();
 
-  /** Set before anybody else knows of the port. */
+  /** Set before the port is visible to other threads. */
   private ProxyProcessInfo processInfo;
 
   private ProxyPort(ProxyConfig config) {
@@ -89,12 +89,11 @@ public final class ProxyPort implements AutoCloseable {
   }
 
   /**
-   * Makes everything but the sockets: {@link #listen} follows.
+   * Creates the port without binding it; call {@link #listen} next.
    *
-   * @param config the proxy's configuration
-   * @param settings its own settings as CONFIG GET shows them
+   * @param settings the proxy's own settings as CONFIG GET shows them
    * @param runId 40 hexadecimal digits, new at every start
-   * @param toVedette whether the shards are Vedette's; false for tests against plain Redis
+   * @param toVedette whether the shards run Vedette; false for tests against plain Redis
    */
   static ProxyPort create(
       ProxyConfig config, Map<String, String> settings, String runId, boolean toVedette) {
@@ -103,7 +102,7 @@ public final class ProxyPort implements AutoCloseable {
     return port;
   }
 
-  /** Every loop is ready before the first client can come. */
+  /** Initializes all loops before the first client can connect. */
   private void createLoops(Map<String, String> settings, String runId, boolean toVedette) {
     ClientRegistry clients = new ClientRegistry(config.maxClients());
     processInfo =
@@ -129,8 +128,8 @@ public final class ProxyPort implements AutoCloseable {
   }
 
   /**
-   * Lets clients come. Until the first {@link #onTopology topology}, commands for shards are
-   * refused.
+   * Starts accepting clients. Commands for shards are refused until the first {@link #onTopology
+   * topology}.
    *
    * @throws IOException if the address cannot be bound, usually because it is in use
    */
@@ -139,8 +138,8 @@ public final class ProxyPort implements AutoCloseable {
   }
 
   /**
-   * The same while another process listens there, which {@linkplain #share allows} it: clients come
-   * here from now on.
+   * Listens on a port that the old process {@linkplain #share shares}, and receives all new
+   * connections from now on.
    */
   void listenForTakeover() throws IOException {
     processInfo.clients().idsFrom(processInfo.startedAtMicros());
@@ -184,14 +183,14 @@ public final class ProxyPort implements AutoCloseable {
   }
 
   private ProxyConnection connection(Channel client, SessionSnapshot brought) {
-    // A client that left, or closed its half, is read to the end all the same.
+    // Read all input, even after the client disconnects or half-closes.
     client.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     client.config().setAutoClose(false);
     client.config().setWriteBufferWaterMark(new WriteBufferWaterMark(OUTPUT_LOW, OUTPUT_HIGH));
     return new ProxyConnection(loops.get(client.eventLoop()), brought);
   }
 
-  /** Goes on with a connection that another process has {@linkplain HandoffSender given away}. */
+  /** Adopts a connection that another process has {@linkplain HandoffSender handed off}. */
   void adopt(SocketHandoffChannel.Arrival arrival) throws IOException {
     Channel client = transport.adopt(arrival.descriptor());
     SessionSnapshot brought = SessionSnapshot.of(arrival.about());
@@ -219,42 +218,36 @@ public final class ProxyPort implements AutoCloseable {
   }
 
   /**
-   * Lets another process of the same user listen where this one does.
+   * Allows another process of the same OS user to listen on this port.
    *
-   * @param door where that process takes connections; empty if it does not
+   * @param door the address at which that process receives handoffs; empty for none
    */
   void share(String door) {
     takeoverListener = door;
     channels.forEach(SharedPort::allow);
   }
 
-  /**
-   * Waits until there are connections to all masters.
-   *
-   * @return false if there are none after that time
-   */
+  /** Waits until all masters are connected; returns false on timeout. */
   boolean awaitMasters(long limitMs) {
     long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
     return loops.values().stream().map(ProxyLoop::connect).toList().stream()
         .allMatch(done -> done.awaitUninterruptibly(untilNs - System.nanoTime(), NANOSECONDS));
   }
 
-  /** The port that clients connect to. */
   public int port() {
     return number;
   }
 
-  /** All that are connected. */
   Collection<ProxyClientInfo> clients() {
     return processInfo.clients().all();
   }
 
-  /** On which its clients depend. */
+  /** Returns the event loops that serve clients. */
   public List<EventLoop> threads() {
     return List.copyOf(loops.keySet());
   }
 
-  /** A topology was published; older ones than the known one are ignored. From any thread. */
+  /** Applies a topology unless it is older than the current one. Thread-safe. */
   public void onTopology(Topology published) {
     topology = published;
     for (ProxyLoop loop : loops.values()) {
@@ -262,12 +255,12 @@ public final class ProxyPort implements AutoCloseable {
     }
   }
 
-  /** Whether it lets its clients go. From any thread. */
+  /** Whether the proxy is draining its clients. Thread-safe. */
   boolean isShuttingDown() {
     return isShuttingDown;
   }
 
-  /** Why clients would have to wait; empty if they would not. From any thread. */
+  /** Returns why the proxy is not ready; empty if it is. Thread-safe. */
   public List<String> readinessProblems() {
     return topology.isNone() ? List.of("the proxy has not received the topology yet") : List.of();
   }
@@ -297,21 +290,18 @@ public final class ProxyPort implements AutoCloseable {
             });
   }
 
-  /** Has the clients be those users that all processes know, and change settings for them all. */
+  /** Connects the proxy to the database-wide ACL users and settings. */
   public void join(ControlTransport database) {
     loops.values().forEach(loop -> loop.join(database));
   }
 
-  /**
-   * Closes the port; then every connection, once its client has the answers to what it has sent.
-   * Waits until that is done.
-   */
+  /** Closes the port, then each connection once its commands are answered. Blocks until done. */
   @Override
   public void close() {
     close(LAST_ANSWERS_MS, 0, null);
   }
 
-  /** The same when another process listens there, so that there is no hurry. */
+  /** Like {@link #close()}, but drains gradually, since the new process already listens. */
   void closeAfterTakeover() {
     String door = takeoverListener;
     group.schedule(() -> {}, LATE_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly();

@@ -27,8 +27,8 @@ final class ProxySettings {
               new IllegalStateException("the proxy has not joined the cluster yet"));
 
   /**
-   * @param atStart all of its directives as CONFIG GET shows them
-   * @param clients whose number it limits
+   * @param atStart all of the proxy's directives as CONFIG GET shows them
+   * @param clients the registry to which {@code maxclients} applies
    */
   ProxySettings(ProxyConfig config, Map<String, String> atStart, ClientRegistry clients) {
     this.atStart = Map.copyOf(atStart);
@@ -37,7 +37,7 @@ final class ProxySettings {
     changeable.onChange(LoginDirectives.MAXCLIENTS, clients::maxClients);
   }
 
-  /** Says who tells all processes of the settings that hold for the whole database. */
+  /** Sets the callback that publishes database-wide settings to all processes. */
   void setPublisher(BiConsumer<String, String> way) {
     database = way;
   }
@@ -46,7 +46,6 @@ final class ProxySettings {
     database.accept(name, value);
   }
 
-  /** Says who asks a sentinel. */
   void setSentinelClient(BiFunction<String, String, CompletableFuture<String>> way) {
     sentinel = way;
   }
@@ -60,7 +59,7 @@ final class ProxySettings {
     return changeable.get(ProxyDirectives.TIMEOUT);
   }
 
-  /** Whether a directive, in small letters, is the proxy's and not the database's. */
+  /** Whether a lowercase directive name belongs to the proxy rather than the database. */
   boolean has(String name) {
     return atStart.containsKey(name) || isChangeable(name);
   }
@@ -79,10 +78,10 @@ final class ProxySettings {
   }
 
   /**
-   * Changes all or none.
+   * Applies all changes or none.
    *
-   * @param namesAndValues of directives that it has
-   * @throws InvalidValueException with Redis's text, to follow {@code ERR}
+   * @param namesAndValues alternating names and values of the proxy's own directives
+   * @throws InvalidValueException with Redis's error text, without the {@code ERR} prefix
    */
   void change(List<String> namesAndValues) throws InvalidValueException {
     for (int i = 0; i < namesAndValues.size(); i += 2) {

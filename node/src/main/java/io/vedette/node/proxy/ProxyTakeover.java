@@ -36,10 +36,10 @@ final class ProxyTakeover {
   }
 
   /**
-   * Asks the running process for its place.
+   * Requests a takeover from the running process.
    *
-   * @return empty if none runs
-   * @throws IOException if it does not agree; the message is for the operator
+   * @return empty if none is running
+   * @throws IOException with a message for the operator if it refuses
    */
   static Optional<ProxyTakeover> begin(ProxyConfig config, PeerAuthentication admission)
       throws IOException {
@@ -57,9 +57,9 @@ final class ProxyTakeover {
   }
 
   /**
-   * Lets clients come here as soon as they can be served.
+   * Starts accepting clients once the masters are connected.
    *
-   * @throws IOException if that does not come to pass: the running process goes on
+   * @throws IOException if that fails; the old process then keeps serving
    */
   void complete(ProxyPort port, ProxyHttpRoutes web) throws IOException {
     if (!port.awaitMasters(MASTERS_MS)) {

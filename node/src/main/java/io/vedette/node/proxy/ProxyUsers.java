@@ -32,7 +32,7 @@ final class ProxyUsers {
   private final String zone;
   private BiConsumer<String, String> outlet = (name, rules) -> {};
 
-  /** Knows the cluster's other processes, and of users the one called {@code default}. */
+  /** Initially, only cluster members and the {@code default} user can log in. */
   ProxyUsers(ProxyConfig config, ClientRegistry clients, ProxyCore core) {
     this.authenticator = new Authenticator(users, clients.authRateLimiter());
     authenticator.password(config.requirePass());
@@ -42,27 +42,26 @@ final class ProxyUsers {
     this.shared = new UserReplication(users, (name, rules) -> outlet.accept(name, rules));
   }
 
-  /** Who they are. */
   Users users() {
     return users;
   }
 
-  /** Answers AUTH and HELLO. */
+  /** Returns the handler for AUTH and HELLO. */
   Login login() {
     return new Login(authenticator, access, () -> "standalone", () -> "master", () -> zone);
   }
 
-  /** Answers ACL. */
+  /** Returns the handler for ACL. */
   AclReplies acl() {
     return new AclReplies(users, access, spec -> !spec.isInternal(), shared::publishChanges);
   }
 
-  /** Tells of changes that are made here. */
+  /** Sets the callback that publishes local user changes to other processes. */
   void setChangePublisher(BiConsumer<String, String> others) {
     outlet = others;
   }
 
-  /** Takes over changes that were made anywhere; says whether there were any. */
+  /** Applies replicated user changes; returns whether anything changed. */
   boolean applyChanges(Map<String, String> rules) {
     return shared.applyRemoteChanges(rules);
   }
@@ -71,7 +70,7 @@ final class ProxyUsers {
     return authenticator.isRequired();
   }
 
-  /** A client that has said nothing yet. */
+  /** Initializes the authentication state of a new client. */
   void onConnected(ProxyClientInfo client) {
     authenticator.onConnected(client);
   }
@@ -93,8 +92,8 @@ final class ProxyUsers {
   }
 
   /**
-   * The command as a shard must get it that judges by the client's rights; null if the shard need
-   * not, for the client may do everything.
+   * Wraps a command with the client's ACL rules for the shard to enforce. Returns null if the user
+   * is unrestricted.
    */
   static CommandBatch wrapForAclCheck(ProxyClientInfo client, CommandBatch batch, int command) {
     User user = client.account().user();

@@ -25,7 +25,7 @@ final class ReplicaReadRouter {
   private final ProxyCore core;
   private final boolean isAtomic;
 
-  /** By command ID. */
+  /** Indexed by command ID. */
   private final boolean[] isPlainRead;
 
   /**

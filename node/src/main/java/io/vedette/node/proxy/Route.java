@@ -5,10 +5,10 @@ enum Route {
   /** The shard of its keys. */
   ONE_SHARD,
 
-  /** Whichever shard: it has no keys, and all would answer alike. */
+  /** Any shard: the command has no keys, and all shards give the same reply. */
   ANY_SHARD,
 
-  /** The shard of its keys, if what it reads besides is surely there as well. */
+  /** The shard of its keys, provided that its BY and GET patterns stay on that shard. */
   SORT,
 
   /** Split by key, so that each shard gets its own keys: MGET, DEL and similar commands. */
@@ -29,10 +29,10 @@ enum Route {
   /** The shards that the client wrote to. */
   WAIT,
 
-  /** The shard of its keys, where it may wait for them; pops may do so at several. */
+  /** The shard of its keys, where it may block. Pops may block on several shards. */
   BLOCKING,
 
-  /** MULTI and its companions. */
+  /** MULTI, EXEC, DISCARD, WATCH and UNWATCH. */
   TRANSACTION,
 
   /** The proxy itself. */
@@ -41,10 +41,10 @@ enum Route {
   /** The proxy itself, also between MULTI and EXEC. */
   ALWAYS_LOCAL,
 
-  /** Nobody: it makes no sense, or would block the connection that all clients share. */
+  /** Refused: it is meaningless on a proxy, or would block the shared connection. */
   IMPOSSIBLE;
 
-  /** Whether the keys say where it goes, so that there must be some. */
+  /** Whether the command is routed by its keys, and must therefore have some. */
   boolean goesByKeys() {
     return this == ONE_SHARD || this == SORT || this == MANY_KEYS || this == BLOCKING;
   }

@@ -13,7 +13,7 @@ import java.util.Set;
  * sufficient.
  */
 final class RouteTable {
-  /** Asked of all shards, though no tip says so, or none says how to make one reply of theirs. */
+  /** Sent to all shards, although their tips lack a request or response policy. */
   private static final Set<String> GATHERED =
       Set.of(
           "acl|log",
@@ -28,10 +28,10 @@ final class RouteTable {
           "hotkeys|get",
           "hotkeys|reset");
 
-  /** About the processes behind the shards, replicas included, which a proxy does not speak to. */
+  /** Commands for all node processes, including replicas, which the proxy does not forward. */
   private static final Set<String> OF_PROCESSES = Set.of("memory|purge");
 
-  /** What every shard would answer alike: one is asked. */
+  /** Commands for which every shard gives the same reply. */
   private static final Set<String> ANY_SHARD =
       Set.of("script|debug", "function|dump", "function|list");
 

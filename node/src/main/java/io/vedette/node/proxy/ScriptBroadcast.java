@@ -16,7 +16,7 @@ import java.util.Arrays;
  * briefly, because shards can evict scripts.
  */
 final class ScriptBroadcast {
-  /** A power of two. What is forgotten is told again, which costs no more than a little time. */
+  /** Must be a power of two. An evicted entry only causes a repeated broadcast. */
   private static final int REMEMBERED = 4096;
 
   static final long REMEMBERED_MS = 1000;
@@ -29,17 +29,17 @@ final class ScriptBroadcast {
     this.core = core;
   }
 
-  /** All shards are told to forget their scripts. */
+  /** Clears the cache. Called when the shards' scripts are flushed. */
   void forget() {
     Arrays.fill(told, 0);
     toldSinceMs = core.nowMs();
   }
 
   /**
-   * A script goes to a shard.
+   * Called when a script call is sent to a shard. Only calls that include the script's source are
+   * broadcast.
    *
-   * @param spec of the command, which may call a script by its digest instead
-   * @param session the client: its next commands take the same way, and find the script
+   * @param session its upstream connections are used, so that its next commands find the script
    */
   void broadcastIfNeeded(
       CommandBatch batch, int command, CommandSpec spec, int shard, ProxySession session) {

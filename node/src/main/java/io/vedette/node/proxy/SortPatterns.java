@@ -15,7 +15,7 @@ final class SortPatterns {
 
   private SortPatterns() {}
 
-  /** Why a SORT cannot be answered, or null; malformed ones are the shard's to refuse. */
+  /** Returns why a SORT cannot be routed, or null. Syntax errors are left to the shard. */
   static String refusal(SlotRouting routing, CommandBatch batch, int command) {
     int count = batch.argumentCount(command);
     if (routing.shards() <= 1) {
@@ -38,7 +38,7 @@ final class SortPatterns {
     return null;
   }
 
-  /** Whether it reads keys that it does not name. */
+  /** Whether the SORT reads other keys through BY or GET patterns. */
   static boolean readsExternalKeys(CommandBatch batch, int command) {
     for (int i = FIRST_OPTION; i < batch.argumentCount(command); i++) {
       String word = CommandErrors.text(batch, command, i, 4);
@@ -49,7 +49,7 @@ final class SortPatterns {
     return false;
   }
 
-  /** Whether a pattern names no keys, or such of the sorted key's shard. */
+  /** Whether a pattern refers to no keys, or only to keys on the sorted key's shard. */
   private static boolean isHere(
       SlotRouting routing, CommandBatch batch, int command, int argument) {
     byte[] bytes = batch.bytes();

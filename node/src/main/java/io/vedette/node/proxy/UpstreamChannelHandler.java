@@ -43,17 +43,17 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   private ByteBuf out;
   private byte[] in = new byte[INITIAL_BYTES];
 
-  /** A long reply whose end has not come, or null. */
+  /** A large reply that is still being received, or null. */
   private PagedBytes arriving;
 
   private int start;
   private int limit;
   private int handshakeReplies;
 
-  /** How many of them, at the end, are the upstream connection's. */
+  /** How many of the last handshake replies belong to the owner's setup commands. */
   private int greetings;
 
-  /** Whether hands were shaken before, and whether that is refused now. */
+  /** Whether the handshake is being repeated on an open socket. */
   private boolean shakesAgain;
 
   private boolean refused;
@@ -133,7 +133,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** The reply of which more bytes are to come, if it is a long string; else null. */
+  /** Returns the large bulk reply that is still being received, or null. */
   @Override
   public PagedBytes incomplete() {
     return arriving;
@@ -156,7 +156,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** Has the rest of an incomplete reply received where it stays, if it is a long string. */
+  /** If the incomplete reply is a large bulk string, receives the rest directly into pages. */
   private void beginLong() {
     long length = ready ? ReplyScanner.bulkReplyBytes(in, start, limit) : 0;
     if (length >= PagedBytes.MIN_BYTES && length <= Integer.MAX_VALUE) {

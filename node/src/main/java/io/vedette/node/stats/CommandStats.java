@@ -11,7 +11,7 @@ import java.util.Locale;
  * @param failed calls that returned an error
  */
 public record CommandStats(CommandSpec spec, long calls, long nanos, long rejected, long failed) {
-  /** In INFO's form. */
+  /** Formats the value as INFO shows it. */
   @Override
   public String toString() {
     return String.format(

@@ -15,7 +15,6 @@ import java.util.TreeMap;
  * command. The commands of a batch share its time equally.
  */
 public final class CopyStats {
-  /** Distinct error codes that are counted; further ones are not told apart. */
   private final DenialLog denialLog = new DenialLog();
 
   private static final int MAX_ERROR_CODES = 128;
@@ -47,7 +46,6 @@ public final class CopyStats {
   private long expiryNanos;
   private long sampledAtMs;
 
-  /** Counts for the commands of a table. */
   public CopyStats(CommandTable table) {
     calls = new long[table.size()];
     streamed = new long[table.size()];
@@ -57,18 +55,18 @@ public final class CopyStats {
     recent = new RecentStats(table);
   }
 
-  /** Has the times of commands counted there as well; null: nowhere. */
+  /** Sets the histograms that also record command latencies; null for none. */
   public void histograms(LatencyHistograms now) {
     histograms = now;
   }
 
-  /** A command was executed; its time follows with {@link #recordBatchDuration}. */
+  /** Counts an executed command; {@link #recordBatchDuration} adds its time later. */
   public void recordCall(CommandSpec spec) {
     calls[spec.id()]++;
     counted(spec);
   }
 
-  /** The same of a command that the master sent, which no client here asked for. */
+  /** Counts a command from the master's replication stream. */
   public void streamed(CommandSpec spec) {
     streamed[spec.id()]++;
     counted(spec);
@@ -82,7 +80,7 @@ public final class CopyStats {
     inBatch[batchSize++] = spec.id();
   }
 
-  /** A command that had to wait was executed, and took so long in all. */
+  /** Records a command that had blocked, with its total execution time. */
   public void recordBlockedCall(CommandSpec spec, long elapsedNs) {
     commands++;
     calls[spec.id()]++;
@@ -92,7 +90,7 @@ public final class CopyStats {
     }
   }
 
-  /** The commands executed since the last call took so long together. */
+  /** Records the total time of the commands executed since the last call. */
   public void recordBatchDuration(long elapsedNs) {
     cycles++;
     cycleNanos += elapsedNs;
@@ -101,7 +99,7 @@ public final class CopyStats {
       int bucket = LatencyHistograms.bucket(share);
       int from = 0;
       while (from < batchSize) {
-        // A pipeline is mostly of one command: counted once a run of it.
+        // Pipelines often repeat one command, so each run is recorded in one step.
         int id = inBatch[from];
         int to = from + 1;
         while (to < batchSize && inBatch[to] == id) {
@@ -117,7 +115,7 @@ public final class CopyStats {
     }
   }
 
-  /** A command was refused before its execution; null if it is unknown. */
+  /** Counts a command rejected before execution; {@code spec} is null for an unknown one. */
   public void rejected(CommandSpec spec, String error) {
     if (spec != null) {
       rejected[spec.id()]++;
@@ -125,13 +123,13 @@ public final class CopyStats {
     errorReply(error);
   }
 
-  /** A command that was executed answered an error. */
+  /** Counts an executed command that returned an error. */
   public void failed(CommandSpec spec, String error) {
     failed[spec.id()]++;
     errorReply(error);
   }
 
-  /** The same where the error has been counted before, at a command that this one called. */
+  /** Counts a failed command whose error was already counted for a nested call. */
   public void recordNestedFailure(CommandSpec spec) {
     failed[spec.id()]++;
   }
@@ -145,7 +143,6 @@ public final class CopyStats {
     }
   }
 
-  /** So many keys were changed. */
   public void recordChanges(long keys) {
     changes += keys;
   }
@@ -175,22 +172,21 @@ public final class CopyStats {
     return commandRate.perSecond();
   }
 
-  /** What the copy's connections carry. */
   public NetworkStats traffic() {
     return traffic;
   }
 
-  /** What clients did in the last minutes. */
+  /** Returns the command and traffic rates of the last few minutes. */
   public RecentStats recent() {
     return recent;
   }
 
-  /** A round of deleting expired keys took so long. */
+  /** Records the duration of an active expiry cycle. */
   public void recordExpiryCycle(long elapsedNs) {
     expiryNanos += elapsedNs;
   }
 
-  /** What INFO says of the thread's work: a cycle is what one client's turn took. */
+  /** Reports the event loop's INFO fields. A cycle is one batch of one client. */
   public void reportEventLoopStats(StatsSink out) {
     out.count("total_reads_processed", traffic.reads())
         .count("total_writes_processed", traffic.writes())
@@ -202,7 +198,7 @@ public final class CopyStats {
             "instantaneous_eventloop_duration_usec", cycles == 0 ? 0 : cycleNanos / cycles / 1000);
   }
 
-  /** Time spent on deleting keys whose time had come, in milliseconds. */
+  /** Returns the time spent deleting expired keys, in milliseconds. */
   public long expiryMs() {
     return expiryNanos / 1_000_000;
   }
@@ -237,12 +233,11 @@ public final class CopyStats {
     return streamFailures;
   }
 
-  /** What clients' users may not do, and tried. */
   public DenialLog denialLog() {
     return denialLog;
   }
 
-  /** How often each error code was answered. */
+  /** Returns the number of error replies by error prefix. */
   public Map<String, Long> errors() {
     return errors;
   }
@@ -264,7 +259,7 @@ public final class CopyStats {
     return failed[spec.id()];
   }
 
-  /** Starts all counts again, {@link #changes} excepted. */
+  /** Resets all counters except {@link #changes}. */
   public void reset() {
     Arrays.fill(calls, 0);
     Arrays.fill(streamed, 0);

@@ -24,12 +24,12 @@ public enum InfoSection {
     this.title = title;
   }
 
-  /** What stands above it. */
+  /** Returns the section's heading. */
   public String title() {
     return title;
   }
 
-  /** What it is asked for by. */
+  /** Returns the INFO argument that selects this section. */
   public String argumentName() {
     return name().toLowerCase(Locale.ROOT);
   }

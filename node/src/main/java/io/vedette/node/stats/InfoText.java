@@ -2,14 +2,14 @@ package io.vedette.node.stats;
 
 import java.util.Locale;
 
-/** A section of INFO while it is written: {@code name:value} lines under a heading. */
+/** Builds INFO output: {@code name:value} lines under section headings. */
 public final class InfoText implements StatsSink {
   private static final long KIB = 1024;
   private static final String[] UNITS = {"K", "M", "G", "T"};
 
   private final StringBuilder text = new StringBuilder(4096);
 
-  /** A blank line separates it from the one before. */
+  /** Starts a section, separated from the previous one by a blank line. */
   @Override
   public void section(String title) {
     if (!text.isEmpty()) {
@@ -49,7 +49,7 @@ public final class InfoText implements StatsSink {
     return text.toString();
   }
 
-  /** A size as people read it: {@code 1.50M}. */
+  /** Formats a size in human-readable form, such as {@code 1.50M}. */
   public static String human(long bytes) {
     if (bytes < KIB) {
       return bytes + "B";

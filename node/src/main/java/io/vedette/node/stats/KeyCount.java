@@ -6,7 +6,7 @@ package io.vedette.node.stats;
  * @param expiring those among them that have a time to live
  */
 public record KeyCount(int database, long keys, long expiring, long averageTtlMs) {
-  /** In INFO's form. */
+  /** Formats the value as INFO shows it. */
   @Override
   public String toString() {
     return "keys=" + keys + ",expires=" + expiring + ",avg_ttl=" + averageTtlMs;

@@ -12,19 +12,18 @@ public final class LatencyHistograms {
   private static final int SUB_BITS = 4;
   private static final int SUBS = 1 << SUB_BITS;
 
-  /** Times beyond about a quarter of an hour count as that. */
+  /** Longer durations are clamped to this value, about 18 minutes. */
   private static final long MAX_NS = (1L << 40) - 1;
 
   private static final int BUCKETS = bucket(MAX_NS) + 1;
 
   private final long[][] counts;
 
-  /** Counts for the commands of a table. */
   public LatencyHistograms(CommandTable table) {
     counts = new long[table.size()][];
   }
 
-  /** The bucket of a time, the same for all commands that took it. */
+  /** Returns the bucket index for a duration. */
   public static int bucket(long tookNs) {
     long ns = Math.clamp(tookNs, 0, MAX_NS);
     int exponent = 63 - Long.numberOfLeadingZeros(ns | 1);
@@ -39,7 +38,7 @@ public final class LatencyHistograms {
     return ((sub + 1) << shift) - 1;
   }
 
-  /** So many calls of a command took a time of this bucket each. */
+  /** Adds calls of a command to a bucket. */
   public void add(int commandId, int bucket, int calls) {
     long[] of = counts[commandId];
     if (of == null) {
@@ -57,7 +56,7 @@ public final class LatencyHistograms {
     return has(spec) ? Arrays.stream(counts[spec.id()]).sum() : 0;
   }
 
-  /** Calls that took at most so long; buckets that reach beyond count by their end. */
+  /** Returns the number of calls in the buckets whose upper bound is at most {@code ns}. */
   public long callsWithin(CommandSpec spec, long ns) {
     long sum = 0;
     long[] of = counts[spec.id()];
@@ -70,7 +69,7 @@ public final class LatencyHistograms {
   /**
    * Adds a command's calls to coarser buckets.
    *
-   * @param highestNs of each but the last, which takes what is longer; ascending
+   * @param highestNs the ascending upper bounds; the last bucket has none
    */
   public void addTo(long[] coarse, CommandSpec spec, long[] highestNs) {
     long[] of = counts[spec.id()];
@@ -85,7 +84,7 @@ public final class LatencyHistograms {
     }
   }
 
-  /** The time that so many percent of the calls did not exceed, nanoseconds. */
+  /** Returns a percentile of the command's latency, in nanoseconds. */
   public long percentileNs(CommandSpec spec, double percent) {
     long wanted = Math.max(1, (long) Math.ceil(calls(spec) * percent / 100));
     long[] of = counts[spec.id()];
@@ -99,7 +98,6 @@ public final class LatencyHistograms {
     return 0;
   }
 
-  /** Starts all counts again. */
   public void reset() {
     Arrays.fill(counts, null);
   }

@@ -20,13 +20,13 @@ public final class NetworkStats {
   private long reads;
   private long writes;
 
-  /** One read of a client's connection brought so many bytes. */
+  /** Records one read from a client connection. */
   public void received(long bytes) {
     inputBytes += bytes;
     reads++;
   }
 
-  /** So many bytes were written to a connection. */
+  /** Records bytes written to a connection. */
   public void sent(ClientKind to, long bytes) {
     if (to == ClientKind.REPLICA) {
       replicaBytes += bytes;
@@ -36,7 +36,7 @@ public final class NetworkStats {
     writes++;
   }
 
-  /** The link to the master brought so many bytes. */
+  /** Records bytes received from the master. */
   public void recordFromMaster(long bytes) {
     masterBytes += bytes;
   }
@@ -48,7 +48,7 @@ public final class NetworkStats {
     masterRate.sample(masterBytes, elapsedMs);
   }
 
-  /** What INFO's section Stats says of it; as in Redis the totals include replication. */
+  /** Reports the fields of INFO stats. As in Redis, the totals include replication. */
   public void report(StatsSink out) {
     out.count("total_net_input_bytes", inputBytes + masterBytes)
         .count("total_net_output_bytes", outputBytes + replicaBytes)
@@ -60,12 +60,12 @@ public final class NetworkStats {
         .measure("instantaneous_output_repl_kbps", replicaRate.perSecond() / KIB, 2);
   }
 
-  /** From clients. */
+  /** Returns the bytes received from clients. */
   long receivedBytes() {
     return inputBytes;
   }
 
-  /** To clients. */
+  /** Returns the bytes sent to clients. */
   long sentBytes() {
     return outputBytes;
   }

@@ -2,13 +2,13 @@ package io.vedette.node.stats;
 
 /** Provides the identity, memory use and CPU time of the hosting process for INFO. */
 public interface ProcessInfo {
-  /** What does not change while the process runs. */
+  /** Returns the properties that are fixed for the life of the process. */
   Identity identity();
 
   /** Bytes of heap in use. */
   long usedMemoryBytes();
 
-  /** Most bytes of heap seen in use by {@link #usedMemoryBytes}. */
+  /** The highest value that {@link #usedMemoryBytes} has returned. */
   long peakMemoryBytes();
 
   /** Bytes of heap in use when the process had started. */
@@ -17,16 +17,16 @@ public interface ProcessInfo {
   /** Bytes of heap, in use or not, that the process has taken from the system. */
   long committedMemoryBytes();
 
-  /** Most bytes of heap that the process may take. */
+  /** The maximum heap size. */
   long memoryLimitBytes();
 
-  /** Lines about the pools of memory and the work of the garbage collectors, for people. */
+  /** Returns a human-readable report on memory pools and garbage collection. */
   String heapReport();
 
-  /** Has the heap collected in a while; returns at once. */
+  /** Starts a garbage collection in the background. */
   void collect();
 
-  /** Bytes of memory that the process occupies. */
+  /** The resident set size. */
   long residentBytes();
 
   /** Bytes of memory of the machine. */
@@ -38,24 +38,21 @@ public interface ProcessInfo {
   /** CPU time in kernel mode, in seconds. */
   double systemCpuSeconds();
 
-  /** The same of the thread that asks, in user mode. */
+  /** The calling thread's CPU time in user mode, in seconds. */
   double threadUserCpuSeconds();
 
-  /** The same of the thread that asks, in the kernel. */
+  /** The calling thread's CPU time in kernel mode, in seconds. */
   double threadSystemCpuSeconds();
 
   /**
-   * Who the process is.
+   * The fixed properties of the process.
    *
-   * @param version of Vedette
-   * @param javaVersion of the runtime
+   * @param version Vedette's version
    * @param os name, release and architecture
-   * @param transport how sockets are driven: {@code io_uring}, {@code epoll}, {@code nio}
-   * @param pid process id
-   * @param startedAtMs milliseconds since 1970
-   * @param executable what was started
-   * @param configFile absolute path of the configuration file, empty if there is none
-   * @param supervised by which service manager: {@code no}, {@code systemd}, {@code upstart}
+   * @param transport {@code io_uring}, {@code epoll} or {@code nio}
+   * @param startedAtMs Unix milliseconds
+   * @param configFile the absolute path of the configuration file; empty if there is none
+   * @param supervised the service manager: {@code no}, {@code systemd} or {@code upstart}
    */
   record Identity(
       String version,

@@ -10,19 +10,17 @@ public final class RateMeter {
   private int next;
   private long sampled;
 
-  /** The count stands there now, so long after the last sample. */
+  /** Records the counter's current value, {@code elapsedMs} after the previous sample. */
   public void sample(long count, long elapsedMs) {
     perSecond[next] = (count - sampled) * 1000 / elapsedMs;
     next = (next + 1) % SAMPLES;
     sampled = count;
   }
 
-  /** The mean. */
   public long perSecond() {
     return Arrays.stream(perSecond).sum() / SAMPLES;
   }
 
-  /** The count begins at 0 again. */
   void reset() {
     Arrays.fill(perSecond, 0);
     sampled = 0;

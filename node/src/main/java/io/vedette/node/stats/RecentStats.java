@@ -9,13 +9,13 @@ import java.util.Arrays;
  * dashboard can show what happened before it was opened. Confined to the shard's thread.
  */
 public final class RecentStats {
-  /** Time that a point stands for. */
+  /** The interval between data points. */
   public static final int EVERY_MS = 2_000;
 
-  /** So many are kept: three minutes. */
+  /** The number of data points kept, which covers three minutes. */
   public static final int POINTS = 90;
 
-  /** What is told of each point, a second. */
+  /** The per-second rates recorded at each point. */
   public enum Measure {
     READS,
     WRITES,
@@ -25,7 +25,7 @@ public final class RecentStats {
 
   private static final int MEASURES = Measure.values().length;
 
-  /** Rings; the point of a time is at the number of its interval, modulo {@link #POINTS}. */
+  /** One ring buffer per measure, indexed by interval number modulo {@link #POINTS}. */
   private final long[][] perSecond = new long[MEASURES][POINTS];
 
   private final long[] counted = new long[MEASURES];
@@ -44,9 +44,9 @@ public final class RecentStats {
   }
 
   /**
-   * Time passed; does something once an interval.
+   * Records a data point once per interval.
    *
-   * @param calls of each command so far
+   * @param calls the cumulative call count of each command
    */
   void sample(long monotonicMs, long[] calls, NetworkStats traffic) {
     long interval = monotonicMs / EVERY_MS;
@@ -61,7 +61,7 @@ public final class RecentStats {
     now[Measure.RECEIVED_BYTES.ordinal()] = traffic.receivedBytes();
     now[Measure.SENT_BYTES.ordinal()] = traffic.sentBytes();
     if (latest >= 0) {
-      // A thread that stood still has points to make up for.
+      // Fill in the intervals that were missed while the thread was stalled.
       long first = Math.max(latest + 1, interval - POINTS + 1);
       for (int i = 0; i < MEASURES; i++) {
         long rate = Math.max(0, now[i] - counted[i]) * 1000 / (monotonicMs - sampledAtMs);
@@ -75,12 +75,12 @@ public final class RecentStats {
     sampledAtMs = monotonicMs;
   }
 
-  /** All counts begin at 0 again; what was seen stays. */
+  /** Called when the counters restart at 0. Recorded points are kept. */
   void onCountersReset() {
     Arrays.fill(counted, 0);
   }
 
-  /** The points of a measure, the latest last. */
+  /** Returns the data points of a measure, oldest first. */
   public long[] points(Measure measure) {
     long[] points = new long[POINTS];
     for (int i = 0; i < POINTS; i++) {

@@ -8,7 +8,7 @@ package io.vedette.node.stats;
  * @param lagMs the time since its last message; 0 during a snapshot transfer
  */
 public record ReplicaPosition(String host, int port, String state, long offset, long lagMs) {
-  /** In INFO's form. */
+  /** Formats the value as INFO shows it. */
   @Override
   public String toString() {
     return "ip="

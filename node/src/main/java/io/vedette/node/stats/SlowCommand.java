@@ -1,9 +1,9 @@
 package io.vedette.node.stats;
 
 /**
- * A command that took long.
+ * A slow log entry.
  *
- * @param atSeconds when it was executed, since 1970
+ * @param atSeconds when the command was executed, in Unix seconds
  */
 public record SlowCommand(
     long id,

@@ -11,34 +11,34 @@ public interface StatsSink {
   /** A whole number: a count, a size in bytes, or 1 for yes and 0 for no. */
   StatsSink count(String name, long value);
 
-  /** A measure, which is shown with so many decimals. */
+  /** Reports a fractional value with the given number of decimals. */
   StatsSink measure(String name, double value, int decimals);
 
-  /** Anything that is no number. */
+  /** Reports a non-numeric value. */
   StatsSink text(String name, String value);
 
   default StatsSink flag(String name, boolean value) {
     return count(name, value ? 1 : 0);
   }
 
-  /** A number that INFO does not tell. */
+  /** Reports a metric that INFO does not show. */
   default StatsSink metricOnly(String name, double value) {
     return this;
   }
 
-  /** A size in bytes, which people want to read in larger units as well. */
+  /** Reports a size in bytes, which may also be shown in human-readable units. */
   default StatsSink size(String name, long bytes) {
     return count(name, bytes);
   }
 
-  /** The statistics that follow belong together. */
+  /** Starts a section. */
   default void section(String title) {}
 
   default void command(CommandStats use) {
     text("cmdstat_" + use.spec().name(), use.toString());
   }
 
-  /** How long a command took: in full, or by some percentiles that people asked for. */
+  /** Reports a command's latency, as a histogram or as the configured percentiles. */
   default void latency(CommandSpec spec, LatencyHistograms times, Supplier<String> percentiles) {
     text("latency_percentiles_usec_" + spec.name(), percentiles.get());
   }
@@ -55,10 +55,10 @@ public interface StatsSink {
     text("slave" + index, position.toString());
   }
 
-  /** The last commands that took long, the latest first. INFO leaves them to SLOWLOG. */
+  /** Reports the recent slow commands, newest first. INFO does not show them. */
   default void slow(Iterable<SlowCommand> latest) {}
 
-  /** What clients did in the last minutes, which INFO does not tell. */
+  /** Reports the traffic of the last few minutes, which INFO does not show. */
   default void recent(RecentStats use) {}
 
   /** The results of HOTKEYS, which INFO does not show. */

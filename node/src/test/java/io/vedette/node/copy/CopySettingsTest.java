@@ -50,7 +50,7 @@ class CopySettingsTest {
         .containsExactly("normal 10 0 0 slave 1048576 524288 5 pubsub 33554432 8388608 60");
   }
 
-  /** As in Redis, where programs that write configurations leave such lines. */
+  /** Redis accepts such lines, and configuration generators emit them. */
   @Test
   void someDirectivesTakeNothing() throws Exception {
     load(

@@ -113,7 +113,7 @@ class ServingStateTest {
     assertThat(state.writeRefusal(null)).startsWith("MASTERDOWN");
   }
 
-  /** Sentinels have not said yet of how many copies the shard consists. */
+  /** The copy does not know the shard's number of copies yet. */
   @Test
   void aCopyWithoutARoleIsNotBlamedForItsSettings() throws Exception {
     rig.config.change(List.of("confirm-writes", "majority"), false);
@@ -178,7 +178,7 @@ class ServingStateTest {
             (proxy, method, arguments) -> method.getName().equals("redirectsClients"));
   }
 
-  /** Does nothing. */
+  /** Returns a no-op implementation. */
   private static <T> T nothing(Class<T> port) {
     return port.cast(
         Proxy.newProxyInstance(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What time it is for the commands of one batch, of which one is slow. */
+/** Tests the time that the commands of a batch see when one of them is slow. */
 class BatchClockTest {
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final ShardRig.Connection client = rig.connect();

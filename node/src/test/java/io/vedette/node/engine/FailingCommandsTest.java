@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands that end in a way that their handlers do not foresee. */
+/** Tests command handlers that throw unexpected exceptions. */
 class FailingCommandsTest {
   private static final String NO_MEMORY = "-OOM not enough memory to execute ";
 

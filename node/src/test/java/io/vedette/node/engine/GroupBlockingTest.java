@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Consumers that wait for entries of their group, at a shard's core. */
+/** Tests blocking consumer group reads on a shard. */
 class GroupBlockingTest {
   private final ShardRig rig = new ShardRig(DebugAccess.YES);
   private final ShardRig.Connection first = rig.connect();

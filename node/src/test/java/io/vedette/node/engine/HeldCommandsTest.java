@@ -75,7 +75,7 @@ class HeldCommandsTest {
     assertThat(rig.keyspace.size()).isZero();
   }
 
-  /** Waits to move an element of src to dst, whose time has passed but which is still there. */
+  /** Returns a client blocked in BLMOVE whose destination has expired but is not deleted yet. */
   private ShardRig.Connection waitingForAnExpiredTarget() {
     ShardRig.Connection waiting = rig.connect();
     client.send("RPUSH dst old");
@@ -103,7 +103,7 @@ class HeldCommandsTest {
   void whoWaitedDeletesWhatHasExpiredAsAnyWriteDoes() {
     ShardRig.Connection waiting = waitingForAnExpiredTarget();
     long offset = rig.replication.offset();
-    // The lease ran out once the write had been let in.
+    // The lease expires after the write was admitted.
     rig.state.publishRefusal = "READONLY The lease of this master has expired.";
     client.send("RPUSH src a");
     assertThat(waiting.take()).isEqualTo("$1 a");

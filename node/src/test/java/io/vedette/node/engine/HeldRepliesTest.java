@@ -147,7 +147,7 @@ class HeldRepliesTest {
         policy);
   }
 
-  /** Whatever is pushed is to be at a replica. */
+  /** Requires confirmation by a replica for all replies and push messages. */
   private static final class ByReplicas implements WriteConfirmation {
     @Override
     public boolean isOn() {
@@ -176,7 +176,7 @@ class HeldRepliesTest {
 
     @Override
     public void request(ConfirmPolicy policy) {
-      // The test says what is confirmed.
+      // The test confirms writes explicitly.
     }
   }
 

@@ -6,7 +6,7 @@ import io.vedette.store.command.ClientUnblocker;
 import io.vedette.store.command.ProxySocket;
 import org.junit.jupiter.api.Test;
 
-/** Clients that wait for elements, at a shard's core. */
+/** Tests blocking list commands on a shard. */
 class ListBlockingTest {
   private final ShardRig rig = new ShardRig(DebugAccess.YES);
   private final ShardRig.Connection first = rig.connect();

@@ -252,7 +252,7 @@ class MigrationEffectsTest {
     return new HashMap<>(all);
   }
 
-  /** Executes a stream on a key space of its own. */
+  /** Executes a stream on a keyspace of its own. */
   private final class Reader {
     final Keyspace keyspace = new Keyspace(16, new Random(1), (database, key) -> {});
     private final List<String> dropped = new ArrayList<>();

@@ -4,7 +4,7 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
 import java.util.function.BooleanSupplier;
 
-/** What a copy may do, as a test sets it; everything at first. */
+/** A copy state that tests can set. By default, everything is allowed. */
 public final class SetCopyState implements CopyState {
   public boolean isReplica;
   public boolean isLoading;
@@ -25,7 +25,7 @@ public final class SetCopyState implements CopyState {
   /** The number of further admission checks that succeed before the lease is about to expire. */
   public long admittedWrites = Long.MAX_VALUE;
 
-  /** A slot of another shard's; -1: this shard has all. */
+  /** A slot that another shard owns; -1 if this shard owns all slots. */
   public int foreignSlot = -1;
 
   /** The shard's slots; null: all. */

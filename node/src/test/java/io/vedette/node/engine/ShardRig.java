@@ -62,7 +62,6 @@ import java.util.Random;
 
 /** A shard's core with its commands, without sockets: lines in, RESP text out. */
 public final class ShardRig {
-  /** What the copy may do. */
   public final SetCopyState state = new SetCopyState();
 
   public long nowMs = 1_700_000_000_000L;
@@ -76,7 +75,7 @@ public final class ShardRig {
   /** The process statistics that MEMORY reports. */
   public ProcessInfo process;
 
-  /** What replication had its port do: method and arguments. */
+  /** The calls to the replication port, with their arguments. */
   public final List<String> asked = new ArrayList<>();
 
   public final ConfigSet config = new ConfigSet(CopyDirectives.with(ServerDirectives.all()));
@@ -265,7 +264,7 @@ public final class ShardRig {
             });
   }
 
-  /** Does nothing where something is to be done, and says yes where that is asked. */
+  /** Returns a no-op stub whose boolean methods return true. */
   private static Object idle(Class<?> type) {
     if (!type.isInterface()) {
       return type == boolean.class ? true : null;
@@ -288,26 +287,26 @@ public final class ShardRig {
     return () -> timers.remove(due);
   }
 
-  /** A replica that reads nothing asks for the data. */
+  /** Sends PSYNC from a replica that never reads. */
   public void replicaSeen() {
     replication.requests().psync(++nextId, "127.0.0.1", unread(), "?", -1, nowMs);
   }
 
   private record RigTimer(long dueMs, Runnable task) {}
 
-  /** Runs what was to run by now. */
+  /** Runs the timers that are due. */
   public void fireTimers() {
     List<RigTimer> due = timers.stream().filter(timer -> timer.dueMs <= nowMs).toList();
     timers.removeAll(due);
     due.forEach(timer -> inTurn(timer.task));
   }
 
-  /** How many tasks are to run later. */
+  /** Returns the number of pending timers. */
   public int timers() {
     return timers.size();
   }
 
-  /** Goes on with the commands that had to wait. */
+  /** Resumes the postponed commands. */
   public void resumeStalled() {
     clients.stalled().forEach(this::resumeInTurn);
   }
@@ -342,7 +341,7 @@ public final class ShardRig {
         });
   }
 
-  /** Does something, then runs the clients that it woke: never within it, as at the actor. */
+  /** Runs a task and then the clients that it unblocked, in the same order as the actor. */
   public void inTurn(Runnable task) {
     running = true;
     task.run();
@@ -383,7 +382,7 @@ public final class ShardRig {
     return text.toString().replace("\r\n", " ").strip();
   }
 
-  /** Does what the clock asks for, and what the actor does behind each message. */
+  /** Runs the periodic work and the actor's after-message hooks. */
   public void tick() {
     core.tick();
     memoryPart.tick();
@@ -406,14 +405,13 @@ public final class ShardRig {
     }
   }
 
-  /** One client. */
   public final class Connection implements ClientSocket {
     public final ClientInputQueue client;
 
-    /** What the client is said to have not taken. */
+    /** The simulated size of the client's output buffer. */
     public long untakenBytes;
 
-    /** Whether the shard hears of its end only when it is told, as it does of a socket's. */
+    /** Whether the shard is notified of a close only later, as with a real socket. */
     public boolean closesLate;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -425,7 +423,7 @@ public final class ShardRig {
       clients.onConnected(client);
     }
 
-    /** Sends one inline command and answers the replies, with spaces for line breaks. */
+    /** Sends one inline command and returns the replies, with spaces for line breaks. */
     public String send(String line) {
       return sendRaw(line + "\r\n");
     }
@@ -444,7 +442,7 @@ public final class ShardRig {
       return take();
     }
 
-    /** Sends whole commands; what they answer is for {@link #takeBytes}. */
+    /** Sends complete commands. Read their replies with {@link #takeBytes}. */
     public void offer(byte[] commands) {
       CommandBatch batch = new CommandBatch();
       batch.append(commands, 0, commands.length);
@@ -462,14 +460,14 @@ public final class ShardRig {
       return client.current() == null;
     }
 
-    /** The same as it came. */
+    /** Like {@link #take}, but returns the raw bytes. */
     public byte[] takeBytes() {
       byte[] bytes = out.toByteArray();
       out.reset();
       return bytes;
     }
 
-    /** What arrived since the last call. */
+    /** Returns the output since the last call. */
     public String take() {
       String text = out.toString(StandardCharsets.ISO_8859_1);
       out.reset();
@@ -513,7 +511,7 @@ public final class ShardRig {
     }
   }
 
-  /** Each look at it takes a while, so that a script's turn ends in a test, too. */
+  /** Advances on every read, so that a script's time slice ends in tests too. */
   private final class HastyClock implements ShardClock {
     private long looks;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Clients that wait for entries, at a shard's core. */
+/** Tests blocking stream reads on a shard. */
 class StreamBlockingTest {
   private final ShardRig rig = new ShardRig(DebugAccess.YES);
   private final ShardRig.Connection first = rig.connect();

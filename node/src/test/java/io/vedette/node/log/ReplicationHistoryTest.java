@@ -46,7 +46,7 @@ class ReplicationHistoryTest {
         .isInstanceOf(IllegalArgumentException.class);
   }
 
-  /** C became the master at 20, D at 30; A went on to 25, where it was started anew as B. */
+  /** C became master at offset 20 and D at 30. A continued to 25 and then restarted as B. */
   @Test
   void aMasterKnowsHowMuchOfAFormerOnesDataItHas() {
     ReplicationHistory old = new ReplicationHistory(A);

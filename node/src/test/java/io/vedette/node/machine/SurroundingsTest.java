@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a server tells the machine around it. */
+/** Tests notifications to syslog and the service manager. */
 class SurroundingsTest {
   @TempDir private Path directory;
 

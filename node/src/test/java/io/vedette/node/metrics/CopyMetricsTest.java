@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What Prometheus gets of a process's copies. */
+/** Tests the Prometheus metrics of a process's shard copies. */
 class CopyMetricsTest {
   private static final CommandTable TABLE = CommandTable.standard();
   private static final String OF_PARTS =

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class JvmProcessInfoTest {
-  /** Pages of this very process have 64 kB on some machines. */
+  /** The page size is 64 kB on some machines. */
   @Test
   void memoryIsToldInUnitsThatDoNotDependOnTheMachine() {
     String status = "Name:\tjava\nVmPeak:\t 9000000 kB\nVmRSS:\t  262144 kB\nThreads:\t40\n";

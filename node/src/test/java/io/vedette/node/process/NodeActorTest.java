@@ -53,7 +53,7 @@ class NodeActorTest {
     kit.shutdownTestKit();
   }
 
-  /** A copy that says what it is told. */
+  /** Returns a fake copy that reports its calls to the test probe. */
   private HostedCopy copy(String shard) {
     return new HostedCopy(
         message -> happened.getRef().tell(shard + " told"),
@@ -181,7 +181,7 @@ class NodeActorTest {
     node.tell(new NodeActor.Received(shards(2, 4)));
     expect("shard-0 told");
     isTaken = false;
-    // It tries again by itself, and tells the others again, too.
+    // The node retries automatically, and notifies the other copies again.
     String event = happened.receiveMessage();
     while (event.equals("shard-0 told")) {
       event = happened.receiveMessage();

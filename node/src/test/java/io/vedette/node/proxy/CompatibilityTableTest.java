@@ -101,7 +101,7 @@ class CompatibilityTableTest {
     return client.replies().contains(IMPOSSIBLE);
   }
 
-  /** A call of so many words, the name's and whatever. */
+  /** Returns the command name padded with dummy arguments to the given count. */
   private static List<byte[]> words(String name, int count) {
     List<String> words = new ArrayList<>(Arrays.asList(name.split("\\|")));
     while (words.size() < count) {

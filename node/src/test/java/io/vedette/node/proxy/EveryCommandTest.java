@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever a client says, the proxy answers it or asks a shard, and goes on with the others. */
+/** Tests that the proxy answers or forwards every command and keeps serving other clients. */
 @Timeout(value = 10, threadMode = ThreadMode.SEPARATE_THREAD)
 class EveryCommandTest {
   private static final int MAX_ARGUMENTS = 7;

@@ -144,7 +144,7 @@ class LocalCommandsTest {
     assertThat(proxy.links).isEmpty();
   }
 
-  /** What {@code redis-cli --rdb} and {@code --replica} tell their user. */
+  /** {@code redis-cli --rdb} and {@code --replica} show this error to the user. */
   @Test
   void whoWantsASnapshotLearnsWhereTheMastersAre() {
     proxy.topology(topology(2, 1, 1));
@@ -205,7 +205,7 @@ class LocalCommandsTest {
         .contains("|blocked_clients:1|pubsub_clients:0|watching_clients:0|", "cluster_enabled:0");
   }
 
-  /** Clients such as Redisson wait for so many. */
+  /** Clients such as Redisson wait for the reported number of replicas. */
   @Test
   void infoTellsTheReplicasOfTheShardThatHasFewest() {
     proxy.topology(topology(2, 1, 1));

@@ -13,15 +13,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Clients pipeline commands of all kinds while slots move between shards that come and go, and each
- * sees what one Redis would have shown.
+ * Simulates pipelined commands while slots migrate and shards are added and removed. Every client
+ * must get the replies that a single Redis server would give.
  */
 class MovingSlotsSimTest {
   private static final int STEPS = 3000;
   private static final int STABLE_KEYS = 30;
   private static final String QUEUE = "queue";
 
-  /** Characters of replies: what waits for masters must fit into the harness's parking. */
+  /** Limits outstanding reply characters, so that parked commands fit the harness's limit. */
   private static final int MAX_AWAITED = 200;
 
   /** Characters of earlier replies in the text of a failure. */
@@ -90,7 +90,7 @@ class MovingSlotsSimTest {
       }
     }
 
-    /** Asks something, if it is its turn. */
+    /** Sends the next commands if the client is ready. */
     abstract void act();
 
     abstract void check(long seed);
@@ -98,7 +98,7 @@ class MovingSlotsSimTest {
     abstract boolean isDone();
   }
 
-  /** Has keys of its own, and knows what every reply must be before it is there. */
+  /** Uses private keys, so it can predict every reply. */
   private final class Pipeliner extends Actor {
     private final String name;
     private final Map<String, String> values = new TreeMap<>();
@@ -210,7 +210,7 @@ class MovingSlotsSimTest {
     }
   }
 
-  /** Shares a key with others: no two get the same number. */
+  /** Increments a shared key. No two clients may get the same number. */
   private final class Counter extends Actor {
     private int asked;
 
@@ -241,7 +241,7 @@ class MovingSlotsSimTest {
     }
   }
 
-  /** Changes a key by itself alone: EXEC answers null, or does what it says. */
+  /** The only writer of a watched key. EXEC must either return null or apply the increment. */
   private final class Watcher extends Actor {
     private long value;
     private boolean isAsking;
@@ -277,7 +277,7 @@ class MovingSlotsSimTest {
     }
   }
 
-  /** Waits for elements that another client brings: each comes once, in their order. */
+  /** Pops elements that another client pushes. Each must arrive once, in order. */
   private final class Popper extends Actor {
     private final ProxyHarness.FakeClient other = proxy.client();
     private boolean isWaiting;
@@ -310,7 +310,7 @@ class MovingSlotsSimTest {
     }
   }
 
-  /** Asks for all keys, and finds those that are there all the time. */
+  /** Lists all keys, and must find every key that exists throughout. */
   private final class Scanner extends Actor {
     private final TreeSet<String> stable = new TreeSet<>();
     private final TreeSet<String> found = new TreeSet<>();

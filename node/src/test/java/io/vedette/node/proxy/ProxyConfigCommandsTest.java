@@ -54,7 +54,7 @@ class ProxyConfigCommandsTest {
     assertThat(proxy.links).allMatch(link -> link.closed);
   }
 
-  /** The node's one connection gets the command, and answers it. */
+  /** Checks that the node's connection received the command, and sends the reply. */
   private void answer(String node, String reply) {
     int port = node.charAt(0) * 10;
     ProxyHarness.FakeLink link =

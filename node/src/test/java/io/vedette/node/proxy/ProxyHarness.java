@@ -40,7 +40,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
   public static final long PARK_TIMEOUT_MS = 1000;
   public static final long PARK_MAX_BYTES = 10_000;
 
-  /** The settings that were told to the whole database. */
+  /** The settings that were published to the whole database. */
   final Map<String, String> told = new TreeMap<>();
 
   public final ProxyCore core;
@@ -52,7 +52,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
   /** Other event loops, which have clients. */
   public final List<SiblingLoop> neighbours = new ArrayList<>();
 
-  /** What stands for a random number. */
+  /** The fake random number. */
   public int random;
 
   private final List<ProxySession> sessions = new ArrayList<>();
@@ -77,7 +77,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
   }
 
   /**
-   * @param isAtomic whether all commands with keys of several shards are
+   * @param isAtomic whether all cross-shard commands are atomic
    */
   public ProxyHarness(String password, boolean isAtomic) {
     Endpoint control = new Endpoint("127.0.0.1", 1);
@@ -126,7 +126,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     core.updateClock(nowMs * 1_000_000);
   }
 
-  /** A topology of so many shards, every master on the node of that number. */
+  /** Returns a topology with all masters on the given node. */
   public static Topology topology(int shards, long epoch, int node) {
     List<Shard> all = new ArrayList<>();
     for (int i = 0; i < shards; i++) {
@@ -135,7 +135,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     return new Topology(new TopologyVersion(epoch, 1), all);
   }
 
-  /** A shard with its master on the node of that number, always the same process. */
+  /** Returns a shard with its master on the given node, with a fixed incarnation. */
   public static Shard shard(int index, SlotSet slots, long epoch, int node) {
     Endpoint endpoint = new Endpoint("127.0.0.1", 1000 * node + index + 1);
     CopyLocation copy = new CopyLocation("node-" + node, endpoint, new Endpoint("127.0.0.1", 1));
@@ -166,7 +166,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     iterate();
   }
 
-  /** Connects and accepts every upstream connection that wants to, as healthy shards do. */
+  /** Completes the handshake of every pending upstream connection. */
   public void accept() {
     for (FakeLink link : List.copyOf(links)) {
       if (!link.ready && !link.closed) {
@@ -218,7 +218,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
         .orElseThrow();
   }
 
-  /** The newest connection for messages to the shard of that index. */
+  /** Returns the newest Pub/Sub connection to the given shard. */
   public FakeLink messages(int shard) {
     return links.stream()
         .filter(
@@ -289,7 +289,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     public ShardTarget target;
     public boolean ready;
 
-    /** Whether hands are shaken for another time. */
+    /** Whether the handshake is being repeated. */
     public boolean shakesAgain;
 
     public boolean closed;
@@ -306,7 +306,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
       iterate();
     }
 
-    /** What arrived since the last call, arguments joined by blanks, commands by commas. */
+    /** What arrived since the last call, arguments joined by spaces, commands by commas. */
     public String received() {
       String text = received.toString();
       received.setLength(0);
@@ -322,14 +322,14 @@ public final class ProxyHarness implements ProxyCore.Shell {
       return String.join(", ", commands);
     }
 
-    /** The same as it came. */
+    /** Like {@link #received}, but returns the raw bytes. */
     public byte[] receivedBytes() {
       byte[] bytes = received.toString().getBytes(StandardCharsets.ISO_8859_1);
       received.setLength(0);
       return bytes;
     }
 
-    /** Sends replies as they are, each a complete one. */
+    /** Sends complete replies as raw bytes. */
     public void reply(byte[] replies) throws ProtocolException {
       upstream.onProgress();
       int at = 0;
@@ -362,7 +362,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
       iterate();
     }
 
-    /** The master is not yet, or no longer, that of the epoch in the handshake. */
+    /** Rejects the handshake, as a master of a different epoch does. */
     public void refuse() {
       if (shakesAgain) {
         ready = true;
@@ -373,7 +373,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
       }
     }
 
-    /** The connection breaks. */
+    /** Simulates a connection failure. */
     public void lose() {
       if (ready) {
         upstream.onSocketLost(this);
@@ -390,7 +390,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
 
     @Override
     public void flush() {
-      // Writes count at once.
+      // Writes take effect immediately.
     }
 
     @Override
@@ -406,7 +406,6 @@ public final class ProxyHarness implements ProxyCore.Shell {
     }
   }
 
-  /** Who its clients are. */
   ProxyUsers users() {
     return local.users();
   }
@@ -429,7 +428,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
       local.users().onConnected(info);
     }
 
-    /** Sends commands, one a line as typed inline, all in one read. */
+    /** Sends inline commands, all in one read. */
     public FakeClient send(String... lines) {
       StringBuilder resp = new StringBuilder();
       for (String line : lines) {
@@ -449,7 +448,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
       session.onClosed();
     }
 
-    /** The replies since the last call, {@code |} standing for the line ends between. */
+    /** Returns the replies since the last call, with {@code |} for line breaks. */
     public String replies() {
       String text = output.toString();
       output.setLength(0);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What follows an AUTH in one read may be larger than what may come without a password. */
+/** Tests that commands pipelined after AUTH may exceed the limits for unauthenticated clients. */
 @Timeout(120)
 class ProxyLoginTest {
   private static final String ELEVEN_WORDS = "*11\r\n$6\r\nEXISTS\r\n" + "$1\r\nk\r\n".repeat(10);

@@ -118,7 +118,7 @@ class ProxyPortTest {
     }
   }
 
-  /** Its clients may repeat whatever has no answer: it was not done. */
+  /** Unanswered commands were not executed, so clients can safely retry them. */
   @Test
   void aProxyThatEndsAnswersWhatItHasTaken() throws Exception {
     ScriptedShard shard = shardOf("foo");
@@ -138,7 +138,7 @@ class ProxyPortTest {
     }
   }
 
-  /** Here both are in one process, which is the same to the kernel. */
+  /** Both proxies run in one process, which makes no difference to the kernel. */
   @Test
   void anotherProxyTakesThePortAndTheClientsWithAllThatTheyChose() throws Exception {
     Optional<SocketHandoffChannel.Listener> acceptor = SocketHandoffChannel.open(Transport.best());
@@ -189,7 +189,7 @@ class ProxyPortTest {
         writes++;
       }
     } catch (IOException e) {
-      // It asked again before it saw the end.
+      // The client sent another command before it noticed the close.
     }
     return writes;
   }

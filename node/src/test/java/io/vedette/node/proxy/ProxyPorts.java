@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Proxies on real ports before {@link ScriptedShard}s. */
+/** Starts proxies on real ports in front of {@link ScriptedShard}s. */
 public final class ProxyPorts {
   private static final int FIRST = 20_000;
   private static final int LAST = 30_000;
@@ -25,9 +25,8 @@ public final class ProxyPorts {
   private ProxyPorts() {}
 
   /**
-   * A port that nobody uses, for a proxy whose clients come before it. It is below the range that
-   * the kernel gives clients: one of these would get that very port for itself, and the proxy could
-   * not bind it.
+   * Returns a free port below the ephemeral range. Otherwise a client that connects before the
+   * proxy starts could get it as its local port, and the proxy could not bind it.
    */
   static int free() throws IOException {
     for (int port = ThreadLocalRandom.current().nextInt(FIRST, LAST); ; port++) {
@@ -46,14 +45,14 @@ public final class ProxyPorts {
     return open(port, eventLoops, "");
   }
 
-  /** The same for clients that know a password. */
+  /** Opens a proxy that requires a password. */
   public static ProxyPort open(int port, int eventLoops, String password) throws Exception {
     ProxyPort proxy = create(port, eventLoops, password);
     proxy.listen();
     return proxy;
   }
 
-  /** The same, but it does not listen yet. */
+  /** Creates a proxy that does not listen yet. */
   static ProxyPort create(int port, int eventLoops, String password) {
     return ProxyPort.create(config(port, eventLoops, password), Map.of(), "0".repeat(40), true);
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the proxy's clients may do, each by its own user. */
+/** Tests the ACL permissions of proxy clients. */
 class ProxyUsersTest {
   private final ProxyHarness proxy = new ProxyHarness();
   private final FakeClient operator = proxy.client();

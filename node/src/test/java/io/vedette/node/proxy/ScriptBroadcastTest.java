@@ -70,7 +70,7 @@ class ScriptBroadcastTest {
     assertThat(proxy.link(0).received())
         .isEqualTo("VEDETTE SCRIPT s, SCRIPT FLUSH, VEDETTE SCRIPT s");
     proxy.link(0).reply("+OK", "+OK", "+OK");
-    // Another proxy's client may have had it forgotten.
+    // A client of another proxy may have flushed the script cache.
     proxy.advance(ScriptBroadcast.REMEMBERED_MS);
     client.send("EVAL s 1 foo");
     assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s");

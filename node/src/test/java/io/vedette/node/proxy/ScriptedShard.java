@@ -18,16 +18,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A shard master on a real socket: keeps strings, notes what it was asked, and falls silent. */
+/** A fake master on a real socket. It stores strings, records commands and can stop replying. */
 public final class ScriptedShard implements AutoCloseable {
   private final ServerSocket server;
   private final List<Socket> connections = new CopyOnWriteArrayList<>();
   private final Map<String, String> values = new ConcurrentHashMap<>();
 
-  /** Every command, its words joined by blanks, in the order of arrival. */
+  /** All received commands in order, with arguments separated by spaces. */
   public final List<String> received = new CopyOnWriteArrayList<>();
 
-  /** Whether commands are taken and not answered, handshakes excepted. */
+  /** Whether to leave all commands except handshakes unanswered. */
   volatile boolean silent;
 
   public ScriptedShard() throws IOException {

@@ -25,9 +25,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The masters of a database whose slots move, behind a {@link ProxyHarness}. They keep strings and
- * lists, refuse what Vedette's refuse, and know of no key that is another's. Whoever gets slots has
- * their keys at that moment, as sentinels see to it, so that all data are in one map.
+ * Simulates the masters behind a {@link ProxyHarness} during slot migrations. They store strings
+ * and lists, reject what real masters reject, and hide other shards' keys. All data is in one map,
+ * because a new owner always has the keys when it gets their slots.
  */
 final class SimShards {
   private static final Set<String> WRITES =
@@ -100,7 +100,7 @@ final class SimShards {
     return news.isEmpty();
   }
 
-  /** Begins to give some of the keys' slots to another shard, or adds or removes one. */
+  /** Starts to migrate some of the keys' slots, or to add or remove a shard. */
   void reshape(List<String> keys) {
     int shards = topology.shards().size();
     int choice = random.nextInt(6);
@@ -137,7 +137,7 @@ final class SimShards {
     return new Topology(new TopologyVersion(epoch, 1), all, List.of(), topology.handovers());
   }
 
-  /** Everybody hears of a topology, each at its own time. */
+  /** Commits a topology, which each process receives at a different time. */
   private void commit(Topology now) {
     topology = now;
     while (masters.size() < now.shards().size()) {
@@ -164,7 +164,7 @@ final class SimShards {
 
   // ---- time
 
-  /** Something happens: a connection is answered, or somebody hears news. */
+  /** Serves one connection or delivers one pending update. */
   void step() {
     if (!news.isEmpty() && random.nextInt(6) == 0) {
       news.remove().run();
@@ -175,7 +175,7 @@ final class SimShards {
     }
   }
 
-  /** Everything is heard of and answered. */
+  /** Delivers all pending updates and replies. */
   void settle() {
     for (int i = 0; i < 100; i++) {
       while (!news.isEmpty()) {

@@ -37,7 +37,7 @@ public final class SocketClient implements AutoCloseable {
     return reply();
   }
 
-  /** Sends nothing more, but goes on reading. */
+  /** Half-closes the connection. */
   public void endInput() throws IOException {
     socket.shutdownOutput();
   }

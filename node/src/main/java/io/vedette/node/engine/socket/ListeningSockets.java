@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The TCP sockets that a port listens on, which may change while it does. Confined to the thread of
- * their event loop, where Netty binds before it returns.
+ * The listening TCP sockets of a port, which can be rebound at runtime. Confined to their event
+ * loop, where Netty binds synchronously.
  */
 final class ListeningSockets {
   private final ServerBootstrap bootstrap;
@@ -31,11 +31,11 @@ final class ListeningSockets {
   }
 
   /**
-   * Listens on these addresses and no others.
+   * Listens on exactly these addresses.
    *
    * @param port 0 to listen on none
-   * @throws IOException if one cannot be bound, usually because its port is in use; the message is
-   *     for the operator, and the addresses of before are in force again
+   * @throws IOException with a message for the operator if an address cannot be bound; the previous
+   *     addresses are then restored
    */
   void listen(List<BindAddress> addresses, int port) throws IOException {
     List<Endpoint> before = List.copyOf(open.keySet());
@@ -46,7 +46,7 @@ final class ListeningSockets {
     }
     try {
       if (before.stream().anyMatch(address -> address.port() == port)) {
-        // They may overlap with the new ones.
+        // Close the old addresses first, because they may overlap with the new ones.
         closeAllBut(after);
       }
       BindAddress.openAll(wanted, host -> open(new Endpoint(host, port)));
@@ -73,10 +73,10 @@ final class ListeningSockets {
   private static boolean close(Channel channel) {
     if (channel instanceof UnixChannel unix) {
       try {
-        // With io_uring the address is taken until the kernel has given up the last accept.
+        // With io_uring, the address stays in use until the kernel cancels the last accept.
         new Socket(unix.fd().intValue()).shutdown();
       } catch (IOException _) {
-        // It listens no more.
+        // The socket has already stopped listening.
       }
     }
     channel.close();
@@ -90,7 +90,7 @@ final class ListeningSockets {
   /**
    * Listens on an address.
    *
-   * @param name the address as the operator knows it
+   * @param name the address as shown to the operator
    */
   static Channel bind(ServerBootstrap bootstrap, SocketAddress address, Object name)
       throws IOException {
@@ -108,7 +108,7 @@ final class ListeningSockets {
     throw new IOException("could not listen on " + name + ": " + reason, cause);
   }
 
-  /** Listens no more; open connections stay. */
+  /** Stops listening; open connections stay open. */
   void close() {
     closeAllBut(Set.of());
   }

@@ -12,15 +12,14 @@ public final class PortSettings {
   /** Limits of clients that may run commands: {@code proto-max-bulk-len}. */
   public RespLimits limits = RespLimits.AUTHENTICATED;
 
-  /** {@code client-query-buffer-limit}: most bytes of one command that is still arriving. */
+  /** {@code client-query-buffer-limit}: the maximum size of a partly received command. */
   public long maxQueryBytes = RespLimits.MAX_QUERY_BUFFER_BYTES;
 
-  /** Whether a client must authenticate before the limits above are its own. */
+  /** Whether a client must authenticate before the limits above apply to it. */
   public BooleanSupplier passwordRequired = () -> false;
 
-  /** Counts what the connections carry. */
   public NetworkStats traffic = new NetworkStats();
 
-  /** {@code tcp-keepalive} of connections that are accepted from now on; 0: none. */
+  /** {@code tcp-keepalive} for new connections; 0 disables it. */
   public int keepAliveSeconds = 300;
 }

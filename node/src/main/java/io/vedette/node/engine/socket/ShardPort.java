@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 
 /** The RESP port of one shard copy: accepts clients on the shard's own event loop. */
 public final class ShardPort {
-  /** Unsent bytes at which a client is taken for one that does not read, and at which it reads. */
+  /** The amounts of unsent output at which backpressure ends and starts. */
   private static final WriteBufferWaterMark REPLY_LIMITS =
       new WriteBufferWaterMark(64 * 1024, 256 * 1024);
 
@@ -37,14 +37,14 @@ public final class ShardPort {
   /** The number by which streams of multiplexed connections address this port. */
   private int muxPort;
 
-  /** Null unless there is one. */
+  /** Null unless the port listens on a Unix domain socket. */
   private Channel unixSocket;
 
   /**
-   * A port that does not listen yet.
+   * Creates a port that does not listen yet.
    *
-   * @param loop the shard's own
-   * @param muxPorts of that loop
+   * @param loop the shard's event loop
+   * @param muxPorts the multiplexed ports of that loop
    * @param backlog {@code tcp-backlog}
    */
   public ShardPort(
@@ -71,7 +71,7 @@ public final class ShardPort {
     return bootstrap
         .option(ChannelOption.SO_BACKLOG, backlog)
         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, REPLY_LIMITS)
-        // A client that left, or closed its half, is read to the end all the same.
+        // Read all input, even after the client disconnects or half-closes.
         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
         .childOption(ChannelOption.AUTO_CLOSE, false)
         .childHandler(
@@ -89,11 +89,11 @@ public final class ShardPort {
   }
 
   /**
-   * Listens on these addresses and no others; on any thread.
+   * Listens on exactly these addresses. May be called from any thread.
    *
-   * @param number of the port; 0 to listen on none
-   * @throws IOException if an address cannot be bound, usually because its port is in use; the
-   *     message is for the operator, and nothing has changed
+   * @param number the port number; 0 to listen on none
+   * @throws IOException with a message for the operator if an address cannot be bound; nothing
+   *     changes in that case
    */
   public void listen(List<BindAddress> addresses, int number) throws IOException {
     await(startListening(addresses, number));
@@ -115,15 +115,15 @@ public final class ShardPort {
     muxStream.pipeline().addLast(new ClientConnection(commons, shard));
   }
 
-  /** The same for {@code tls-port}, beside the other. */
+  /** Like {@link #listen(List, int)}, but for {@code tls-port}. */
   public void listenForTls(List<BindAddress> addresses, int number) throws IOException {
     await(onLoop(() -> tlsSockets.listen(addresses, number)));
   }
 
   /**
-   * Listens on a socket of the file system too; on any thread, once.
+   * Also listens on a Unix domain socket. Call it once, from any thread.
    *
-   * @throws IOException if it cannot be made; the message is for the operator
+   * @throws IOException with a message for the operator if the socket cannot be created
    */
   public void listen(UnixSocket socket) throws IOException {
     await(
@@ -170,7 +170,7 @@ public final class ShardPort {
     }
   }
 
-  /** Stops to listen; open connections stay. */
+  /** Stops listening; open connections stay open. */
   public void close() {
     loop.execute(
         () -> {

@@ -16,12 +16,12 @@ import java.util.Set;
  * @param group {@code unixsocketgroup}; empty: the process's
  */
 public record UnixSocket(Path path, int permissions, String group) {
-  /** Makes room for the socket, where an earlier process may have left one. */
+  /** Deletes a socket file left by an earlier process. */
   void prepare() throws IOException {
     Files.deleteIfExists(path);
   }
 
-  /** Lets those connect who may. */
+  /** Applies the configured group and permissions to the socket file. */
   void protect() throws IOException {
     if (!group.isEmpty()) {
       Files.getFileAttributeView(path, PosixFileAttributeView.class)
@@ -35,7 +35,7 @@ public record UnixSocket(Path path, int permissions, String group) {
     }
   }
 
-  /** The permissions from the owner's reading, the highest bit, to others' executing. */
+  /** Converts chmod mode bits to permissions. */
   private static Set<PosixFilePermission> permissions(int bits) {
     PosixFilePermission[] all = PosixFilePermission.values();
     Set<PosixFilePermission> set = EnumSet.noneOf(PosixFilePermission.class);

@@ -25,60 +25,59 @@ import java.util.TreeMap;
  * replied delays later keys by at most {@link #WAIT_TIMEOUT_MS}. The class does no I/O.
  */
 final class MultiShardPop {
-  /** How long keys wait for what a shard says of earlier ones. */
+  /** How long an available element waits for the shards of earlier keys to reply. */
   static final long WAIT_TIMEOUT_MS = 200;
 
-  /** After how long a shard is asked again that could not say anything; twice as long each time. */
+  /** The initial delay before retrying an unavailable shard; it doubles each time. */
   static final long FIRST_PAUSE_MS = 10;
 
   static final long LONGEST_PAUSE_MS = 1000;
 
-  /** The shards, the client, and time. Keys are given by their place in the command, from 0. */
+  /** Access to the shards, the client and timers. Keys are identified by index, from 0. */
   interface World {
-    /** Which shard has a key now. */
     int shardOf(int key);
 
     /**
-     * Asks a shard to say, once, that it has something for one of these keys. Its answer goes to
-     * the look, as does the news that there will be none.
+     * Asks a shard to report once when one of these keys has an element. The result or failure goes
+     * to {@code look}.
      *
-     * @return what tells the shard that nobody looks any more, or that its offer has been used
+     * @return an action that cancels the request or releases the shard's offer
      */
     Runnable look(int shard, int[] keys, Look look);
 
     /**
-     * Asks a shard for an element of the first of these keys that has any, without waiting.
+     * Sends a non-blocking pop for the first non-empty key among these.
      *
-     * @param endOffer to be run when the element is taken, or right behind the question
+     * @param endOffer must run after the pop completes, or be pipelined right after it
      */
     void take(int shard, int[] keys, Runnable endOffer);
 
-    /** Whether a shard has let others wait for its answer, and was not heard since. */
+    /** Whether a shard missed the reply timeout and has not responded since. */
     boolean isSilent(int shard);
 
-    /** A shard has let others wait for its answer. */
+    /** Records that a shard missed the reply timeout. */
     void markSilent(int shard);
 
     /** Whether the client's connection is closed. */
     boolean isClientGone();
 
-    /** From now on the client is seen to wait; it may be sent away for that. */
+    /** Marks the client as blocked, which closes it if its input has ended. */
     void markBlocked();
 
-    /** The end: what the client is answered, unless an element or error was its answer. */
+    /** Completes the command, and replies unless an element or error was already sent. */
     void end(End end);
 
-    /** Does something later; returns what calls that off. */
+    /** Runs a task after a delay; returns an action that cancels it. */
     Runnable after(long delayMs, Runnable task);
   }
 
-  /** How it ends without an element. */
+  /** Why the pop ends. */
   enum End {
     TIMEOUT,
     UNBLOCKED,
     CLIENT_GONE,
 
-    /** The answer that the shard gave. */
+    /** The client gets a shard's reply. */
     ANSWERED
   }
 
@@ -94,10 +93,10 @@ final class MultiShardPop {
     private final int[] keys;
     private Runnable end = () -> {};
 
-    /** The shard owes an answer for which later keys wait. */
+    /** Whether later keys are waiting for this shard's reply. */
     private boolean awaited;
 
-    /** The key that has something; negative if none is known. */
+    /** The index of the key that has an element; negative if none is known. */
     private int offered = -1;
 
     private Look(int shard, int[] keys) {
@@ -105,27 +104,27 @@ final class MultiShardPop {
       this.keys = keys;
     }
 
-    /** Whether nobody looks there any more. */
+    /** Whether this search has ended. */
     boolean isOver() {
       return !looks.contains(this);
     }
 
-    /** There is nothing yet: the shard will say when there is. */
+    /** Called when the shard has no element yet and will report when it has one. */
     void onWaiting() {
       if (looks.contains(this)) {
         awaited = false;
         pauseMs = FIRST_PAUSE_MS;
         decide();
       } else {
-        // It was ended over a connection that is lost.
+        // Cancel again: the first cancellation went over a connection that was lost.
         end.run();
       }
     }
 
     /**
-     * There is something.
+     * Called when the shard has an element.
      *
-     * @param which of its keys, from 0
+     * @param which the index among this search's keys
      */
     void onOffer(int which) {
       if (looks.contains(this)) {
@@ -138,7 +137,7 @@ final class MultiShardPop {
       }
     }
 
-    /** The shard will not say anything: its master is another one, or has these keys no more. */
+    /** Called when the shard's master has changed or the keys have moved. */
     void onLost() {
       if (looks.contains(this)) {
         // Until the client blocks, these keys keep their priority: they may have elements.
@@ -161,26 +160,23 @@ final class MultiShardPop {
   private State state = State.LOOKING;
   private Runnable disarm = () -> {};
 
-  /** Ends the patience with shards that owe an answer; null if there is none. */
+  /** Cancels the timeout for outstanding shard replies; null if none is running. */
   private Runnable hurry;
 
   private long pauseMs = FIRST_PAUSE_MS;
 
-  /** Whether the client is seen to wait. */
+  /** Whether the client is marked as blocked. */
   private boolean waits;
 
-  /** Why it is to wait no more; null while it may. */
+  /** Why the wait must end; null while it may continue. */
   private End end;
 
-  /**
-   * @param keys how many
-   */
   MultiShardPop(World world, int keys) {
     this.world = world;
     this.keys = keys;
   }
 
-  /** Begins, to end after so long; 0: never. */
+  /** Starts the pop. A timeout of 0 means no limit. */
   void begin(long timeoutMs) {
     if (timeoutMs > 0) {
       disarm = world.after(timeoutMs, () -> end(End.TIMEOUT));
@@ -194,7 +190,7 @@ final class MultiShardPop {
     look(all);
   }
 
-  /** Asks the shards that have these keys, in their order. */
+  /** Starts a search on each shard that owns some of these keys, in shard order. */
   private void look(int[] at) {
     SortedMap<Integer, List<Integer>> byShard = new TreeMap<>();
     for (int key : at) {
@@ -279,7 +275,7 @@ final class MultiShardPop {
   }
 
   /**
-   * @param next the first key that another shard has something for
+   * @param next the first key for which another shard has an element
    */
   private void take(Look from, int next) {
     state = State.TAKING;
@@ -300,7 +296,7 @@ final class MultiShardPop {
     ended.forEach(look -> look.end.run());
   }
 
-  /** The shard had nothing any more. */
+  /** Called when the offered element was already gone. */
   void onEmptyPop() {
     if (end != null && (waits || end != End.TIMEOUT)) {
       finish(end);
@@ -310,17 +306,17 @@ final class MultiShardPop {
     }
   }
 
-  /** The shard was not asked: its master is another one, or has these keys no more. */
+  /** Called when the pop did not run, because the master changed or the keys moved. */
   void onPopFailed() {
     later(this::onEmptyPop);
   }
 
-  /** The client has its answer. */
+  /** Called when a shard's reply goes to the client. */
   void onAnswered() {
     finish(End.ANSWERED);
   }
 
-  /** The client is to wait no longer. What is being taken is its answer all the same. */
+  /** Ends the wait. The result of a pop in flight still goes to the client. */
   void end(End why) {
     if (end == null || why == End.CLIENT_GONE) {
       end = why;

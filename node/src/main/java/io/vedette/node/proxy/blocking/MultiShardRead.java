@@ -21,14 +21,13 @@ import java.util.TreeMap;
 final class MultiShardRead {
   static final long WAIT_TIMEOUT_MS = 200;
 
-  /** After how long a shard is asked again that could not say anything; twice as long each time. */
+  /** The initial delay before retrying an unavailable shard; it doubles each time. */
   static final long FIRST_PAUSE_MS = 10;
 
   static final long LONGEST_PAUSE_MS = 1000;
 
-  /** The shards, the client, and time. Streams are given by their place in the command, from 0. */
+  /** Access to the shards, the client and timers. Streams are identified by index, from 0. */
   interface World {
-    /** Which shard has a stream now. */
     int shardOf(int stream);
 
     /**
@@ -48,7 +47,7 @@ final class MultiShardRead {
     /** Whether the client's connection is closed. */
     boolean isClientGone();
 
-    /** From now on the client is seen to wait; it may be sent away for that. */
+    /** Marks the client as blocked, which closes it if its input has ended. */
     void markBlocked();
 
     /**
@@ -59,11 +58,11 @@ final class MultiShardRead {
      */
     void end(End why, List<Part> parts);
 
-    /** Does something later; returns what calls that off. */
+    /** Runs a task after a delay; returns an action that cancels it. */
     Runnable after(long delayMs, Runnable task);
   }
 
-  /** Why it ends. */
+  /** Why the read ends. */
   enum End {
     ANSWERED,
     TIMEOUT,
@@ -75,10 +74,10 @@ final class MultiShardRead {
   final class Part {
     final int[] streams;
 
-    /** What it gave; null: nothing yet. */
+    /** The shard's reply with entries; null until it arrives. */
     byte[] entries;
 
-    /** Why it gives nothing; null unless there is an error. */
+    /** The shard's error reply, or null. */
     byte[] error;
 
     private Runnable answerNow = () -> {};
@@ -89,7 +88,7 @@ final class MultiShardRead {
       this.streams = streams;
     }
 
-    /** There is nothing yet. */
+    /** Called when the read has blocked on the shard. */
     void markBlocked() {
       isWaiting = true;
       if (end != null) {
@@ -110,7 +109,7 @@ final class MultiShardRead {
       decide();
     }
 
-    /** It was told to answer, and had nothing. */
+    /** Called when the shard was unblocked and returned no entries. */
     void onEmpty() {
       if (end == null) {
         markLost();
@@ -120,7 +119,7 @@ final class MultiShardRead {
       }
     }
 
-    /** The shard has another master, or has these streams no more. */
+    /** Called when the shard's master has changed or the keys have moved. */
     void markLost() {
       isOver = true;
       if (end == null) {
@@ -151,7 +150,7 @@ final class MultiShardRead {
   private Runnable hurry;
   private boolean isSeenToWait;
 
-  /** Null while it goes on. */
+  /** Null while the read is in progress. */
   private End end;
 
   private boolean isDone;
@@ -160,7 +159,7 @@ final class MultiShardRead {
     this.world = world;
   }
 
-  /** Begins with so many streams, to end after so long; 0: never. */
+  /** Starts the read. A timeout of 0 means no limit. */
   void begin(int streams, long timeoutMs) {
     if (timeoutMs > 0) {
       disarm = world.after(timeoutMs, () -> end(End.TIMEOUT));
@@ -211,7 +210,7 @@ final class MultiShardRead {
     }
   }
 
-  /** It is to wait no longer; what shards give just now counts. */
+  /** Ends the wait. Entries from replies in flight are still included. */
   void end(End why) {
     if (end != null) {
       return;

@@ -26,9 +26,9 @@ public final class MultiShardWaits {
   }
 
   /**
-   * Begins a command.
+   * Starts a command.
    *
-   * @return false if earlier ones of the client must be answered first, which it might overtake
+   * @return false if it must wait for the client's earlier commands, which it could overtake
    */
   public boolean begin(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     if (session.hasUnanswered()) {
@@ -45,7 +45,7 @@ public final class MultiShardWaits {
     return true;
   }
 
-  /** What begins the waiting, once the command has its place. */
+  /** Returns the action that starts the wait, given the command's entry in the reply order. */
   private Consumer<PendingCommand> waiting(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     long nowMs = core.wallMicros() / 1000;

@@ -22,7 +22,7 @@ final class PopCommand {
   private static final Set<String> MOVES = Set.of("blmove", "brpoplpush");
   private static final int FIRST_SIDE = 3;
 
-  /** Of those that count their keys. */
+  /** The index of the numkeys argument of BLMPOP and BZMPOP. */
   private static final int NUMKEYS = 2;
 
   private final byte[][] words;
@@ -50,7 +50,7 @@ final class PopCommand {
     this.timeoutMs = timeoutMs;
   }
 
-  /** Whether a command is one of these. */
+  /** Whether the command is a blocking pop or move. */
   static boolean is(CommandSpec spec) {
     return OF_LISTS.contains(spec.name())
         || OF_SORTED_SETS.contains(spec.name())
@@ -58,10 +58,10 @@ final class PopCommand {
   }
 
   /**
-   * Reads a command as the shards do, who must find nothing wrong with it later.
+   * Parses and validates a command as a shard would, so that no shard rejects it later.
    *
    * @param nowMs Unix milliseconds
-   * @throws CommandError what is wrong, in Redis's words
+   * @throws CommandError with Redis's error text
    */
   static PopCommand parse(CommandBatch batch, int command, CommandSpec spec, long nowMs) {
     Execution arguments = new Execution(null, null, new ReplyBuffer(), _ -> {});
@@ -96,7 +96,6 @@ final class PopCommand {
     return moves;
   }
 
-  /** The whole command. */
   byte[] whole() {
     return CommandText.ofBytes(words);
   }
@@ -105,17 +104,17 @@ final class PopCommand {
     return keys;
   }
 
-  /** The key at a place, from 0. */
+  /** Returns the key with this index, counted from 0. */
   byte[] key(int place) {
     return words[firstKey + place];
   }
 
-  /** 0: for ever. */
+  /** Returns the timeout; 0 means no limit. */
   long timeoutMs() {
     return timeoutMs;
   }
 
-  /** Writes what has a shard say when one of these keys has something. */
+  /** Writes the request for a shard to report when one of these keys has an element. */
   void writeLook(ReplyBuffer out, long id, int[] which) {
     out.array(4 + which.length);
     out.bulk(ProxyCommands.VEDETTE);
@@ -125,7 +124,7 @@ final class PopCommand {
     writeKeys(out, which);
   }
 
-  /** Writes the command for these keys alone, to be executed where nothing waits. */
+  /** Writes the command for only these keys, to be executed without blocking. */
   void write(ReplyBuffer out, int[] which) {
     int behind = words.length - firstKey - keys;
     out.array(firstKey + which.length + behind);

@@ -26,21 +26,21 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
   private static final byte[] MULTI = CommandText.of("MULTI");
   private static final byte[] EXEC = CommandText.of("EXEC");
 
-  /** What a shard answers before the reply to EXEC. */
+  /** The number of replies that precede the reply to EXEC. */
   private static final int QUEUED_REPLIES = 2;
 
   private final PopCommand command;
 
-  /** The loop's, see {@link #isSilent}. */
+  /** Shared by the whole event loop; see {@link #isSilent}. */
   private final Set<ShardState> silent;
 
   private final MultiShardPop pop;
 
-  /** By the ids of their waits: those that shards have not answered. */
+  /** The unanswered searches, by wait ID. */
   private final Map<Long, Look> asked = new HashMap<>();
 
   /**
-   * @param place of the command in the order of its client's
+   * @param place the command's entry in the client's reply order
    */
   PopRequester(
       ProxyCore core,
@@ -119,7 +119,7 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
 
   @Override
   public void markSilent(int shard) {
-    // There may be fewer shards than when it was asked.
+    // The shard may have been removed since the request was sent.
     if (shard < core.routing().shards()) {
       silent.add(core.shard(shard));
     }
@@ -154,7 +154,7 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
     answer(bytes, reply, to);
   }
 
-  /** Both keys were at one place for that, where nothing waits. */
+  /** Handles the reply to a move, which ran atomically and without blocking. */
   private void onMove(byte[] bytes, int from, int to) {
     if (bytes[from] == '_' || bytes[from] == '$' && bytes[from + 1] == '-') {
       pop.onEmptyPop();
@@ -173,7 +173,7 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
 
   // ---- to the client
 
-  /** An element, or an error, is the client's answer. */
+  /** Sends an element or an error to the client. */
   private void answer(byte[] bytes, int from, int to) {
     pop.onAnswered();
     core.answer(place, bytes, from, to);

@@ -25,14 +25,14 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
   private final boolean isOfGroup;
   private final MultiShardRead read = new MultiShardRead(this);
 
-  /** By the ids of their waits: those that shards have not answered. */
+  /** The unanswered per-shard reads, by wait ID. */
   private final Map<Long, Part> asked = new HashMap<>();
 
   /** Where each part has last blocked, by the ID of its wait. A wait follows its slot. */
   private final Map<Long, WaitLocation> locations = new HashMap<>();
 
   /**
-   * @param isOfGroup whether what is read counts as delivered
+   * @param isOfGroup whether this is XREADGROUP, which marks entries as delivered
    */
   ReadRequester(
       ProxyCore core,

@@ -22,16 +22,16 @@ import java.util.List;
 record StreamRead(byte[][] words, ReadOptions options) {
   private static final byte[] FOR_EVER = {'0'};
 
-  /** Whether a command is one of these. */
+  /** Whether the command is XREAD or XREADGROUP. */
   static boolean is(CommandSpec spec) {
     return spec.name().equals("xread") || spec.name().equals("xreadgroup");
   }
 
   /**
-   * Reads a command as the shards do, who must find nothing wrong with it later.
+   * Parses and validates a command as a shard would, so that no shard rejects it later.
    *
    * @param nowMs Unix milliseconds
-   * @throws CommandError what is wrong, in Redis's words
+   * @throws CommandError with Redis's error text
    */
   static StreamRead parse(CommandBatch batch, int command, CommandSpec spec, long nowMs) {
     Execution arguments = new Execution(null, null, new ReplyBuffer(), _ -> {});
@@ -51,7 +51,7 @@ record StreamRead(byte[][] words, ReadOptions options) {
     return words[options.firstKey() + stream];
   }
 
-  /** Writes the command for these streams alone, to wait until it is told to end. */
+  /** Writes the command for only these streams, blocking without a timeout. */
   void write(ReplyBuffer out, int[] which) {
     out.array(options.firstKey() + 2 * which.length);
     for (int i = 0; i < options.firstKey(); i++) {
@@ -65,7 +65,7 @@ record StreamRead(byte[][] words, ReadOptions options) {
     }
   }
 
-  /** One reply of those of several shards, the streams in the order of the command. */
+  /** Merges the shards' replies, with the streams in argument order. */
   ReplyBuffer merge(List<MultiShardRead.Part> parts, int protocol) {
     byte[][] found = new byte[options.streams()][];
     int count = 0;

@@ -20,7 +20,7 @@ abstract class VirtualClient implements Requester, WaitLocation {
   final ProxyCore core;
   final ProxySession session;
 
-  /** Of the command in the order of its client's. */
+  /** The command's entry in the client's reply order. */
   final PendingCommand place;
 
   private boolean isSeenToWait;
@@ -31,7 +31,6 @@ abstract class VirtualClient implements Requester, WaitLocation {
     this.place = place;
   }
 
-  /** Which shard has a key now. */
   final int shardOf(byte[] key) {
     return core.routing().shardOf(key, 0, key.length);
   }
@@ -46,13 +45,12 @@ abstract class VirtualClient implements Requester, WaitLocation {
     return part;
   }
 
-  /** From now on the client is seen to wait; it may be sent away for that. */
+  /** Marks the client as blocked, which closes it if its input has ended. */
   public final void markBlocked() {
     isSeenToWait = true;
     session.onBlocked(place, this);
   }
 
-  /** The command waits no longer. */
   final void markUnblocked() {
     if (isSeenToWait) {
       session.onUnblocked(place);
@@ -69,19 +67,19 @@ abstract class VirtualClient implements Requester, WaitLocation {
     return session.hasLeft() && pending.isWrite();
   }
 
-  /** Does something later; returns what calls that off. */
+  /** Runs a task after a delay; returns an action that cancels it. */
   public final Runnable after(long delayMs, Runnable task) {
     return core.after(delayMs, task);
   }
 
   @Override
   public final void endWait(long id) {
-    // What is there at once is still taken; the session leaves as soon as this is to wait.
+    // Data that is available at once is still served; the session closes if this blocks.
   }
 
   @Override
   public final void onUnblocked(PendingCommand wait) {
-    // Its answer says how.
+    // The reply collector gets the result.
   }
 
   @Override

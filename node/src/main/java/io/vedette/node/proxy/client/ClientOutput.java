@@ -4,25 +4,25 @@ import io.vedette.offheap.PagedBytes;
 
 /** The operations that a session needs on its client's socket: output, flow control and closing. */
 public interface ClientOutput {
-  /** Takes over a copy of the bytes; they leave at the end of the loop iteration. */
+  /** Copies the bytes, to be sent at the end of the loop iteration. */
   void append(byte[] bytes, int from, int to);
 
-  /** The same of a long value, which is retained until it has left. */
+  /** Appends a large value, which is retained until it has been sent. */
   default void append(PagedBytes pages) {
     byte[] copy = pages.toByteArray();
     append(copy, 0, copy.length);
   }
 
-  /** Whether its next command may run: it takes its replies, or there is room for them. */
+  /** Whether there is room for more replies, so that the client's next command may run. */
   boolean hasRoom();
 
-  /** Bytes that the client has not taken yet. */
+  /** Returns the number of output bytes not yet sent. */
   long queuedBytes();
 
-  /** Begins or ends taking input. */
+  /** Resumes or pauses reading from the socket. */
   void setReading(boolean on);
 
-  /** Closes the connection after what was appended has left. */
+  /** Closes the connection after all output has been sent. */
   void closeAfterOutput();
 
   /** Closes the connection now. */

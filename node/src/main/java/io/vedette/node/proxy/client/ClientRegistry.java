@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The clients of all event loops of a proxy, ordered by ID. Thread-safe. */
 public final class ClientRegistry {
-  /** Refusals that ACL LOG keeps. */
+  /** The maximum number of ACL LOG entries. */
   private static final int MAX_REFUSALS = 128;
 
   private final ConcurrentSkipListMap<Long, ProxyClientInfo> clients =
@@ -34,12 +34,12 @@ public final class ClientRegistry {
     return maxClients;
   }
 
-  /** Sets how many may come; those that are there stay. */
+  /** Sets the client limit. Existing connections stay open. */
   public void maxClients(int maximum) {
     maxClients = maximum;
   }
 
-  /** Takes a place for a connection; false if there are too many. */
+  /** Counts a new connection; returns false if the client limit is reached. */
   public boolean tryEnter() {
     if (count.incrementAndGet() > maxClients) {
       count.decrementAndGet();
@@ -48,7 +48,7 @@ public final class ClientRegistry {
     return true;
   }
 
-  /** Numbers clients from there on; before the first comes. */
+  /** Sets the base for client IDs. Call it before the first client connects. */
   public void idsFrom(long number) {
     idsFrom = number;
     lastId.set(number);
@@ -74,7 +74,6 @@ public final class ClientRegistry {
     clients.remove(client.id());
   }
 
-  /** Those among them that watch the others. */
   public ProxyMonitors monitors() {
     return monitors;
   }
@@ -84,12 +83,10 @@ public final class ClientRegistry {
     return replicaReads;
   }
 
-  /** What they were refused. */
   public DenialLog denialLog() {
     return denialLog;
   }
 
-  /** How often they may guess passwords. */
   public AuthRateLimiter authRateLimiter() {
     return authRateLimiter;
   }

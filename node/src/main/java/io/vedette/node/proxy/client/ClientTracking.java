@@ -15,7 +15,7 @@ final class ClientTracking extends TrackingMode {
   private final byte[] told;
   private final long client;
 
-  /** Who is told instead, on whatever event loop; null for the client itself. */
+  /** The REDIRECT target, possibly on another event loop; null for the client itself. */
   final ProxyClientInfo target;
 
   ClientTracking(long client, TrackingMode trackingMode, ProxyClientInfo target) {
@@ -38,12 +38,12 @@ final class ClientTracking extends TrackingMode {
         noLoop ? "1" : "0");
   }
 
-  /** What a shard must hear right before the next command; null for nothing. */
+  /** Returns the request to send directly before the next command; null for none. */
   byte[] preface() {
     return wantsReads() ? told : noLoop ? untold : null;
   }
 
-  /** The request that has a shard tell of the prefixes. */
+  /** Returns the request that registers the BCAST prefixes with a shard. */
   byte[] registration(boolean again) {
     ReplyBuffer request = new ReplyBuffer();
     request.array(5 + prefixes.size());
@@ -56,7 +56,7 @@ final class ClientTracking extends TrackingMode {
     return request.toByteArray();
   }
 
-  /** A command of the client has begun: what CLIENT CACHING said does not hold for the next one. */
+  /** Resets CLIENT CACHING, which applies to only one command or transaction. */
   void onCommandStarted(String command, boolean inTransaction) {
     if (!inTransaction && !command.startsWith("client|")) {
       caching = false;

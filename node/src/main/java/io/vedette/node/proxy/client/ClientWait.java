@@ -28,7 +28,7 @@ final class ClientWait {
     this.loop = loop;
   }
 
-  /** The shard has said that the command waits, under an id from 1. */
+  /** Records that the command has blocked. Wait IDs start at 1. */
   void onBlocked(WaitLocation at, long waitId) {
     location = at;
     id.set(waitId);
@@ -39,23 +39,22 @@ final class ClientWait {
     id.set(NONE);
   }
 
-  /** The client is gone. */
   void onClientDisconnected() {
     if (location != null) {
       location.onClientDisconnected();
     }
   }
 
-  /** Whether it waits, as far as is known here. From any thread. */
+  /** Whether the client is known to be blocked. Thread-safe. */
   boolean isWaiting() {
     return id.get() != NONE;
   }
 
   /**
-   * Ends it before the time, as CLIENT UNBLOCK does. Only the shard knows whether the command has
-   * been served meanwhile; then that is its end. From any thread.
+   * Ends the wait early, as CLIENT UNBLOCK does. If the shard has already served the command, that
+   * reply stands. Thread-safe.
    *
-   * @return false if nothing waits
+   * @return false if the client is not blocked
    */
   boolean unblock(boolean byError) {
     long taken = id.getAndSet(NONE);

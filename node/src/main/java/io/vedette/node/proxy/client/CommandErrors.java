@@ -22,7 +22,7 @@ public final class CommandErrors {
 
   private static final int MAX_SHOWN = 128;
 
-  /** What changes the role of a copy, or ends it. */
+  /** The commands that change a copy's role or stop it. */
   private static final Set<String> OF_SENTINELS =
       Set.of("failover", "replicaof", "slaveof", "shutdown");
 
@@ -53,9 +53,9 @@ public final class CommandErrors {
   }
 
   /**
-   * What a proxy cannot do, or nobody here: the reason, or who can.
+   * Returns the error for an unsupported command, with the reason or an alternative.
    *
-   * @param topology names the masters to ask instead
+   * @param topology provides the masters to suggest instead
    */
   public static String impossible(CommandSpec spec, Topology topology) {
     if (spec.has(CommandFlag.ABSENT)) {

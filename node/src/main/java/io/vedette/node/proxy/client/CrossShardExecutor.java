@@ -21,7 +21,7 @@ public interface CrossShardExecutor {
   /**
    * Takes over commands that were sent to one shard and turned out to need several.
    *
-   * @param misrouted has their place; the upstream connection releases it
+   * @param misrouted their entry in the reply order; the upstream connection releases it
    * @return false if that is not possible
    */
   boolean takeOver(PendingCommand misrouted, CrossShardCommands commands, UpstreamConnection from);

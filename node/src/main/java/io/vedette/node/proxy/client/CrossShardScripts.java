@@ -12,30 +12,30 @@ import java.util.Arrays;
  * Confined to one event loop.
  */
 public final class CrossShardScripts {
-  /** A power of two; of two scripts in one place the later counts. */
+  /** Must be a power of two. On a collision, the newer script replaces the older one. */
   private static final int REMEMBERED = 4096;
 
-  /** After how many calls in a row that needed no such keys a script is forgotten. */
+  /** A script is forgotten after this many consecutive calls without undeclared keys. */
   private static final byte MAX_LOCAL_CALLS = 100;
 
   private static final byte[] CARRIER = ProxyCommands.VEDETTE.getBytes(StandardCharsets.US_ASCII);
 
-  /** Index of the command that {@link ProxyCommands#FOR} carries. */
+  /** The argument index of the command wrapped in {@link ProxyCommands#FOR}. */
   private static final int CARRIED = 4;
 
   private final long[] names = new long[REMEMBERED];
   private final byte[] callsLeft = new byte[REMEMBERED];
 
-  /** Whether the script that a command calls is one of them. */
+  /** Whether the command calls a script that is known to need keys on other shards. */
   public boolean has(CommandBatch batch, int command) {
     long name = name(batch, command);
     return names[place(name)] == name;
   }
 
   /**
-   * Commands with scripts were executed by a coordinator.
+   * Records that a coordinator has executed commands with scripts.
    *
-   * @param roamed whether they needed more keys than they declare
+   * @param roamed whether they accessed undeclared keys
    */
   public void recordExecution(CommandBatch batch, boolean roamed) {
     for (int command = 0; command < batch.size(); command++) {
@@ -52,7 +52,7 @@ public final class CrossShardScripts {
     }
   }
 
-  /** By the script itself, its digest, or the function's name. */
+  /** Hashes the script's source, its digest or the function's name. */
   private static long name(CommandBatch batch, int command) {
     byte[] bytes = batch.bytes();
     int first = batch.offset(command, 0);

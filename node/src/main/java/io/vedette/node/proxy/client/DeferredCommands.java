@@ -72,7 +72,7 @@ final class DeferredCommands {
     this.session = session;
   }
 
-  /** Adds a command that follows so many commands of the block. */
+  /** Adds a command that was queued after {@code position} commands of the block. */
   void add(int position, Runnable command, int requestBytes) {
     steps.add(new Step(position, command, true));
     commands++;

@@ -6,13 +6,13 @@ package io.vedette.node.proxy.client;
  * narrow it.
  */
 public final class InFlightWindow {
-  /** Most commands of one client that are not answered yet. */
+  /** The maximum number of unanswered commands per client. */
   static final int MAX_COMMANDS = 1024;
 
-  /** At first, while it is not known how large the replies are. */
+  /** The initial window, used until reply sizes are known. */
   public static final int FIRST_COMMANDS = 64;
 
-  /** Reply bytes that the commands in flight may be expected to bring. */
+  /** The target for the total reply size of the commands in flight. */
   private static final int EXPECTED_BYTES = 32 << 20;
 
   private static final int SMALL_REPLY_BYTES = EXPECTED_BYTES / MAX_COMMANDS;

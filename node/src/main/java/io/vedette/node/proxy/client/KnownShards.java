@@ -19,10 +19,10 @@ final class KnownShards {
   private SlotRouting routing = new SlotRouting(Topology.none());
   private ShardState[] shards = {};
 
-  /** Counts shards that have given slots away, or are gone. */
+  /** Incremented for each shard that loses slots or is removed. */
   private int handovers;
 
-  /** Shards that are gone, as long as something of theirs may be answered yet. */
+  /** Removed shards that may still have commands in flight. */
   private final List<ShardState> former = new ArrayList<>();
 
   KnownShards(UpstreamContext host) {
@@ -53,7 +53,7 @@ final class KnownShards {
     return all().filter(shard -> shard.name().equals(name)).findFirst();
   }
 
-  /** Upstream connections to masters that changed are redirected, and what waits for keys. */
+  /** Redirects upstream connections and blocked commands to the new masters and slot owners. */
   void applyTopology(Topology topology, Iterable<ProxySession> sessions) {
     SlotRouting now = new SlotRouting(topology);
     BitSet[] heirs = routing.heirs(now);
@@ -75,7 +75,7 @@ final class KnownShards {
         bequeath(before[i], heirs[i], sessions);
       }
     }
-    // What is asked of all shards does not end with one that is gone.
+    // Count removals too, so that commands for all shards restart instead of failing.
     handovers += old.size();
     for (int i = 0; i < shards.length; i++) {
       shards[i].target(targetOf(topology.shards().get(i)));
@@ -91,7 +91,7 @@ final class KnownShards {
     }
   }
 
-  /** What clients wrote to a shard may be at others now, which WAIT is to ask as well. */
+  /** Makes WAIT also cover the shards that received slots from one that a client wrote to. */
   private void bequeath(ShardState giver, BitSet heirs, Iterable<ProxySession> sessions) {
     for (ProxySession session : sessions) {
       if (session.written().wroteTo(giver)) {
@@ -110,7 +110,7 @@ final class KnownShards {
     return "MASTERDOWN " + gone.name() + " is no longer part of the database.";
   }
 
-  /** One at which commands wait for a master; null if there is none. */
+  /** Returns a shard whose commands are waiting for a master; null if there is none. */
   ShardState awaited() {
     for (ShardState shard : shards) {
       if (shard.awaitsMaster()) {
@@ -144,7 +144,7 @@ final class KnownShards {
     return pauseMs;
   }
 
-  /** Time passed; answers whether it wants to be told again. */
+  /** Does periodic work; returns whether it needs another tick. */
   boolean tick() {
     boolean again = false;
     for (ShardState shard : shards) {

@@ -11,7 +11,7 @@ import java.util.Arrays;
 /** A command that the proxy answers itself, with its arguments, session and reply buffer. */
 public record LocalCall(
     ProxySession session, CommandBatch batch, int command, CommandSpec spec, ReplyBuffer out) {
-  /** The same for who answers at all ports alike. */
+  /** Returns this call as a request for the handlers that the proxy shares with shard copies. */
   public Request request() {
     return new Request(batch, command, spec, out);
   }
@@ -30,7 +30,7 @@ public record LocalCall(
     return CommandErrors.text(batch, command, argument, Integer.MAX_VALUE);
   }
 
-  /** Whether an argument is this word, in any case of letters. */
+  /** Whether an argument equals this word, ignoring case. */
   public boolean is(int argument, String word) {
     return batch.length(command, argument) == word.length()
         && text(argument).equalsIgnoreCase(word);
@@ -55,7 +55,7 @@ public record LocalCall(
     out.error(codeAndText);
   }
 
-  /** One char a byte. */
+  /** Returns an argument with one char for each byte. */
   public String latin1(int argument) {
     return new String(bytes(argument), StandardCharsets.ISO_8859_1);
   }

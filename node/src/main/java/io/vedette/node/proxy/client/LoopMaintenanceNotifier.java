@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * slots. Does no I/O.
  */
 public final class LoopMaintenanceNotifier implements MaintenanceNotices.Port<ProxyClientInfo> {
-  /** Commands also wait while an upstream connection merely connects. */
+  /** Shorter waits cause no notice, because they also occur while connecting. */
   private static final int UNNOTICED_MS = 10;
 
   private static final long NEVER = Long.MAX_VALUE;
@@ -39,7 +39,7 @@ public final class LoopMaintenanceNotifier implements MaintenanceNotices.Port<Pr
     }
   }
 
-  /** Time passed; answers whether it wants to be told again. */
+  /** Does periodic work; returns whether it needs another tick. */
   boolean tick() {
     ShardState awaited = core.shards().awaited();
     noticedFromMs = awaited == null ? NEVER : Math.min(noticedFromMs, core.nowMs() + UNNOTICED_MS);

@@ -25,7 +25,7 @@ public final class LoopSubscribers {
   private final SubscriberIndex<ProxySession> index = new SubscriberIndex<>();
   private final List<PendingSubscription> unconfirmed = new ArrayList<>();
 
-  /** The same by name: shards that have confirmed it already are not to forget it meanwhile. */
+  /** Pending subscriptions by name. These names must stay subscribed on the shards. */
   private final SubscriberIndex<PendingSubscription> expected = new SubscriberIndex<>();
 
   LoopSubscribers(ProxyCore core) {
@@ -67,7 +67,7 @@ public final class LoopSubscribers {
     return all;
   }
 
-  /** The shards confirmed all names. */
+  /** Called when the shards have confirmed all names. */
   void onConfirmed(PendingSubscription who) {
     waitsNoMore(who);
     complete(who);
@@ -99,7 +99,7 @@ public final class LoopSubscribers {
     who.early().forEach(message -> session.push(message, 0, message.length));
   }
 
-  /** Ends subscriptions of a client; without names all of the kind. The frames are the reply. */
+  /** Unsubscribes from the names, or from all of this kind if none, and writes the replies. */
   public void unsubscribe(
       ProxySession session, ChannelKind kind, List<ChannelName> names, ReplyBuffer out) {
     List<ChannelName> ending = names.isEmpty() ? session.subscriptions.names(kind) : names;
@@ -139,7 +139,7 @@ public final class LoopSubscribers {
     upstreams().forEach(upstream -> upstream.hearers(kind, name, count));
   }
 
-  /** The client left, or was reset. */
+  /** Removes the subscriptions of a client that has disconnected or sent RESET. */
   public void leave(ProxySession session) {
     if (session.subscribing != null) {
       giveUp(session.subscribing);
@@ -182,7 +182,7 @@ public final class LoopSubscribers {
     }
   }
 
-  /** Time passed: who waited too long is refused. Answers whether it wants to be told again. */
+  /** Fails subscriptions that have timed out; returns whether it needs another tick. */
   boolean tick() {
     long timeoutMs = core.bufferLimit().timeoutMs();
     for (PendingSubscription who : List.copyOf(unconfirmed)) {

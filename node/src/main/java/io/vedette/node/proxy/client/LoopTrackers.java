@@ -40,10 +40,10 @@ public final class LoopTrackers {
   }
 
   /**
-   * A client tracks from now on, or in another way than before.
+   * Enables tracking for a client, or changes its options.
    *
-   * @param target who is told instead; null for the client itself
-   * @return false if its command is answered later, when all shards know of it
+   * @param target the REDIRECT target; null for the client itself
+   * @return false if the reply is sent later, after all shards have confirmed
    */
   boolean startTracking(ProxySession session, TrackingMode choice, ProxyClientInfo target) {
     ClientTracking tracking = new ClientTracking(session.info().id(), choice, target);
@@ -94,7 +94,6 @@ public final class LoopTrackers {
     }
   }
 
-  /** A client tracks no more, or is gone. */
   public void stopTracking(ProxySession session) {
     if (session.info().tracking != null) {
       session.info().tracking = null;
@@ -110,10 +109,7 @@ public final class LoopTrackers {
     return CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.UNTRACK, id);
   }
 
-  /**
-   * The client's commands take other upstream connections from now on, since it speaks another
-   * version.
-   */
+  /** Moves tracking to the upstream connections for the client's new RESP version. */
   public void onUpstreamsChanged(ProxySession session, int oldProtocol) {
     for (int i = 0; i < core.routing().shards(); i++) {
       removeUpstream(session, core.shard(i).upstream(oldProtocol, session.policyAt(core.shard(i))));
@@ -121,7 +117,7 @@ public final class LoopTrackers {
     }
   }
 
-  /** The same where nobody says which upstream connections they took. */
+  /** Registers BCAST tracking again when the previous upstream connections are unknown. */
   void onUpstreamsChanged(ProxySession session) {
     if (session.info().tracking != null && session.info().tracking.mode == Mode.BCAST) {
       for (int i = 0; i < core.routing().shards(); i++) {
@@ -131,7 +127,7 @@ public final class LoopTrackers {
     }
   }
 
-  /** The client's reads go over this upstream connection as well from now on. */
+  /** Called when the client starts to read through this upstream connection. */
   void addUpstream(ProxySession session, UpstreamConnection upstream) {
     ClientTracking tracking = session.info().tracking;
     if (tracking != null && tracking.mode == Mode.BCAST) {
@@ -140,10 +136,7 @@ public final class LoopTrackers {
     }
   }
 
-  /**
-   * The client's reads go over this upstream connection no more; what it read there is still
-   * remembered.
-   */
+  /** Called when the client stops using this connection. Keys read on it stay tracked. */
   void removeUpstream(ProxySession session, UpstreamConnection upstream) {
     ClientTracking tracking = session.info().tracking;
     if (tracking != null && tracking.mode == Mode.BCAST) {
@@ -151,7 +144,7 @@ public final class LoopTrackers {
     }
   }
 
-  /** An upstream connection has a new socket whose shard knows nothing of the clients yet. */
+  /** Registers the tracking clients again on a new socket. */
   void onUpstreamConnected(UpstreamConnection upstream) {
     for (ProxySession session : byId.values()) {
       if (session.sharedUpstream(upstream.shard()) == upstream
@@ -161,14 +154,14 @@ public final class LoopTrackers {
     }
   }
 
-  /** A connection is lost over which clients have read what they keep. */
+  /** Invalidates all client caches after a connection with tracked keys is lost. */
   void onUpstreamLost() {
     for (ProxySession session : List.copyOf(byId.values())) {
       tell(session, EVERYTHING, 0, EVERYTHING.length);
     }
   }
 
-  /** Takes a push frame about changed keys; false if it is another one. */
+  /** Handles an invalidation push frame; returns false for any other frame. */
   boolean onPush(byte[] bytes, int from, int to) {
     int idLine = from + HEAD.length - 1;
     if (to <= idLine || !Arrays.equals(bytes, from, idLine + 1, HEAD, 0, HEAD.length)) {
@@ -181,17 +174,17 @@ public final class LoopTrackers {
     return true;
   }
 
-  /** Whether a client keeps what its next command reads. */
+  /** Whether the client caches the result of its next command. */
   public boolean cachesNextRead(ProxySession session) {
     return session.info().tracking != null && session.info().tracking.wantsReads();
   }
 
-  /** Has a client drop everything that it has cached. */
+  /** Invalidates a client's whole cache. */
   public void invalidateAll(ProxySession session) {
     tell(session, EVERYTHING, 0, EVERYTHING.length);
   }
 
-  /** Has a client drop these keys, as if they had changed. */
+  /** Invalidates these keys in a client's cache. */
   public void invalidateKeys(ProxySession session, List<byte[]> keys) {
     if (!keys.isEmpty()) {
       byte[] array = CommandText.ofBytes(keys.toArray(byte[][]::new));
@@ -199,7 +192,7 @@ public final class LoopTrackers {
     }
   }
 
-  /** Tells of the keys in an array of RESP, which is empty for all keys. */
+  /** Sends an invalidation for a RESP array of keys; an empty array means all keys. */
   private void tell(ProxySession reader, byte[] keys, int from, int to) {
     ClientTracking tracking = reader.info().tracking;
     ProxyClientInfo target = tracking == null ? null : tracking.target;
@@ -224,9 +217,9 @@ public final class LoopTrackers {
   }
 
   /**
-   * Tells a client which keys have changed, if it speaks RESP3.
+   * Sends an invalidation to a RESP3 client.
    *
-   * @param forAnother whether it hears for another client; then a subscriber of RESP2 is told, too
+   * @param forAnother whether the client is a REDIRECT target, which may also be a RESP2 subscriber
    */
   private static void sendInvalidation(
       ProxySession client, byte[] keys, int from, int to, boolean forAnother) {

@@ -48,7 +48,7 @@ final class MisroutedCommandRouter {
     }
   }
 
-  /** Its subscribers were awaited at that shard; meanwhile it may have moved once more. */
+  /** Checks the shard again: the slot may have moved while subscriptions were awaited. */
   private void sendMessage(UpstreamConnection upstream, PendingCommand misrouted, int home) {
     if (core.shardResolver().shardOf(misrouted.commands()) == home) {
       pass(upstream, misrouted, home);

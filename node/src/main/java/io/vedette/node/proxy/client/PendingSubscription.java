@@ -20,7 +20,7 @@ final class PendingSubscription implements SubscriptionWaiter {
   final List<ChannelName> names;
   final long sinceMs;
 
-  /** Confirmations to come, one for each name and shard. */
+  /** The number of outstanding confirmations, one per name and shard. */
   private int missing;
 
   private final List<byte[]> early = new ArrayList<>(0);
@@ -53,10 +53,7 @@ final class PendingSubscription implements SubscriptionWaiter {
     }
   }
 
-  /**
-   * A message came from a shard that has confirmed, when others had not: the client gets it behind
-   * the confirmation.
-   */
+  /** Buffers a message that arrived early, for delivery after the confirmation. */
   void keep(byte[] bytes, int from, int to) {
     early.add(Arrays.copyOfRange(bytes, from, to));
     earlyBytes += to - from;
@@ -65,7 +62,7 @@ final class PendingSubscription implements SubscriptionWaiter {
     }
   }
 
-  /** What was kept. */
+  /** Returns the buffered messages. */
   List<byte[]> early() {
     return early;
   }

@@ -44,7 +44,7 @@ public final class ProxyClientCommands implements ClientReplies.Port {
     ((ProxyClientInfo) client).session.closeAfterThisReply();
   }
 
-  /** Answers the command; an {@link ErrorReply} that it throws is the answer as well. */
+  /** Executes the command. A thrown {@link ErrorReply} becomes its reply. */
   public void run(LocalCall call) {
     ProxyClientInfo me = call.session().info();
     if (answers.answer(call.request(), me, this, core.nowMs())) {

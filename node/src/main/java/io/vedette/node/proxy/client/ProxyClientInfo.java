@@ -14,20 +14,19 @@ import java.util.concurrent.Executor;
  * see slightly older values.
  */
 public final class ProxyClientInfo extends ClientState {
-  /** Closes the connection; from any thread. */
+  /** Closes the connection. Thread-safe. */
   final Runnable kill;
 
   final ClientWait wait;
 
-  /** Its event loop. */
   final Executor loop;
 
   volatile boolean gone;
 
-  /** For its event loop only. */
+  /** Confined to the client's event loop. */
   ProxySession session;
 
-  /** What it chose by CLIENT TRACKING; null while it does not track. */
+  /** The CLIENT TRACKING settings; null while tracking is off. */
   ClientTracking tracking;
 
   /** The mode set with CLIENT READ-FROM; null for that of the user or the database. */
@@ -41,7 +40,7 @@ public final class ProxyClientInfo extends ClientState {
   int patterns;
   int shardChannels;
 
-  /** Whether it sees by MONITOR what others ask. */
+  /** Whether the client is in MONITOR mode. */
   volatile boolean monitors;
 
   long inputBytes;
@@ -69,19 +68,16 @@ public final class ProxyClientInfo extends ClientState {
     return gone;
   }
 
-  /** Takes over how much the client is subscribed to. */
   void setSubscriptionCounts(Subscriptions to) {
     channels = to.count(ChannelKind.CHANNEL);
     patterns = to.count(ChannelKind.PATTERN);
     shardChannels = to.count(ChannelKind.SHARD_CHANNEL);
   }
 
-  /** Whether it keeps what it reads. */
   public boolean isTracking() {
     return tracking != null;
   }
 
-  /** Whether it sees what others ask. */
   public boolean isMonitor() {
     return monitors;
   }

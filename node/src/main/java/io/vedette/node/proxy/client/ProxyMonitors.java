@@ -13,7 +13,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class ProxyMonitors {
   private final List<ProxyClientInfo> watching = new CopyOnWriteArrayList<>();
 
-  /** The client sees every command from now on. */
   public void add(ProxyClientInfo client) {
     if (!client.monitors) {
       client.monitors = true;
@@ -21,7 +20,6 @@ public final class ProxyMonitors {
     }
   }
 
-  /** The client watches no more, or has left. */
   public void remove(ProxyClientInfo client) {
     if (client.monitors) {
       client.monitors = false;
@@ -29,16 +27,15 @@ public final class ProxyMonitors {
     }
   }
 
-  /** Whether nobody watches. */
   public boolean isEmpty() {
     return watching.isEmpty();
   }
 
   /**
-   * Shows a command that was begun.
+   * Sends a started command to the monitors.
    *
-   * @param core of the event loop that runs
-   * @param db that was selected before it
+   * @param core the core of the calling event loop
+   * @param db the database that was selected before the command
    */
   public void feed(
       ProxyCore core,

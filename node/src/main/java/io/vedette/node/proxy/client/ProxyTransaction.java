@@ -19,7 +19,7 @@ import java.util.List;
  * DeferredCommands}.
  */
 public final class ProxyTransaction {
-  /** Most bytes of queued commands. */
+  /** The maximum total size of the queued commands. */
   static final int MAX_BYTES = 512 << 20;
 
   private static final String TOO_LARGE = "ERR the transaction is too large";
@@ -32,13 +32,13 @@ public final class ProxyTransaction {
   private boolean open;
   private boolean spoiled;
 
-  /** Whether a message is among what is queued. */
+  /** Whether a queued command publishes a message. */
   public boolean publishes;
 
-  /** Whether a script is. */
+  /** Whether a queued command calls a script. */
   public boolean callsScripts;
 
-  /** Whether one that is known to need keys of other shards which it does not declare. */
+  /** Whether a queued script is known to need undeclared keys on other shards. */
   public boolean roams;
 
   /** Whether SCRIPT FLUSH is queued. */
@@ -64,12 +64,12 @@ public final class ProxyTransaction {
 
   private ReplyBuffer block;
 
-  /** {@link ProxyCore#handovers} when {@link #shard} was right. */
+  /** The value of {@link ProxyCore#handovers} when {@link #shard} was resolved. */
   private int handovers;
 
   private final WatchConnections watches;
 
-  /** What the scripts of the last one needed in vain: its client will try again. */
+  /** The undeclared keys that aborted the last transaction, kept for the client's retry. */
   private List<byte[]> lacked = List.of();
 
   ProxyTransaction(ProxyCore core, ProxySession session) {
@@ -89,12 +89,12 @@ public final class ProxyTransaction {
     return only != null && only.shard().index() == index;
   }
 
-  /** Whether there is nothing that the next EXEC would have to know. */
+  /** Whether there is no state that would affect the next EXEC. */
   public boolean isIdle() {
     return !open && watches.isIdle();
   }
 
-  /** Whether the upstream connection is the client's own at present. */
+  /** Whether the upstream connection is currently dedicated to this client. */
   boolean has(UpstreamConnection upstream) {
     return watches.have(upstream);
   }
@@ -221,9 +221,9 @@ public final class ProxyTransaction {
   }
 
   /**
-   * Sends what was queued, or says why not.
+   * Sends the queued commands, or replies with an error.
    *
-   * @return false if it has to wait until everything before it is answered
+   * @return false if it must wait until all earlier commands are answered
    */
   public boolean exec() {
     if (!open) {
@@ -277,12 +277,12 @@ public final class ProxyTransaction {
     session.reply(reply);
   }
 
-  /** The last one was void, for scripts in it need these keys of other shards as well. */
+  /** Records that a transaction was aborted because its scripts need these undeclared keys. */
   public void onUndeclaredKeys(List<byte[]> keys) {
     lacked = List.copyOf(keys);
   }
 
-  /** Whether keys of several shards are concerned, those that are watched among them. */
+  /** Whether the transaction spans several shards, counting watched keys. */
   private boolean isAcross() {
     UpstreamConnection only = watches.only();
     return shard == SlotRouting.CROSS
@@ -307,7 +307,7 @@ public final class ProxyTransaction {
     return core.routing().shardOf(first, 0, first.length);
   }
 
-  /** What was queued, without the MULTI before it. */
+  /** Returns the queued commands without the leading MULTI. */
   private CrossShardCommands joint() {
     byte[] requests =
         block == null ? new byte[0] : Arrays.copyOfRange(block.bytes(), MULTI.length, block.size());
@@ -320,7 +320,10 @@ public final class ProxyTransaction {
         watches.isEmpty() ? null : watches);
   }
 
-  /** Closes a connection that watches, which must not take commands before this one with it. */
+  /**
+   * Aborts the transaction. Returns false if it must first wait for earlier commands, because
+   * aborting closes the WATCH connections.
+   */
   private boolean abort(String error) {
     if (!watches.isEmpty() && session.hasUnanswered()) {
       return false;
@@ -391,26 +394,23 @@ public final class ProxyTransaction {
     }
   }
 
-  /** RESET, or an aborted transaction: everything is forgotten. */
+  /** Clears all state after RESET or an aborted transaction. */
   public void reset() {
     close();
     watches.reset();
   }
 
-  /** Another RESP version was chosen: what is watched is lost, so that EXEC will answer null. */
+  /** Invalidates the watches after a change of RESP version, so that EXEC returns null. */
   public void breakWatch() {
     watches.breakAll();
   }
 
-  /**
-   * The same if what is to confirm its writes now is not what its upstream connection has them
-   * confirmed by.
-   */
+  /** Invalidates the watches if their connections have an outdated confirmation policy. */
   void breakWatchOnPolicyChange() {
     watches.breakOnPolicyChange();
   }
 
-  /** Nothing of this client is in flight. */
+  /** Called when the client has no commands in flight. */
   void onAllAnswered() {
     watches.onAllAnswered();
   }

@@ -24,8 +24,8 @@ public final class PublishOrder {
   }
 
   /**
-   * Whether a client may publish at a shard now. If not, it goes on as soon as it may, and asks
-   * again; the answer holds for all that was read from it together.
+   * Whether a client may publish on a shard now. If not, its session pauses until it may. The
+   * permit covers the client's whole batch.
    */
   public boolean mayPublish(ProxySession session, int shard) {
     if (session.hasPublishPermit(shard)) {
@@ -47,7 +47,7 @@ public final class PublishOrder {
     shell.scheduleFlush();
   }
 
-  /** Those who were read in the same iteration go together. */
+  /** Returns the round shared by all publishers on a shard in this loop iteration. */
   private Round roundOf(int shard) {
     for (Round round : beginning) {
       if (round.shard == shard) {
@@ -68,7 +68,7 @@ public final class PublishOrder {
     }
   }
 
-  /** Clients that wait for the same. */
+  /** The publishers that wait together for one shard's subscriptions. */
   private final class Round {
     private final int shard;
     private final List<ProxySession> clients = new ArrayList<>(1);

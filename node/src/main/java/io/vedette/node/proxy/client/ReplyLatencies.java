@@ -21,9 +21,9 @@ public final class ReplyLatencies {
   private int untold;
 
   /**
-   * A client's commands are on their way; what may wait for keys is passed over.
+   * Counts sent commands and starts a sample if one is due. Blocking commands are not timed.
    *
-   * @param last of those that wait for a reply, or null
+   * @param last the newest unanswered command, or null
    */
   void onCommandsSent(int commands, PendingCommand last, String command, long nowNs) {
     untold += commands;
@@ -33,7 +33,7 @@ public final class ReplyLatencies {
     }
   }
 
-  /** The reply to a command that was timed is there. */
+  /** Records the latency of a sampled command. */
   void onReply(PendingCommand pending, long nowNs) {
     CommandSpec spec = specs.computeIfAbsent(pending.command(), CommandTable.standard()::find);
     if (spec != null) {
@@ -42,7 +42,6 @@ public final class ReplyLatencies {
     pending.timed("", 0, 0);
   }
 
-  /** Adds all so far. */
   public void addTo(FamilyLatencies to) {
     to.add(times);
   }

@@ -9,7 +9,7 @@ import java.util.Arrays;
  * until the earlier ones have been sent. Confined to its event loop.
  */
 final class ReplyOrder {
-  /** A client with more request bytes than this in flight gets no further command started. */
+  /** The request bytes in flight at which a client's next command must wait. */
   static final long MAX_IN_FLIGHT_BYTES = 4L << 20;
 
   private final PendingCommand.Pool pool;
@@ -52,7 +52,7 @@ final class ReplyOrder {
     return heldBytes;
   }
 
-  /** A command has begun, the next in the order. */
+  /** Appends a started command to the reply order. */
   void expect(PendingCommand pending) {
     if (tail == null) {
       head = pending;
@@ -64,14 +64,14 @@ final class ReplyOrder {
     inFlightBytes += pending.requestBytes();
   }
 
-  /** A reply to nothing that is still awaited. */
+  /** Writes bytes directly to the client, bypassing the reply order. */
   void append(byte[] bytes, int from, int to) {
     if (!closed) {
       output.append(bytes, from, to);
     }
   }
 
-  /** The reply of a command: it leaves with all that waited for it, or waits itself. */
+  /** Sends a reply and those buffered after it, or buffers it if earlier ones are missing. */
   void answer(PendingCommand pending, byte[] bytes, int from, int to) {
     window.onReply(to - from);
     if (pending != head) {
@@ -84,7 +84,7 @@ final class ReplyOrder {
     leaveWithFollowers();
   }
 
-  /** The same of a long reply. */
+  /** Sends or buffers a large reply. */
   void answer(PendingCommand pending, PagedBytes reply) {
     window.onReply(reply.length());
     if (pending != head) {
@@ -109,7 +109,7 @@ final class ReplyOrder {
     }
   }
 
-  /** The reply of a command that others stand before. */
+  /** Buffers a reply until all earlier commands are answered. */
   void hold(PendingCommand pending, byte[] bytes, int from, int to) {
     pending.answered = true;
     if (!pending.muted && !closed) {
@@ -129,7 +129,7 @@ final class ReplyOrder {
     pool.give(done);
   }
 
-  /** Nobody takes replies any more: those that wait are dropped, and those still to come. */
+  /** Discards all buffered and future replies. */
   void close() {
     closed = true;
     for (PendingCommand pending = head; pending != null; pending = pending.next) {

@@ -81,7 +81,6 @@ public record SessionSnapshot(
         in.hasMore() ? ReadFrom.of(in.readString()).orElse(null) : null);
   }
 
-  /** For another process. */
   public byte[] toBytes() {
     WireWriter out = new WireWriter();
     out.writeLong(id);
@@ -102,11 +101,7 @@ public record SessionSnapshot(
     return out.toByteArray();
   }
 
-  /**
-   * Gives them to a new session.
-   *
-   * @param account of the user
-   */
+  /** Restores this state into a new session. */
   public void restoreInto(ProxySession session, Account account) {
     ProxyClientInfo info = session.info();
     info.account(account);

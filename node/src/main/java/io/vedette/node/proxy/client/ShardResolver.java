@@ -7,26 +7,26 @@ import java.util.List;
 
 /** Finds the current shard of a request that was accepted before a slot migration. */
 public interface ShardResolver {
-  /** All keys that the commands name, as often as they do. */
+  /** Returns all keys that the commands name, including duplicates. */
   List<byte[]> keysOf(CommandBatch request);
 
   /**
-   * The shard of all keys of a request as a shard gets it, with what the proxy has put before it:
-   * an index, {@link SlotRouting#ANY_SHARD} or {@link SlotRouting#CROSS}.
+   * Returns the shard of an upstream request, which may include a preface: an index, {@link
+   * SlotRouting#ANY_SHARD} or {@link SlotRouting#CROSS}.
    */
   int shardOf(CommandBatch request);
 
-  /** Whether a request is a message to subscribers. */
+  /** Whether the request publishes a Pub/Sub message. */
   boolean isMessage(CommandBatch request);
 
   /** Whether {@link #splitByShard} runs the request as a cross-shard transaction. */
   boolean needsTransaction(CommandBatch request);
 
   /**
-   * Gives each shard its keys of a command that waited at one.
+   * Splits a queued command among the shards that now own its keys.
    *
-   * @param misrouted has the command's place; the upstream connection keeps it no more then
-   * @return false if the command cannot be cut
+   * @param misrouted its entry in the reply order; the upstream connection releases it
+   * @return false if the command cannot be split
    */
   boolean splitByShard(PendingCommand misrouted, CommandBatch request, UpstreamConnection from);
 }

@@ -8,10 +8,10 @@ import java.util.BitSet;
 
 /** Maps a key to its shard, given as an index into the topology's shards. Immutable. */
 public final class SlotRouting {
-  /** Answer for keys of several shards. */
+  /** The result for keys on several shards. */
   public static final int CROSS = -1;
 
-  /** Answer for commands without keys. */
+  /** The result for a command without keys. */
   public static final int ANY_SHARD = -2;
 
   private final Topology topology;
@@ -38,11 +38,7 @@ public final class SlotRouting {
     return topology.shards().size();
   }
 
-  /**
-   * Which shards have slots by a later time that were another one's at this time.
-   *
-   * @return for each shard of this time the indexes of those that have slots of it
-   */
+  /** Returns, for each shard, the other shards that own some of its slots in {@code later}. */
   BitSet[] heirs(SlotRouting later) {
     BitSet[] heirs = new BitSet[shards()];
     Arrays.setAll(heirs, shard -> new BitSet());

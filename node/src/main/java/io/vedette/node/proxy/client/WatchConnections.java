@@ -30,10 +30,10 @@ public final class WatchConnections {
   private final List<byte[]> keys = new ArrayList<>();
   private boolean releasing;
 
-  /** Whether the shards may still watch when the upstream connections are given back. */
+  /** Whether the shards may still be watching keys when the connections are released. */
   private boolean isToForget;
 
-  /** Whether keys were watched by an upstream connection that is gone. */
+  /** Whether a connection with watched keys was lost. */
   private boolean broken;
 
   WatchConnections(ProxyCore core, ProxySession session) {
@@ -45,7 +45,7 @@ public final class WatchConnections {
     return upstreams.isEmpty();
   }
 
-  /** Whether there is nothing that the next EXEC would have to know. */
+  /** Whether there is no state that would affect the next EXEC. */
   boolean isIdle() {
     return upstreams.isEmpty() && !releasing && !broken;
   }
@@ -69,7 +69,6 @@ public final class WatchConnections {
     return List.copyOf(upstreams.values());
   }
 
-  /** What is watched. */
   public List<byte[]> keys() {
     return List.copyOf(keys);
   }
@@ -122,7 +121,7 @@ public final class WatchConnections {
     return true;
   }
 
-  /** All answer, and the client hears of it once: OK, or what one of them refused. */
+  /** Sends WATCH to several shards and replies once, with OK or a shard's error. */
   private void watchAtSeveral(Map<Integer, List<byte[]>> wanted) {
     PendingCommand place = session.begin(Kind.READ, 0);
     int[] missing = {wanted.size()};
@@ -160,13 +159,13 @@ public final class WatchConnections {
     release();
   }
 
-  /** Keys of several shards were looked at by other words than EXEC. */
+  /** Releases the connections after a cross-shard transaction, which sends no EXEC on them. */
   void releaseOfSeveral() {
     isToForget = !upstreams.isEmpty();
     release();
   }
 
-  /** The upstream connections are given back as soon as everything of this client is answered. */
+  /** Returns the connections to the pool once all of the client's commands are answered. */
   void release() {
     broken = false;
     session.info().watchedKeys = 0;
@@ -180,7 +179,7 @@ public final class WatchConnections {
     }
   }
 
-  /** Nothing of this client is in flight. */
+  /** Called when the client has no commands in flight. */
   void onAllAnswered() {
     if (!releasing) {
       return;
@@ -204,13 +203,12 @@ public final class WatchConnections {
     isToForget = false;
   }
 
-  /** Everything is forgotten. */
   void reset() {
     broken = false;
     drop();
   }
 
-  /** What is watched is lost, so that EXEC will answer null. */
+  /** Invalidates all watches, so that EXEC returns null. */
   void breakAll() {
     if (!upstreams.isEmpty()) {
       drop();
@@ -218,10 +216,7 @@ public final class WatchConnections {
     }
   }
 
-  /**
-   * The same if what is to confirm its writes now is not what an upstream connection has them
-   * confirmed by.
-   */
+  /** Invalidates the watches if their connections have an outdated confirmation policy. */
   void breakOnPolicyChange() {
     if (upstreams.values().stream()
         .anyMatch(upstream -> upstream.policy() != session.policyAt(upstream.shard()))) {
@@ -229,7 +224,7 @@ public final class WatchConnections {
     }
   }
 
-  /** Only closing the connections makes the shards forget what their client has left behind. */
+  /** Closes the connections, which clears their WATCH state on the shards. */
   void drop() {
     session.info().watchedKeys = 0;
     List<UpstreamConnection> dropped = List.copyOf(upstreams.values());

@@ -24,7 +24,7 @@ final class DiagnosticsGathers {
 
   private DiagnosticsGathers() {}
 
-  /** Entries of all shards' arrays, which are arrays themselves, ordered by their time. */
+  /** Merges the shards' arrays of entries, ordered by timestamp. */
   private abstract static class ByTime extends Gather {
     private record Timed(long time, byte[] entry) {}
 
@@ -39,9 +39,7 @@ final class DiagnosticsGathers {
       this.maximum = maximum;
     }
 
-    /**
-     * The time in an entry whose first element starts there, and that ends before another place.
-     */
+    /** Returns the timestamp of the entry between {@code firstElement} and {@code end}. */
     abstract long timeOf(byte[] bytes, int firstElement, int end);
 
     @Override
@@ -74,7 +72,7 @@ final class DiagnosticsGathers {
     }
   }
 
-  /** How many entries are wanted; what is no count is refused by every shard. */
+  /** Returns the requested number of entries. The shards reject an invalid count. */
   private static long wanted(CommandBatch batch, int command) {
     if (batch.argumentCount(command) < 3) {
       return DEFAULT_COUNT;
@@ -85,13 +83,13 @@ final class DiagnosticsGathers {
     return isNumber ? Decimal.parse(batch.bytes(), offset, length) : 0;
   }
 
-  /** The latest entries: ACL LOG. Their ids are unique for each shard, and for the proxy, only. */
+  /** Merges ACL LOG. Entry IDs are unique only within one shard or the proxy. */
   static final class Refusals extends ByTime {
     Refusals(ProxyCore core, PendingCommand place, int parts, CommandBatch batch, int command) {
       super(core, place, parts, true, Math.max(0, wanted(batch, command)));
     }
 
-    /** It comes last, after a colon. */
+    /** The timestamp is the entry's last element, an integer. */
     @Override
     long timeOf(byte[] bytes, int firstElement, int end) {
       int at = end;

@@ -18,7 +18,7 @@ abstract class Gather implements ReplyCollector {
   private int missing;
   private byte[] error;
 
-  /** Does all of it once more if slots change hands meanwhile; null if that does not matter. */
+  /** Restarts the command if slots move while it runs; null if that is not needed. */
   private Runnable again;
 
   private int handovers;
@@ -34,8 +34,8 @@ abstract class Gather implements ReplyCollector {
   }
 
   /**
-   * The command is about all keys, so that one which moves might be met twice or never: then this
-   * is done instead of an answer.
+   * Sets the action that runs instead of replying if slots have moved. A command on the whole
+   * keyspace could otherwise miss a key or see it twice.
    */
   final void setRestartAction(Runnable task) {
     again = task;
@@ -87,14 +87,14 @@ abstract class Gather implements ReplyCollector {
     out.clear();
   }
 
-  /** Whether an error is a reply like any other, and not the command's. */
+  /** Whether this error is merged like a normal reply instead of failing the command. */
   boolean isMerged(byte[] bytes, int from) {
     return false;
   }
 
-  /** Takes in one shard's reply, which is no error. */
+  /** Merges one shard's successful reply. */
   abstract void merge(int index, byte[] bytes, int from, int to);
 
-  /** Writes the one reply. */
+  /** Writes the merged reply. */
   abstract void finish(ReplyBuffer out);
 }

@@ -15,10 +15,7 @@ import java.util.Arrays;
 final class Gathers {
   private Gathers() {}
 
-  /**
-   * The sum of the shards' integers: DEL, UNLINK, EXISTS, TOUCH, DBSIZE, SLOWLOG LEN and their
-   * like.
-   */
+  /** Sums the shards' integers: DEL, UNLINK, EXISTS, TOUCH, DBSIZE, SLOWLOG LEN and others. */
   static final class Sum extends Gather {
     private long sum;
 
@@ -37,7 +34,7 @@ final class Gathers {
     }
   }
 
-  /** What all shards answered alike: OK, or the name of what was loaded. */
+  /** Returns one of the shards' identical replies, such as OK or a script's digest. */
   static final class Any extends Gather {
     private byte[] reply;
 
@@ -79,7 +76,7 @@ final class Gathers {
     }
   }
 
-  /** One element a key, in the order in which the client named the keys: MGET. */
+  /** Returns one element per key, in argument order: MGET. */
   static final class Interleaving extends Gather {
     private final int[] partOfKey;
     private final byte[][] replies;
@@ -151,7 +148,7 @@ final class Gathers {
     }
   }
 
-  /** The least of the shards' counts of replicas: WAIT. */
+  /** The minimum of the shards' replica counts: WAIT. */
   static final class Least extends Gather {
     private final long wanted;
     private final ShardState[] asked;
@@ -184,7 +181,7 @@ final class Gathers {
     }
   }
 
-  /** The least of the shards' pairs of counts: WAITAOF. */
+  /** The minimum of the shards' local and replica counts: WAITAOF. */
   static final class LeastDurable extends Gather {
     private final long wantedLocally;
     private final long wantedReplicas;
@@ -212,7 +209,7 @@ final class Gathers {
     @Override
     void merge(int index, byte[] bytes, int from, int to) {
       boolean isLost = client().written().hasLost(asked[index]);
-      // A wait whose connection was lost says one 0 instead of two.
+      // A wait whose connection was lost returns a single 0 instead of a pair.
       boolean isPair = bytes[from] == '*' && !isLost;
       int second = isPair ? afterLine(bytes, from) : from;
       long locally = isPair ? numberOf(bytes, second) : 0;

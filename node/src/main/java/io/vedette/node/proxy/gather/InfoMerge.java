@@ -94,7 +94,7 @@ public final class InfoMerge {
     }
   }
 
-  /** The sections in their order, each with its fields; may be changed. */
+  /** Returns the sections and their fields in order. The caller may modify them. */
   public Map<String, Map<String, String>> sections() {
     for (Map<String, String> section : sections.values()) {
       section.replaceAll(
@@ -108,7 +108,7 @@ public final class InfoMerge {
     return sections;
   }
 
-  /** Sections as INFO writes them. */
+  /** Formats sections as INFO output. */
   public static String text(Map<String, ? extends Map<String, ?>> sections) {
     StringBuilder text = new StringBuilder();
     sections.forEach(
@@ -148,7 +148,7 @@ public final class InfoMerge {
     return String.format(Locale.ROOT, "%." + decimals + "f", value) + percent;
   }
 
-  /** {@code calls=3,usec=10}; of percentiles and means the greatest is told. */
+  /** Merges lists such as {@code calls=3,usec=10}. Percentiles and means take the maximum. */
   private static String pairs(String before, String next) {
     Map<String, String> all = new LinkedHashMap<>();
     for (String side : new String[] {before, next}) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Merges the shards' LATENCY HISTOGRAM replies by summing each command's buckets. */
 final class LatencyHistogramMerge extends Gather {
-  /** For each command how many calls took at most so many microseconds and more than the next. */
+  /** For each command, the non-cumulative call count by bucket limit in microseconds. */
   private final Map<String, Map<Long, Long>> callsByMicros = new TreeMap<>();
 
   private final Map<String, Long> calls = new TreeMap<>();
@@ -28,7 +28,7 @@ final class LatencyHistogramMerge extends Gather {
       int name = afterLine(bytes, at);
       int length = (int) numberOf(bytes, at);
       String command = new String(bytes, name, length, StandardCharsets.ISO_8859_1);
-      // Behind the head of the command's map and the word for its calls.
+      // Skip the header of the command's map and the "calls" key.
       int count = afterLine(bytes, afterLine(bytes, afterLine(bytes, name + length + 2)));
       calls.merge(command, numberOf(bytes, count), Long::sum);
       int head = afterLine(bytes, afterLine(bytes, afterLine(bytes, count)));
@@ -36,7 +36,7 @@ final class LatencyHistogramMerge extends Gather {
     }
   }
 
-  /** Takes the counts, each of which holds those before it; answers where they end. */
+  /** Adds one shard's cumulative bucket counts; returns the index after them. */
   private static int addBuckets(Map<Long, Long> to, byte[] bytes, int head) {
     long pairs = numberOf(bytes, head) / (bytes[head] == '*' ? 2 : 1);
     int at = afterLine(bytes, head);

@@ -23,7 +23,7 @@ import java.util.Optional;
 public final class NodeBroadcast {
   private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
 
-  /** Of what the nodes answer, which is OK or an error in either. */
+  /** Either RESP version would do, since the reply is OK or an error. */
   private static final int PROTOCOL = 2;
 
   private record Asked(String node, int shard, Endpoint copy) {
@@ -51,9 +51,9 @@ public final class NodeBroadcast {
   }
 
   /**
-   * Answers OK once all have, and the client's next commands wait for that.
+   * Replies OK once all nodes have. The client's next commands wait for that.
    *
-   * @param keeper run when the first node has agreed: tells those that cannot be reached now
+   * @param keeper runs after the first node accepts, to publish the change for unreachable nodes
    */
   public static void ask(
       ProxyCore core, ProxySession session, byte[] request, Optional<Runnable> keeper) {
@@ -61,7 +61,7 @@ public final class NodeBroadcast {
     session.pauseUntilAnswered();
   }
 
-  /** One copy of each node, that of the first shard's master first. */
+  /** Returns one copy per node, starting with the first shard's master. */
   private static List<Asked> nodes(ProxyCore core) {
     Map<String, Asked> byName = new LinkedHashMap<>();
     List<Shard> shards = core.routing().topology().shards();

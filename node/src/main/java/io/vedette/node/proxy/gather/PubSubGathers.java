@@ -14,7 +14,7 @@ import java.util.Set;
 final class PubSubGathers {
   private PubSubGathers() {}
 
-  /** Each name that any shard knows, once: CHANNELS, SHARDCHANNELS. */
+  /** The union of the shards' channel names: CHANNELS, SHARDCHANNELS. */
   static final class Union extends Gather {
     private final Set<ChannelName> names = new LinkedHashSet<>();
 
@@ -40,7 +40,7 @@ final class PubSubGathers {
     }
   }
 
-  /** The greatest of the shards' integers: NUMPAT, since every shard hears of every pattern. */
+  /** The maximum of the shards' counts: NUMPAT. Each pattern is subscribed on every shard. */
   static final class Greatest extends Gather {
     private long greatest;
 
@@ -59,15 +59,15 @@ final class PubSubGathers {
     }
   }
 
-  /** For each channel the count of the shard where it is published: NUMSUB, SHARDNUMSUB. */
+  /** Takes each channel's count from the shard that owns it: NUMSUB, SHARDNUMSUB. */
   static final class OfHomes extends Gather {
     private final int[] shardResolver;
     private final byte[][] names;
     private final long[] counts;
 
     /**
-     * @param shardResolver for each channel the index of its shard
-     * @param names of the channels
+     * @param shardResolver the shard index of each channel
+     * @param names the channel names
      */
     OfHomes(ProxyCore core, PendingCommand place, int parts, int[] shardResolver, byte[][] names) {
       super(core, place, parts);

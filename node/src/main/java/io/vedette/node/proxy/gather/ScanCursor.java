@@ -21,7 +21,7 @@ import java.util.Arrays;
  * during a scan, a key may have moved to a shard that was already scanned, so the scan restarts.
  */
 final class ScanCursor {
-  /** What {@link #parse} answers for bytes that are no cursor. */
+  /** The result of {@link #parse} for an invalid cursor. */
   private static final long INVALID = -1;
 
   private static final byte[] NOTHING = "*0\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -32,14 +32,15 @@ final class ScanCursor {
   private ScanCursor() {}
 
   /**
-   * What cursors note at a time; 0: nothing. A prime number of others, as handovers come in groups.
+   * Returns the migration counter stored in cursors; 0 if no slot has ever moved. Its modulus is
+   * prime, because slot handovers come in groups.
    */
   static int note(Topology topology) {
     int others = KeyCursor.NOTES - 1;
     return topology.hasMoved() ? 1 + topology.handovers() % others : 0;
   }
 
-  /** Whether slots have changed hands since the cursor was given out. */
+  /** Whether slots have moved since the cursor was issued. */
   static boolean isOutdated(long cursor, int note) {
     return cursor != 0 && Math.max(0, KeyCursor.note(cursor >>> SHARD_BITS)) != note;
   }
@@ -49,7 +50,7 @@ final class ScanCursor {
     return compact << SHARD_BITS | shard;
   }
 
-  /** A shard's cursor in decimal; {@link #INVALID} if it is none. */
+  /** Parses a shard's decimal cursor; returns {@link #INVALID} if it is malformed. */
   private static long parse(byte[] bytes, int offset, int length) {
     if (length == 0 || length > 19) {
       return INVALID;
@@ -74,7 +75,7 @@ final class ScanCursor {
     return KeyCursor.wide(cursor >>> SHARD_BITS);
   }
 
-  /** The cursor after a shard answered its own next one, which is 0 at its end. */
+  /** Returns the client's next cursor, given the shard's next one (0 when it is done). */
   static long next(int shard, long nextInShard, int shards, int note) {
     if (nextInShard == 0) {
       return shard + 1 < shards ? of(shard + 1, 0, note) : 0;
@@ -97,7 +98,7 @@ final class ScanCursor {
       this.shards = shards;
     }
 
-    /** Slots changed hands while the shard was asked. */
+    /** Whether slots moved while the request was in flight. */
     private boolean isOvertaken() {
       return note(core().routing().topology()) != note;
     }

@@ -30,7 +30,7 @@ import java.util.Set;
  * replies. A write that is split this way is not atomic across shards.
  */
 public final class Scatter {
-  /** They may be repeated, and are if keys move meanwhile. */
+  /** Commands on the whole keyspace, which are repeated if slots move while they run. */
   private static final Set<String> ABOUT_ALL_KEYS =
       Set.of("keys", "dbsize", "randomkey", "flushall", "flushdb");
 
@@ -40,7 +40,7 @@ public final class Scatter {
     this.core = core;
   }
 
-  /** A command whose keys belong to several shards: each gets its own keys. */
+  /** Splits a multi-key command so that each shard gets its own keys. */
   public void spread(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     if ((batch.argumentCount(command) - spec.firstKey()) % spec.keyStep() != 0) {
       session.error(CommandErrors.wrongArity(spec));
@@ -68,10 +68,10 @@ public final class Scatter {
   }
 
   /**
-   * Either a client has just sent it, or it comes from an upstream connection.
+   * Splits a new or rerouted command.
    *
-   * @param session null if it comes from an upstream connection
-   * @param from null if it does not
+   * @param session null for a rerouted command
+   * @param from null for a new command
    */
   private void spread(
       PendingCommand place,
@@ -140,7 +140,7 @@ public final class Scatter {
     return new Gathers.Interleaving(core, place, parts, partOfKey);
   }
 
-  /** Puts replies together as the command table's tip for proxies says. */
+  /** Chooses the merge strategy from the command's {@code response_policy} tip. */
   private Gather byPolicy(CommandSpec spec, PendingCommand place, int parts) {
     return switch (spec.responsePolicy()) {
       case "agg_sum" -> new Gathers.Sum(core, place, parts);
@@ -151,9 +151,9 @@ public final class Scatter {
   }
 
   /**
-   * A command that every shard gets as it is.
+   * Sends a command unchanged to every shard.
    *
-   * @param own what the proxy itself answers, as one shard more; null for nothing
+   * @param own the proxy's own reply, merged like that of a shard; null for none
    */
   public void all(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, byte[] own) {
@@ -222,12 +222,12 @@ public final class Scatter {
     }
   }
 
-  /** Whether a command, one for all shards, asks about the script that runs, or ends it. */
+  /** Whether a command for all shards inspects or kills a running script. */
   public static boolean isAboutRunningScripts(CommandSpec spec) {
     return spec.has(CommandFlag.ALLOW_BUSY);
   }
 
-  /** On the connection that clients share the command would wait for the end of that script. */
+  /** Uses dedicated connections, because a running script blocks the shared one. */
   private void askAside(Gather gather, int protocol, byte[] request) {
     List<Shard> shards = core.routing().topology().shards();
     for (int i = 0; i < shards.size(); i++) {
@@ -284,7 +284,7 @@ public final class Scatter {
     if (ScanCursor.isOutdated(cursor, note)) {
       cursor = 0;
     }
-    // A cursor that was never given out may lead anywhere; the shard looks at the options.
+    // A made-up cursor may go to any shard, which also validates the options.
     int shard = ScanCursor.shard(cursor) % core.routing().shards();
     ReplyBuffer request = core.request();
     request.clear();
@@ -301,8 +301,8 @@ public final class Scatter {
   }
 
   /**
-   * WAIT and WAITAOF, whose first number says whether the masters' own disks count. The client's
-   * next commands wait too: they may rely on what is confirmed.
+   * Handles WAIT and WAITAOF. The client's next commands wait too, because they may rely on the
+   * confirmation.
    */
   public void await(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     boolean durable = spec.name().equals("waitaof");
@@ -326,10 +326,10 @@ public final class Scatter {
   }
 
   /**
-   * Asks the shards that have the client's writes.
+   * Sends the wait to the shards that have the client's writes.
    *
-   * @param number the arguments: of copies, then the milliseconds, 0 for no limit
-   * @param sinceMs when the client asked
+   * @param number the arguments: the copy counts, then the timeout in milliseconds (0 for none)
+   * @param sinceMs when the client sent the command
    */
   private void await(
       ProxySession session, PendingCommand place, boolean durable, long[] number, long sinceMs) {
@@ -385,10 +385,10 @@ public final class Scatter {
   }
 
   /**
-   * INFO: the shards' sections as one, with the proxy's own in their place.
+   * Merges the shards' INFO replies with the proxy's own sections.
    *
-   * @param request what every shard is asked
-   * @param own sections of the proxy by their titles
+   * @param request sent to every shard
+   * @param own the proxy's sections, by title
    */
   public void info(ProxySession session, byte[] request, Map<String, Map<String, Object>> own) {
     int shards = core.routing().shards();

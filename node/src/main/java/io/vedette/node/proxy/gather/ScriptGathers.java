@@ -12,7 +12,7 @@ import java.util.Arrays;
 final class ScriptGathers {
   private ScriptGathers() {}
 
-  /** Of shards that know the same functions, the one where one runs: FUNCTION STATS. */
+  /** Prefers the reply of a shard on which a function is running: FUNCTION STATS. */
   static final class Running extends Gather {
     private byte[] reply;
 
@@ -22,7 +22,7 @@ final class ScriptGathers {
 
     @Override
     void merge(int index, byte[] bytes, int from, int to) {
-      // Behind the heads of the map and of its first name.
+      // Skip the map header and its first key.
       int running = afterLine(bytes, afterLine(bytes, afterLine(bytes, from)));
       boolean isNull = bytes[running] == '_' || bytes[running + 1] == '-';
       if (reply == null || !isNull) {
@@ -67,7 +67,7 @@ final class ScriptGathers {
     }
   }
 
-  /** OK if one shard said so: SCRIPT KILL, FUNCTION KILL. */
+  /** Returns OK if any shard did: SCRIPT KILL, FUNCTION KILL. */
   static final class OneOk extends Gather {
     private boolean done;
 
@@ -85,7 +85,7 @@ final class ScriptGathers {
     @Override
     void merge(int index, byte[] bytes, int from, int to) {
       done |= bytes[from] == '+';
-      // That nothing runs at a shard matters only if nothing runs at any.
+      // Any other error takes precedence over NOTBUSY.
       if (bytes[from] == '-' && (refusal == null || bytes[from + 1] != 'N')) {
         refusal = Arrays.copyOfRange(bytes, from, to);
       }

@@ -18,13 +18,13 @@ import java.util.regex.Pattern;
  * The proxy's own fields override those of the shards.
  */
 final class ShardsInfo extends Gather {
-  /** Who is whose replica is nothing that the clients of a proxy may go by. */
+  /** Handled separately: proxy clients must not depend on the shards' replication roles. */
   private static final String REPLICATION = "Replication";
 
   private static final String REPLICAS = "connected_slaves";
   private static final Pattern COUNT = Pattern.compile(REPLICAS + ":(\\d{1,9})");
 
-  /** What the shards' streams come to together. */
+  /** The replication fields that are aggregated over the shards. */
   private static final List<String> STREAMS =
       List.of(
           "master_repl_offset", "repl_backlog_active", "repl_backlog_size", "repl_backlog_histlen");

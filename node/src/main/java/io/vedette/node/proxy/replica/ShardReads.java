@@ -121,7 +121,7 @@ public final class ShardReads implements ReplyCollector {
       connection = best;
       return best != null;
     }
-    // The way to a better replica leads through the master, so it has to wait for one.
+    // Switching replicas requires the master, so stay on this one while it is unresponsive.
     return !set.isMasterResponsive()
         && !connection.isClosed()
         && connection.protocol() == session.client().protocol();

@@ -109,9 +109,9 @@ final class ForwardedTransaction {
   }
 
   /**
-   * The only way in which the state changes.
+   * Advances the state machine; no other method changes the state.
    *
-   * @param reply holds a shard's reply; null if time has passed
+   * @param reply holds a shard's reply; null for a timer event
    */
   private void on(byte[] reply, int from, int to) {
     switch (state) {
@@ -245,7 +245,7 @@ final class ForwardedTransaction {
     }
   }
 
-  /** Takes {@code *3 :<used undeclared keys> *<n> <written shards> <reply>} apart. */
+  /** Parses {@code *3 :<used undeclared keys> *<n> <written shards> <reply>}. */
   private void onResult(byte[] result, int from, int to) {
     int at = ReplyBytes.afterLine(result, from);
     // 0 for no, 1 for yes, and 2 if the coordinator cannot tell.

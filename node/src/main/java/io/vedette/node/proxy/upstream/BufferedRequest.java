@@ -10,10 +10,10 @@ public final class BufferedRequest {
   private BufferedRequest() {}
 
   /**
-   * Takes whole commands apart.
+   * Parses complete commands.
    *
-   * @param gap where a long value was taken out from between the bytes, which then counts as an
-   *     empty one; negative if none was
+   * @param gap the position of an omitted large value, which is parsed as empty; negative if there
+   *     is none
    */
   public static CommandBatch parse(byte[] bytes, int from, int to, int gap) {
     CommandBatch commands = new CommandBatch();
@@ -33,7 +33,7 @@ public final class BufferedRequest {
     return commands;
   }
 
-  /** As {@link io.vedette.protocol.resp.RequestParser} ends a line, whatever follows the CR. */
+  /** Like {@link io.vedette.protocol.resp.RequestParser}, accepts any byte after the CR. */
   private static int afterLine(byte[] bytes, int from) {
     int end = from;
     while (bytes[end] != '\r') {

@@ -41,7 +41,7 @@ final class ConfirmPolicyExchange {
 
   private final ShardState shard;
 
-  /** Null: the upstream connection is for clients without a policy of their own. */
+  /** Null if the connection is for clients with the default policy. */
   private final ConfirmPolicy policy;
 
   private int answeredCount;

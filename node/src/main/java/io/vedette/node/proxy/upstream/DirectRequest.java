@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * itself; confined to its event loop.
  */
 final class DirectRequest implements SocketOwner {
-  /** How long a copy may take, connecting included. */
+  /** The request timeout, including the time to connect. */
   static final long TIMEOUT_MS = 5000;
 
   private final UpstreamContext core;
@@ -20,7 +20,7 @@ final class DirectRequest implements SocketOwner {
   private final byte[] request;
   private final long askedAtMs;
 
-  /** Gets the reply, or an error in its place; null once it has. */
+  /** Receives the reply or an error; null after it has been called. */
   private Consumer<byte[]> requester;
 
   private UpstreamSocket socket;
@@ -90,10 +90,10 @@ final class DirectRequest implements SocketOwner {
 
   @Override
   public void onProgress() {
-    // One reply is all that is awaited.
+    // Only one reply is expected.
   }
 
-  /** Time passed; answers whether it waits on. */
+  /** Applies the timeout; returns whether the request is still pending. */
   boolean tick() {
     if (requester != null && core.nowMs() - askedAtMs > TIMEOUT_MS) {
       fail("no reply within " + TIMEOUT_MS + " ms");

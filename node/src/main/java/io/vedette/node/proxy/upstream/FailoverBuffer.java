@@ -9,7 +9,7 @@ final class FailoverBuffer {
     this.parking = parking;
   }
 
-  /** Takes room for a new command; false if there is not enough. */
+  /** Reserves space for a new command; returns false if the limit would be exceeded. */
   boolean tryEnter(long length) {
     if (!parking.tryPark(length)) {
       return false;
@@ -18,15 +18,15 @@ final class FailoverBuffer {
     return true;
   }
 
-  /** Takes room for one that was accepted before. */
+  /** Reserves space for a command that was already accepted, ignoring the limit. */
   void enter(long length) {
     parking.park(length);
     bytes += length;
   }
 
   /**
-   * Removes the first command that has waited too long; null if there is none. The word that a wait
-   * is to end stays: without it the shard would serve a client that is gone.
+   * Removes the first command that has timed out; null if there is none. Unblock requests never
+   * expire, or the shard would serve a disconnected client.
    */
   PendingCommand takeExpired(PendingQueue queue, int firstUnsent, long nowMs) {
     int first = firstUnsent;
@@ -42,7 +42,7 @@ final class FailoverBuffer {
     return expired;
   }
 
-  /** Nothing waits any more. */
+  /** Releases all reserved space. */
   void clear() {
     if (bytes > 0) {
       parking.leave(bytes);
@@ -50,7 +50,7 @@ final class FailoverBuffer {
     }
   }
 
-  /** Everything in the queue from that index on waits now, and nothing else. */
+  /** Resets the reservation to the size of the unsent commands. */
   void recount(PendingQueue queue, int firstUnsent) {
     clear();
     for (int i = firstUnsent; i < queue.size(); i++) {

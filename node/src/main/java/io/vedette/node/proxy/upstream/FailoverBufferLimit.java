@@ -14,7 +14,7 @@ public final class FailoverBufferLimit {
     this.timeoutMs = timeoutMs;
   }
 
-  /** Takes room for a new command; false if there is not enough. */
+  /** Reserves space for a new command; returns false if the limit would be exceeded. */
   boolean tryPark(long more) {
     if (bytes + more > maxBytes) {
       return false;
@@ -23,7 +23,7 @@ public final class FailoverBufferLimit {
     return true;
   }
 
-  /** Takes room for a command that was accepted before: never refused. */
+  /** Reserves space for a command that was already accepted, ignoring the limit. */
   void park(long more) {
     bytes += more;
   }

@@ -21,9 +21,7 @@ final class LockedCommand {
   private final long reservation;
 
   /**
-   * Takes a refused command.
-   *
-   * @param resend puts commands back on their way, in order
+   * @param resend requeues commands in order
    */
   LockedCommand(
       UpstreamContext core,

@@ -24,10 +24,7 @@ final class MisroutedCommands {
   private boolean expected;
   private boolean left;
 
-  /**
-   * Whether commands were refused for their keys, so that the upstream connection can go on at
-   * once.
-   */
+  /** Whether commands were refused because of their keys, so that no backoff is needed. */
   private boolean isMasterHealthy;
 
   MisroutedCommands(UpstreamContext core, UpstreamConnection upstream) {
@@ -41,18 +38,18 @@ final class MisroutedCommands {
     }
   }
 
-  /** Commands have returned to the queue whose slots may have moved while they were blocked. */
+  /** Called when blocked commands are requeued; their slots may have moved meanwhile. */
   void onWaitsRequeued() {
     expected = true;
   }
 
-  /** Slots have left the shard. */
+  /** Called when slots have moved to another shard. */
   void onSlotsLeft() {
     expected = true;
     left = true;
   }
 
-  /** Scripts in a command need more keys than they declare, of other shards. */
+  /** Records that a command's scripts need undeclared keys on other shards. */
   void onUndeclaredKeys(PendingCommand pending, List<byte[]> keys) {
     if (isOfWatch(pending)) {
       pending.client.onUndeclaredKeys(keys);
@@ -72,16 +69,16 @@ final class MisroutedCommands {
     isMasterHealthy = true;
   }
 
-  /** Whether there are commands of either kind. */
+  /** Whether commands were refused because of locked or undeclared keys. */
   boolean areFromHealthyMaster() {
     return isMasterHealthy;
   }
 
   /**
-   * Takes all of an upstream connection's commands, none of which is in flight, if there may be
-   * strays among them; {@link #send} follows.
+   * Takes all queued commands if any may be misrouted. None may be in flight. Call {@link #send}
+   * next.
    *
-   * @return those that the upstream connection has left
+   * @return the commands that stay in the connection's queue
    */
   PendingQueue takeOut(PendingQueue queue) {
     isMasterHealthy = false;

@@ -5,16 +5,16 @@ package io.vedette.node.proxy.upstream;
  * master.
  */
 final class MovableWait {
-  /** What the shard was asked, with what comes before it. */
+  /** The original request, including its preface. */
   final byte[] request;
 
   final int blockReplies;
   private final long sinceMs;
 
-  /** Whether the shard was told to end it, since another one has its keys. */
+  /** Whether the wait was interrupted because its keys moved to another shard. */
   private boolean leaves;
 
-  /** Whether its client is to be answered, and whether by an error. */
+  /** Whether the client has been unblocked and must get a reply. */
   private boolean ends;
 
   private boolean endsByError;
@@ -25,12 +25,12 @@ final class MovableWait {
     this.sinceMs = nowMs;
   }
 
-  /** Its keys are elsewhere. */
+  /** Records that the keys have moved to another shard. */
   void leaves() {
     leaves = true;
   }
 
-  /** CLIENT UNBLOCK, which must hold wherever it waits. */
+  /** Records a CLIENT UNBLOCK, which must still apply if the wait moves. */
   void unblock(boolean byError) {
     ends = true;
     endsByError = byError;
@@ -47,7 +47,7 @@ final class MovableWait {
         || error == ShardError.UNBLOCKED && (leaves || followsMaster) && !(ends && endsByError);
   }
 
-  /** The request for where it waits on. */
+  /** Returns the request with its timeout reduced by the time already waited. */
   byte[] remainingRequest(long nowMs) {
     return RemainingTimeout.in(request, ends ? Long.MAX_VALUE : nowMs - sinceMs);
   }

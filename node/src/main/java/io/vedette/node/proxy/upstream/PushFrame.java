@@ -15,7 +15,7 @@ record PushFrame(Event event, ChannelKind kind, ChannelName name) {
     UNSUBSCRIBED
   }
 
-  /** Reads a complete frame; null if it is another one, or no frame. */
+  /** Parses a complete frame; returns null if it is not a Pub/Sub push frame. */
   static PushFrame parse(byte[] bytes, int from, int to) {
     if (bytes[from] != '>' || ReplyBytes.numberOf(bytes, from) < 3) {
       return null;

@@ -9,7 +9,7 @@ public final class ReconnectBackoff {
   static final long LAST_RETRY_MS = 80;
   static final long REFUSED_RETRY_MS = 20;
 
-  /** How long a master may refuse a connection that it knows: it may be about to be appointed. */
+  /** How long to retry refused handshakes, since the copy may be about to become master. */
   static final long WAIT_TIMEOUT_MS = 1000;
 
   private static final int WAITED_DIVISOR = 8;

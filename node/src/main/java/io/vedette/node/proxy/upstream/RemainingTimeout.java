@@ -15,9 +15,9 @@ final class RemainingTimeout {
   private RemainingTimeout() {}
 
   /**
-   * The request with what is left of its last command's time.
+   * Returns the request with the timeout of its last command reduced.
    *
-   * @param waitedMs what it has waited; {@link Long#MAX_VALUE} if its time is up
+   * @param waitedMs the time already waited; {@link Long#MAX_VALUE} to expire it
    */
   static byte[] in(byte[] request, long waitedMs) {
     CommandBatch commands = BufferedRequest.parse(request, 0, request.length, -1);
@@ -54,7 +54,7 @@ final class RemainingTimeout {
     return new String(bytes, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
   }
 
-  /** Whether it reads streams; all others give seconds. */
+  /** Stream reads take their timeout in milliseconds, all other commands in seconds. */
   private static boolean isInMillis(CommandBatch commands, int command) {
     return text(commands, command, 0).startsWith("X");
   }

@@ -12,7 +12,6 @@ public final class ReplyBytes {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Whether what lies there begins with these bytes. */
   public static boolean startsWith(byte[] head, byte[] bytes, int from, int to) {
     return to - from >= head.length
         && Arrays.equals(head, 0, head.length, bytes, from, from + head.length);
@@ -23,7 +22,7 @@ public final class ReplyBytes {
     return bytes[from] == '_' || bytes[from] == '*' && bytes[from + 1] == '-';
   }
 
-  /** The number in an integer reply or in an aggregate's head, and where its line ends. */
+  /** Returns the number in an integer reply or a length header; 0 if it is invalid. */
   public static long numberOf(byte[] bytes, int from) {
     int end = from + 1;
     while (bytes[end] != '\r') {

@@ -8,13 +8,13 @@ public interface Requester {
   /** RESP version of its replies. */
   int protocol();
 
-  /** What it wrote, for WAIT. */
+  /** Returns the record of its writes, for WAIT. */
   UnconfirmedWrites written();
 
-  /** What the shard must hear right before its next command; null for nothing, as for most. */
+  /** Returns the request to send directly before the next command; null for none. */
   byte[] preface();
 
-  /** Its transaction was void, for the scripts in it need these keys of other shards. */
+  /** Records that a transaction was aborted because its scripts need these undeclared keys. */
   void onUndeclaredKeys(List<byte[]> keys);
 
   /** Whether a request would take an element for a client that has disconnected. */
@@ -22,21 +22,20 @@ public interface Requester {
     return false;
   }
 
-  /** Its next commands start when all so far are answered. */
+  /** Delays further commands until all earlier ones are answered. */
   void pauseUntilAnswered();
 
-  /** The same, since the newest may wait for keys there. */
+  /** Pauses like {@link #pauseUntilAnswered}, because the last command may block there. */
   void mayWaitAt(WaitLocation at);
 
-  /** The reply of one of its commands. */
   void onReply(PendingCommand pending, byte[] bytes, int from, int to);
 
-  /** The same of a long reply; who keeps it retains it. */
+  /** Delivers a large reply. The receiver must retain it to keep it. */
   void onReply(PendingCommand pending, PagedBytes reply);
 
-  /** A shard has said that one of its commands waits. */
+  /** Called when a shard reports that a command has blocked. */
   void onBlocked(PendingCommand wait, WaitLocation at);
 
-  /** One of its commands waits no longer. */
+  /** Called when a command is no longer blocked. */
   void onUnblocked(PendingCommand wait);
 }

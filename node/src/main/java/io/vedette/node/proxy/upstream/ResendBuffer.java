@@ -10,7 +10,6 @@ import java.util.Arrays;
 final class ResendBuffer {
   private static final int CHUNK_BYTES = 64 * 1024;
 
-  /** A piece of the log. */
   static final class Chunk {
     final byte[] bytes;
     private int limit;
@@ -24,7 +23,7 @@ final class ResendBuffer {
   private Chunk current;
   private Chunk spare;
 
-  /** Keeps a command behind its preface, which is answered as well. */
+  /** Stores a command after its preface, which gets a reply of its own. */
   void store(PendingCommand pending, byte[] preface, byte[] source, int offset, int length) {
     byte[] both = Arrays.copyOf(preface, preface.length + length);
     System.arraycopy(source, offset, both, preface.length, length);
@@ -47,7 +46,7 @@ final class ResendBuffer {
     chunk.live++;
   }
 
-  /** The command needs its bytes no more. */
+  /** Frees the command's stored bytes. */
   void release(PendingCommand pending) {
     Chunk chunk = pending.chunk;
     pending.chunk = null;
@@ -55,7 +54,7 @@ final class ResendBuffer {
     forgetOne(chunk);
   }
 
-  /** Has another log keep a command. */
+  /** Moves a command's bytes to another buffer. */
   void move(PendingCommand pending, ResendBuffer to) {
     Chunk chunk = pending.chunk;
     to.store(pending, chunk.bytes, pending.offset, pending.length);

@@ -16,18 +16,17 @@ import java.util.function.Consumer;
 
 /** One event loop's state for one shard: the current master and the upstream connections to it. */
 public final class ShardState {
-  /**
-   * Most upstream connections that clients with watched keys may hold at a time, per shard and
-   * event loop.
-   */
+  /** The maximum number of dedicated WATCH connections per shard and event loop. */
   static final int MAX_WATCH_CONNECTIONS = 4096;
 
-  /** How long an unused one stays open. Each new one starts a write sequence on the master. */
+  /**
+   * How long an idle WATCH connection is kept. Each new one starts a write sequence on the master.
+   */
   static final long WATCH_IDLE_MS = 30_000;
 
   private record IdleUpstream(UpstreamConnection upstream, long sinceMs) {}
 
-  /** How an answer begins that did not come from the copy. */
+  /** The prefix of the error that the proxy generates when a copy is unreachable. */
   public static final String UNREACHED = "-UNREACHED ";
 
   private final UpstreamContext core;
@@ -35,7 +34,7 @@ public final class ShardState {
   private final int index;
   private final UpstreamConnection[] usual = new UpstreamConnection[2];
 
-  /** Those, and what clients with policies of their own have needed so far: twelve at most. */
+  /** All shared connections: one per RESP version and confirmation policy in use. */
   private UpstreamConnection[] shared;
 
   /** The most recently used comes first, so that a surplus ages at the end. */
@@ -48,12 +47,12 @@ public final class ShardState {
   private ReadSettings readSettings;
   private OutputLimits outputLimits = OutputLimits.DEFAULT;
 
-  /** What confirms the writes of some users, as its master has said. */
+  /** The per-user write confirmation policies, as reported by the master. */
   private Map<String, ConfirmPolicy> users = Map.of();
 
   /**
-   * Counts masters, and connections that they ended: a write of an earlier generation cannot be
-   * confirmed any more.
+   * Incremented when the master changes or a connection is lost. WAIT cannot confirm writes of an
+   * earlier generation, unless {@link HandoverCheck} covers them.
    */
   long generation = 1;
 
@@ -73,12 +72,12 @@ public final class ShardState {
     return name;
   }
 
-  /** Its place in the topology. */
+  /** Returns the shard's index in the topology. */
   public int index() {
     return index;
   }
 
-  /** Where its master is; null while unknown. */
+  /** Returns the current master; null while it is unknown. */
   public ShardTarget target() {
     return target;
   }
@@ -109,7 +108,7 @@ public final class ShardState {
     }
   }
 
-  /** The master keeps what it knows of its connections, and what they have written to it. */
+  /** Handles a new epoch with the same master, which keeps its connections and writes. */
   private void onNewEpoch() {
     for (UpstreamConnection upstream : shared) {
       upstream.onNewEpoch();
@@ -120,7 +119,7 @@ public final class ShardState {
     subscriptions.onNewEpoch();
   }
 
-  /** Slots have gone from here to other shards, and what waits for their keys is to follow them. */
+  /** Reroutes waiting commands after slots have moved to other shards. */
   public void onSlotsLeft() {
     while (!idleWatchUpstreams.isEmpty()) {
       dropWatchUpstream(idleWatchUpstreams.remove().upstream);
@@ -134,19 +133,16 @@ public final class ShardState {
     }
   }
 
-  /**
-   * The upstream connection that all clients of a RESP version share, except for those with
-   * policies.
-   */
+  /** Returns the shared connection for a RESP version and the default policy. */
   public UpstreamConnection upstream(int protocol) {
     return usual[protocol - 2];
   }
 
   /**
-   * The upstream connection that clients of a RESP version and a policy share: replies that wait
-   * for more than others hold up only each other there.
+   * Returns the shared connection for a RESP version and a policy. Each policy has its own, so that
+   * slow confirmations do not delay other clients.
    *
-   * @param policy null for clients without one of their own
+   * @param policy null for the default policy
    */
   public UpstreamConnection upstream(int protocol, ConfirmPolicy policy) {
     if (policy == null) {
@@ -163,7 +159,7 @@ public final class ShardState {
     return upstream;
   }
 
-  /** Its master says what confirms the writes of some users. */
+  /** Stores the per-user confirmation policies that the master has reported. */
   void users(Map<String, ConfirmPolicy> now) {
     if (!now.equals(users)) {
       users = now;
@@ -171,7 +167,7 @@ public final class ShardState {
     }
   }
 
-  /** What confirms a user's writes; null: what confirms all others'. */
+  /** Returns a user's write confirmation policy; null for the default. */
   public ConfirmPolicy policyOf(String user) {
     return users.get(user);
   }
@@ -204,7 +200,7 @@ public final class ShardState {
     return !users.isEmpty();
   }
 
-  /** The upstream connection over which all clients hear messages. */
+  /** Returns the shared Pub/Sub connection. */
   public SubscriptionConnection subscriptions() {
     return subscriptions;
   }
@@ -230,10 +226,7 @@ public final class ShardState {
     return upstream;
   }
 
-  /**
-   * The client watches nothing any more and all of its commands on this upstream connection are
-   * answered.
-   */
+  /** Takes back a connection that has no watched keys and no commands in flight. */
   public void returnWatchUpstream(UpstreamConnection upstream) {
     boolean isClean = !upstream.watch().isBroken();
     upstream.watch().reset();
@@ -244,7 +237,7 @@ public final class ShardState {
     }
   }
 
-  /** The client left while it watched: only closing the connection makes the shard forget. */
+  /** Closes a WATCH connection, which clears its watched keys on the shard. */
   public void dropWatchUpstream(UpstreamConnection upstream) {
     watchUpstreams.remove(upstream);
     upstream.close(UpstreamErrors.parkedTooLong(name, 0));
@@ -273,7 +266,7 @@ public final class ShardState {
         && watchUpstreams.stream().anyMatch(UpstreamConnection::isWaitingForMaster);
   }
 
-  /** Says something on every connection that there is. */
+  /** Sends an internal request on every connected upstream connection. */
   public void sendOnAllConnections(byte[] request) {
     for (UpstreamConnection upstream : shared) {
       upstream.addInternalIfConnected(request);
@@ -283,14 +276,14 @@ public final class ShardState {
     }
   }
 
-  /** A client is gone, and waits for nothing any more. */
+  /** Cancels the blocked commands of a client that has disconnected. */
   public void cancelClientWaits(Requester gone) {
     for (UpstreamConnection upstream : shared) {
       upstream.cancelWaits(gone);
     }
   }
 
-  /** Connects before anybody asks for it; answers whether the connections stand. */
+  /** Connects ahead of the first command; returns whether the connections are up. */
   public boolean connect() {
     boolean all = true;
     for (UpstreamConnection upstream : usual) {
@@ -313,10 +306,10 @@ public final class ShardState {
   }
 
   /**
-   * Asks one copy of the shard, be it a replica, over a connection of its own.
+   * Sends a request to a master or replica over a dedicated connection.
    *
-   * @param protocol of the reply, 2 or 3
-   * @param requester gets the reply, or {@link #UNREACHED} and why there is none
+   * @param protocol the RESP version, 2 or 3
+   * @param requester gets the reply, or {@link #UNREACHED} followed by the reason
    */
   public void ask(Endpoint copy, int protocol, byte[] request, Consumer<byte[]> requester) {
     DirectRequest question = new DirectRequest(core, this, copy, protocol, request, requester);
@@ -324,7 +317,7 @@ public final class ShardState {
     question.ask();
   }
 
-  /** Time passed; answers whether it wants to be told again. */
+  /** Does periodic work; returns whether it needs another tick. */
   public boolean tick() {
     boolean again = subscriptions.tick();
     if (!questions.isEmpty()) {
@@ -350,8 +343,8 @@ public final class ShardState {
   }
 
   /**
-   * The shard is not in the topology any more. What is in flight may be answered yet; call {@link
-   * #tick} until that is over.
+   * Handles the removal of the shard. Keep calling {@link #tick} until the commands in flight have
+   * finished.
    */
   public void retire(String error) {
     for (UpstreamConnection upstream : shared) {

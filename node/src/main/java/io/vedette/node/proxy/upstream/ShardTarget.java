@@ -3,12 +3,12 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.protocol.topology.Endpoint;
 
 /**
- * Where the master of a shard is.
+ * Identifies the master of a shard.
  *
  * @param shard the shard's name
- * @param endpoint its RESP port
+ * @param endpoint the master's RESP address
  * @param epoch the epoch in which it was appointed
- * @param incarnation of the process that was appointed
+ * @param incarnation identifies the process that was appointed
  */
 public record ShardTarget(String shard, Endpoint endpoint, long epoch, long incarnation) {
   /** Whether both targets are the same process, even if it was reappointed. */

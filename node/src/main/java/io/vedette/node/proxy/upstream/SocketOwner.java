@@ -8,20 +8,19 @@ import io.vedette.protocol.resp.ReplyBuffer;
  * socket's replies and connection events.
  */
 public interface SocketOwner {
-  /** The shard whose master is spoken to. */
   ShardState shard();
 
-  /** Where it is. */
+  /** Returns the copy to connect to. */
   default ShardTarget target() {
     return shard().target();
   }
 
-  /** Whether only the master will do, and is to say so. */
+  /** Whether the handshake must verify that the copy is the master. */
   default boolean wantsMaster() {
     return true;
   }
 
-  /** Whether it says so much that a socket is worth sharing with those to other shards. */
+  /** Whether the connection may be multiplexed with those to other shards. */
   default boolean sharesSockets() {
     return false;
   }
@@ -29,41 +28,40 @@ public interface SocketOwner {
   /** RESP version of its replies. */
   int protocol();
 
-  /** Writes what it has to say behind the handshake; answers the number of lines. */
+  /** Writes setup commands to follow the handshake; returns their number. */
   default int writeSetup(ReplyBuffer out) {
     return 0;
   }
 
-  /** Takes the answer to such a line; says whether the connection is of use. */
+  /** Handles the reply to a setup command; returns whether the connection is usable. */
   default boolean onSetupReply(byte[] bytes, int from, int to) {
     return true;
   }
 
-  /** The shell connected and the shard accepted the handshake. */
+  /** Called when the socket is connected and the handshake has been accepted. */
   void onReady(UpstreamSocket which);
 
   /** Connecting failed, or the shard refused the handshake. */
   void onConnectFailed(UpstreamSocket which);
 
-  /** A master to which hands were shaken before does not take commands again yet. */
+  /** Called when the master temporarily refuses a repeated handshake. */
   default void onStillRefused(UpstreamSocket which) {
     onConnectFailed(which);
   }
 
-  /** The connection ended. */
   void onSocketLost(UpstreamSocket which);
 
-  /** Bytes arrived from the shard: its replies follow. */
+  /** Called when bytes arrive, before the replies in them are delivered. */
   void onProgress();
 
   /**
-   * One complete reply or push frame.
+   * Handles one complete reply or push frame.
    *
-   * @return false if it answers nothing: the stream is out of step and must be cut
+   * @return false if it is unexpected, so that the connection must be closed
    */
   boolean onReply(byte[] bytes, int from, int to);
 
-  /** The same of a long reply that is one string; who keeps it retains it. */
+  /** Handles a large bulk reply. The receiver must retain it to keep it. */
   default boolean onReply(PagedBytes reply) {
     byte[] copy = reply.toByteArray();
     return onReply(copy, 0, copy.length);

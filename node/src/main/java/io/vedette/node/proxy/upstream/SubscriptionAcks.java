@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
  * order. It runs the tasks that wait for these confirmations. Confined to its event loop.
  */
 final class SubscriptionAcks {
-  /** What is to be done after so many confirmations. */
+  /** A task that runs when the confirmation count reaches its threshold. */
   private static final class Follower {
     long after;
     final Runnable task;
@@ -18,7 +18,7 @@ final class SubscriptionAcks {
     }
   }
 
-  /** For what is to be done after those that a new connection will begin with. */
+  /** The threshold of tasks that wait for the next connection's subscriptions. */
   private static final long UNKNOWN = Long.MAX_VALUE;
 
   private final ArrayDeque<Follower> followers = new ArrayDeque<>();
@@ -34,39 +34,39 @@ final class SubscriptionAcks {
     follow();
   }
 
-  /** How many are to come. */
+  /** Returns the number of outstanding confirmations. */
   long missing() {
     return asked - confirmed;
   }
 
-  /** Forgets those to come, which will not, but not what is to be done after them. */
+  /** Stops expecting the outstanding confirmations, but keeps the waiting tasks. */
   void restart() {
     confirmed = asked;
   }
 
-  /** Whether none is to come. */
+  /** Whether no confirmation is outstanding. */
   boolean isComplete() {
     return asked == confirmed;
   }
 
-  /** Does something after all that were asked for so far. */
+  /** Runs a task once all subscriptions requested so far are confirmed. */
   void afterAll(Runnable task) {
     followers.add(new Follower(asked, task));
     follow();
   }
 
-  /** Does something after all that the next connection is {@link #onResubscribed} with. */
+  /** Runs a task once the subscriptions of the next {@link #onResubscribed} are confirmed. */
   void afterNext(Runnable task) {
     followers.add(new Follower(UNKNOWN, task));
   }
 
-  /** A connection has asked for all that was wanted. */
+  /** Called when a connection has requested all subscriptions again. */
   void onResubscribed() {
     followers.forEach(follower -> follower.after = asked);
     follow();
   }
 
-  /** There is no connection, and none is to be awaited. */
+  /** Ends the wait for confirmations, because no connection is expected. */
   void end() {
     confirmed = asked;
     onResubscribed();

@@ -26,13 +26,13 @@ public final class SubscriptionConnection extends ShardConnection {
 
   private record Key(ChannelKind kind, ChannelName name) {}
 
-  /** What is known of a name: it is wanted, or its last confirmations are still to come. */
+  /** The state of a name that is subscribed to or still has confirmations outstanding. */
   private static final class Subscription {
     boolean wanted;
     boolean confirmed;
     int confirmationsToCome;
 
-    /** Clients of this event loop that it is for, and how many of them the shard counts. */
+    /** The number of subscribed clients on this event loop. */
     int hearers = 1;
 
     int told = 1;
@@ -42,13 +42,13 @@ public final class SubscriptionConnection extends ShardConnection {
   private final Map<Key, Subscription> subscriptions = new LinkedHashMap<>();
   private final ReplyBuffer outgoing = new ReplyBuffer();
 
-  /** Names whose hearers have changed since the last flush. */
+  /** The names whose subscriber count has changed since the last flush. */
   private final Set<Key> recounted = new LinkedHashSet<>();
 
   /** The names whose UNSUBSCRIBE has not been confirmed, oldest first. */
   private final ArrayDeque<Key> unsubscribing = new ArrayDeque<>();
 
-  /** Answers that these counts will get; push frames come between them. */
+  /** The number of outstanding replies to subscriber count updates. */
   private int countsToCome;
 
   /** Whether the shard accepts subscriber counts. A plain Redis server does not. */
@@ -88,9 +88,9 @@ public final class SubscriptionConnection extends ShardConnection {
   }
 
   /**
-   * Subscribes to a name, unless that is done.
+   * Subscribes to a name, unless already subscribed.
    *
-   * @param who is to be told when the shard has confirmed it; null for nobody
+   * @param who notified when the shard confirms; may be null
    */
   public void want(ChannelKind kind, ChannelName name, SubscriptionWaiter who) {
     Subscription subscription =
@@ -108,13 +108,13 @@ public final class SubscriptionConnection extends ShardConnection {
     }
   }
 
-  /** Whether a name has been asked for. */
+  /** Whether a subscription to the name has been requested. */
   public boolean wants(ChannelKind kind, ChannelName name) {
     Subscription subscription = subscriptions.get(new Key(kind, name));
     return subscription != null && subscription.wanted;
   }
 
-  /** A client does not wait for the confirmation any more. */
+  /** Removes a waiter that no longer needs the confirmation. */
   public void forget(ChannelKind kind, ChannelName name, SubscriptionWaiter who) {
     Subscription subscription = subscriptions.get(new Key(kind, name));
     if (subscription != null) {
@@ -122,7 +122,7 @@ public final class SubscriptionConnection extends ShardConnection {
     }
   }
 
-  /** Ends the subscription to a name: no client has it any more, or waits for it. */
+  /** Unsubscribes from a name that no client needs any more. */
   public void drop(ChannelKind kind, ChannelName name) {
     Key key = new Key(kind, name);
     Subscription subscription = subscriptions.get(key);
@@ -141,7 +141,7 @@ public final class SubscriptionConnection extends ShardConnection {
     core.flushSubscriptions();
   }
 
-  /** Whether the shard knows all that is wanted, or cannot be told soon. */
+  /** Whether the shard has confirmed all subscriptions or is unreachable. */
   public boolean isSettled() {
     return isReceivingReplies()
         ? confirmations.isComplete()
@@ -153,7 +153,7 @@ public final class SubscriptionConnection extends ShardConnection {
     return state().isEstablished() && !state().isHandshaking();
   }
 
-  /** Does something as soon as that is so of all that is wanted by now. */
+  /** Runs a task once the current subscriptions are confirmed or the shard is unreachable. */
   public void onceSettled(Runnable task) {
     if (isSettled()) {
       task.run();
@@ -164,7 +164,7 @@ public final class SubscriptionConnection extends ShardConnection {
     }
   }
 
-  /** So many clients hear a name that is wanted. */
+  /** Sets the number of clients that are subscribed to a name. */
   public void hearers(ChannelKind kind, ChannelName name, int count) {
     Key key = new Key(kind, name);
     Subscription subscription = subscriptions.get(key);
@@ -207,7 +207,7 @@ public final class SubscriptionConnection extends ShardConnection {
     PubSubFrames.unsubscribe(outgoing, key.kind, key.name);
   }
 
-  /** Ends a loop iteration: connects if there is a reason to, and sends what has gathered. */
+  /** Connects if necessary and sends the queued requests, at the end of a loop iteration. */
   public void flush() {
     if (state() == UpstreamState.DISCONNECTED && subscriptions.isEmpty()) {
       handover.reset();
@@ -234,7 +234,7 @@ public final class SubscriptionConnection extends ShardConnection {
         && countsToCome + confirmations.missing() + unsubscribing.size() > refused + unsent;
   }
 
-  /** Time passed; answers whether it wants to be told again. */
+  /** Does periodic work; returns whether it needs another tick. */
   boolean tick() {
     handover.tick();
     checkHandshakeTimeout();
@@ -268,7 +268,7 @@ public final class SubscriptionConnection extends ShardConnection {
     }
   }
 
-  /** The shard is not in the topology any more: there is nothing to confirm. */
+  /** Closes the connection to a removed shard and releases the waiters. */
   void close() {
     List<SubscriptionWaiter> waiting = new ArrayList<>();
     subscriptions.values().forEach(subscription -> waiting.addAll(subscription.waiting));

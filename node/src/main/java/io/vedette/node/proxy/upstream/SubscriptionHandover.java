@@ -5,9 +5,9 @@ import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 
 /**
- * Carries the messages of a {@link SubscriptionConnection} over a change of master. The old socket
- * is read up to the master's {@link ProxyCommands#HANDOVER_PUSH}, and the new master replays what
- * it has published since its promotion. Every other course counts as a gap.
+ * Preserves the messages of a {@link SubscriptionConnection} across a change of master. The old
+ * socket is read up to the master's {@link ProxyCommands#HANDOVER_PUSH}, and the new master replays
+ * what it has published since its promotion. In any other case, messages may have been lost.
  */
 final class SubscriptionHandover {
   private static final byte[] SUBSCRIBE =
@@ -132,7 +132,7 @@ final class SubscriptionHandover {
     }
   }
 
-  /** There are no subscriptions left whose messages could be missed. */
+  /** Called when no subscriptions are left, so no messages can be missed. */
   void reset() {
     isComplete = true;
     endDrain();

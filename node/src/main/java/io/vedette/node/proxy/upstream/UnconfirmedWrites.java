@@ -7,7 +7,7 @@ public final class UnconfirmedWrites {
   private static final long NEVER_WROTE = -1;
   private static final long CONFIRMED = 0;
 
-  /** Older than that of any shard that has a master. */
+  /** A generation older than that of any shard with a master; marks writes as lost. */
   private static final long FORMER = 1;
 
   /** By shard: generation of the oldest write that is not confirmed, or one of the constants. */
@@ -15,7 +15,7 @@ public final class UnconfirmedWrites {
 
   private long count;
 
-  /** A write is on its way to the shard. */
+  /** Records a write that is queued for the shard. */
   void add(ShardState shard) {
     count++;
     int index = shard.index();
@@ -29,7 +29,7 @@ public final class UnconfirmedWrites {
     }
   }
 
-  /** A write leaves on a connection to the shard. */
+  /** Records that a write has been sent to the shard. */
   void sent(ShardState shard) {
     if (oldest[shard.index()] == CONFIRMED) {
       oldest[shard.index()] = shard.generation;
@@ -43,9 +43,9 @@ public final class UnconfirmedWrites {
   }
 
   /**
-   * The client wrote to the shard through another process, and no WAIT has confirmed that.
+   * Records unconfirmed writes that the client made through another process.
    *
-   * @param lost whether none can any more
+   * @param lost whether they can no longer be confirmed
    */
   public void inherit(ShardState shard, boolean lost) {
     add(shard);

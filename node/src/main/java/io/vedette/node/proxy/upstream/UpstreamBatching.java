@@ -10,16 +10,16 @@ package io.vedette.node.proxy.upstream;
  * immediately, so a single client never waits.
  */
 final class UpstreamBatching {
-  /** A batch of this many commands is worth sending whatever is in flight. */
+  /** A batch of this many commands is sent even while another is in flight. */
   static final int FULL_BATCH = 64;
 
   private UpstreamBatching() {}
 
   /**
-   * Whether the next batch may leave.
+   * Whether the next batch may be sent.
    *
-   * @param awaited commands sent and not answered
-   * @param unsent commands that wait to be sent
+   * @param awaited the number of commands in flight
+   * @param unsent the number of commands waiting to be sent
    */
   static boolean maySend(int awaited, int unsent) {
     return awaited == 0 || unsent >= FULL_BATCH;

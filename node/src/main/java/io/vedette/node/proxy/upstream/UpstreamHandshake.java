@@ -27,7 +27,7 @@ public final class UpstreamHandshake {
     this.toVedette = toVedette;
   }
 
-  /** Writes the lines of a new connection to a master and answers their number. */
+  /** Writes the handshake for a new connection to a master; returns the number of commands. */
   public int write(ReplyBuffer out, ShardTarget target, int protocol) {
     return login(out, protocol) + introduce(out, target);
   }
@@ -40,22 +40,21 @@ public final class UpstreamHandshake {
         : Optional.empty();
   }
 
-  /** Writes those of them that any copy accepts. */
+  /** Writes the login commands, which any copy accepts; returns their number. */
   public int login(ReplyBuffer out, int protocol) {
     int lines = 0;
     String password = masterAuth.get();
     if (!password.isEmpty()) {
       lines += line(out, "AUTH", password);
     }
-    // Which a shard answers also while a script keeps it busy.
+    // A shard answers HELLO even while a script is running.
     String version = Integer.toString(protocol);
     return lines + line(out, "HELLO", version, "SETNAME", "proxy:" + proxyName);
   }
 
   /**
-   * Writes what a connection that refused commands is asked with, and answers the number of lines.
-   * Which database it has selected is unknown, since a SELECT behind the first of them was refused
-   * as well.
+   * Writes the repeated handshake after a refusal; returns the number of commands. It selects
+   * database 0, because a pipelined SELECT may have been refused too.
    */
   public int writeAgain(ReplyBuffer out, ShardTarget target) {
     return introduce(out, target) + line(out, "SELECT", "0");

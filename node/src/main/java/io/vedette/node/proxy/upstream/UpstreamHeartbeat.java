@@ -12,14 +12,14 @@ public final class UpstreamHeartbeat {
 
   private static final long LONGEST_MS = 500;
 
-  /** Who comes rarely meets a silent master as rarely, however seldom it is asked meanwhile. */
+  /** The interval grows with idle time, since rare commands rarely hit an undetected failure. */
   private static final int PROBES_BETWEEN_COMMANDS = 20;
 
   static final byte[] PING = CommandText.of("PING");
 
   private UpstreamHeartbeat() {}
 
-  /** How long a connection may be silent on which nobody has asked anything for so long. */
+  /** Returns the heartbeat interval for a connection that has been unused this long. */
   static long pauseMs(long unusedMs) {
     return Math.clamp(unusedMs / PROBES_BETWEEN_COMMANDS, AFTER_MS, LONGEST_MS);
   }

@@ -33,10 +33,10 @@ public final class UpstreamWaits {
   private final ResendBuffer resendBuffer;
   private final Map<Long, PendingCommand> begun = new HashMap<>();
 
-  /** Those of them that wait for keys. */
+  /** The waits that block on keys, by ID. */
   private final Map<Long, MovableWait> movable = new HashMap<>();
 
-  /** The numbers of those that the master records, by ID. */
+  /** The write numbers of the waits whose replies the master records, by ID. */
   private final Map<Long, Long> numbers = new HashMap<>();
 
   /** Whether the master has reported a handover, so that it serves no blocked command any more. */
@@ -48,12 +48,12 @@ public final class UpstreamWaits {
     this.resendBuffer = resendBuffer;
   }
 
-  /** Has the next command wait under an id, or ends that. */
+  /** Encodes a request that assigns a wait ID to the next command or cancels that wait. */
   public static byte[] request(String subcommand, long id) {
     return CommandText.of(ProxyCommands.VEDETTE, subcommand, Long.toString(id));
   }
 
-  /** Has the shard answer a command that waits for keys, which comes back by its push frame. */
+  /** Encodes a request to unblock a command, whose reply then arrives as a push frame. */
   private static byte[] interruption(long id, boolean byError) {
     return CommandText.of(
         ProxyCommands.VEDETTE,
@@ -74,7 +74,7 @@ public final class UpstreamWaits {
     return begun.size();
   }
 
-  /** Takes a wait whose reply says that it has begun; false if that is its result. */
+  /** Registers a wait that has blocked; returns false if the reply is already its result. */
   boolean tryRegisterWait(PendingCommand wait, byte replyType, long number) {
     if (replyType != '+') {
       return false;
@@ -108,7 +108,7 @@ public final class UpstreamWaits {
     }
   }
 
-  /** A client is gone: the shard need not keep its waits, which may be without a deadline. */
+  /** Cancels the waits of a disconnected client, which might otherwise never end. */
   void forget(Requester gone) {
     if (!begun.isEmpty()) {
       List<PendingCommand> waits = begun.values().stream().filter(w -> w.client == gone).toList();
@@ -127,7 +127,7 @@ public final class UpstreamWaits {
     core.answer(wait, NONE);
   }
 
-  /** A command is to wait for keys no longer, unless it has ended. */
+  /** Unblocks a command, unless it has already finished. */
   void interrupt(long id, boolean byError) {
     MovableWait wait = movable.get(id);
     if (wait != null) {
@@ -151,7 +151,7 @@ public final class UpstreamWaits {
         });
   }
 
-  /** A push frame; one that is no end of a wait of ours is ignored. */
+  /** Handles a push frame that ends a registered wait; ignores any other. */
   void onPush(byte[] bytes, int from, int to) {
     for (int i = 0; i < HEAD.length; i++) {
       if (from + i >= to || bytes[from + i] != HEAD[i]) {
@@ -239,7 +239,6 @@ public final class UpstreamWaits {
     return !resumable.isEmpty();
   }
 
-  /** The connection is lost. */
   void onConnectionLost() {
     PendingCommand[] all = begun.values().toArray(PendingCommand[]::new);
     begun.clear();

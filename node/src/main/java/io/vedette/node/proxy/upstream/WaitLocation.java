@@ -2,14 +2,12 @@ package io.vedette.node.proxy.upstream;
 
 /** The place where a command is blocked, on one shard or on several. Used to unblock it. */
 public interface WaitLocation {
-  /** The command is to wait no longer, unless it has ended. */
+  /** Unblocks a command, unless it has already finished. */
   void interruptWait(long id, boolean byError);
 
-  /** The same of one whose client sends nothing more, when it is not known yet whether it waits. */
+  /** Cancels a command that may not have blocked yet, because its client's input has ended. */
   void endWait(long id);
 
-  /**
-   * Its client is gone. Upstream connections hear of that by {@link ShardState#cancelClientWaits}.
-   */
+  /** Upstream connections use {@link ShardState#cancelClientWaits} instead of this callback. */
   default void onClientDisconnected() {}
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** Directives for ACL users and their permissions. */
 public final class AccessDirectives {
-  /** What new users may do with channels. */
+  /** The default channel permissions of new users. */
   public enum PubSubDefault {
     ALLCHANNELS,
     RESETCHANNELS
@@ -29,16 +29,14 @@ public final class AccessDirectives {
   static final Directive<Long> LOG_MAX_LEN =
       Directive.number("acllog-max-len", LOG_LENGTH, 0, Long.MAX_VALUE);
 
-  /** What lines of the configuration or, later, ACL SETUSER say of users. */
+  /** The user definitions from the configuration, updated by ACL SETUSER. */
   static final Directive<List<List<String>>> USERS =
       Directive.of("user", new UserLinesType(), List.<List<String>>of()).hidden();
 
   private AccessDirectives() {}
 
   /**
-   * Refuses users in two places.
-   *
-   * @throws ConfigException if there are some in the configuration and a file for them as well
+   * @throws ConfigException if both {@code user} directives and {@code aclfile} are set
    */
   public static void check(ConfigSet config) throws ConfigException {
     if (!config.get(USERS).isEmpty() && !config.get(ACL_FILE).isEmpty()) {
@@ -53,9 +51,9 @@ public final class AccessDirectives {
   }
 
   /**
-   * The users as they are when a process starts.
+   * Loads the users at startup.
    *
-   * @throws IOException if {@code aclfile} cannot be read, or a line of it makes no user
+   * @throws IOException if {@code aclfile} cannot be read or has an invalid line
    */
   public static Users users(ConfigSet config) throws IOException {
     Users users = new Users();

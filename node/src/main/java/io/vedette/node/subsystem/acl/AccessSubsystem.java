@@ -47,7 +47,7 @@ public final class AccessSubsystem implements Subsystem {
         password -> {
           authenticator.password(password);
           if (!settings.get(AccessDirectives.USERS).isEmpty()) {
-            // Their lines win over requirepass at the next start.
+            // The user directives override requirepass at the next start.
             remember();
           }
           shared.publishChanges();
@@ -89,14 +89,14 @@ public final class AccessSubsystem implements Subsystem {
     return guard;
   }
 
-  /** Users were changed elsewhere: some of those who are connected may have to go. */
+  /** Closes the clients that have lost access through a user change made elsewhere. */
   public void closeForbidden() {
     copy.clients().sessions().stream()
         .filter(ClientState::isForbidden)
         .forEach(session -> session.socket().abort());
   }
 
-  /** Has CONFIG REWRITE write the users as they are now, unless they have a file of their own. */
+  /** Stores the current users for CONFIG REWRITE, unless {@code aclfile} is set. */
   private void remember() {
     if (settings.get(AccessDirectives.ACL_FILE).isEmpty()) {
       settings

@@ -11,7 +11,6 @@ import java.util.Optional;
 public final class AclCommands {
   private AclCommands() {}
 
-  /** Adds the handlers. */
   public static void register(Commands commands, AclReplies answers, Optional<UserStore> store) {
     List<String> ofFile = store.isPresent() ? List.of("load", "save") : List.of();
     for (String name : AclReplies.NAMES) {
@@ -33,10 +32,7 @@ public final class AclCommands {
             kept -> commands.register("acl|load", kept::load).register("acl|save", kept::save));
   }
 
-  /**
-   * Closes the connections of users that are deleted, and of subscribers that may not listen any
-   * more.
-   */
+  /** Closes the connections of deleted users and of subscribers that lost channel access. */
   static void closeForbidden(Execution x) {
     for (Session session : List.copyOf(x.server().sessions())) {
       if (!session.isForbidden()) {

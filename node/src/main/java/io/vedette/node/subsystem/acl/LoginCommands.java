@@ -7,7 +7,6 @@ import io.vedette.store.command.Commands;
 public final class LoginCommands {
   private LoginCommands() {}
 
-  /** Adds the handlers. */
   public static void register(Commands commands, Login login) {
     commands
         .register("auth", x -> login.auth(x.request(), x.session(), x.nowMs()))

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public record UserFile(Users users, Path path) implements UserStore {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
-  /** The file that the configuration names, if it does. */
+  /** Returns the configured ACL file, if any. */
   public static Optional<UserStore> of(Users users, ConfigSet config) {
     String name = config.get(AccessDirectives.ACL_FILE);
     return name.isEmpty()

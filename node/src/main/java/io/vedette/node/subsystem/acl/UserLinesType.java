@@ -8,7 +8,7 @@ import io.vedette.runtime.config.InvalidValueException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code user <name> <rule> ...}: each line makes one more user. */
+/** Parses {@code user <name> <rule> ...} directives; each line defines one user. */
 final class UserLinesType implements DirectiveType<List<List<String>>> {
   @Override
   public List<List<String>> parse(List<String> arguments, List<List<String>> current)

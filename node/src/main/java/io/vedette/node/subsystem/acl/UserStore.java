@@ -5,16 +5,16 @@ import java.io.IOException;
 /** Persists ACL users across restarts. */
 public interface UserStore {
   /**
-   * Takes the users that it has, all or none.
+   * Loads all stored users, or none on failure.
    *
-   * @throws IOException if that cannot be done; the message is for the operator
+   * @throws IOException with a message for the operator
    */
   void load() throws IOException;
 
   /**
-   * Keeps the users as they are now.
+   * Saves the current users.
    *
-   * @throws IOException if that cannot be done; the message is for the operator
+   * @throws IOException with a message for the operator
    */
   void save() throws IOException;
 }

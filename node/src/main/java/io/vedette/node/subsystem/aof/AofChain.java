@@ -13,15 +13,15 @@ import java.util.Optional;
 final class AofChain {
   private final String fileName;
 
-  /** In force, unless {@link #draft}. */
+  /** The active manifest, unless {@link #draft} is set. */
   private AofManifest manifest = AofManifest.empty();
 
-  /** Whether the manifest is not on disk yet: its files begin a chain of their own. */
+  /** Whether the manifest starts a new chain and is not on disk yet. */
   private boolean draft = true;
 
   private AofFile nextBase;
 
-  /** Number of the newest increment that was ever asked for, whatever became of it. */
+  /** The highest incremental file number allocated, even if that file was never created. */
   private long takenIncrement;
 
   private long baseBytes;
@@ -38,7 +38,7 @@ final class AofChain {
     return !draft;
   }
 
-  /** A manifest was read at start; its files have these sizes. */
+  /** Adopts the manifest read at startup and the sizes of its files. */
   void recovered(AofManifest read, long ofBase, long ofIncrements, long ofLast) {
     manifest = read.withoutHistory();
     draft = false;
@@ -48,7 +48,7 @@ final class AofChain {
     sizeAfterRewrite = size();
   }
 
-  /** Numbers up to these were used by a chain that is replaced. */
+  /** Skips the sequence numbers used by the chain that is being replaced. */
   void skipTo(AofManifest replaced) {
     long base = Math.max(manifest.lastBaseSequence(), replaced.lastBaseSequence());
     long increment = Math.max(manifest.lastIncrementSequence(), replaced.lastIncrementSequence());
@@ -57,7 +57,7 @@ final class AofChain {
             manifest.base(), manifest.history(), manifest.increments(), base, increment);
   }
 
-  /** Starts a chain that has nothing in common with the one before, apart from its numbers. */
+  /** Starts an empty chain that continues the sequence numbers. */
   void startOver() {
     long base = Math.max(manifest.lastBaseSequence(), nextBase == null ? 0 : nextBase.sequence());
     manifest =
@@ -69,10 +69,10 @@ final class AofChain {
     openIncrementBytes = 0;
   }
 
-  /** The base that a rewrite writes, from now on. */
+  /** Allocates the base file for a new rewrite. */
   AofFile takeBase() {
     if (nextBase != null && nextBase.sequence() > manifest.lastBaseSequence()) {
-      // The name of an attempt that failed may still be in use by what is left of it.
+      // A failed attempt may have left a file with this name.
       manifest =
           new AofManifest(
               manifest.base(),
@@ -85,7 +85,7 @@ final class AofChain {
     return nextBase;
   }
 
-  /** The manifest with one more increment, which goes into force when that exists. */
+  /** Returns the manifest with one more incremental file, to activate once that file exists. */
   AofManifest takeIncrement() {
     long last = Math.max(takenIncrement, manifest.lastIncrementSequence());
     AofManifest next =
@@ -100,19 +100,19 @@ final class AofChain {
     return next;
   }
 
-  /** An increment was begun; the manifest lists it, and is on disk if the chain is. */
+  /** Records that a new incremental file has been started, and adopts its manifest. */
   void continued(AofManifest with, long headBytes) {
     manifest = with;
     earlierIncrementBytes += openIncrementBytes;
     openIncrementBytes = headBytes;
   }
 
-  /** What the manifest will be when the base is there and the newest increment alone stays. */
+  /** Returns the manifest after the rewrite: the new base and the newest incremental file. */
   AofManifest rewritten() {
     return manifest.withBase(nextBase, 1);
   }
 
-  /** The rewritten manifest is in force. */
+  /** Records that the rewritten manifest is active. */
   void installed(AofManifest rewritten, long ofBase) {
     manifest = rewritten.withoutHistory();
     draft = false;
@@ -121,7 +121,7 @@ final class AofChain {
     sizeAfterRewrite = size();
   }
 
-  /** The open increment has grown. */
+  /** Records the new size of the open incremental file. */
   void grown(long toBytes) {
     openIncrementBytes = toBytes;
   }
@@ -131,7 +131,7 @@ final class AofChain {
     return baseBytes + earlierIncrementBytes + openIncrementBytes;
   }
 
-  /** Bytes of all files when they were last rewritten, or read. */
+  /** Returns the total size in bytes after the last rewrite or load. */
   long sizeAfterRewrite() {
     return sizeAfterRewrite;
   }

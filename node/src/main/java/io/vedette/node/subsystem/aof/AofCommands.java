@@ -4,7 +4,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 
-/** BGREWRITEAOF. */
+/** Implements BGREWRITEAOF. */
 public final class AofCommands {
   private final AppendOnlyFile aof;
 
@@ -12,7 +12,6 @@ public final class AofCommands {
     this.aof = aof;
   }
 
-  /** Adds the handler. */
   public static void register(Commands commands, AppendOnlyFile aof) {
     commands.register("bgrewriteaof", new AofCommands(aof)::rewrite);
   }

@@ -11,15 +11,15 @@ public interface AofContext {
   AofAnnotation.History history();
 
   /**
-   * Has the next write say its database, since a new increment begins here. Where the stream is a
-   * master's, nothing can be added to it; then the history tells which database it has selected.
+   * Forces a SELECT before the next write, because a new incremental file begins. A replica cannot
+   * add to its master's stream, so the history annotation records the database instead.
    */
   void forceSelect();
 
-  /** Whether a snapshot is being written to a file, for this chain or for anybody. */
+  /** Whether a snapshot is being written to a file, for any purpose. */
   boolean isSaving();
 
-  /** Replies that wait for an fsync. */
+  /** Returns the number of replies that wait for an fsync. */
   int heldReplies();
 
   /** Monotonic nanoseconds. */

@@ -13,7 +13,7 @@ import java.util.List;
  * shard's thread.
  */
 final class AofCursor {
-  /** Distance of the places that are remembered as lying between commands. */
+  /** The spacing of the recorded command boundaries. */
   private static final long BOUNDARY_EVERY_BYTES = 64 * 1024;
 
   private final ReplicationLog log;
@@ -42,7 +42,7 @@ final class AofCursor {
     return next != null;
   }
 
-  /** Lets the log go on; arrays that the disk still reads are not used again. */
+  /** Releases the log. Arrays that the disk thread may still be reading are not reused. */
   void close() {
     if (next == null) {
       return;
@@ -55,11 +55,11 @@ final class AofCursor {
     cuts.clear();
   }
 
-  /** The log's end lies between two commands, and between two transactions. */
+  /** Records an offset that is not inside a command or transaction. */
   void boundary(long offset) {
     if (offset - lastBoundary >= BOUNDARY_EVERY_BYTES) {
       if (lastEnd > lastBoundary && offset - lastEnd >= BOUNDARY_EVERY_BYTES) {
-        // What comes before something long need not be in its block.
+        // Allow a block to end just before a large write.
         boundaries.add(lastEnd);
       }
       lastBoundary = offset;
@@ -68,17 +68,17 @@ final class AofCursor {
     lastEnd = offset;
   }
 
-  /** Adds a cut at the log's end. */
+  /** Adds a rotation point at the end of the log. */
   void cut(AofRotationPoint cut) {
     cuts.add(cut);
   }
 
-  /** Whether any cut is ahead. */
+  /** Whether any rotation point is pending. */
   boolean hasCuts() {
     return !cuts.isEmpty();
   }
 
-  /** Takes the cut that stands at the next byte, or answers null. */
+  /** Removes and returns the rotation point at the current position; null if there is none. */
   AofRotationPoint takeCut() {
     AofRotationPoint cut = cuts.peek();
     return cut != null && cut.offset() == next.position() ? cuts.poll() : null;
@@ -118,7 +118,7 @@ final class AofCursor {
     return pieces;
   }
 
-  /** The log may forget what is written. */
+  /** Releases the log's bytes up to {@code end}, which have been written. */
   void written(long end) {
     while (kept.position() < end) {
       kept.advance((int) Math.min(kept.readable(), end - kept.position()));

@@ -6,22 +6,22 @@ package io.vedette.node.subsystem.aof;
  */
 public interface AofDisk {
   /**
-   * Has the disk do a task; {@link AppendOnlyFile#done} follows.
+   * Submits a task. The result goes to {@link AppendOnlyFile#done}.
    *
-   * @param chain to be repeated in the answer
+   * @param chain returned in the result
    */
   void submit(long chain, AofTask task);
 
   /**
-   * The same, and the shard's thread rests until the disk has done it, no longer than this.
+   * Submits a task and blocks the shard's thread for at most {@code maxNs}.
    *
-   * @return whether it is done; {@link AppendOnlyFile#done} follows in any case
+   * @return whether it has finished; {@link AppendOnlyFile#done} is called in any case
    */
   boolean submitAndAwait(long chain, AofTask task, long maxNs);
 
   /**
-   * Has {@link AppendOnlyFile#onWakeUp} called once after about this time; 0: when the commands
-   * that are there already have been executed.
+   * Schedules one call of {@link AppendOnlyFile#onWakeUp}. With a delay of 0, it runs after the
+   * commands already received.
    */
   void wakeAfter(long delayNs);
 }

@@ -9,7 +9,7 @@ package io.vedette.node.subsystem.aof;
  * success. The file is replaced by a new one instead.
  */
 final class AofErrorState {
-  /** Time between two tries of the same write. */
+  /** The delay before a failed write is retried. */
   static final long REWRITE_BLOCK_NS = 100_000_000;
 
   private static final long FIRST_RETRY_NS = 200_000_000;
@@ -20,20 +20,18 @@ final class AofErrorState {
   private long freshDelayNs = FIRST_RETRY_NS;
   private boolean lost;
 
-  /** A write failed. */
   void writeFailed(String reason, long nowNs) {
     error = reason;
     retryAtNs = nowNs + REWRITE_BLOCK_NS;
   }
 
-  /** A write succeeded. */
   void onWriteSucceeded() {
     if (!lost) {
       error = null;
     }
   }
 
-  /** The file is given up. */
+  /** Records that the file has been abandoned and must be replaced. */
   void fileLost(String reason, long nowNs) {
     error = reason;
     lost = true;
@@ -41,14 +39,14 @@ final class AofErrorState {
     freshDelayNs = Math.min(2 * freshDelayNs, LONGEST_RETRY_NS);
   }
 
-  /** A complete fresh file is in place, or none is wanted any more. */
+  /** Called when a new file is complete or the AOF is disabled. */
   void clearErrors() {
     error = null;
     lost = false;
     freshDelayNs = FIRST_RETRY_NS;
   }
 
-  /** Whether everything succeeded lately. */
+  /** Whether there is no unresolved error. */
   boolean isHealthy() {
     return error == null;
   }
@@ -62,7 +60,7 @@ final class AofErrorState {
     return retryAtNs;
   }
 
-  /** Why writes of clients are refused, code word first, or null if they are not. */
+  /** Returns the error, with its prefix, for clients' writes; null if they are allowed. */
   String writeRefusal() {
     return error == null ? null : "MISCONF Errors writing to the AOF file: " + error;
   }

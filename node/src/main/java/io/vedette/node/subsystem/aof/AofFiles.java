@@ -33,7 +33,7 @@ final class AofFiles {
     this.fileName = fileName;
   }
 
-  /** Does a task; never throws, whatever disk and memory do. */
+  /** Executes a task. Never throws, even on disk or out-of-memory errors. */
   AofTaskResult run(long chain, AofTask task) {
     String failure = null;
     boolean syncFailed = false;
@@ -53,7 +53,7 @@ final class AofFiles {
     } catch (IOException e) {
       failure = reason(e);
     } catch (RuntimeException | Error e) {
-      // Without an answer nothing would ever be written again; a fresh file may go better.
+      // Always return a result, or writing would stall forever. A new file may succeed.
       failure = e.toString();
       syncFailed = true;
     }
@@ -67,14 +67,14 @@ final class AofFiles {
     return e.getMessage() == null ? e.toString() : e.getMessage();
   }
 
-  /** Does what makes the next block faster; to be called when a task has been answered. */
+  /** Preallocates space for the next block. Call it after sending a task's result. */
   void prepareNext(AofTask done) {
     if (open != null && done instanceof AofTask.Write write && write.sync()) {
       open.reserve();
     }
   }
 
-  /** Files that no manifest lists any more, to be deleted; taken by the call. */
+  /** Returns and clears the list of obsolete files to delete. */
   List<Path> takeUnlisted() {
     List<Path> taken = List.copyOf(unlisted);
     unlisted.clear();
@@ -142,7 +142,7 @@ final class AofFiles {
     sweep();
   }
 
-  /** A manifest that is there but cannot be read is no reason to take its files for unlisted. */
+  /** Reads a manifest. An unreadable one must not make its files look obsolete. */
   private static AofManifest read(Path manifest) throws IOException {
     try {
       return Files.notExists(manifest)
@@ -170,7 +170,7 @@ final class AofFiles {
     DurableFile.syncDirectory(directory);
   }
 
-  /** Finds files with our names that the manifest in force does not list. */
+  /** Finds the AOF files that the active manifest does not list. */
   private void sweep() throws IOException {
     Set<String> listed = new HashSet<>();
     inForce.toLoad().stream().map(AofFile::name).forEach(listed::add);

@@ -4,7 +4,7 @@ import io.vedette.node.stats.StatsSink;
 
 /** Reports the append-only file's INFO fields: those of Redis and a few of Vedette's own. */
 public final class AofInfo {
-  /** Its numbers in Prometheus. */
+  /** The Prometheus metric definitions. */
   static final String METRICS =
       """
       aof_enabled redis_aof_enabled 1 Whether the append-only file (AOF) is enabled
@@ -24,9 +24,8 @@ public final class AofInfo {
   private AofInfo() {}
 
   /**
-   * The fields of INFO's persistence section. {@code aof_pending_bio_fsync} is there with and
-   * without a file: tools wait for its 0, which here means that everything known to the server is
-   * on the disk, or that there is no file.
+   * Reports the fields of INFO persistence. {@code aof_pending_bio_fsync} is always present,
+   * because tools wait for it to be 0. Here 0 means that all writes are durable or the AOF is off.
    *
    * @param nowNs monotonic nanoseconds
    */

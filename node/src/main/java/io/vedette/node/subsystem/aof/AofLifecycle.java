@@ -39,16 +39,16 @@ final class AofLifecycle {
   private State state = State.OFF;
   private boolean started;
 
-  /** Whether replies wait already while the first chain is being made. */
+  /** Whether replies are already held while the first chain is being created. */
   private boolean holdsWhileFresh;
 
-  /** Where the log was at the start: what came since is in no file before the first is there. */
+  /** The log offset at startup. Later writes are not on disk until the first chain exists. */
   private long startOffset;
 
   private long unkeptSinceNs = FsyncScheduler.NEVER;
   private boolean isUnkeptForLong;
 
-  /** Counts the chains, so that answers that concern an abandoned one are known. */
+  /** Numbers the chains, to recognize results that belong to an abandoned one. */
   private long chainNumber;
 
   /** Whether the directory has been prepared for the chain that is about to begin. */
@@ -76,14 +76,14 @@ final class AofLifecycle {
     this.chain = new AofChain(settings.fileName);
   }
 
-  /** From now on the setting decides. */
+  /** Starts to follow the {@code appendonly} setting. */
   void start() {
     started = true;
     holdsWhileFresh = settings.enabled;
     startOffset = log.offset();
   }
 
-  /** A chain that was read from disk is written on; see {@link AppendOnlyFile#resume}. */
+  /** Continues a chain that was loaded from disk; see {@link AppendOnlyFile#resume}. */
   AofTask resume(
       AofManifest read, long validBytes, long baseBytes, long incrementBytes, boolean checksummed) {
     started = true;
@@ -103,10 +103,10 @@ final class AofLifecycle {
   // ---- chains
 
   /**
-   * Brings the state in line with the setting.
+   * Reconciles the state with {@code appendonly}.
    *
-   * @param busy whether the disk is at work, so that no chain can begin
-   * @return a task that must be done first, or null
+   * @param busy whether a disk task is in flight, so that no chain can begin
+   * @return a task that must run first, or null
    */
   AofTask reconcile(boolean busy, long nowNs) {
     if (!started) {
@@ -201,7 +201,7 @@ final class AofLifecycle {
     }
   }
 
-  /** Nothing is known of what the file holds: it is replaced by a fresh one. */
+  /** Replaces a file whose contents can no longer be trusted. */
   void fileLost(String reason) {
     listener.warn("Discarding the append only file and creating a new one: " + reason);
     state = State.LOST;
@@ -261,7 +261,7 @@ final class AofLifecycle {
     }
   }
 
-  // ---- what the disk has done
+  // ---- disk results
 
   /** Called when the directory has been prepared. */
   void prepared(AofManifest inForce) {
@@ -269,7 +269,7 @@ final class AofLifecycle {
     chain.skipTo(inForce);
   }
 
-  /** The stream up to the offset is synced. */
+  /** Called when the stream is fsynced up to the offset. */
   void onSynced(long offset) {
     writer.fsyncScheduler().synced(offset);
     if (chain.isInForce()) {
@@ -284,7 +284,7 @@ final class AofLifecycle {
     }
   }
 
-  /** The rewritten manifest is in force, and the stream up to the offset is synced. */
+  /** Called when the rewritten manifest is active and the stream is fsynced up to the offset. */
   void onInstalled(AofManifest rewritten, long offset) {
     chain.installed(rewritten, rewrite.baseBytes());
     rewrite.succeeded(context.nowNs());
@@ -298,7 +298,7 @@ final class AofLifecycle {
     onSynced(offset);
   }
 
-  /** The increment of a rewrite could not be begun; the file before it is written on. */
+  /** Called when a rewrite's incremental file cannot be created; the previous one stays open. */
   void incrementFailed(long ofRewrite, String reason) {
     if (state == State.FRESH) {
       fileLost(reason);
@@ -310,7 +310,7 @@ final class AofLifecycle {
     }
   }
 
-  /** The file that was switched off is closed, in good order or not. */
+  /** Called when the disabled AOF has been closed; {@code failure} is null on success. */
   void onClosed(String failure) {
     if (failure != null) {
       listener.warn("The append only file was not closed cleanly: " + failure);
@@ -320,7 +320,7 @@ final class AofLifecycle {
     errorState.clearErrors();
   }
 
-  /** Looks for how long writes have been in no file since the first one is still being made. */
+  /** Tracks how long writes have been unpersisted while the first file is being created. */
   void checkFirstWrites(long nowNs) {
     if (!isMakingFirst() || log.offset() == startOffset) {
       unkeptSinceNs = FsyncScheduler.NEVER;
@@ -336,11 +336,11 @@ final class AofLifecycle {
     return started && holdsWhileFresh && settings.enabled && state != State.ON;
   }
 
-  // ---- what others read
+  // ---- state
 
   /**
-   * Whether clients' writes wait for the first file: as for a slow disk, or from the first moment
-   * on where each must be confirmed by it.
+   * Whether writes wait for the first file: immediately if the confirmation policy needs the disk,
+   * or after a delay under {@code everysec}.
    */
   boolean holdsFirstWrites() {
     return isMakingFirst()
@@ -356,7 +356,7 @@ final class AofLifecycle {
     return state == State.FRESH;
   }
 
-  /** Whether an operator asked for a file, and its base has not been begun. */
+  /** Whether an operator has enabled the AOF and its base has not been started. */
   boolean awaitsFirstBase() {
     return settings.enabled
         && started
@@ -385,7 +385,7 @@ final class AofLifecycle {
     return (state == State.ON || state == State.FRESH) && errorState.isHealthy();
   }
 
-  /** Whether replies wait where the policy says so. */
+  /** Whether the state allows replies to be held for an fsync. */
   boolean holdsReplies() {
     return switch (state) {
       case ON -> true;

@@ -12,14 +12,14 @@ import java.nio.channels.FileChannel;
  * the space twice. Confined to the disk thread.
  */
 final class AofPreallocator {
-  /** Small synced blocks in a row after which a reserve is made. */
+  /** The number of consecutive small fsynced blocks after which space is preallocated. */
   static final int AFTER_BLOCKS = 32;
 
   private static final ByteBuffer FILL = AofPreallocation.bytes();
 
   private final FileChannel channel;
 
-  /** Where the room ends; 0: there is none. */
+  /** The end of the preallocated space; 0 if there is none. */
   private long end;
 
   private int smallBlocks;
@@ -28,20 +28,20 @@ final class AofPreallocator {
     this.channel = channel;
   }
 
-  /** Whether a block may be written at a position; if not, the room has to be given up before. */
+  /** Counts a block; returns false if the preallocated space must be released before it. */
   boolean takes(long position, long length, boolean synced) {
     boolean small = synced && length <= AofPreallocation.MAX_BLOCK_BYTES;
     smallBlocks = small ? smallBlocks + 1 : 0;
     return end == 0 || small && position + length < end;
   }
 
-  /** Ends the file after so many bytes; not durable before the next fsync. */
+  /** Truncates the file to {@code bytes}. This is not durable until the next fsync. */
   void giveUp(long bytes) throws IOException {
     channel.truncate(bytes);
     end = 0;
   }
 
-  /** Makes more room behind the content if it is worth it; the content is synced already. */
+  /** Preallocates more space if that is worthwhile. The content must already be fsynced. */
   void extend(long bytes) {
     if (smallBlocks < AFTER_BLOCKS || end - bytes >= AofPreallocation.BYTES / 2) {
       return;
@@ -55,13 +55,13 @@ final class AofPreallocator {
       channel.force(false);
       end = bytes + AofPreallocation.BYTES;
     } catch (IOException | OutOfMemoryError _) {
-      // A disk without room, or worse: the next block ends the file here, and will say so.
+      // The disk is full or failing. The next block truncates the file and reports any error.
       smallBlocks = 0;
       end = bytes + 1;
     }
   }
 
-  /** Whether there is room that has to be given up before the file is complete. */
+  /** Whether there is preallocated space to release before the file is complete. */
   boolean isOpen() {
     return end != 0;
   }

@@ -41,9 +41,9 @@ final class AofRewrite {
   }
 
   /**
-   * Begins one.
+   * Starts a rewrite.
    *
-   * @param shown whether it counts as a rewrite; not the first file of a process
+   * @param shown whether INFO counts it; false for the first file after startup
    */
   void begin(long nowNs, boolean shown) {
     counts = shown;
@@ -65,12 +65,12 @@ final class AofRewrite {
     baseBytes = bytes;
   }
 
-  /** The increment of that rewrite has begun. */
+  /** Records that the given rewrite has switched to its new incremental file. */
   void switched(long ofNumber) {
     switched |= ofNumber == number;
   }
 
-  /** Whether both halves are done, so that the new manifest may be put in force. */
+  /** Whether both steps are done, so that the new manifest can be installed. */
   boolean isComplete() {
     return running && baseWritten && switched;
   }
@@ -102,7 +102,6 @@ final class AofRewrite {
     }
   }
 
-  /** It does not matter any more. */
   void cancel() {
     running = false;
   }
@@ -111,12 +110,12 @@ final class AofRewrite {
     scheduled = false;
   }
 
-  /** Whether INFO tells of a rewrite that is under way. */
+  /** Whether INFO reports a rewrite in progress. */
   boolean isShown() {
     return running && counts;
   }
 
-  /** Whether the file has grown enough for a rewrite that nobody asked for. */
+  /** Whether the file has grown enough for an automatic rewrite. */
   boolean isDue(AofSettings settings, AofChain chain, long nowNs) {
     if (running || scheduled || settings.rewritePercentage == 0) {
       return false;
@@ -128,17 +127,17 @@ final class AofRewrite {
     return (chain.size() - before) * 100.0 / before >= settings.rewritePercentage;
   }
 
-  /** Rewrites that succeeded. */
+  /** Returns the number of successful rewrites. */
   long completed() {
     return completed;
   }
 
-  /** How long the last one took, -1 before the first. */
+  /** Returns the duration of the last rewrite; -1 before the first. */
   long lastSeconds() {
     return lastSeconds;
   }
 
-  /** How long the present one has taken, -1 if there is none. */
+  /** Returns the duration of the running rewrite; -1 if there is none. */
   long currentSeconds(long nowNs) {
     return isShown() ? (nowNs - startedNs) / 1_000_000_000 : NONE;
   }
@@ -147,7 +146,7 @@ final class AofRewrite {
     return lastFailed;
   }
 
-  /** Rewrites that failed since one succeeded. */
+  /** Returns the number of consecutive failed rewrites. */
   int failuresInRow() {
     return failuresInRow;
   }

@@ -7,16 +7,15 @@ import io.vedette.protocol.aof.AofAnnotation;
  * new replication history, or ends. No block spans such an offset.
  */
 sealed interface AofRotationPoint {
-  /** Replication offset of the place. */
   long offset();
 
   /** The stream belongs to another history from here on. */
   record NewHistory(long offset, AofAnnotation.History history) implements AofRotationPoint {}
 
   /**
-   * The next increment begins.
+   * The next incremental file begins.
    *
-   * @param rewrite number of the rewrite that it is half of; 0: of none
+   * @param rewrite the number of the rewrite that it belongs to; 0 for none
    */
   record NextIncrement(long offset, AofAnnotation.History head, long rewrite)
       implements AofRotationPoint {}

@@ -10,7 +10,7 @@ public final class AofSettings {
   /** {@code dir}/{@code appenddirname}; never changes. */
   public final Path directory;
 
-  /** {@code appendfilename}: what all file names begin with; never changes. */
+  /** {@code appendfilename}: the prefix of all file names; never changes. */
   public final String fileName;
 
   /** {@code appendonly}. */
@@ -19,7 +19,7 @@ public final class AofSettings {
   /** {@code appendfsync}. */
   public FsyncPolicy policy = FsyncPolicy.EVERYSEC;
 
-  /** Whether the policy is another one for the sake of those who confirm writes. */
+  /** Whether the write confirmation policy overrides the configured {@code appendfsync}. */
   boolean isForConfirmations;
 
   /**
@@ -28,10 +28,10 @@ public final class AofSettings {
    */
   boolean refusesWhileHung;
 
-  /** {@code no-appendfsync-on-rewrite}: the policy rests while a snapshot is written. */
+  /** {@code no-appendfsync-on-rewrite}: suspends the fsync policy during a snapshot. */
   public boolean restWhileSaving;
 
-  /** {@code auto-aof-rewrite-percentage}; 0: never by itself. */
+  /** {@code auto-aof-rewrite-percentage}; 0 disables automatic rewrites. */
   public int rewritePercentage = 100;
 
   /** {@code auto-aof-rewrite-min-size}. */

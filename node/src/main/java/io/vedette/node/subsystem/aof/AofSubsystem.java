@@ -107,10 +107,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
         });
   }
 
-  /**
-   * Says whether most replies wait for the file whatever {@code appendfsync} says: it is synced as
-   * often then.
-   */
+  /** Sets whether write confirmations need the disk, which forces {@code appendfsync always}. */
   public void confirms(boolean now) {
     confirms = now;
     choosePolicy();
@@ -122,7 +119,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
     aof.settingsChanged();
   }
 
-  /** Where the files are that hold the stream; empty while none does. */
+  /** Returns the location of the AOF; empty while none is active. */
   public Optional<AofLocation> place() {
     return aof.isInForce()
         ? Optional.of(new AofLocation(own.directory, own.fileName, true))
@@ -131,7 +128,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
 
   // ---- subsystem lifecycle
 
-  /** What was read is appended to from here on; what cannot be is replaced by a fresh file. */
+  /** Continues the loaded AOF if possible, and otherwise replaces it. */
   @Override
   public void onStart(Optional<RecoveredState> data) {
     RecoveredAof read = data.flatMap(RecoveredState::aof).orElse(null);
@@ -164,7 +161,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
     }
   }
 
-  // ---- what the disk has done
+  // ---- disk results
 
   private void on(AofMessage message) {
     switch (message) {
@@ -204,7 +201,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
     LOG.warn("{}", text);
   }
 
-  // ---- what the file asks of the copy
+  // ---- services for the append-only file
 
   @Override
   public AofAnnotation.History history() {

@@ -11,15 +11,15 @@ import java.util.List;
  * arrives.
  */
 public sealed interface AofTask {
-  /** Bytes of the stream, where they lie in the log: in a long value, or else in an array. */
+  /** A range of the log's bytes, in a large value or else in an array. */
   record Piece(PagedBytes pages, byte[] bytes, int from, int length) {}
 
   /**
-   * Appends one block to the open increment; on failure the file is as before.
+   * Appends one block to the open incremental file. A failure leaves the file unchanged.
    *
-   * @param history to be written before the bytes where it has changed, or null
-   * @param unixSeconds time to be written before the bytes, or -1
-   * @param endOffset replication offset after the bytes
+   * @param history a changed history to write before the block, or null
+   * @param unixSeconds a timestamp to write before the block, or -1
+   * @param endOffset the replication offset after the block
    * @param sync whether to fsync afterwards
    */
   record Write(
@@ -30,41 +30,41 @@ public sealed interface AofTask {
       boolean sync)
       implements AofTask {}
 
-  /** Forces to the disk what was written, up to the offset. */
+  /** Fsyncs the data written up to the offset. */
   record Sync(long offset) implements AofTask {}
 
   /**
-   * Begins the next increment; on failure the one before stays open.
+   * Starts the next incremental file. On failure, the previous one stays open.
    *
-   * @param head what the stream is from there on; where its database is not 0, the stream will not
-   *     say it, so the file does
-   * @param manifest whose last increment it is
-   * @param listed whether to put the manifest in force; else the increment begins a chain of its
-   *     own, and the one before it is closed as it is
+   * @param manifest lists the new file last
+   * @param head the history at the start of the file. If its database is not 0, the file selects
+   *     it, because the stream will not
+   * @param listed whether to install the manifest; otherwise the file starts a new chain, and the
+   *     previous one is closed as it is
    */
   record Increment(AofManifest manifest, AofAnnotation.History head, boolean listed)
       implements AofTask {}
 
   /**
-   * Goes on with the last increment of a manifest that was read at start.
+   * Reopens the last incremental file of the manifest loaded at startup.
    *
-   * @param validBytes where it ends; what follows is cut off
-   * @param offset replication offset there
+   * @param validBytes the length to which it is truncated
+   * @param offset the replication offset at that point
    */
   record Reopen(AofManifest manifest, long validBytes, long offset) implements AofTask {}
 
   /**
-   * Syncs the open increment and puts a manifest in force; files of the one before that are not in
-   * it are deleted in the background.
+   * Fsyncs the open incremental file and installs a manifest. Obsolete files are deleted in the
+   * background.
    *
-   * @param offset replication offset up to which the increment is written
+   * @param offset the replication offset written so far
    */
   record Install(AofManifest manifest, long offset) implements AofTask {}
 
   /**
-   * Syncs and closes the open increment.
+   * Fsyncs and closes the open incremental file.
    *
-   * @param offset replication offset up to which it is written
+   * @param offset the replication offset written so far
    */
   record Close(long offset) implements AofTask {}
 

@@ -22,7 +22,6 @@ public record AofTaskResult(
     long fileBytes,
     AofManifest inForce)
     implements AofMessage {
-  /** Whether it did all that it should. */
   boolean succeeded() {
     return failure == null;
   }

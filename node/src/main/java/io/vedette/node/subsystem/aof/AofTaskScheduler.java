@@ -12,7 +12,7 @@ final class AofTaskScheduler {
   private boolean busy;
   private long submitted;
 
-  /** The rewrite that the increment which is being begun is half of; 0: of none. */
+  /** The rewrite for which an incremental file is being started; 0 for none. */
   private long switchingFor;
 
   AofTaskScheduler(AofLifecycle life, AofDisk disk, AofListener listener) {
@@ -22,7 +22,7 @@ final class AofTaskScheduler {
     this.listener = listener;
   }
 
-  /** Whether a task is on its way. */
+  /** Whether a task is in flight. */
   boolean isBusy() {
     return busy;
   }
@@ -38,7 +38,7 @@ final class AofTaskScheduler {
     disk.submit(life.chainNumber(), task);
   }
 
-  /** The same, and rests until it is done, no longer than this; returns whether it is. */
+  /** Submits a task and blocks for at most {@code maxNs}; returns whether it has finished. */
   boolean submitAndAwait(AofTask task, long maxNs) {
     busy = true;
     submitted++;
@@ -46,16 +46,16 @@ final class AofTaskScheduler {
   }
 
   /**
-   * The next task of the disk, which is free, or null.
+   * Returns the next disk task, or null.
    *
-   * @param timed whether the policy's own fsyncs are due
+   * @param timed false while the fsync policy is suspended
    */
   AofTask next(boolean timed, long nowNs) {
     AofTask task = writer.mustRepeat() ? null : nextOfChain();
     return task == null ? writer.next(timed, nowNs) : task;
   }
 
-  /** A task that changes which files there are, or null. */
+  /** Returns the next task that changes the set of files, or null. */
   private AofTask nextOfChain() {
     AofRotationPoint cut = writer.takeRotationPoint();
     if (cut instanceof AofRotationPoint.NextIncrement next) {
@@ -77,7 +77,7 @@ final class AofTaskScheduler {
     return null;
   }
 
-  /** The disk has ended its task. */
+  /** Handles the result of the task in flight. */
   void done(AofTaskResult done) {
     busy = false;
     writer.synced(done.syncNs());
@@ -94,7 +94,7 @@ final class AofTaskScheduler {
     }
   }
 
-  /** The open increment cannot be relied on any more. */
+  /** Handles a failure that leaves the open incremental file unreliable. */
   private void failed(String reason) {
     if (life.isClosing()) {
       life.onClosed(reason);
@@ -172,7 +172,7 @@ final class AofTaskScheduler {
     life.chain().continued(increment.manifest(), fileBytes);
     life.rewrite().switched(switchingFor);
     if (life.chain().isInForce()) {
-      // The file before it was synced to its end.
+      // The previous file was fsynced completely.
       life.onSynced(writer.fsyncScheduler().writtenOffset());
     }
   }

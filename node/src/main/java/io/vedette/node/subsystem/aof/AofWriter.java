@@ -41,7 +41,7 @@ final class AofWriter {
     this.cursor = new AofCursor(log);
   }
 
-  /** Writes what comes after the log's present end. */
+  /** Starts writing from the current end of the log. */
   void open() {
     cursor.open();
     fsyncScheduler.restart(log.offset());
@@ -56,7 +56,7 @@ final class AofWriter {
     return cursor.isOpen();
   }
 
-  /** Writes no more; what the disk still reads stays as it is. */
+  /** Stops writing. Buffers that the disk thread is still reading stay valid. */
   void close() {
     cursor.close();
     failed = null;
@@ -65,7 +65,7 @@ final class AofWriter {
     late = false;
   }
 
-  /** Whether the log has grown since the last call; it ends between two commands now. */
+  /** Whether the log has grown since the last call. It must end on a command boundary. */
   boolean pollGrowth() {
     long offset = log.offset();
     if (offset == seenOffset || !cursor.isOpen()) {
@@ -81,18 +81,18 @@ final class AofWriter {
     cursor.cut(cut);
   }
 
-  /** The next block says the present history. */
+  /** Annotates the next block with the current replication history. */
   void requestHistoryAnnotation() {
     newHistory = context.history();
   }
 
-  /** The cut that has been reached and is for others to act on, or null. */
+  /** Returns a reached rotation point that the caller must handle, or null. */
   AofRotationPoint takeRotationPoint() {
     for (AofRotationPoint cut = cursor.takeCut(); cut != null; cut = cursor.takeCut()) {
       if (cut instanceof AofRotationPoint.NewHistory changed) {
         newHistory = changed.history();
       } else {
-        // The head of a file says its history, and a file that ends needs no other.
+        // A new file's header records the history, and a closing file does not need it.
         newHistory = null;
         return cut;
       }
@@ -106,9 +106,9 @@ final class AofWriter {
   }
 
   /**
-   * The next thing to do for the file, or null.
+   * Returns the next disk task, or null.
    *
-   * @param timed whether the policy's own fsyncs are due
+   * @param timed false while the fsync policy is suspended
    */
   AofTask next(boolean timed, long nowNs) {
     if (failed != null) {
@@ -131,7 +131,7 @@ final class AofWriter {
     return null;
   }
 
-  /** When {@link #next} may say something else though nothing happens. */
+  /** Returns the time at which {@link #next} must be called again even without new events. */
   long nextTimeNs(boolean timed) {
     return failed != null
         ? errorState.retryAtNs()
@@ -154,7 +154,7 @@ final class AofWriter {
     errorState.writeFailed(reason, context.nowNs());
   }
 
-  /** A write succeeded; says whether it is the first since one failed. */
+  /** Records a successful write; returns whether it was the retry of a failed one. */
   boolean written(AofTask.Write write) {
     boolean repaired = failed != null;
     failed = null;
@@ -164,7 +164,7 @@ final class AofWriter {
     return repaired;
   }
 
-  /** Looks whether writers must wait for the disk; says whether an fsync has just become late. */
+  /** Updates the backpressure state; returns whether an fsync has just become overdue. */
   boolean checkHolding(boolean timed, long nowNs) {
     boolean isLate = cursor.isOpen() && fsyncScheduler.isLate(settings.policy, timed, nowNs);
     boolean nowLate = isLate && !late;
@@ -179,23 +179,23 @@ final class AofWriter {
     return holding;
   }
 
-  /** Times that an fsync took so long that writers had to wait. */
+  /** Returns how often an overdue fsync has delayed writers. */
   long delayedFsyncs() {
     return delayedFsyncs;
   }
 
-  /** A task of the disk had fsyncs that took so long together; 0: none. */
+  /** Records the time that a task spent in fsyncs; 0 if it did none. */
   void synced(long tookNs) {
     fsyncs += tookNs > 0 ? 1 : 0;
     fsyncNs += tookNs;
   }
 
-  /** Tasks with an fsync. */
+  /** Returns the number of tasks that included an fsync. */
   long fsyncs() {
     return fsyncs;
   }
 
-  /** What they took in all. */
+  /** Returns the total time spent in fsyncs. */
   long fsyncMicros() {
     return fsyncNs / 1000;
   }

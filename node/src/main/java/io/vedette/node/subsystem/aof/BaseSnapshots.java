@@ -5,12 +5,12 @@ package io.vedette.node.subsystem.aof;
  * thread.
  */
 public interface BaseSnapshots {
-  /** Told once how it ended, on the shard's thread. */
+  /** Receives the result once, on the shard's thread. */
   interface Listener {
     /** The file is complete and durable under its name. */
     void completed(long bytes);
 
-    /** There is no such file. */
+    /** Called when the file could not be created. */
     void failed(String reason);
   }
 
@@ -22,7 +22,7 @@ public interface BaseSnapshots {
    */
   boolean begin(String file, Listener listener);
 
-  /** Gives up the snapshot that was begun last; its listener is told nothing more. */
+  /** Cancels the current snapshot without notifying its listener. */
   void cancel();
 
   /** Whether a snapshot is in progress for another purpose. */

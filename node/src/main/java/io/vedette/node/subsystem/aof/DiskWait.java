@@ -15,14 +15,14 @@ final class DiskWait {
 
   // ---- shard's thread
 
-  /** The disk gets a task that is not waited for. */
+  /** Called when a task is submitted without waiting for it. */
   void onAsyncTask() {
     if (disk != null) {
       disk.release();
     }
   }
 
-  /** The disk is about to get a task that is waited for. */
+  /** Called before submitting a task that will be awaited. */
   void begin() {
     waiting = Thread.currentThread();
     asked++;
@@ -31,7 +31,7 @@ final class DiskWait {
     }
   }
 
-  /** Waits until that task has been answered, but no longer than this; returns whether it was. */
+  /** Waits at most {@code maxNs} for the task; returns whether it has finished. */
   boolean await(long maxNs) {
     long endNs = System.nanoTime() + maxNs;
     long leftNs = maxNs;
@@ -44,7 +44,7 @@ final class DiskWait {
 
   // ---- disk's thread
 
-  /** A task that is waited for has been answered; in the order in which they were given. */
+  /** Called when an awaited task has finished, in submission order. */
   void answered() {
     answered = answered + 1;
     LockSupport.unpark(waiting);

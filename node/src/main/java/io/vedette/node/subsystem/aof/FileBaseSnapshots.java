@@ -16,7 +16,7 @@ final class FileBaseSnapshots implements BaseSnapshots {
   private final WriteStream stream;
   private final FileSnapshots snapshots;
 
-  /** Which snapshot is meant for us; 0 for none. */
+  /** The number of the running base snapshot; 0 for none. */
   private long snapshot;
 
   private long lastSnapshot;

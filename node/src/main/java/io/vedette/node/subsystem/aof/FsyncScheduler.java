@@ -11,27 +11,27 @@ package io.vedette.node.subsystem.aof;
  * are monotonic nanoseconds.
  */
 final class FsyncScheduler {
-  /** Unwritten bytes that are written without waiting for more. */
+  /** The number of buffered bytes that triggers a write. */
   static final long COALESCE_BYTES = 64 * 1024;
 
-  /** Longest time that unwritten bytes wait for more. */
+  /** The maximum time that bytes are buffered before a write. */
   static final long COALESCE_NS = 1_000_000;
 
   /** Age of the oldest unsynced byte at which {@code everysec} syncs. */
   static final long SYNC_AFTER_NS = 800_000_000;
 
-  /** Age of the oldest unsynced byte at which {@code everysec} lets writers wait for the disk. */
+  /** The age of the oldest unsynced byte at which {@code everysec} blocks writers. */
   static final long HOLD_AFTER_NS = 2_000_000_000;
 
   /** Unwritten bytes at which writers wait for the disk. */
   static final long MAX_UNWRITTEN_BYTES = 64L << 20;
 
-  /** Written bytes that a sync covers at most while more is waiting to be written. */
+  /** The maximum number of bytes per fsync while more are waiting to be written. */
   private static final long MAX_UNSYNCED_BYTES = 8L << 20;
 
   static final long NEVER = Long.MAX_VALUE;
 
-  /** What to do now. */
+  /** The next disk operation. */
   enum Step {
     NOTHING,
     WRITE,
@@ -48,7 +48,7 @@ final class FsyncScheduler {
   private boolean syncing;
   private long arrivedDuringSyncNs = NEVER;
 
-  /** Starts over: everything up to the offset is done. */
+  /** Resets the state, treating everything up to the offset as written and fsynced. */
   void restart(long offset) {
     appended = offset;
     taken = offset;
@@ -98,9 +98,9 @@ final class FsyncScheduler {
   }
 
   /**
-   * What to do now that the disk is free.
+   * Returns the next operation for an idle disk.
    *
-   * @param timed whether the policy's own syncs are due; not while they rest during a save
+   * @param timed false while the fsync policy is suspended during a save
    */
   Step next(FsyncPolicy policy, boolean timed, long nowNs) {
     boolean sync = syncIsDue(policy, timed, nowNs);
@@ -137,7 +137,7 @@ final class FsyncScheduler {
     return blockEnd >= goal || blockEnd - synced >= MAX_UNSYNCED_BYTES;
   }
 
-  /** When {@link #next} may say something else though nothing happens; {@link #NEVER} if never. */
+  /** Returns when {@link #next} must be called again without new events, or {@link #NEVER}. */
   long nextTimeNs(FsyncPolicy policy, boolean timed) {
     long at = appended > taken ? unwrittenSinceNs + COALESCE_NS : NEVER;
     if (timed && policy == FsyncPolicy.EVERYSEC && appended > synced) {
@@ -146,7 +146,6 @@ final class FsyncScheduler {
     return at;
   }
 
-  /** A block is on its way to the disk. */
   void onWriteStarted(long blockEnd, boolean sync, long nowNs) {
     taken = blockEnd;
     unwrittenSinceNs = appended > taken ? nowNs : NEVER;
@@ -155,10 +154,10 @@ final class FsyncScheduler {
     }
   }
 
-  /** A sync without a write is on its way. */
+  /** Records the start of an fsync without a write. */
   void onSyncStarted() {
     syncing = true;
-    // What this sync does not cover is at least not older than what it does.
+    // The bytes that this fsync does not cover are no older than those that it does.
     arrivedDuringSyncNs = appended > taken ? unsyncedSinceNs : NEVER;
   }
 
@@ -173,7 +172,6 @@ final class FsyncScheduler {
     arrivedDuringSyncNs = NEVER;
   }
 
-  /** The sync that was under way did not happen. */
   void syncFailed() {
     syncing = false;
     arrivedDuringSyncNs = NEVER;
@@ -184,7 +182,7 @@ final class FsyncScheduler {
     return appended - written > MAX_UNWRITTEN_BYTES || isLate(policy, timed, nowNs);
   }
 
-  /** Whether an fsync of {@code everysec} takes longer than it may. */
+  /** Whether an {@code everysec} fsync is overdue. */
   boolean isLate(FsyncPolicy policy, boolean timed, long nowNs) {
     return timed
         && policy == FsyncPolicy.EVERYSEC
@@ -192,7 +190,7 @@ final class FsyncScheduler {
         && nowNs - unsyncedSinceNs > HOLD_AFTER_NS;
   }
 
-  /** Bytes that no write has taken yet. */
+  /** Returns the number of bytes not yet submitted to the disk thread. */
   long untakenBytes() {
     return appended - taken;
   }

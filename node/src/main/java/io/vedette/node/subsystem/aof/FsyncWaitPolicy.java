@@ -11,23 +11,22 @@ package io.vedette.node.subsystem.aof;
  * no I/O.
  */
 final class FsyncWaitPolicy {
-  /** Longest time that a client who only reads may wait for the fsync of others. */
+  /** The maximum time that an fsync may delay a read-only client. */
   static final long MAX_NS = 400_000;
 
   private final RetryThrottle attempts = new RetryThrottle();
   private int handled;
   private boolean ended;
 
-  /** The shard has handled a message. */
+  /** Counts a message that the shard has handled. */
   void handled() {
     handled++;
   }
 
   /**
-   * An fsync is about to begin.
+   * Decides whether to block on the fsync that is about to begin.
    *
-   * @param waiting replies that wait for it
-   * @return whether to rest until it ends
+   * @param waiting the number of replies that wait for it
    */
   boolean isWorthwhile(int waiting) {
     boolean worthwhile = waiting > 0 && 2 * waiting >= handled && attempts.isDue();
@@ -36,13 +35,13 @@ final class FsyncWaitPolicy {
     return worthwhile;
   }
 
-  /** A rest is over. */
+  /** Records whether the fsync finished before the wait timed out. */
   void ended(boolean inTime) {
     ended = inTime;
     attempts.ended(!inTime);
   }
 
-  /** Whether the last fsync was waited for until it ended. */
+  /** Whether the last fsync finished while the thread was blocked on it. */
   boolean isEnded() {
     return ended;
   }

@@ -11,7 +11,7 @@ package io.vedette.node.subsystem.aof;
  * I/O; times are monotonic nanoseconds.
  */
 final class GroupCommitWindow {
-  /** Time without a further write that ends the waiting. */
+  /** The window closes after this long without a new write. */
   static final long GAP_NS = 200_000;
 
   /** Longest time that a block waits. */
@@ -26,10 +26,10 @@ final class GroupCommitWindow {
   private long endNs;
 
   /**
-   * An fsync has returned.
+   * Opens the window after an fsync, if that is worthwhile.
    *
-   * @param writers replies that were held before it: those of all clients that are known to write
-   * @param waiting replies that are held still
+   * @param writers the number of replies held before the fsync, one per known writer
+   * @param waiting the number of replies still held
    */
   void begin(int writers, int waiting, long nowNs) {
     on = writers > 1 && waiting < writers && attempts.isDue();
@@ -40,7 +40,7 @@ final class GroupCommitWindow {
     endNs = nowNs + MAX_NS;
   }
 
-  /** Whether the next block should wait unless all have come. */
+  /** Whether the window is open. */
   boolean isOn() {
     return on;
   }
@@ -50,7 +50,7 @@ final class GroupCommitWindow {
     return waiting >= expected;
   }
 
-  /** Whether the next block waits; once it does not, none does until {@link #begin}. */
+  /** Whether the next block must wait. Once false, it stays false until {@link #begin}. */
   boolean waits(int waiting, long nowNs) {
     if (!on) {
       return false;
@@ -67,7 +67,7 @@ final class GroupCommitWindow {
     return false;
   }
 
-  /** Time until {@link #waits} may say something else though nobody comes. */
+  /** Returns the delay until {@link #waits} must be checked again if no write arrives. */
   long againAfterNs(long nowNs) {
     return Math.max(1, Math.min(lastArrivalNs + GAP_NS, endNs) - nowNs);
   }

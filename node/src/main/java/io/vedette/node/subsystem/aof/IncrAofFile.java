@@ -20,7 +20,7 @@ final class IncrAofFile {
   /** The size of the pieces in which large values are copied. */
   private static final int COPIED_BYTES = 64 * 1024;
 
-  /** Most that the annotations of a block take. */
+  /** The maximum size of a block's annotations. */
   private static final int MAX_LINES_BYTES =
       AofAnnotation.HISTORY_BYTES + AofAnnotation.MAX_BYTES + AofAnnotation.CHECKSUM_BYTES;
 
@@ -45,7 +45,7 @@ final class IncrAofFile {
     this.wholeOffset = block.streamOffset();
   }
 
-  /** A new file that holds its head, as a block of its own, and is synced. */
+  /** Creates a file, writes its header as a separate block, and fsyncs it. */
   static IncrAofFile create(Path path, AofAnnotation.History head) throws IOException {
     FileChannel channel =
         FileChannel.open(
@@ -54,7 +54,7 @@ final class IncrAofFile {
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING);
     try {
-      // A stream that does not say its database needs a SELECT, which counts as its last bytes.
+      // The stream may not repeat its SELECT, so add one just before the start offset.
       byte[] select = select(head.database());
       long start = head.streamOffset() - select.length;
       IncrAofFile file = new IncrAofFile(channel, new AofBlock(start));
@@ -86,9 +86,9 @@ final class IncrAofFile {
   }
 
   /**
-   * A file that is appended to after the given size; what follows is cut off.
+   * Truncates a file to the given size and opens it for appending.
    *
-   * @param offset replication offset there
+   * @param offset the replication offset at that point
    */
   static IncrAofFile reopen(Path path, long bytes, long offset) throws IOException {
     FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE);
@@ -105,7 +105,7 @@ final class IncrAofFile {
     }
   }
 
-  /** Appends a block; if that fails, the file ends as before. */
+  /** Appends a block. A failure leaves the file unchanged. */
   void append(AofTask.Write write) throws IOException {
     if (ragged) {
       cutBack();
@@ -194,7 +194,7 @@ final class IncrAofFile {
     buffer.clear();
   }
 
-  /** Returns when everything is on the disk. */
+  /** Blocks until all written data is durable. */
   void sync() throws SyncFailedException {
     sync(false);
   }
@@ -210,21 +210,21 @@ final class IncrAofFile {
     }
   }
 
-  /** What fsyncs took since the last call. */
+  /** Returns the time spent in fsyncs since the last call. */
   long takeSyncNs() {
     long taken = syncNs;
     syncNs = 0;
     return taken;
   }
 
-  /** Prepares for the next block; to be called when everything is synced and nobody waits. */
+  /** Preallocates space. Call it when all data is fsynced and no task is waiting. */
   void reserve() {
     if (!ragged) {
       reserve.extend(wholeBytes);
     }
   }
 
-  /** Ends the file after its last block, and returns when everything is on the disk. */
+  /** Releases the preallocated space and fsyncs the file. */
   void complete() throws IOException {
     if (reserve.isOpen()) {
       reserve.giveUp(wholeBytes);
@@ -234,12 +234,12 @@ final class IncrAofFile {
     }
   }
 
-  /** Bytes of whole blocks. */
+  /** Returns the total size of the complete blocks. */
   long bytes() {
     return wholeBytes;
   }
 
-  /** Closes without sync; nothing that was not synced counts. */
+  /** Closes the file without an fsync. */
   void close() {
     try {
       channel.close();

@@ -5,21 +5,21 @@ package io.vedette.node.subsystem.aof;
  * row; after that only an occasional one is, until one succeeds.
  */
 final class RetryThrottle {
-  /** Attempts in vain, in a row, after which trying is the exception. */
+  /** The number of consecutive failures after which attempts are throttled. */
   static final int MAX_VAIN = 4;
 
-  /** One chance in so many is taken then. */
+  /** While throttled, one in this many attempts is allowed. */
   static final int TRY_EVERY = 32;
 
   private int vain;
   private int skipped;
 
-  /** There is a chance; returns whether to take it. */
+  /** Returns whether to make an attempt this time. */
   boolean isDue() {
     return vain < MAX_VAIN || ++skipped % TRY_EVERY == 0;
   }
 
-  /** An attempt has ended. */
+  /** Records the result of an attempt. */
   void ended(boolean failedAttempts) {
     vain = failedAttempts ? vain + 1 : 0;
   }

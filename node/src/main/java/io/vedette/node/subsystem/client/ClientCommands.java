@@ -17,7 +17,6 @@ import java.util.Collection;
 public final class ClientCommands {
   private ClientCommands() {}
 
-  /** Adds the handlers. */
   public static void register(Commands commands, Users users) {
     ClientReplies answers = new ClientReplies(users);
     for (String name : ClientReplies.NAMES) {

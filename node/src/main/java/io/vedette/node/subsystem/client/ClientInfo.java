@@ -10,7 +10,7 @@ import java.util.function.ToLongFunction;
 
 /** The section of INFO about clients. */
 final class ClientInfo {
-  /** Its numbers in Prometheus. */
+  /** The Prometheus metric definitions. */
   static final String METRICS =
       """
       connected_clients redis_connected_clients 1 Connected clients

@@ -27,7 +27,7 @@ public final class ConnectionCommands {
   /**
    * Adds the handlers.
    *
-   * @param unsubscribe ends all subscriptions of a client
+   * @param unsubscribe removes all subscriptions of a client
    */
   public static void register(
       Commands commands, Authenticator authenticator, Consumer<Session> unsubscribe) {
@@ -46,7 +46,7 @@ public final class ConnectionCommands {
     }
     boolean subscriber = x.session().kind() == ClientKind.PUBSUB && x.session().protocol() == 2;
     if (subscriber) {
-      // Looks like a message, for clients that expect nothing else.
+      // Reply in message format, which is all that a RESP2 subscriber expects.
       x.reply().array(2);
       x.reply().bulk("pong");
     }

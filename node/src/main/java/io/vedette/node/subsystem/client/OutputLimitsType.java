@@ -50,7 +50,7 @@ final class OutputLimitsType implements DirectiveType<OutputLimits> {
         return new ReaderLimit(bytes(words.get(0)), bytes(words.get(1)), seconds * 1000);
       }
     } catch (NumberFormatException | InvalidValueException e) {
-      // Told below, with the text that Redis has for all three.
+      // Reported below, with Redis's error text.
     }
     throw new InvalidValueException(
         "Error in hard, soft or soft_seconds setting in buffer limit configuration.");
@@ -65,7 +65,7 @@ final class OutputLimitsType implements DirectiveType<OutputLimits> {
     return linesForFile(value).stream().flatMap(List::stream).toList();
   }
 
-  /** Redis 6 takes a line for each class only. */
+  /** Redis 6 accepts only one class per line. */
   @Override
   public List<List<String>> linesForFile(OutputLimits value) {
     return List.of(

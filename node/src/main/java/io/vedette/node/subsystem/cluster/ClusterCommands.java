@@ -46,7 +46,7 @@ final class ClusterCommands {
     this.keys = new SlotKeyQueries(copy);
   }
 
-  /** What each command does. */
+  /** Returns the handlers by command name. */
   Map<String, CommandHandler> handlers() {
     Map<String, CommandHandler> all = new LinkedHashMap<>();
     all.put("cluster|slots", x -> replies(x).slots(x.reply()));
@@ -71,7 +71,7 @@ final class ClusterCommands {
     all.put("clusterscan", this::scan);
     all.put("readonly", x -> readReplicas(x, true));
     all.put("readwrite", x -> readReplicas(x, false));
-    // Slots change hands at one moment: nobody is ever told to ask so.
+    // Slot ownership changes atomically, so clients never get an ASK redirection.
     all.put("asking", x -> x.reply().ok());
     DECIDED_ELSEWHERE.forEach((name, who) -> all.put("cluster|" + name, x -> refuse(name, who)));
     return all;
@@ -84,7 +84,7 @@ final class ClusterCommands {
 
   private ClusterMap known() {
     if (slots.topology().isNone()) {
-      // Clients ask another node then.
+      // This error makes clients try another node.
       throw new CommandError("CLUSTERDOWN This node has not received the cluster topology yet");
     }
     if (map == null || map.topology() != slots.topology()) {
@@ -113,7 +113,7 @@ final class ClusterCommands {
         membership.node().database(), membership.shard(), membership.node().name());
   }
 
-  /** The node whose id is an argument. */
+  /** Returns the node whose ID the command names. */
   private ClusterNode node(Execution x) {
     ClusterNode node = known().node(x.text(2));
     if (node == null) {
@@ -134,7 +134,7 @@ final class ClusterCommands {
         .forEach(replica -> x.reply().bulk(replies(x).line(replica, copy.clock().wallMs())));
   }
 
-  /** The streams between masters and replicas: other connections between copies there are none. */
+  /** CLUSTER LINKS: lists the replication links. */
   private void links(Execution x) {
     Map<ClusterNode, Session> links = surroundings.links(known());
     x.reply().array(links.size());
@@ -200,7 +200,7 @@ final class ClusterCommands {
       "the sentinels assign slots; use 'vedette reshard' to move them";
   private static final String EPOCHS = "the sentinels manage epochs and the topology";
 
-  /** What nodes of Redis Cluster can be told to do, and who sees to it here. */
+  /** Unsupported CLUSTER admin subcommands, each with a hint at what replaces it. */
   private static final Map<String, String> DECIDED_ELSEWHERE =
       Map.ofEntries(
           Map.entry("addslots", OWNERS),

@@ -44,7 +44,7 @@ final class ClusterContext implements ClusterReplies.Knowledge {
         && node.name().equals(membership.node().name());
   }
 
-  /** How many sentinels find it down. */
+  /** Returns how many sentinels report the copy as down. */
   int failureReports(ClusterNode node) {
     return reports.count(node.shard().name(), node.name(), copy.clock().monotonicMs());
   }
@@ -75,7 +75,7 @@ final class ClusterContext implements ClusterReplies.Knowledge {
         .orElseGet(() -> membership.directory().offsetBytes(node.shard().name(), node.name()));
   }
 
-  /** The connections by which this copy follows its master, or is followed. */
+  /** Returns this copy's replication connections to its master or replicas. */
   Map<ClusterNode, Session> links(ClusterMap map) {
     Map<ClusterNode, Session> links = new LinkedHashMap<>();
     for (ClusterNode node : map.nodes()) {

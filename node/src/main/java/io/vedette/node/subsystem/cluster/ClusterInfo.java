@@ -11,8 +11,8 @@ final class ClusterInfo {
   private ClusterInfo() {}
 
   /**
-   * What a copy says of the whole. As with {@code cluster-require-full-coverage no} the state is
-   * that of the copy itself: one shard without a master holds up no other.
+   * Formats the reply. As with {@code cluster-require-full-coverage no}, the state is that of this
+   * copy: a shard without a master does not affect the others.
    */
   static String text(
       ClusterMap map, ClusterContext others, CopyRoleController control, ShardClock clock) {
@@ -44,7 +44,7 @@ final class ClusterInfo {
         .count("cluster_size", masters)
         .count("cluster_current_epoch", map.topology().version().epoch())
         .count("cluster_my_epoch", control.epoch())
-        // Nodes do not ask each other how they are: sentinels do.
+        // There is no gossip between nodes; the sentinels detect failures.
         .count("cluster_stats_messages_sent", 0)
         .count("cluster_stats_messages_received", 0)
         .count("total_cluster_links_buffer_limit_exceeded", 0)

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** An immutable view of a topology in the form that Redis Cluster clients expect. */
 final class ClusterMap {
-  /** Slots in a row of one shard. */
+  /** A contiguous range of slots owned by one shard. */
   record Range(SlotRange slots, Shard shard) {}
 
   private final Topology topology;

@@ -31,7 +31,7 @@ final class ClusterPubSub {
     this.control = control;
   }
 
-  /** Begins, or ends, to hand on what is published. */
+  /** Turns the forwarding of published messages on or off. */
   void follow(boolean isOn) {
     pubSub.relay(isOn ? this::send : null);
     control.onPublished(
@@ -45,7 +45,7 @@ final class ClusterPubSub {
               + Published.MAX_BYTES
               + " bytes; use SPUBLISH for larger ones");
     }
-    // A master's replicas have it by the stream.
+    // A master's replicas get the message through the replication stream.
     String only = replication.isMaster() ? "" : membership.node().name();
     Published message =
         new Published(membership.node().control(), membership.shard(), only, channel, payload);

@@ -51,10 +51,10 @@ final class ClusterScan {
   }
 
   /**
-   * Answers one step.
+   * Executes one CLUSTERSCAN call.
    *
    * @param own the slots of this copy
-   * @param table another text whenever positions lose their meaning
+   * @param table identifies the hash table; it changes whenever cursor positions become invalid
    */
   void step(SlotSet own, String table) {
     if (x.is(CURSOR, ORIGIN)) {
@@ -100,7 +100,7 @@ final class ClusterScan {
 
   private static String beginOf(int slot) {
     byte[] tag = new byte[Decimal.length(Integer.MAX_VALUE)];
-    // Every slot has a number below 110,000.
+    // For every slot, some number below 110,000 hashes to it.
     int number = 0;
     while (Slots.slotOf(tag, 0, Decimal.write(number, tag, 0)) != slot) {
       number++;

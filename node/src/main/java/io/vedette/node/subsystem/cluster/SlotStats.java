@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** CLUSTER SLOT-STATS as Valkey 8 has it: how many keys each slot of this shard has. */
+/** Implements Valkey 8's CLUSTER SLOT-STATS: the key count of each slot of this shard. */
 final class SlotStats {
   private static final String SLOT = "ERR Invalid or out of range slot";
   private static final String LIMIT =

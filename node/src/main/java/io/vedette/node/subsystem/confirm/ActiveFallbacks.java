@@ -7,13 +7,12 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
  * confirm-fallback} policy, so that writes are not rejected. Confined to the shard's thread.
  */
 final class ActiveFallbacks {
-  /** What holds, by the ordinals of what is wanted. */
+  /** The effective policy, indexed by the ordinal of the requested one. */
   private final ConfirmPolicy[] inForce = ConfirmPolicy.values();
 
   private FallbackPolicy fallback = FallbackPolicy.NEVER;
   private long activations;
 
-  /** Takes over what the operator prefers. */
   void setFallbackPolicy(FallbackPolicy now) {
     if (now != fallback) {
       fallback = now;
@@ -25,7 +24,7 @@ final class ActiveFallbacks {
     return inForce[wanted.ordinal()];
   }
 
-  /** Whether something weaker may take its place, and does not yet. */
+  /** Whether a fallback is available for this policy and not yet active. */
   boolean canActivate(ConfirmPolicy wanted) {
     return fallback.policy != null
         && wanted != fallback.policy
@@ -42,7 +41,6 @@ final class ActiveFallbacks {
     return inForce(wanted) != wanted;
   }
 
-  /** Whether there is any at present. */
   boolean isAnyActive() {
     for (ConfirmPolicy wanted : ConfirmPolicy.values()) {
       if (isActive(wanted)) {
@@ -62,7 +60,7 @@ final class ActiveFallbacks {
     }
   }
 
-  /** How many there have been. */
+  /** Returns how often a fallback has been activated. */
   long activations() {
     return activations;
   }

@@ -13,20 +13,20 @@ public final class ConfirmDirectives {
       Directive.choice("confirm-writes", ConfirmPolicy.NO);
 
   /**
-   * The same for some users. No rule of ACL, since clients and nodes of earlier releases parse
-   * those, and refuse what they do not know.
+   * Per-user confirmation policies. They are not ACL rules, because clients and earlier releases
+   * reject rules that they do not know.
    */
   static final Directive<Map<String, ConfirmPolicy>> USERS =
       Directive.of("confirm-writes-users", UserPoliciesType.CONFIRM, Map.of());
 
-  /** Whether what is not confirmed yet is kept from readers, too. */
+  /** Whether reads also wait until the data that they return is confirmed. */
   public static final Directive<Boolean> READS = Directive.yesNo("confirm-reads", true);
 
-  /** How long a reply waits before it is an error. */
+  /** How long a reply waits for confirmation before the client gets an error. */
   public static final Directive<Long> TIMEOUT =
       Directive.number("confirm-timeout-ms", 1_000, 1, 3_600_000);
 
-  /** What to do where it cannot be had for longer than that. */
+  /** The policy to use when the requested one cannot be met within the timeout. */
   static final Directive<FallbackPolicy> FALLBACK =
       Directive.choice("confirm-fallback", FallbackPolicy.NEVER);
 

@@ -14,20 +14,19 @@ final class ConfirmPolicyResolver {
   private ConfirmPolicy defaultPolicy = ConfirmPolicy.NO;
   private Map<String, ConfirmPolicy> ofUsers = Map.of();
 
-  /** Connections that chose each, by its ordinal. */
+  /** The number of connections that chose each policy, indexed by ordinal. */
   private final int[] choosing = new int[ConfirmPolicy.values().length];
 
   ConfirmPolicyResolver(ActiveFallbacks fallbacks) {
     this.fallbacks = fallbacks;
   }
 
-  /** Takes over what operators have set. */
   void applySettings(ConfirmPolicy database, Map<String, ConfirmPolicy> users) {
     defaultPolicy = database;
     ofUsers = users;
   }
 
-  /** A client wants a policy of its own; null: none any more. */
+  /** Sets a connection's own policy; null clears it. */
   void choose(Session client, ConfirmPolicy policy) {
     count(client.confirmedBy(), -1);
     count(policy, 1);
@@ -40,7 +39,7 @@ final class ConfirmPolicyResolver {
     }
   }
 
-  /** Whether anybody wants something confirmed. */
+  /** Whether any policy in use requires confirmation. */
   boolean isAnyConfirmed() {
     for (ConfirmPolicy policy : ConfirmPolicy.values()) {
       if (policy != ConfirmPolicy.NO && isWanted(policy)) {
@@ -50,19 +49,19 @@ final class ConfirmPolicyResolver {
     return false;
   }
 
-  /** Whether anybody wants this policy. */
+  /** Whether the database, a user or a connection uses this policy. */
   boolean isWanted(ConfirmPolicy policy) {
     return policy == defaultPolicy
         || choosing[policy.ordinal()] > 0
         || ofUsers.containsValue(policy);
   }
 
-  /** What is wanted for most, whatever can be had. */
+  /** Returns the database's configured policy, ignoring fallbacks. */
   ConfirmPolicy defaultPolicy() {
     return defaultPolicy;
   }
 
-  /** Who must have what the client writes before it hears of it. */
+  /** Returns the effective policy for the client's writes. */
   ConfirmPolicy writePolicy(Session client) {
     return fallbacks.inForce(wantedBy(client));
   }
@@ -72,14 +71,14 @@ final class ConfirmPolicyResolver {
       return defaultPolicy;
     }
     ConfirmPolicy own = client.confirmedBy();
-    // Proxies know their clients, and say on their connections what holds for these.
+    // A proxy resolves per-user policies itself and sets them on its connections.
     if (own == null && !ofUsers.isEmpty() && client.proxy() == null && client.account() != null) {
       own = ofUsers.get(client.account().user().name());
     }
     return own == null ? defaultPolicy : own;
   }
 
-  /** Who must have what others wrote before the client may see it. */
+  /** Returns the policy that other clients' writes must meet before this client sees them. */
   ConfirmPolicy readPolicy(Session client) {
     ConfirmPolicy ofMost = writePolicy(null);
     ConfirmPolicy own = writePolicy(client);

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * required by {@code confirm-writes} have it. A connection or user can override the policy.
  */
 public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
-  /** Its numbers in Prometheus. */
+  /** The Prometheus metric definitions. */
   private static final String METRICS =
       """
       unconfirmed_replies vedette_unconfirmed_replies 1 Replies waiting for write confirmation
@@ -41,7 +41,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(ConfirmDirectives.all(), METRICS);
 
-  /** A tick comes ten times a second, unless this process gets to run too seldom. */
+  /** The maximum time counted per tick. Ticks are 100 ms apart unless the process stalls. */
   private static final long MAX_PER_TICK_MS = 200;
 
   /** The extra time that {@code in-sync} gives the sentinels to exclude replicas that fail. */
@@ -62,7 +62,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   private Durability disk;
   private Consumer<Boolean> diskConfirms;
 
-  /** By the ordinals of their policies. */
+  /** Indexed by policy ordinal. */
   private ConfirmedOffset[] thresholds;
 
   private boolean guardsReads;
@@ -72,7 +72,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   /** Whether any reply may have to wait. */
   private boolean isWanted;
 
-  /** What readers may not see yet; null: they may see all. */
+  /** The keys with unconfirmed changes; null if reads never wait. */
   private UnconfirmedKeys changes;
 
   private long tickedAtMs;
@@ -146,7 +146,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     }
   }
 
-  /** A client wants a policy of its own; null: none any more. */
+  /** Sets a connection's own policy; null clears it. */
   private void choose(Session client, ConfirmPolicy policy) {
     if (client.confirmedBy() != policy) {
       policyResolver.choose(client, policy);
@@ -172,9 +172,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   }
 
   /**
-   * Looks at what changes from now on, where readers must not see all.
+   * Restarts the tracking of changed keys, if reads must wait for confirmation.
    *
-   * @param since up to where in the stream all keys count as changed
+   * @param since the offset at which all keys count as changed
    */
   private void watch(long since) {
     if (changes != null) {
@@ -186,7 +186,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     }
   }
 
-  /** Nothing is known to be confirmed. */
+  /** Resets the confirmed offsets. */
   private void begin() {
     for (ConfirmedOffset each : thresholds) {
       if (each.policy != ConfirmPolicy.NO) {
@@ -199,7 +199,6 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     askWhereAwaited();
   }
 
-  /** Has proxies hear of users' policies. */
   public void enableProxyNotifications() {
     ProxyPolicyNotifier.register(copy);
   }
@@ -243,7 +242,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     begin();
   }
 
-  /** Sentinels made this copy the master: what only it has may be lost with it. */
+  /** Called on promotion. Data that only this copy has is not confirmed yet. */
   public void onAppointed() {
     isClusterReplica = false;
     begin();
@@ -283,7 +282,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
         : timeoutMs;
   }
 
-  /** Goes on with less where that is preferred to errors, and asks when it need not any more. */
+  /** Activates the fallback policy when it is due, and checks whether it is still needed. */
   private void concedeIfDue(ConfirmedOffset wanted) {
     ConfirmPolicy policy = wanted.policy;
     if (fallbacks.isActive(policy)) {
@@ -336,7 +335,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     }
   }
 
-  // ---- what replies wait for
+  // ---- confirmation
 
   @Override
   public boolean isOn() {
@@ -390,8 +389,8 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   }
 
   /**
-   * A replica, or the disk, told how far it is, which may be enough for some though not for the
-   * question, and for those of other policies.
+   * Releases replies after an acknowledgment or fsync, which may confirm some writes before the
+   * pending request completes.
    */
   private void heard() {
     for (ConfirmedOffset each : thresholds) {
@@ -401,12 +400,12 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     }
   }
 
-  // ---- what is refused
+  // ---- refusals
 
   /**
-   * Why a client's write would never be confirmed, code word first; null if it may be.
+   * Returns the error, with its prefix, if a write cannot be confirmed; otherwise null.
    *
-   * @param client null: any that has no policy of its own
+   * @param client null for a client with the default policy
    */
   public String writeRefusal(Session client) {
     if (!isWanted) {
@@ -434,7 +433,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   }
 
   /**
-   * Whether a client shall not read what another master might have changed since.
+   * Whether the client must be protected from stale reads on a replaced master.
    *
    * @param client as for {@link #writeRefusal}
    */

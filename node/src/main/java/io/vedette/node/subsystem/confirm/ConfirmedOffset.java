@@ -22,14 +22,14 @@ final class ConfirmedOffset {
   private final Runnable answered;
   private long confirmedOffset = Durability.NOTHING;
 
-  /** The question that is under way; null: none is. */
+  /** The acknowledgment request in flight, or null. */
   private Question question;
 
-  /** For how long too few replicas have followed. */
+  /** How long there have been too few replicas. */
   private long lackingForMs;
 
   /**
-   * @param answered run when a question was answered
+   * @param answered runs when an acknowledgment request completes
    */
   ConfirmedOffset(
       ConfirmPolicy policy,
@@ -44,7 +44,7 @@ final class ConfirmedOffset {
     this.answered = answered;
   }
 
-  /** Nothing is known to be confirmed, and nobody asks. */
+  /** Clears the confirmed offset and cancels the pending request. */
   void reset() {
     cancelQuestion();
     confirmedOffset = Durability.NOTHING;
@@ -95,7 +95,7 @@ final class ConfirmedOffset {
       }
     }
 
-    /** The copy is no master any more, or has no append-only file: those who wait are told. */
+    /** Fails the waiting replies after a demotion or when the AOF is disabled. */
     @Override
     public void failed(String error) {
       if (question == this) {
@@ -109,12 +109,12 @@ final class ConfirmedOffset {
     }
   }
 
-  /** Up to where the stream is confirmed, as far as was looked. */
+  /** Returns the confirmed offset as of the last {@link #advance}. */
   long confirmedOffset() {
     return confirmedOffset;
   }
 
-  /** Looks at what replicas and disk have said; answers whether more is confirmed than before. */
+  /** Recomputes the offset from the replicas and the disk; returns whether it advanced. */
   boolean advance() {
     long local = needsOwnDisk() ? disk.durableOffset() : replication.log().offset();
     long reached = Math.min(local, replication.quorum().heldOffset(policy));
@@ -133,7 +133,7 @@ final class ConfirmedOffset {
     lackingForMs = lacks ? lackingForMs + passedMs : 0;
   }
 
-  /** Whether too few replicas have followed for so long. */
+  /** Whether there have been too few replicas for at least {@code ms}. */
   boolean isLacking(long ms) {
     return lackingForMs >= ms;
   }

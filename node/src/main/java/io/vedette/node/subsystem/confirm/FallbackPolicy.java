@@ -7,15 +7,15 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
  * There is no value {@code no}, because it could mean either {@code never} or {@code memory}.
  */
 enum FallbackPolicy {
-  /** By nothing less: they are refused. */
+  /** No fallback: writes are refused. */
   NEVER(null),
-  /** By the master alone. */
+  /** The master acknowledges writes alone. */
   MEMORY(ConfirmPolicy.NO),
   REPLICA(ConfirmPolicy.REPLICA),
   MAJORITY(ConfirmPolicy.MAJORITY),
   DISK(ConfirmPolicy.DISK);
 
-  /** Null: none. */
+  /** Null for {@link #NEVER}. */
   final ConfirmPolicy policy;
 
   FallbackPolicy(ConfirmPolicy policy) {

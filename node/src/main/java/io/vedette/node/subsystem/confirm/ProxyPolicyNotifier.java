@@ -18,7 +18,7 @@ import java.util.Objects;
 final class ProxyPolicyNotifier {
   private ProxyPolicyNotifier() {}
 
-  /** Adds the command by which proxies ask. */
+  /** Registers {@code VEDETTE CONFIRM}. */
   static void register(ShardCopyContext copy) {
     copy.commands().register("vedette|confirm", x -> answer(x, copy));
   }
@@ -30,7 +30,7 @@ final class ProxyPolicyNotifier {
     x.reply().bulk(policies(copy));
   }
 
-  /** The policies may have changed. */
+  /** Pushes the current policies to the proxies. */
   static void notifyProxies(ShardCopyContext copy) {
     ReplyBuffer frame = new ReplyBuffer();
     frame.pushFrame(2);

@@ -12,12 +12,10 @@ import java.util.Arrays;
  * number; a collision only causes an unnecessary wait. Confined to the shard's thread.
  */
 final class UnconfirmedKeys implements ChangeListener {
-  /**
-   * The offset of a change that is not in the log yet, though the command runs that will write it.
-   */
+  /** Marks a change that the running command has not appended to the log yet. */
   static final long OPEN = Long.MAX_VALUE;
 
-  /** Before all changes. */
+  /** An offset before all changes. */
   static final long NONE = -1;
 
   private static final int PLACE_BITS = 14;
@@ -28,13 +26,11 @@ final class UnconfirmedKeys implements ChangeListener {
   private final int[] open = new int[PLACES];
   private int openCount;
 
-  /** Where all keys changed last. */
+  /** The offset of the last change that affected all keys. */
   private long allChangedAt;
 
   /**
-   * Begins with nobody's changes.
-   *
-   * @param since before which all count as changed there; {@link #NONE}: they do not
+   * @param since the offset at which all keys count as changed, or {@link #NONE}
    */
   UnconfirmedKeys(long since) {
     Arrays.fill(changedAt, NONE);
@@ -55,7 +51,7 @@ final class UnconfirmedKeys implements ChangeListener {
     allChangedAt = OPEN;
   }
 
-  /** What has changed so far is in the log, whose last write ends here. */
+  /** Assigns the log's end offset to the changes marked {@link #OPEN}. */
   void settle(long writtenOffset) {
     for (int i = 0; i < openCount; i++) {
       changedAt[open[i]] = writtenOffset;
@@ -66,7 +62,7 @@ final class UnconfirmedKeys implements ChangeListener {
     }
   }
 
-  /** Where what a command's reply may show changed last. */
+  /** Returns the offset of the latest change that a command's reply may expose. */
   long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command) {
     if (spec.has(CommandFlag.PUBLISHES)) {
       return OPEN;

@@ -53,10 +53,10 @@ final class AwaitCommand {
   }
 
   /**
-   * The first key that is worth an attempt, which it is offered for; 0 if there is none.
+   * Offers an element of the first non-empty key; returns its argument index, or 0 if none.
    *
-   * @param isFirst whether a value of another type counts, for which the attempt is refused; as in
-   *     Redis, nobody who waits already is disturbed by that
+   * @param isFirst whether a key of the wrong type also counts. As in Redis, it fails only a client
+   *     that is not blocked yet
    */
   private int firstWithElements(Execution x, ValueType type, boolean isFirst, Session connection) {
     ElementOffers offers = waits.offers();

@@ -16,7 +16,9 @@ public final class ClusteredReplication implements CopyReplication {
   private final Replication replication;
   private final ShardClock clock;
 
-  /** The clock's monotonic side must be the one that the replication is ticked with. */
+  /**
+   * @param clock must supply the same monotonic time as the replication's ticks
+   */
   public ClusteredReplication(Replication replication, ShardClock clock) {
     this.replication = replication;
     this.clock = clock;

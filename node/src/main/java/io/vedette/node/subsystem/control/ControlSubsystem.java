@@ -40,7 +40,7 @@ import java.util.function.Supplier;
  * deferred until it can.
  */
 public final class ControlSubsystem implements Subsystem {
-  /** How long after a new epoch reports include the weight. Covers one single check at least. */
+  /** How long after a new epoch reports include the weight; at least one check interval. */
   private static final int NEWS_MS = 2_000;
 
   private final ShardCopyContext copy;
@@ -62,12 +62,12 @@ public final class ControlSubsystem implements Subsystem {
   private Consumer<Topology> topologyListener = _ -> {};
   private Predicate<Topology> topologyGuard = _ -> true;
 
-  /** The newest topology that came too early; null if none did. */
+  /** The newest topology received before the copy could serve, or null. */
   private TopologyUpdate deferred;
 
   private boolean writesHeld;
 
-  /** With another role or other slots, everybody is to hear of the copy's weight soon. */
+  /** Until when every report includes the copy's weight, after a role or slot change. */
   private long weighedUntilMs;
 
   /**
@@ -121,7 +121,7 @@ public final class ControlSubsystem implements Subsystem {
     return down;
   }
 
-  /** The copy knows the users of the whole database, and the cluster's other processes. */
+  /** Connects the copy to the database-wide users and to member authentication. */
   private void join(CopyMembership membership, AccessSubsystem access, UserReplication shared) {
     copy.authenticator().admitMembers(membership.admission()::isMember);
     replication.settings().node = membership.node().name();
@@ -174,14 +174,13 @@ public final class ControlSubsystem implements Subsystem {
     control.retire();
   }
 
-  // ---- what sentinels say
+  // ---- sentinel messages
 
-  /** Says who sees to slots that move. */
   public void slots(SlotMigrationControl migrationControl) {
     slots = migrationControl;
   }
 
-  /** Says who delivers what clients of other copies publish. */
+  /** Sets the listener for messages published on other copies. */
   public void onPublished(Consumer<Published> delivers) {
     listener = delivers;
   }
@@ -229,7 +228,7 @@ public final class ControlSubsystem implements Subsystem {
       return;
     }
     if (isHalfWay() && !(message instanceof HealthCheck)) {
-      // Sentinels repeat a fence, and what it would answer now is not what the copy holds.
+      // Ignore a fence for now: the answer would misreport the data, and sentinels retry.
       if (message instanceof TopologyUpdate update) {
         deferred = update;
         replication.expectMaster(control.masterIn(update.topology()), clock.monotonicMs());
@@ -248,7 +247,7 @@ public final class ControlSubsystem implements Subsystem {
         releaseWrites();
       }
       case Fence fence -> {
-        // It is repeated.
+        // If the handover cannot proceed yet, the sentinel repeats the fence.
         if (!fence.handover() || slots.mayHandOver(fence.mayMoveSlots())) {
           FenceAck ack = control.onFence(fence);
           // A copy that has released its data reloads its files first, and answers a later fence.
@@ -300,7 +299,7 @@ public final class ControlSubsystem implements Subsystem {
     }
   }
 
-  /** Goes on with the writes that came before a new master's first lease. */
+  /** Resumes the writes that waited for a new master's first lease. */
   private void releaseWrites() {
     if (writesHeld && !control.awaitsFirstLease(clock)) {
       writesHeld = false;

@@ -15,7 +15,7 @@ public interface CopyReplication {
   /** Follows a master of this epoch from now on; continues its history where possible. */
   void follow(Endpoint master, long epoch);
 
-  /** Cuts the link to the master, if any, and does not try again until told. */
+  /** Disconnects from the master, and does not reconnect until told to follow one. */
   void cutLink();
 
   /**

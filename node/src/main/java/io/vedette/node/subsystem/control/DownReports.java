@@ -12,7 +12,7 @@ import java.util.Map;
  * shard's thread.
  */
 public final class DownReports {
-  /** What a sentinel said holds for so long: it may have gone. */
+  /** How long a report stays valid, since its sentinel may have failed. */
   static final long VALID_MS = 5_000;
 
   private record Report(List<DownVote> down, long atMs) {}
@@ -27,7 +27,7 @@ public final class DownReports {
     }
   }
 
-  /** How many sentinels find a copy down. */
+  /** Returns how many sentinels report the copy as down. */
   public int count(String shard, String node, long nowMs) {
     int count = 0;
     for (Report report : bySentinel.values()) {

@@ -66,7 +66,7 @@ public final class ProxyHandlers {
       throw stale("the master's epoch is " + control.epoch() + ", not " + epoch);
     }
     if (control.isHandingOver()) {
-      // What it would send now is refused for certain, but might not be answered in time.
+      // Writes would be refused now, and the refusal might not reach the proxy in time.
       throw stale("the master of " + shard + " is handing over");
     }
     ProxySocket accepted = new ProxySocket(x.text(2));
@@ -162,11 +162,11 @@ public final class ProxyHandlers {
     private final ReplyBuffer push = new ReplyBuffer();
     private boolean answered;
 
-    /** Of how many replicas it is to be told whether they have it; negative: tell how many do. */
+    /** The replica count needed for a reply of 1 instead of 0; negative to return the count. */
     private int needed = -1;
 
     /**
-     * @param both whether the local count is told, too, as to WAITAOF
+     * @param both whether the reply includes the local count, as for WAITAOF
      */
     ProxyWait(Session session, long id, boolean both) {
       this.session = session;

@@ -19,7 +19,7 @@ public interface SlotMigrationControl {
 
         @Override
         public void onCatchUp(CatchUp asked) {
-          // Who asks asks again.
+          // The sentinel repeats its request.
         }
 
         @Override
@@ -38,18 +38,18 @@ public interface SlotMigrationControl {
         }
       };
 
-  /** A topology came, and the copy has the role that it gives it. */
+  /** Called after the copy has taken its role in a new topology. */
   void onTopology(Topology topology);
 
-  /** Slots are about to change hands. */
+  /** Asks the target to catch up, because slots are about to be handed over. */
   void onCatchUp(CatchUp asked);
 
   /** Returns whether running transactions allow a handover of the master, or of leaving slots. */
   boolean mayHandOver(boolean withSlots);
 
-  /** How far the copy is, if it is a master. */
+  /** Returns the progress of this master's slot migrations. */
   List<SlotMoveProgress> progress();
 
-  /** What the copy holds and, if it is a master, what its slots weigh. */
+  /** Returns the copy's size and, on a master, the weights of its slots. */
   CopyWeight weight();
 }

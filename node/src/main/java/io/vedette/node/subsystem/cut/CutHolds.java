@@ -27,7 +27,7 @@ public final class CutHolds {
   /**
    * One connection's cut.
    *
-   * @param number tells it from earlier cuts, whose timers may still fire
+   * @param number distinguishes it from earlier cuts, whose timers may still fire
    */
   private record Hold(long number, State state) {}
 

@@ -20,7 +20,7 @@ import java.util.function.ToLongFunction;
 /** Implements DEBUG, which is meant for tests and requires {@code enable-debug-command}. */
 public final class DebugCommands {
 
-  /** Stops the thread that calls it. */
+  /** Blocks the calling thread. */
   @FunctionalInterface
   public interface Sleeper {
     void sleep(long milliseconds);
@@ -28,22 +28,22 @@ public final class DebugCommands {
 
   /** Reads the data set back in from its files; all other clients' commands wait. */
   public interface Reloads {
-    /** Why it is impossible now, code word first, or null. */
+    /** Returns the error, with its prefix, if a reload is impossible now; otherwise null. */
     String refusal(boolean appendOnly);
 
     /**
-     * From the snapshot.
+     * Reloads the snapshot.
      *
-     * @param save whether to write it first
-     * @param how what becomes of the data that are there
-     * @param done gets the reason if it failed
+     * @param save whether to save it first
+     * @param how how to treat the existing data
+     * @param done receives the failure reason, if any
      */
     void snapshot(boolean save, LoadMergePolicy how, Consumer<Optional<String>> done);
 
     /**
-     * From the append-only file.
+     * Reloads the append-only file.
      *
-     * @param done gets the reason if it failed
+     * @param done receives the failure reason, if any
      */
     void appendOnly(Consumer<Optional<String>> done);
   }
@@ -56,7 +56,7 @@ public final class DebugCommands {
       "-ERR Error trying to load the AOF files, check server logs\r\n"
           .getBytes(StandardCharsets.US_ASCII);
 
-  /** What has no effect since there is nothing here that it could change. */
+  /** Subcommands that are accepted for compatibility and have no effect. */
   private static final Set<String> NOTHING_TO_DO =
       Set.of(
           "CLIENT-ENFORCE-REPLY-LIST",
@@ -90,8 +90,8 @@ public final class DebugCommands {
   /**
    * Adds the handler.
    *
-   * @param log takes a line for operators
-   * @param dumped length of what DUMP answers for an entry
+   * @param log writes to the server log
+   * @param dumped returns the length of an entry's DUMP payload
    */
   public static void register(
       Commands commands,
@@ -192,7 +192,7 @@ public final class DebugCommands {
     return x.server();
   }
 
-  /** Seconds with a fraction; what is no number means no time, as strtod has it. */
+  /** Parses fractional seconds. As with strtod, invalid input yields 0. */
   private static long milliseconds(String seconds) {
     try {
       return Math.max(0, (long) (Double.parseDouble(seconds) * 1000));

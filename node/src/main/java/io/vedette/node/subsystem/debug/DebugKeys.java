@@ -52,7 +52,7 @@ record DebugKeys(ValueViews views, ToLongFunction<Object> dumped) {
     }
   }
 
-  /** How full the table of a database is, in the words that tools look for. */
+  /** Reports a database's hash table statistics in the format that tools expect. */
   static void tables(Execution x) {
     long index = x.integer(2);
     if (index < 0 || index >= x.keyspace().databases()) {
@@ -70,7 +70,7 @@ record DebugKeys(ValueViews views, ToLongFunction<Object> dumped) {
                 db.expiring()));
   }
 
-  /** Lengths of a key and its string, and what they take. */
+  /** Reports the lengths and memory use of a key and its string value. */
   void lengths(Execution x) {
     Object entry = x.db().peek(x.bytes(), x.offset(2), x.length(2));
     if (entry == null) {
@@ -95,8 +95,8 @@ record DebugKeys(ValueViews views, ToLongFunction<Object> dumped) {
   }
 
   /**
-   * Sets so many keys; those that exist stay. As in Redis neither replicas nor the append-only file
-   * hear of it, and it counts as no change.
+   * Creates test keys, keeping existing ones. As in Redis, they are not replicated, written to the
+   * AOF or counted as changes.
    */
   static void populate(Execution x) {
     long count = positive(x, 2);
@@ -122,7 +122,7 @@ record DebugKeys(ValueViews views, ToLongFunction<Object> dumped) {
         return value;
       }
     } catch (CommandError e) {
-      // Told below, with the text that Redis has for it.
+      // Reported below, with Redis's error text.
     }
     throw new CommandError("ERR value is out of range, must be positive");
   }

@@ -48,7 +48,7 @@ public final class DebugSubsystem implements Subsystem {
     return reload;
   }
 
-  /** DEBUG SLEEP is meant to stop the event loop: it stands in for a copy that hangs. */
+  /** Blocks the event loop on purpose, to simulate a hung copy. */
   private static void sleep(long milliseconds) {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(milliseconds);
     for (long left = deadline - System.nanoTime(); left > 0; left = deadline - System.nanoTime()) {

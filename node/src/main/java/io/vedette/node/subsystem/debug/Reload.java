@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class Reload implements LoadingState.Listener {
   /**
-   * What a reload must know of the copy.
+   * What a reload needs from the copy.
    *
-   * @param adopt takes the data; says whether that was possible
+   * @param adopt installs the loaded data and returns whether it succeeded
    */
   public record Copy(
       LongSupplier offset, LongSupplier wallMs, Predicate<Keyspace> adopt, Consumer<String> log) {}
@@ -49,10 +49,10 @@ public final class Reload implements LoadingState.Listener {
   }
 
   /**
-   * From the snapshot.
+   * Reloads the snapshot.
    *
-   * @param save whether to write it first
-   * @param whenDone gets the reason if it failed
+   * @param save whether to save it first
+   * @param whenDone receives the failure reason, if any
    */
   public void fromSnapshot(
       boolean save, Copy into, Supplier<LoadRequest> from, Consumer<Optional<String>> whenDone) {
@@ -65,9 +65,9 @@ public final class Reload implements LoadingState.Listener {
   }
 
   /**
-   * From the append-only file.
+   * Reloads the append-only file.
    *
-   * @param whenDone gets the reason if it failed
+   * @param whenDone receives the failure reason, if any
    */
   public void fromAppendOnly(
       Copy into, Supplier<LoadRequest> from, Consumer<Optional<String>> whenDone) {
@@ -83,7 +83,7 @@ public final class Reload implements LoadingState.Listener {
     done = whenDone;
   }
 
-  /** Looks whether the next step can be taken; to be called after every message. */
+  /** Advances to the next step if possible. Call it after every message. */
   public void proceed() {
     if (awaitedOffset < 0) {
       return;

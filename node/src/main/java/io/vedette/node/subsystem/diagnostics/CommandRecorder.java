@@ -30,7 +30,7 @@ public final class CommandRecorder implements CommandObserver {
   /** Below this threshold of the slow log every command is timed. */
   private static final long TIMES_ALL_BELOW_MICROS = 1000;
 
-  /** Not fast by the table's word, since their time grows with the value, but so in practice. */
+  /** Commands that are fast in practice, although the command table does not flag them so. */
   private static final Set<String> QUICK =
       Set.of("set", "setex", "psetex", "setnx", "getset", "append", "setrange", "getrange", "ping");
 
@@ -43,7 +43,7 @@ public final class CommandRecorder implements CommandObserver {
   private final boolean[] maybeSlow;
   private final RandomGenerator random;
 
-  /** Null: none is sampled. */
+  /** Null while sampling is off. */
   private CommandSampler sampler;
 
   private int sampledEvery;
@@ -51,7 +51,7 @@ public final class CommandRecorder implements CommandObserver {
   /** Null unless HOTKEYS is active. */
   private HotKeySession hotKeys;
 
-  /** Commands up to the next that is sampled; at 0 it is that one's turn. */
+  /** Counts down the commands until the next sample. */
   private int untilSample = Integer.MAX_VALUE;
 
   /** Creates a recorder. The settings are read on every use, so changes apply at once. */
@@ -73,12 +73,10 @@ public final class CommandRecorder implements CommandObserver {
     }
   }
 
-  /** What an operator has set. */
   public DiagnosticsSettings settings() {
     return settings;
   }
 
-  /** Adds the commands. */
   public void register(Commands commands) {
     SlowLogCommands.register(commands, slowLog);
     LatencyCommands.register(commands, latency, histograms);
@@ -93,7 +91,6 @@ public final class CommandRecorder implements CommandObserver {
     x.reply().ok();
   }
 
-  /** The clients that watch by MONITOR. */
   public MonitorClients monitors() {
     return monitors;
   }
@@ -147,7 +144,7 @@ public final class CommandRecorder implements CommandObserver {
     latency.add(spec.has(CommandFlag.FAST) ? "fast-command" : "command", atMs, tookNs);
   }
 
-  /** A RESTORE in a master's stream is how a key from another shard arrives. */
+  /** A replicated RESTORE does not count, because slot migration imports keys that way. */
   private static boolean isClientCommand(CommandSpec spec, Session by) {
     return !spec.has(CommandFlag.SKIP_SLOWLOG)
         && !spec.isInternal()
@@ -192,12 +189,12 @@ public final class CommandRecorder implements CommandObserver {
     monitors.feedUnfiltered(x.spec(), x.session(), x.batch(), x.commandIndex(), nowMicros);
   }
 
-  /** Counts of times for {@link io.vedette.node.stats.CopyStats}; null if they are not wanted. */
+  /** Returns the latency histograms; null if {@code latency-tracking} is off. */
   public LatencyHistograms histograms() {
     return settings.tracksLatency ? histograms : null;
   }
 
-  /** Puts new settings into force. */
+  /** Applies changed settings. */
   public void settingsChanged() {
     slowLog.shrink(settings.slowLogEntries);
     if (!settings.tracksLatency) {
@@ -205,7 +202,7 @@ public final class CommandRecorder implements CommandObserver {
     }
   }
 
-  /** INFO's section Latencystats, and what is slow. */
+  /** Reports INFO latencystats and the slow log. */
   public void report(StatsSink out) {
     out.slow(slowLog::entries);
     out.metricOnly("slowlog_length", slowLog.size())

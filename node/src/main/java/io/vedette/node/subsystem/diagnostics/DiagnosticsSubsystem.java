@@ -26,8 +26,7 @@ public final class DiagnosticsSubsystem implements Subsystem {
 
   public DiagnosticsSubsystem(ShardCopyContext copy) {
     this.copy = copy;
-    // The copy's own generator takes a lock of the whole process, and this one is asked by
-    // commands.
+    // The copy's generator takes a process-wide lock, which the command path must avoid.
     SplittableRandom samples = new SplittableRandom(copy.random().nextLong());
     this.recorder = new CommandRecorder(own, copy.server(), copy.commands().table(), samples);
     this.hotKeys = new HotKeyCommands(copy.clock(), samples, recorder);

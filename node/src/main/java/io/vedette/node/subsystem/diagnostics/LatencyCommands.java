@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** LATENCY. */
+/** Implements the LATENCY command. */
 final class LatencyCommands {
   /** End of the first bucket that LATENCY HISTOGRAM shows; each further one is twice as long. */
   private static final long FIRST_BUCKET_NS = 1024;
@@ -117,7 +117,7 @@ final class LatencyCommands {
     }
   }
 
-  /** Microseconds, and how many calls took at most so long; where that number grows. */
+  /** Returns cumulative call counts by upper bound in microseconds, omitting empty buckets. */
   private Map<Long, Long> buckets(CommandSpec spec) {
     Map<Long, Long> buckets = new LinkedHashMap<>();
     long calls = histograms.calls(spec);
@@ -125,7 +125,7 @@ final class LatencyCommands {
     for (long endNs = FIRST_BUCKET_NS; before < calls; endNs *= 2) {
       long within = histograms.callsWithin(spec, endNs);
       if (within > before) {
-        // Redis tells the end of its histogram's own, finer bucket.
+        // Redis reports the upper bound of its own, finer bucket.
         buckets.put((endNs + endNs / 128 - 1) / 1000, within);
         before = within;
       }

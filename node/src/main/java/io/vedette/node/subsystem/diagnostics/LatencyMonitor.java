@@ -7,7 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Events that took at least {@code latency-monitor-threshold}, by their kinds. Shard's thread. */
+/**
+ * Records events that reach {@code latency-monitor-threshold}, by event name. Confined to the
+ * shard's thread.
+ */
 public final class LatencyMonitor {
   private static final int GRAPH_ROWS = 4;
   private static final String GRAPH_MARKS = "_o#";
@@ -24,7 +27,7 @@ public final class LatencyMonitor {
     return settings.latencyThresholdMs > 0;
   }
 
-  /** An event took so long; short ones are passed over. */
+  /** Records an event if it reaches the threshold. */
   void add(String event, long atMs, long tookNs) {
     long tookMs = tookNs / 1_000_000;
     if (isOn() && tookMs >= settings.latencyThresholdMs) {
@@ -40,12 +43,12 @@ public final class LatencyMonitor {
     return byEvent.get(event);
   }
 
-  /** Forgets an event's samples; says whether there were any. */
+  /** Deletes an event's samples; returns whether there were any. */
   boolean forget(String event) {
     return byEvent.remove(event) != null;
   }
 
-  /** A human's view of an event's samples: a bar a sample, its age in letters below. */
+  /** Draws LATENCY GRAPH: one bar per sample, with its age below. */
   String graph(String event, long nowSeconds) {
     LatencySeries series = of(event);
     List<LatencySeries.Sample> samples = series.samples();
@@ -80,7 +83,7 @@ public final class LatencyMonitor {
     return text.toString();
   }
 
-  /** Four characters from top to bottom. */
+  /** Returns the characters of one bar, from top to bottom. */
   private static String bar(long value, long range) {
     int steps = GRAPH_ROWS * GRAPH_MARKS.length();
     int height = range == 0 ? 1 : (int) Math.max(1, value * steps / range);
@@ -107,7 +110,7 @@ public final class LatencyMonitor {
     return seconds < 86_400 ? seconds / 3600 + "h" : seconds / 86_400 + "d";
   }
 
-  /** What the samples say, in words. */
+  /** Returns the text of LATENCY DOCTOR. */
   String report() {
     if (!isOn()) {
       return "Latency monitoring is disabled. Enable it with CONFIG SET"

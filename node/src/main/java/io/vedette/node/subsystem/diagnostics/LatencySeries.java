@@ -5,13 +5,13 @@ import java.util.List;
 
 /** The latest samples of one kind of event, at most one a second. */
 final class LatencySeries {
-  /** Most samples kept; Redis's number. */
+  /** The same limit as in Redis. */
   static final int MAX_SAMPLES = 160;
 
   /**
-   * The worst event of a second.
+   * The highest latency within one second.
    *
-   * @param atSeconds since 1970
+   * @param atSeconds Unix seconds
    */
   record Sample(long atSeconds, long tookMs) {}
 
@@ -42,7 +42,7 @@ final class LatencySeries {
     return List.copyOf(oldestFirst);
   }
 
-  /** Worst ever, also of samples that were dropped. */
+  /** Returns the all-time maximum, including dropped samples. */
   long worstMs() {
     return worstMs;
   }

@@ -21,7 +21,6 @@ public final class MonitorClients {
     watching.add(session);
   }
 
-  /** The client watches no more, or has left. */
   public void remove(Session session) {
     if (session.isMonitor()) {
       session.setMonitor(false);
@@ -33,7 +32,7 @@ public final class MonitorClients {
     return watching.isEmpty();
   }
 
-  /** Shows a command that was executed; what administrates is not shown. */
+  /** Sends an executed command to the monitors, unless it is hidden like admin commands. */
   void feed(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
     if (MonitorLine.isShown(spec)) {
       feedUnfiltered(spec, by, batch, command, nowMicros);

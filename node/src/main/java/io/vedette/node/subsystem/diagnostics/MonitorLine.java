@@ -5,11 +5,11 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import java.nio.charset.StandardCharsets;
 
-/** What MONITOR shows of a command. */
+/** Formats a command for MONITOR. */
 public final class MonitorLine {
   private MonitorLine() {}
 
-  /** Whether a command is shown; what administrates is not. */
+  /** Whether MONITOR shows the command. Admin commands are hidden. */
   public static boolean isShown(CommandSpec spec) {
     return !spec.has(CommandFlag.ADMIN)
         && !spec.has(CommandFlag.SKIP_MONITOR)
@@ -17,9 +17,9 @@ public final class MonitorLine {
   }
 
   /**
-   * The line as a reply; what may be a password is left out.
+   * Returns the line as a reply, with passwords redacted.
    *
-   * @param address of the client
+   * @param address the client's address
    */
   public static byte[] of(
       CommandSpec spec, int db, String address, CommandBatch batch, int command, long nowMicros) {

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /** Which arguments neither SLOWLOG nor MONITOR shows, since they are or may be passwords. */
 final class SecretArguments {
-  /** What stands in their place. */
+  /** The placeholder for a secret argument. */
   static final String REDACTED = "(redacted)";
 
   private static final Set<String> SETTINGS =

@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Iterator;
 
-/** The latest commands that took long. Shard's thread only. */
+/** Holds the most recent slow commands. Confined to the shard's thread. */
 public final class SlowLog {
   private final ArrayDeque<SlowCommand> latestFirst = new ArrayDeque<>();
   private long nextId;
@@ -23,14 +23,14 @@ public final class SlowLog {
       long tookMicros,
       DiagnosticsSettings limits) {
     byte[][] arguments = arguments(spec, batch, command, limits);
-    // A script has no address; the entry of its call says whose it is.
+    // A script has no address; the entry for the script call identifies the client.
     String address = by.client() == by ? by.remoteAddress() : "";
     latestFirst.addFirst(
         new SlowCommand(nextId++, atMs / 1000, tookMicros, arguments, address, by.name()));
     shrink(limits.slowLogEntries);
   }
 
-  /** Forgets the oldest entries beyond a number. */
+  /** Drops the oldest entries beyond {@code maxEntries}. */
   void shrink(int maxEntries) {
     while (latestFirst.size() > maxEntries) {
       latestFirst.removeLast();
@@ -84,7 +84,7 @@ public final class SlowLog {
     return latestFirst.isEmpty() ? 0 : latestFirst.getFirst().id();
   }
 
-  /** What the latest entry took; 0 if there is none. */
+  /** Returns the duration of the latest entry; 0 if there is none. */
   long lastMicros() {
     return latestFirst.isEmpty() ? 0 : latestFirst.getFirst().tookMicros();
   }

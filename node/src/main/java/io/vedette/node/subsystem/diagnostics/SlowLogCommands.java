@@ -7,7 +7,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.HelpText;
 import java.util.Iterator;
 
-/** SLOWLOG. */
+/** Implements the SLOWLOG command. */
 final class SlowLogCommands {
   private static final int DEFAULT_COUNT = 10;
 

@@ -6,9 +6,9 @@ import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 
-/** The sections of INFO about what the copy has done. */
+/** Reports the copy's activity counters in INFO. */
 final class StatsInfo {
-  /** Its numbers in Prometheus. */
+  /** The Prometheus metric definitions. */
   static final String METRICS =
       """
       total_connections_received redis_connections_received_total 1 Connections accepted

@@ -14,16 +14,16 @@ import java.util.function.BooleanSupplier;
 public final class DrillCommand {
   private static final long MAX_MS = 600_000;
 
-  /** What may happen to the process, a moment after the call. */
+  /** The faults that can be injected. Each starts shortly after the call. */
   interface Faults {
     void end();
 
     void pause(long ms);
 
     /**
-     * As {@link #pause}, with clocks that stand still meanwhile.
+     * Like {@link #pause}, but also stops the monotonic clock.
      *
-     * @param wallClockToo whether nothing shows afterwards that they did
+     * @param wallClockToo whether the wall clock stops as well
      */
     void suspend(long ms, boolean wallClockToo);
 
@@ -47,7 +47,7 @@ public final class DrillCommand {
   /**
    * Adds the command.
    *
-   * @param users of whom one who needs no password proves nothing
+   * @param users used to reject a default user that needs no password
    * @param usesDisk whether the copy writes an append-only file
    */
   public static void register(

@@ -9,11 +9,11 @@ import io.vedette.transport.FaultPoints;
 
 /** Registers {@link DrillCommand} and installs the fault injection hooks that drills use. */
 public final class DrillSubsystem implements Subsystem {
-  /** Whether the cluster's operators may have this process meet faults. */
+  /** Whether operators may inject faults into this process. */
   public static final Directive<Boolean> ENABLE_DRILLS =
       Directive.yesNo("enable-drills", false).immutable();
 
-  /** Has this process meet faults later on; to be called before its first connection. */
+  /** Installs the fault injection hooks. Call it before the first connection opens. */
   public static void prepare() {
     FaultPoints.open(new NetworkPartition(), SlowDisk::delay, SuspendedClocks.OF_PROCESS);
   }

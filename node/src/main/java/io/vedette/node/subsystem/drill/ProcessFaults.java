@@ -14,13 +14,13 @@ import org.slf4j.LoggerFactory;
 final class ProcessFaults implements DrillCommand.Faults {
   private static final Logger LOG = LoggerFactory.getLogger("Drill");
 
-  /** Time for the answer to leave. */
+  /** The delay before a fault, so that the reply can be sent. */
   private static final long ANSWER_MS = 50;
 
-  /** Until the process that stops this one has surely begun. */
+  /** The startup time allowed for the helper process that stops this one. */
   private static final long STARTING_MS = 1_000;
 
-  /** As a shell tells of a process that was killed. */
+  /** The exit status that a shell reports after SIGKILL. */
   private static final int KILLED = 137;
 
   @Override
@@ -57,7 +57,7 @@ final class ProcessFaults implements DrillCommand.Faults {
     clocks.wake();
   }
 
-  /** Another process has to wake this one. */
+  /** Returns a shell command to stop and resume this process, which cannot resume itself. */
   private static String stopAndGoOn(long ms) {
     long pid = ProcessHandle.current().pid();
     return String.format(

@@ -10,7 +10,6 @@ final class SlowDisk {
 
   private SlowDisk() {}
 
-  /** Begins at once. */
   static void begin(long ms, long delayMs) {
     delayNs = TimeUnit.MILLISECONDS.toNanos(delayMs);
     untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);

@@ -9,7 +9,6 @@ import java.util.function.LongSupplier;
  * do not count the time during which the process was stopped. Thread-safe.
  */
 final class SuspendedClocks implements FaultPoints.Clocks {
-  /** The process's. */
   static final SuspendedClocks OF_PROCESS =
       new SuspendedClocks(System::nanoTime, System::currentTimeMillis);
 
@@ -30,9 +29,9 @@ final class SuspendedClocks implements FaultPoints.Clocks {
   }
 
   /**
-   * From now on time in which nobody looks at the clock counts as slept.
+   * Starts to count long gaps between clock reads as suspended time.
    *
-   * @param wallClockToo whether nothing shows afterwards that the machine slept
+   * @param wallClockToo whether the wall clock stops as well
    */
   synchronized void fallAsleep(boolean wallClockToo) {
     stopsWallClock = wallClockToo;
@@ -40,13 +39,13 @@ final class SuspendedClocks implements FaultPoints.Clocks {
     isAsleep = true;
   }
 
-  /** It does not sleep any more; what it has missed stays missed. */
+  /** Ends the suspension. The clocks stay behind by the suspended time. */
   synchronized void wake() {
     look();
     isAsleep = false;
   }
 
-  /** What the monotonic clock shows. */
+  /** Reads the simulated monotonic clock. */
   private synchronized long look() {
     long nowNs = machineNs.getAsLong();
     long passedNs = nowNs - seenNs;
@@ -75,7 +74,7 @@ final class SuspendedClocks implements FaultPoints.Clocks {
     long missedMs;
     long nowMs;
     do {
-      // The process may fall asleep between the two.
+      // Retry if the process was suspended between the two clock reads.
       look();
       missedMs = missedWallMs;
       nowMs = machineWallMs.getAsLong();

@@ -18,7 +18,7 @@ public final class CopyKeyspace {
 
   private CopyKeyspace() {}
 
-  /** A key space as configured now; on any thread. */
+  /** Creates an empty keyspace with the current settings. Thread-safe. */
   public static Keyspace empty(ConfigSet config) {
     int databases = config.get(ValueDirectives.DATABASES);
     Keyspace keyspace = new Keyspace(databases, new Unforeseeable(), (database, key) -> {});
@@ -28,9 +28,9 @@ public final class CopyKeyspace {
   }
 
   /**
-   * Quick enough for each random member, with a state too large to be guessed from them. Finding
-   * such a generator takes as long as a tenth of a start, and the seed of the hashes alone, which
-   * every key space asks for, does not need one.
+   * A fast, securely seeded generator whose state is too large to guess from its output. It is
+   * created lazily, because that costs a tenth of the startup time and the hash seed alone does not
+   * need it.
    */
   private static final class Unforeseeable implements RandomGenerator {
     private final SecureRandom seeds = new SecureRandom();

@@ -46,7 +46,7 @@ public final class KeyspaceSubsystem implements Subsystem {
       for (Database database : keyspace.nonEmpty()) {
         long keys = database.visibleSize();
         if (keys > 0) {
-          // Of those with an expiry, the ones are not told apart that are another shard's.
+          // The count of expiring keys includes hidden keys of other shards.
           long expiring = Math.min(keys, database.expiring());
           out.database(new KeyCount(database.index(), keys, expiring, database.averageTtlMs()));
         }

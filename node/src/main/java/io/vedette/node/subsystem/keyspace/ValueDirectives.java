@@ -6,10 +6,7 @@ import io.vedette.store.keyspace.PackedLimits;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The directives about the key space and how values are kept, with Redis's names, older names and
- * defaults.
- */
+/** Directives for the keyspace and value encodings, with Redis's names, aliases and defaults. */
 public final class ValueDirectives {
   public static final Directive<Integer> DATABASES =
       Directive.integer("databases", 16, 1, 1024).immutable();
@@ -64,7 +61,7 @@ public final class ValueDirectives {
     return all;
   }
 
-  /** Takes the present values of {@link #LIMITS}. */
+  /** Copies the current values of {@link #LIMITS} into {@code limits}. */
   public static void take(ConfigSet config, PackedLimits limits) {
     limits.hashMaxListpackEntries = config.get(HASH_MAX_LISTPACK_ENTRIES);
     limits.hashMaxListpackValue = config.get(HASH_MAX_LISTPACK_VALUE);

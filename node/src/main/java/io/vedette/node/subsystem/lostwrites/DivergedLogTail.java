@@ -19,10 +19,10 @@ record DivergedLogTail(List<Moment> moments, List<Piece> pieces) {
   record Piece(PagedBytes pages, byte[] array, int from, int length) {}
 
   /**
-   * Takes it.
+   * Captures the tail.
    *
-   * @param from where it is to begin, if the log still has that
-   * @param maxBytes how much of what comes then may be held
+   * @param from the start offset, if the log still has it
+   * @param maxBytes the maximum number of bytes to retain
    */
   static DivergedLogTail of(ReplicationLog log, OffsetTimeline known, long from, long maxBytes) {
     List<Moment> moments = known.from(from, log.firstOffset());

@@ -38,12 +38,12 @@ final class LostWritesActor {
   record Failed(long missingBytes, String reason) implements Result {}
 
   /**
-   * What was lost.
+   * The lost writes.
    *
-   * @param files have what memory has not; empty: there are none
+   * @param files the AOF, for writes that are no longer in memory; empty if there is none
    */
   record Loss(LostWritesHeader head, DivergedLogTail tail, Optional<AofLocation> files) {
-    /** Shows all that is still there of it, and perhaps more. */
+    /** Feeds all available lost writes, and possibly earlier ones, to the writer. */
     void show(LostWritesWriter text) throws IOException {
       boolean inMemory =
           !tail.moments().isEmpty() && tail.moments().getFirst().offset() <= head.sharedBytes();
@@ -51,7 +51,7 @@ final class LostWritesActor {
         try {
           AofBacklogReader.show(files.get(), head.sharedBytes(), new AofCommandSplitter(text, 0));
         } catch (IOException _) {
-          // What they do not have counts as missing.
+          // Bytes that cannot be read from the files count as missing.
         }
       }
       if (!tail.pieces().isEmpty()) {

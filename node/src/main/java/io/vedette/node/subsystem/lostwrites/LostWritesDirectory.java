@@ -30,22 +30,22 @@ final class LostWritesDirectory {
   private final long maxBytes;
 
   /**
-   * @param maxBytes of all files together; older ones make room for a new one
+   * @param maxBytes the total size limit; older files are deleted to make room
    */
   LostWritesDirectory(Path directory, long maxBytes) {
     this.directory = directory;
     this.maxBytes = maxBytes;
   }
 
-  /** Writes down what a file is to hold. */
+  /** Writes the contents of a file. */
   interface Content {
     void writeTo(LostWritesWriter text) throws IOException;
   }
 
   /**
-   * What became of it.
+   * The result of saving lost writes.
    *
-   * @param file empty if there was nothing to keep
+   * @param file empty if there was nothing to save
    */
   record Kept(String file, long writes, long missingBytes) {}
 
@@ -86,7 +86,7 @@ final class LostWritesDirectory {
     }
   }
 
-  /** What a crash left unfinished; whatever is younger may be at work. */
+  /** Deletes unfinished files left by a crash. Recent ones may still be in use. */
   private void sweep(Instant now) throws IOException {
     for (Path file : files(UNFINISHED)) {
       if (Files.getLastModifiedTime(file).toInstant().isBefore(now.minus(LONG_AT_WORK))) {
@@ -95,7 +95,7 @@ final class LostWritesDirectory {
     }
   }
 
-  /** The oldest first. */
+  /** Lists the files with this suffix, oldest first. */
   private List<Path> files(String suffix) throws IOException {
     try (Stream<Path> found = Files.list(directory)) {
       return found.filter(file -> file.toString().endsWith(suffix)).sorted().toList();

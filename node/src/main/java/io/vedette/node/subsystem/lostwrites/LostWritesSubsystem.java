@@ -30,7 +30,7 @@ public final class LostWritesSubsystem implements Subsystem {
   private static final Directive<Long> MAX_BYTES =
       Directive.memory("lost-writes-max-bytes", DEFAULT_BYTES, 0, Long.MAX_VALUE);
 
-  /** Its numbers in Prometheus. */
+  /** The Prometheus metric definitions. */
   private static final String METRICS =
       """
       lost_writes vedette_lost_writes_total 1 Writes missing on a new master and saved to files
@@ -50,10 +50,10 @@ public final class LostWritesSubsystem implements Subsystem {
   private final OffsetTimeline timeline = new OffsetTimeline();
   private long maxBytes;
 
-  /** Whether all that came since the last look came from a master: others have it. */
+  /** Whether all writes since the last check came from a master, and so exist elsewhere. */
   private boolean isFollowing;
 
-  /** Up to where others are known to have what was written here. */
+  /** The offset up to which other copies are known to have this copy's writes. */
   private long othersHaveBytes;
 
   private long writes;
@@ -92,12 +92,12 @@ public final class LostWritesSubsystem implements Subsystem {
     }
   }
 
-  /** The data are about to be replaced by those of a master that has this much of them. */
+  /** Saves the writes beyond the offset shared with the master, before a full resync. */
   private void leaves(long sharedBytes) {
     ReplicationLog log = replication.log();
     boolean isShared = sharedBytes != ReplicationHistory.UNKNOWN;
-    // Masters may have changed too often for the present one to remember. Of a copy whose master an
-    // operator chooses, it is another data set then.
+    // In a cluster, the master may have forgotten the shared history after many failovers. On a
+    // standalone server, an unknown history means an unrelated dataset.
     boolean isOurs = isShared || descriptor.isMember();
     long from = isShared ? sharedBytes : isFollowing ? log.offset() : othersHaveBytes;
     othersHaveBytes = 0;

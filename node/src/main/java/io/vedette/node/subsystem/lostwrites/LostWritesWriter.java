@@ -34,9 +34,9 @@ final class LostWritesWriter implements AofCommandSplitter.Listener {
   private long seconds = NONE;
 
   /**
-   * @param from offset of the first byte that is lost
-   * @param moments when the stream was where, as far as is known
-   * @param maxBytes what may be written; it ends before the first write that is too long
+   * @param from the offset of the first lost byte
+   * @param moments the known timestamps of stream offsets
+   * @param maxBytes the size limit; output stops before the first write that would exceed it
    */
   LostWritesWriter(OutputStream out, long from, List<Moment> moments, long maxBytes) {
     this.out = out;
@@ -82,7 +82,7 @@ final class LostWritesWriter implements AofCommandSplitter.Listener {
     if (spec != null && spec.isContainer() && batch.argumentCount(command) > 1) {
       spec = spec.subcommand(bytes, batch.offset(command, 1), batch.length(command, 1));
     }
-    // Of what nobody knows here, people may decide.
+    // Keep unknown commands for the operator to judge.
     return spec == null || spec.isWrite();
   }
 
@@ -106,18 +106,18 @@ final class LostWritesWriter implements AofCommandSplitter.Listener {
     writtenBytes += bytes.length;
   }
 
-  /** Everything was shown that there is. */
+  /** Ends the input, and counts the bytes up to {@code streamOffset} not seen as missing. */
   void end(long streamOffset) {
     missingBytes += Math.max(0, streamOffset - reached);
     reached = Math.max(reached, streamOffset);
   }
 
-  /** How many were written down. */
+  /** Returns the number of writes saved. */
   long writes() {
     return writes;
   }
 
-  /** Bytes of the stream that were lost too, and are not there. */
+  /** Returns the number of lost stream bytes that could not be saved. */
   long missingBytes() {
     return missingBytes;
   }

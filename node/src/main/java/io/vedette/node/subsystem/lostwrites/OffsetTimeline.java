@@ -8,15 +8,15 @@ import java.util.List;
  * lies on a command boundary. Older entries are thinned out. Confined to the shard's thread.
  */
 final class OffsetTimeline {
-  /** At ten a second, those of the last half minute and some of before. */
+  /** At ten entries per second, this covers about half a minute in full. */
   private static final int MAX_ENTRIES = 512;
 
   /**
-   * One of them.
+   * One entry.
    *
-   * @param offset of the byte that came next
-   * @param database that the stream had selected
-   * @param wallMs the last time that the stream was seen there
+   * @param offset the offset of the next byte
+   * @param database the database selected in the stream
+   * @param wallMs the last time at which the stream ended at this offset
    */
   record Moment(long offset, int database, long wallMs) {}
 
@@ -24,7 +24,7 @@ final class OffsetTimeline {
 
   void add(Moment now) {
     if (!all.isEmpty() && all.getLast().offset > now.offset) {
-      // Another history.
+      // The replication history was replaced.
       all.clear();
     }
     if (!all.isEmpty() && all.getLast().offset == now.offset) {
@@ -38,8 +38,8 @@ final class OffsetTimeline {
   }
 
   /**
-   * From the last one on that is not beyond an offset; or, if the log does not reach back to that,
-   * from the first that it reaches.
+   * Returns the entries from the last one at or before {@code offset}, omitting those before {@code
+   * firstOffset}.
    */
   List<Moment> from(long offset, long firstOffset) {
     int begin = 0;

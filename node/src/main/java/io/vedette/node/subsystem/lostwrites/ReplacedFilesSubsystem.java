@@ -83,7 +83,7 @@ public final class ReplacedFilesSubsystem implements Subsystem {
             : sharedBytes < savedOffset
                 || sharedBytes < replication.offset() - MAX_TAIL_BYTES
                 || isRewrittenAfter(sharedBytes);
-    // An empty copy has nothing that is worth the place of the previous generation.
+    // Do not overwrite the previous generation with an empty copy's files.
     if ((isEmpty || isDiverged) && copy.keyspace().size() > 0) {
       keepFiles(isEmpty ? "is empty" : "may lack writes that this copy has");
     }

@@ -59,10 +59,10 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private final ActiveExpiry expiry;
   private final Eviction eviction;
 
-  /** What replicas and files hear of a key that went. */
+  /** The buffer for the command that propagates an eviction to replicas and the AOF. */
   private final ReplyBuffer deletion = new ReplyBuffer();
 
-  /** Taken and let go at once. */
+  /** Holds the trial allocation of {@link #ensureHeapFor}. */
   private byte[] probe;
 
   private long limitBytes = Long.MAX_VALUE;
@@ -99,12 +99,11 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     this.eviction = new Eviction(keyspace, this::evicted);
   }
 
-  /** What chooses the keys that go. */
   public Eviction eviction() {
     return eviction;
   }
 
-  /** Has new settings count at once. */
+  /** Applies changed settings. */
   public void settingsChanged() {
     updateShare();
     proceed();
@@ -179,7 +178,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return full || share.isExhausted();
   }
 
-  /** Does what time asks for; to be called about ten times a second. */
+  /** Does periodic work. Call it about ten times a second. */
   public void tick() {
     if (++ticksUnmeasured * CLIENTS_A_TICK >= clients.count() || settings.maxClientBytes > 0) {
       ticksUnmeasured = 0;
@@ -210,7 +209,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private void evict() {
     boolean replica = !stream.isMaster();
     if (replica && settings.replicaIgnores || !replica && !keyspace.expiryPolicy().mayDelete()) {
-      // Its master says what goes; or nothing may go into the replication log at present.
+      // Eviction is left to the master, or the replication log accepts no writes now.
       relieved();
       return;
     }
@@ -299,7 +298,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     events.emit(EventClass.EVICTED, "evicted", database, bytes, offset, length);
   }
 
-  /** Bytes of clients' buffers, after the largest were closed that are too much together. */
+  /** Evicts the largest clients if over the limit; returns the size of client buffers. */
   private long measureClients() {
     long bytes = 0;
     for (Session session : clients.sessions()) {
@@ -311,7 +310,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
         : bytes;
   }
 
-  /** What replicas have not taken yet would otherwise grow by each deletion that it causes. */
+  /** Replica buffers do not count, or each eviction would grow them and cause more. */
   private static boolean isOrdinary(Session session) {
     return session.kind() == ClientKind.NORMAL || session.kind() == ClientKind.PUBSUB;
   }
@@ -325,7 +324,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return countedBytes() + keyspace.scripts().sourceBytes();
   }
 
-  /** Most bytes seen in use. */
+  /** Returns the highest observed memory use. */
   long peakBytes() {
     peakBytes = Math.max(peakBytes, usedBytes());
     return peakBytes;
@@ -341,7 +340,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return limitBytes;
   }
 
-  /** Whether keys are deleted to keep within the limit, and writes go on. */
+  /** Whether the policy evicts keys instead of refusing writes. */
   public boolean evicts() {
     return eviction.policy() != EvictionPolicy.NOEVICTION;
   }
@@ -357,12 +356,12 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return clients.evicted();
   }
 
-  /** Milliseconds since keys began to be deleted because of the limit; 0: there is room. */
+  /** Returns how long the limit has currently been exceeded; 0 if it is not. */
   long overLimitMs() {
     return overSinceMs == 0 ? 0 : clock.monotonicMs() - overSinceMs;
   }
 
-  /** The same of all times together. */
+  /** Returns the total time spent over the limit. */
   long totalOverLimitMs() {
     return totalOverMs + overLimitMs();
   }

@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 
 /** Implements MEMORY, with Redis's field names where they apply. */
 public final class MemoryCommands {
-  /** What MEMORY HELP answers. */
   public static final List<String> HELP =
       List.of(
           "DOCTOR",
@@ -40,7 +39,6 @@ public final class MemoryCommands {
     this.memoryStats = memoryStats;
   }
 
-  /** Adds the handlers. */
   static void register(Commands commands, ProcessInfo process, Supplier<MemoryStats> memoryStats) {
     MemoryCommands own = new MemoryCommands(process, memoryStats);
     commands
@@ -91,7 +89,7 @@ public final class MemoryCommands {
       out.bulk("db." + database.index());
       out.map(3);
       field(out, "overhead.hashtable.main", x.keyspace().tableBytes(database.index()));
-      // A key's expiry stands in its entry.
+      // Expiry times are stored in the entries, not in a separate table.
       field(out, "overhead.hashtable.expires", 0);
       field(out, "overhead.hashtable.slot-to-keys", 0);
     }
@@ -108,7 +106,7 @@ public final class MemoryCommands {
     field(out, "allocator.resident", now.committed());
     field(out, "allocator-fragmentation.ratio", MemoryStats.ratio(now.committed(), total));
     field(out, "allocator-fragmentation.bytes", now.committed() - total);
-    // What the heap has taken from the system counts as resident.
+    // The committed heap counts as resident.
     field(out, "allocator-rss.ratio", 1.0);
     field(out, "allocator-rss.bytes", 0);
     field(out, "rss-overhead.ratio", MemoryStats.ratio(now.resident(), now.committed()));

@@ -9,7 +9,7 @@ import java.util.Locale;
 final class MemoryDoctor {
   private static final long MIB = 1024 * 1024;
 
-  /** Below this much there is nothing worth a look. */
+  /** Below this memory use, no diagnosis is made. */
   private static final long SMALL_BYTES = 5 * MIB;
 
   private static final double FULL = 0.85;

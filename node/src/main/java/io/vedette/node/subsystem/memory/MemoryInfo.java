@@ -8,7 +8,7 @@ import io.vedette.store.keyspace.KeyspaceStats;
 
 /** INFO's section Memory: {@link MemoryStats} under Redis's names. */
 public final class MemoryInfo {
-  /** Its numbers in Prometheus. */
+  /** The Prometheus metric definitions. */
   static final String METRICS =
       """
       used_memory redis_memory_used_bytes 1 Memory that counts against maxmemory
@@ -50,7 +50,7 @@ public final class MemoryInfo {
         .size("used_memory_peak", memory.peakBytes())
         .text("used_memory_peak_perc", percent(used, memory.peakBytes()))
         .count("used_memory_overhead", Math.max(0, used - now.dataset()))
-        // Nothing that counts is there before the first key and client.
+        // No counted memory is in use before the first key or client.
         .count("used_memory_startup", 0)
         .count("used_memory_dataset", now.dataset())
         .text("used_memory_dataset_perc", percent(now.dataset(), used))
@@ -58,7 +58,7 @@ public final class MemoryInfo {
         .count("allocator_active", now.committed())
         .count("allocator_resident", now.committed())
         .size("total_system_memory", process.systemMemoryBytes())
-        // Lua runs in the Java machine, without a memory of its own.
+        // Lua uses the JVM heap and has no memory of its own.
         .size("used_memory_lua", 0)
         .count("used_memory_vm_eval", 0)
         .count("used_memory_scripts_eval", keyspace.scripts().sourceBytes())
@@ -76,13 +76,12 @@ public final class MemoryInfo {
         .count("maxmemory_share", memory.shareBytes())
         .measure("allocator_frag_ratio", MemoryStats.ratio(now.committed(), now.used()), 2)
         .count("allocator_frag_bytes", now.committed() - now.used())
-        // What the heap has taken from the system counts as resident.
+        // The committed heap counts as resident.
         .measure("allocator_rss_ratio", 1, 2)
         .count("allocator_rss_bytes", 0)
         .measure("rss_overhead_ratio", MemoryStats.ratio(now.resident(), now.committed()), 2)
         .count("rss_overhead_bytes", now.resident() - now.committed())
-        // To what is allocated, as MEMORY STATS has it: data alone would say nothing of the
-        // process.
+        // Relative to the heap in use, as in MEMORY STATS, rather than to the data size.
         .measure("mem_fragmentation_ratio", MemoryStats.ratio(now.resident(), now.used()), 2)
         .count("mem_fragmentation_bytes", now.resident() - now.used())
         .count("mem_not_counted_for_evict", 0)
@@ -98,7 +97,7 @@ public final class MemoryInfo {
         .count("lazyfreed_objects", 0);
   }
 
-  /** Keys that ran out or had to go, and those that were found, for the section Stats. */
+  /** Reports expirations, evictions, hits and misses for INFO stats. */
   static void reportKeyStats(
       StatsSink out, KeyspaceStats keys, long expiryMs, MaxMemoryEnforcer memory) {
     out.count("expired_keys", keys.expiredKeys())

@@ -11,7 +11,7 @@ public final class MemorySettings {
   /** {@code replica-ignore-maxmemory}: a replica leaves evictions to its master. */
   public boolean replicaIgnores = true;
 
-  /** {@code lazyfree-lazy-eviction}: replicas and files are told UNLINK instead of DEL. */
+  /** {@code lazyfree-lazy-eviction}: propagates evictions as UNLINK instead of DEL. */
   public boolean unlinks;
 
   /** {@code maxmemory-clients} in bytes; 0: none. */

@@ -82,7 +82,7 @@ record MemoryStats(
         keyspace.memoryBytes());
   }
 
-  /** All that is known not to be keys and values. */
+  /** Returns the known memory use other than keys and values. */
   long overhead() {
     return startup + backlog + aofBuffer + replicas + clients + tables;
   }

@@ -2,12 +2,12 @@ package io.vedette.node.subsystem.pubsub;
 
 /** Holds back Pub/Sub messages until the caller releases or discards them. */
 public interface HeldMessages {
-  /** What is published from now on waits; who publishes hears how many will get it. */
+  /** Starts to hold messages. Publishers still get the subscriber count. */
   void hold();
 
-  /** Sends what waits, and has nothing wait any more. */
+  /** Delivers the held messages and stops holding. */
   void release();
 
-  /** Forgets what waits, and has nothing wait any more. */
+  /** Discards the held messages and stops holding. */
   void drop();
 }

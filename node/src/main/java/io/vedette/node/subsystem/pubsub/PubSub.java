@@ -25,33 +25,31 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
   private final SubscriberIndex<Session> index = new SubscriberIndex<>();
   private final ReplyBuffer frame = new ReplyBuffer();
 
-  /** Messages that wait. */
+  /** The deliveries of held messages. */
   private final List<Runnable> held = new ArrayList<>();
 
   private boolean holds;
   private final RecentMessages recent = new RecentMessages();
 
-  /** Has those hear of messages who listen elsewhere; null: nobody does. */
+  /** Forwards messages to other nodes; null if forwarding is off. */
   private Relay relay;
 
-  /** Clients of Redis Cluster hear on any node what was published on any. */
+  /** Forwards published messages to all nodes, as Redis Cluster clients expect. */
   @FunctionalInterface
   public interface Relay {
     /**
-     * A client publishes this here.
+     * Prepares to forward a message published on this copy.
      *
-     * @return sends it to them
-     * @throws io.vedette.store.command.CommandError if that cannot be
+     * @return the action that sends it
+     * @throws io.vedette.store.command.CommandError if it cannot be forwarded
      */
     Runnable published(byte[] channel, byte[] payload);
   }
 
-  /** Delivers through the server. */
   public PubSub(ServerContext server) {
     this.server = server;
   }
 
-  /** Who subscribed to what. */
   public SubscriberIndex<Session> index() {
     return index;
   }
@@ -74,14 +72,14 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
     }
   }
 
-  /** How many hear a channel; of those behind a proxy each counts. */
+  /** Returns a channel's subscriber count, including each client behind a proxy. */
   int hearers(ChannelKind kind, ChannelName name) {
     int[] sum = new int[1];
     index.forEach(kind, name, session -> sum[0] += hearers(session, kind, name));
     return sum[0];
   }
 
-  /** Says who else hears of what clients publish here; null: nobody. */
+  /** Sets the relay to other nodes; null for none. */
   public void relay(Relay to) {
     relay = to;
   }
@@ -90,7 +88,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
     return relay != null;
   }
 
-  /** Has those hear of a client's message who listen elsewhere. */
+  /** Forwards a client's message to the other nodes. */
   void relay(byte[] channel, byte[] payload) {
     Runnable sending = relay.published(channel, payload);
     if (holds) {
@@ -100,13 +98,13 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
     }
   }
 
-  /** Delivers what was published elsewhere. Proxies have it from there. */
+  /** Delivers a message from another node, except to proxies, which get it from there. */
   public void deliverRelayed(byte[] channel, byte[] payload) {
     ChannelName name = ChannelName.of(channel, 0, channel.length);
     publish(ChannelKind.CHANNEL, name, payload, 0, payload.length, to -> to.proxy() == null);
   }
 
-  /** Ends the subscriptions to some shard channels, and tells their clients. Proxies know. */
+  /** Unsubscribes clients other than proxies from the matching shard channels. */
   public void unsubscribeShardChannels(Predicate<byte[]> which) {
     ReplyBuffer push = new ReplyBuffer();
     for (ChannelName name : List.copyOf(index.allNames(ChannelKind.SHARD_CHANNEL))) {
@@ -126,7 +124,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
     }
   }
 
-  /** Ends all subscriptions of a client, without a word to it. */
+  /** Removes all subscriptions of a client without notifying it. */
   public void unsubscribeAll(Session session) {
     Subscriptions own = session.subscriptions();
     if (!own.isEmpty()) {
@@ -200,7 +198,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
                   frame.clear();
                   PubSubFrames.message(frame, as, pattern, channel, payload, offset, length);
                 }
-                // The two versions differ in the frame's type only.
+                // RESP2 and RESP3 differ only in the frame's type byte.
                 frame.bytes()[0] = (byte) (to.protocol() == 3 ? '>' : '*');
                 if (!recent.hasReader(to)) {
                   server.push(to, frame.bytes(), 0, frame.size());
@@ -249,7 +247,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
     publish(ChannelKind.CHANNEL, name, payload, 0, payload.length);
   }
 
-  /** What INFO's section Stats says of channels. */
+  /** Reports the Pub/Sub fields of INFO stats. */
   public void reportStats(StatsSink out) {
     out.count("pubsub_channels", index.names(ChannelKind.CHANNEL))
         .count("pubsub_patterns", index.names(ChannelKind.PATTERN))

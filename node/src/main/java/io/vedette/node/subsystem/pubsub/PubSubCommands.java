@@ -12,9 +12,8 @@ import io.vedette.store.command.Session;
 import java.util.Collection;
 import java.util.List;
 
-/** SUBSCRIBE, PUBLISH, PUBSUB and their like. */
+/** Implements SUBSCRIBE, PUBLISH, PUBSUB and related commands. */
 public final class PubSubCommands {
-  /** The lines of PUBSUB HELP. */
   public static final List<String> HELP =
       List.of(
           "CHANNELS [<pattern>]",
@@ -34,7 +33,6 @@ public final class PubSubCommands {
     this.pubSub = pubSub;
   }
 
-  /** Adds the handlers. */
   public static void register(Commands commands, PubSub pubSub) {
     PubSubCommands own = new PubSubCommands(pubSub);
     commands
@@ -120,7 +118,7 @@ public final class PubSubCommands {
     }
   }
 
-  /** A proxy tells how many clients it has subscribed for. */
+  /** Records how many clients a proxy's subscription represents. */
   private static void setSubscriberCount(Execution x) {
     long count = x.integer(3);
     if (count < 1 || count > Integer.MAX_VALUE) {

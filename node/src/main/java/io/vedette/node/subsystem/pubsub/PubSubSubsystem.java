@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Sets up publish/subscribe for a shard copy, including the delivery of keyspace notifications. */
 public final class PubSubSubsystem implements Subsystem {
-  /** Its numbers in Prometheus. */
+  /** The Prometheus metric definitions. */
   static final String METRICS =
       """
       pubsub_channels redis_pubsub_channels 1 Channels with subscribers

@@ -63,7 +63,7 @@ final class AofLoader {
     this.observer = observer;
   }
 
-  /** Sizes of all files that will be read. */
+  /** Returns the total size of the files to load. */
   static long bytes(AofLocation place, AofManifest manifest) throws LoadException {
     long sum = 0;
     for (AofFile file : manifest.toLoad()) {
@@ -106,7 +106,7 @@ final class AofLoader {
         fields);
   }
 
-  /** An RDB, commands, or an RDB that commands follow, as Redis 4 to 6 wrote it. */
+  /** Loads a base file: an RDB, commands, or an RDB preamble with commands (Redis 4 to 6). */
   private void base(Path path, FileChannel channel, boolean last)
       throws IOException, LoadException {
     if (!isRdb(channel)) {
@@ -130,7 +130,7 @@ final class AofLoader {
     return RdbFormat.begins(head.array(), count);
   }
 
-  /** Executes a file of commands from a position on; returns where what is valid of it ends. */
+  /** Replays a file's commands from a position; returns the end of its valid data. */
   private long increment(Path path, FileChannel channel, long from, boolean last)
       throws IOException, LoadException {
     long executedBefore = visitor.executed();
@@ -199,7 +199,7 @@ final class AofLoader {
     return end;
   }
 
-  /** Says where the stream stands after a file; commands of an unknown stream end the history. */
+  /** Updates the replication history after a file. Commands without a history clear it. */
   private void reached(long streamOffset, long executed) {
     AofAnnotation.History line = visitor.history();
     if (line != null) {
@@ -216,7 +216,7 @@ final class AofLoader {
     }
   }
 
-  /** The bytes of one file among those of all. */
+  /** Converts progress within one file to progress over all files. */
   private final class Shifted implements LoadObserver {
     private final long by;
 
@@ -226,7 +226,7 @@ final class AofLoader {
 
     @Override
     public void onStart(long bytes) {
-      // Said already, of all files.
+      // The total for all files has already been reported.
     }
 
     @Override

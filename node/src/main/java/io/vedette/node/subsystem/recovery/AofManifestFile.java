@@ -21,9 +21,9 @@ final class AofManifestFile {
   private AofManifestFile() {}
 
   /**
-   * The manifest that counts; empty if there is no append-only file.
+   * Returns the active manifest; empty if there is no append-only file.
    *
-   * @throws LoadException if it is damaged, or cannot be read or taken over
+   * @throws LoadException if it is corrupt or unreadable, or a single-file AOF cannot be adopted
    */
   static Optional<AofManifest> find(AofLocation place, LoadObserver observer) throws LoadException {
     try {
@@ -47,7 +47,7 @@ final class AofManifestFile {
     }
   }
 
-  /** Nothing else is there, or an earlier attempt stopped after the manifest was written. */
+  /** Whether to adopt the single file: the manifest is empty, or an adoption was interrupted. */
   private static boolean isTakenOver(AofLocation place, AofManifest manifest) {
     if (!manifest.increments().isEmpty()) {
       return false;
@@ -58,7 +58,7 @@ final class AofManifestFile {
             && !Files.exists(place.directory().resolve(place.fileName()));
   }
 
-  /** In this order, a crash at any point leaves something that the next start goes on with. */
+  /** Adopts a single-file AOF, in an order that the next start can resume after a crash. */
   private static AofManifest takeOver(AofLocation place) throws IOException {
     Files.createDirectories(place.directory());
     AofManifest manifest = AofManifest.ofSingleFile(place.fileName());

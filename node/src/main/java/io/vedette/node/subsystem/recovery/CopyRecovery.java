@@ -69,7 +69,7 @@ public final class CopyRecovery {
         config.get(AofDirectives.AOF_LOAD_TRUNCATED));
   }
 
-  /** A load of these files into a key space of its own. */
+  /** Returns a request to load these files into a new keyspace. */
   public static LoadRequest request(DataFiles files, ConfigSet config) {
     return new LoadRequest(
         files,
@@ -86,7 +86,7 @@ public final class CopyRecovery {
     commands.registerLazily(CommandCategory.KEYSPACE, KeyCommands::register);
     LibraryCommands.register(commands);
     ServerContext nobody = new NoClients();
-    // The file is the replication stream, in which messages are as well.
+    // The file holds the replication stream, which includes published messages.
     PubSubCommands.register(commands, new PubSub(nobody));
     return new ReplicationStreamExecutor(keyspace, commands, nobody, clock);
   }
@@ -119,7 +119,7 @@ public final class CopyRecovery {
 
     @Override
     public void onCrossProtocolAttack(Session session) {
-      // Nobody sent this.
+      // Replayed commands have no client.
     }
   }
 }

@@ -27,15 +27,15 @@ public record DataFiles(
   }
 
   /**
-   * The files of a copy in a cluster, of which the newest count: {@code appendonly} may have been
-   * another one when they were written, and an old file must not bring back old data.
+   * Returns a cluster member's files, of which the newest is loaded. {@code appendonly} may have
+   * changed since they were written, and an old file must not restore stale data.
    */
   public static DataFiles ofMember(Path rdb, AofLocation aof, boolean appendOnly) {
     boolean looksAtAof = appendOnly || isNewer(aof, rdb);
     return new DataFiles(rdb, looksAtAof ? Optional.of(aof) : Optional.empty(), true, appendOnly);
   }
 
-  /** By the time of the last write; the places in the stream decide once both have been read. */
+  /** Compares modification times. Stream positions decide once both files have been read. */
   private static boolean isNewer(AofLocation aof, Path rdb) {
     if (!Files.exists(aof.manifest()) || !Files.exists(rdb)) {
       return Files.exists(aof.manifest());
@@ -49,17 +49,17 @@ public record DataFiles(
       }
       return false;
     } catch (IOException _) {
-      // The load says what is wrong with it.
+      // The load reports the error.
       return true;
     }
   }
 
-  /** Only a snapshot. */
+  /** Returns the files of a copy that has only a snapshot. */
   public static DataFiles snapshot(Path rdb) {
     return new DataFiles(rdb, Optional.empty(), true);
   }
 
-  /** Whether there is anything to load; looks at the disk. */
+  /** Whether there is anything to load. Accesses the disk. */
   public boolean exist() {
     return hasAof() || readsSnapshot() && isThere(rdb);
   }
@@ -73,19 +73,19 @@ public record DataFiles(
     return aof.isPresent() && (isThere(aof.get().manifest()) || isThere(aof.get().singleFile()));
   }
 
-  /** Whether the snapshot counts where no append-only file is found. */
+  /** Whether the snapshot is loaded if there is no append-only file. */
   boolean readsSnapshot() {
     return aof.isEmpty() || snapshotWithoutAof;
   }
 
-  /** Whether there is a snapshot that is passed over; looks at the disk. */
+  /** Whether a snapshot exists but is ignored. Accesses the disk. */
   public boolean leaveSnapshot() {
     return !readsSnapshot() && !hasAof() && isThere(rdb);
   }
 
   /**
-   * Whether a file is there, or may be: one that cannot be looked at, be it for its rights or a
-   * fault of the disk, must not be taken for none. Then a load fails, and nobody starts empty.
+   * Whether a file may exist. An inaccessible file counts as present, so that the load fails and
+   * the copy does not start empty.
    */
   static boolean isThere(Path file) {
     return !Files.notExists(file);

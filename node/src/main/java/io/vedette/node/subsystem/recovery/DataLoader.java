@@ -9,21 +9,18 @@ import io.vedette.store.keyspace.Keyspace;
 import java.util.Map;
 import java.util.Optional;
 
-/** Loads what {@link DataFiles} name, in Redis's order. Blocks. */
+/** Loads the {@link DataFiles} in Redis's order of precedence. Uses blocking I/O. */
 public final class DataLoader {
   private final LoadRequest request;
   private final LoadObserver observer;
 
-  /** Prepares a load. */
   public DataLoader(LoadRequest request, LoadObserver observer) {
     this.request = request;
     this.observer = observer;
   }
 
   /**
-   * Does it.
-   *
-   * @throws LoadException if what is there must not be served
+   * @throws LoadException if the data cannot be loaded safely
    */
   public RecoveredState load() throws LoadException {
     Keyspace keyspace = emptyKeyspace();

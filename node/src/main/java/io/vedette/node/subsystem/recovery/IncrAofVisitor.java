@@ -30,20 +30,17 @@ final class IncrAofVisitor implements AofVisitor {
   private long executed;
   private AofAnnotation.History history;
 
-  /** Where the stream stands before the file that is read; {@link #NOT_KNOWN} if nobody says. */
+  /** The stream offset at the start of the current file, or {@link #NOT_KNOWN}. */
   private long expectedOffset = NOT_KNOWN;
 
   private boolean atHead;
 
-  /**
-   * @param databases how many there are
-   */
   IncrAofVisitor(AofReplayer executor, int databases) {
     this.executor = executor;
     this.databases = databases;
   }
 
-  /** Another file begins, whose commands first say their database. */
+  /** Starts the next file, with database 0 selected. */
   void beginFile(long streamOffset, boolean offsetIsKnown) {
     database = 0;
     atHead = true;
@@ -109,7 +106,7 @@ final class IncrAofVisitor implements AofVisitor {
         }
       }
       case MULTI, EXEC, PING -> {
-        // The scanner hands out whole transactions; the rest concerns replicas.
+        // The scanner delivers only complete transactions, and PING is only for replicas.
       }
       case OTHER -> {
         return executor.executeIfKnown(batch, command, database);
@@ -162,7 +159,7 @@ final class IncrAofVisitor implements AofVisitor {
     database = line.database();
   }
 
-  /** The history at the present place; null if the file does not say. */
+  /** Returns the current replication history; null if the file records none. */
   AofAnnotation.History history() {
     return history;
   }
@@ -171,7 +168,7 @@ final class IncrAofVisitor implements AofVisitor {
     return database;
   }
 
-  /** Commands so far, in all files. */
+  /** Returns the number of commands replayed from all files. */
   long executed() {
     return executed;
   }

@@ -15,18 +15,18 @@ public sealed interface LoadEvent extends SubsystemMessage {
   record Begun(long totalBytes) implements LoadEvent {}
 
   /**
-   * So much of it is done.
+   * The progress of the load.
    *
-   * @param writerMemoryBytes that the process used which wrote the data; 0 if not known
+   * @param writerMemoryBytes the memory use of the process that wrote the data; 0 if unknown
    */
   record Progress(long loadedBytes, long writerMemoryBytes) implements LoadEvent {}
 
-  /** An operator should read this, though the load goes on. */
+  /** Reports a warning for the operator. The load continues. */
   record Warned(String text) implements LoadEvent {}
 
-  /** All is loaded. */
+  /** The load has completed. */
   record Done(RecoveredState recovered) implements LoadEvent {}
 
-  /** The data must not be served; the text says file, place and reason. */
+  /** The load has failed. The reason includes the file and position. */
   record Failed(String reason) implements LoadEvent {}
 }

@@ -10,13 +10,13 @@ public final class LoadException extends Exception {
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param position byte in the file at which the trouble begins, from 0
+   * @param position the zero-based file offset of the error
    */
   public LoadException(Path file, long position, String reason) {
     super("can't load " + file + ": " + reason + " at byte " + position);
   }
 
-  /** Where no place in the file is to blame. */
+  /** Creates an exception without a file position. */
   public LoadException(Path file, String reason) {
     super("can't load " + file + ": " + reason);
   }

@@ -2,42 +2,42 @@ package io.vedette.node.subsystem.recovery;
 
 /** Receives the progress of a load. Called many times per second on the loading thread. */
 public interface LoadObserver {
-  /** A load that nobody watches. */
+  /** An observer that ignores all events. */
   LoadObserver NOBODY =
       new LoadObserver() {
         @Override
         public void onStart(long bytes) {
-          // Nobody asked.
+          // Ignored.
         }
 
         @Override
         public void onProgress(long bytes) {
-          // Nobody asked.
+          // Ignored.
         }
 
         @Override
         public void writerMemory(long bytes) {
-          // Nobody asked.
+          // Ignored.
         }
 
         @Override
         public void warning(String text) {
-          // Nobody asked.
+          // Ignored.
         }
       };
 
-  /** All the files together have so many bytes. */
+  /** Reports the total size of all files. */
   void onStart(long bytes);
 
-  /** So many bytes of all the files have been taken in. */
+  /** Reports the bytes loaded so far from all files. */
   void onProgress(long bytes);
 
-  /** A key of a snapshot has been taken in. */
+  /** Called after each key of a snapshot. */
   default void keyLoaded() {}
 
-  /** The process that wrote the data used so much memory. */
+  /** Reports the memory use of the process that wrote the data. */
   void writerMemory(long bytes);
 
-  /** Something that an operator should read, though the load goes on. */
+  /** Reports a warning for the operator. The load continues. */
   void warning(String text);
 }

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * <p>Supervision: after any failure, the actor sends {@link LoadEvent.Failed} and stops.
  */
 public final class LoaderActor {
-  /** How often the shard hears of progress. */
+  /** The interval between progress events. */
   private static final long TELL_EVERY_NS = 50_000_000;
 
   private LoaderActor() {}
@@ -26,7 +26,7 @@ public final class LoaderActor {
     ports.children().spawn(create(request, ports.inbox()::tell), DispatcherSelector.blocking());
   }
 
-  /** Loads at once. */
+  /** Creates an actor that starts loading immediately. */
   static Behavior<Void> create(LoadRequest request, Consumer<LoadEvent> shard) {
     return Behaviors.setup(
         _ -> {
@@ -44,7 +44,7 @@ public final class LoaderActor {
     } catch (OutOfMemoryError e) {
       return new LoadEvent.Failed("the dataset does not fit in the heap: " + e.getMessage());
     } catch (RuntimeException | Error e) {
-      // Without an answer the shard would be loading for ever.
+      // Always send a result, or the shard would stay in the loading state forever.
       return new LoadEvent.Failed("the dataset cannot be loaded: " + e);
     }
   }
@@ -77,7 +77,7 @@ public final class LoaderActor {
 
     @Override
     public void keyLoaded() {
-      // A load at full speed does not ask again for every key.
+      // Without a delay, avoid reading the setting for every key.
       if (isDelayed) {
         long micros = keyDelayMicros.getAsLong();
         isDelayed = micros > 0;

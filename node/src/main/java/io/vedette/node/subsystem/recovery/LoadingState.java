@@ -19,15 +19,15 @@ public final class LoadingState {
     void load(LoadRequest request);
   }
 
-  /** Who asked for a load. */
+  /** Receives the result of a load. */
   public interface Listener {
-    /** The data are there, and the listener's. */
+    /** Called on success. The listener owns the data from now on. */
     void loaded(RecoveredState recovered);
 
-    /** They must not be served: the reason names file and place. */
+    /** The load has failed. The reason includes the file and position. */
     void failed(String reason);
 
-    /** An operator should read this. */
+    /** Reports a warning for the operator. The load continues. */
     void warned(String text);
   }
 
@@ -65,7 +65,6 @@ public final class LoadingState {
     port.load(request);
   }
 
-  /** An event of the loader. */
   public void on(LoadEvent event) {
     switch (event) {
       case LoadEvent.Begun begun -> totalBytes = begun.totalBytes();
@@ -90,7 +89,7 @@ public final class LoadingState {
 
   /** INFO's fields about the last load, and the one under way if there is one. */
   public void report(StatsSink out, long nowMs) {
-    // Keys whose time has come are loaded, and deleted as others are.
+    // Expired keys are loaded too, and then expire normally.
     out.count("rdb_last_load_keys_expired", 0).count("rdb_last_load_keys_loaded", lastEntries);
     if (listener == null) {
       return;

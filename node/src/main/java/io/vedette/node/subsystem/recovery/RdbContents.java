@@ -26,12 +26,12 @@ public record RdbContents(
     long epoch,
     boolean isAofBase,
     Map<String, String> fields) {
-  /** Whether the data can be continued by the stream of their master. */
+  /** Whether the file records a replication ID, which allows a partial resync. */
   public boolean hasHistory() {
     return !replicationId.equals(ReplicationHistory.NO_ID);
   }
 
-  /** What it says of the history of its data. */
+  /** Returns the replication history recorded in the file. */
   RecoveredState.History history() {
     return hasHistory()
         ? new RecoveredState.History(

@@ -10,20 +10,20 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Loads RDB files. Blocks; on any thread that owns the key space meanwhile. */
+/** Loads RDB files with blocking I/O. The calling thread must own the keyspace. */
 public final class RdbFile {
-  /** Bytes read at a time: large enough that the disk, and not the calls, sets the pace. */
+  /** The read size, large enough to make system call overhead negligible. */
   private static final int BLOCK_BYTES = 256 * 1024;
 
   private RdbFile() {}
 
   /**
-   * Puts a whole file into an empty key space, with the keys whose time has passed: replicas that
-   * continue from here have them too, and are told when the master deletes them.
+   * Loads a file into an empty keyspace. Expired keys are included, so that replicas that continue
+   * from this data receive their deletion.
    *
-   * @param observer hears of bytes of this file
-   * @throws LoadException if the file cannot be read, is damaged or cut off, or holds what is not
-   *     supported; the key space is of no use then
+   * @param observer receives the progress within this file
+   * @throws LoadException if the file is unreadable, corrupt, truncated or unsupported; the
+   *     keyspace must then be discarded
    */
   public static RdbContents load(Path file, Keyspace into, LoadObserver observer)
       throws LoadException {
@@ -40,7 +40,7 @@ public final class RdbFile {
     }
   }
 
-  /** The same, from the present position of an open file; what follows the RDB is left. */
+  /** Loads an RDB from the channel's current position, ignoring any data after it. */
   static RdbContents load(Path file, FileChannel channel, Keyspace into, LoadObserver observer)
       throws IOException, LoadException {
     SnapshotLoader loader = new SnapshotLoader(into);

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RecoverySubsystem
     implements Subsystem, CopyStartup, ReloadableFiles, LoadingState.Listener {
-  /** Microseconds; for trying how clients and sentinels bear a long load. */
+  /** The delay per loaded key in microseconds, for testing slow loads. */
   static final Directive<Integer> KEY_LOAD_DELAY =
       Directive.integer("key-load-delay", 0, 0, Integer.MAX_VALUE).unlisted();
 

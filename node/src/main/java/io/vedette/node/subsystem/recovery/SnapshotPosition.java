@@ -16,13 +16,13 @@ import java.util.Optional;
  * one with the higher epoch, or the same epoch and the higher offset, supersedes the other.
  */
 record SnapshotPosition(long epoch, long offsetBytes) {
-  /** All fields of ours are among the first bytes. */
+  /** Vedette's auxiliary fields all lie within this many bytes from the start. */
   private static final int HEAD_BYTES = 1024;
 
   /**
-   * Reads the head; empty if there is no snapshot, or none that says where it belongs.
+   * Reads the header; empty if there is no snapshot or it records no position.
    *
-   * @param scratch a key space that is thrown away: entries may follow the head at once
+   * @param scratch a disposable keyspace for entries that directly follow the header
    */
   static Optional<SnapshotPosition> of(Path rdb, Keyspace scratch) {
     byte[] head;

@@ -13,7 +13,7 @@ enum StreamControlCommand {
 
   private static final StreamControlCommand[] WORDS = {SELECT, MULTI, EXEC, PING, REPLCONF};
 
-  /** What a command of the stream is. */
+  /** Classifies a command of the stream. */
   static StreamControlCommand of(CommandBatch batch, int command) {
     int length = batch.length(command, 0);
     if (length < 4 || length > 8) {

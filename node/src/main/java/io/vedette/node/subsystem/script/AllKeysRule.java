@@ -44,7 +44,7 @@ final class AllKeysRule {
     scansAllShards = false;
   }
 
-  /** Dooms the run unless the first command of the batch can give the result of one server. */
+  /** Marks the run as failed unless the batch's first command gives a single server's result. */
   void check(CommandSpec spec, CommandBatch words, int database) {
     if (!speculation.isRetryable() || copy.ownsAllSlots() || !spec.isForAllKeys()) {
       return;
@@ -56,7 +56,7 @@ final class AllKeysRule {
         }
       }
       case "scan" -> checkScan(words, database);
-      // A flush needs only the locks, which the cheapest query brings.
+      // A flush needs only the locks, which the cheapest query acquires.
       case "dbsize", "flushdb", "flushall" -> speculation.require(new KeyQuery(database, null));
       default ->
           speculation.fail(

@@ -9,7 +9,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import java.nio.charset.StandardCharsets;
 
-/** The commands that concern a script while it runs: KILL of both kinds, and FUNCTION STATS. */
+/** Implements SCRIPT KILL, FUNCTION KILL and FUNCTION STATS for a running script. */
 final class BusyScript {
   private static final String BUSY_SCRIPT = busyRunning("SCRIPT");
   private static final String BUSY_FUNCTION = busyRunning("FUNCTION");
@@ -38,7 +38,7 @@ final class BusyScript {
         .register("function|stats", this::stats);
   }
 
-  /** Whether a command may run beside a script. */
+  /** Whether a command is allowed while a script is busy. */
   static boolean mayRun(CommandSpec spec) {
     return spec.has(CommandFlag.ALLOW_BUSY);
   }
@@ -52,7 +52,7 @@ final class BusyScript {
         .equalsIgnoreCase(NO_SAVE);
   }
 
-  /** What others are told. */
+  /** Returns the BUSY error for other clients. */
   static String busy(ScriptRun run) {
     return run.isEval() ? BUSY_SCRIPT : BUSY_FUNCTION;
   }

@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 
-/** FCALL, and what FUNCTION does with libraries. Shard's thread only. */
+/** Implements FCALL and FUNCTION. Confined to the shard's thread. */
 final class FunctionCommands {
   private final ScriptRunner runner;
   private final FunctionRegistry functions;

@@ -31,7 +31,6 @@ final class FunctionEnvironment {
     return world;
   }
 
-  /** Loads a library. */
   FunctionLibrary load(byte[] source, LibraryHeader header) {
     FunctionLibrary library = new FunctionLibrary(header.name(), source);
     LuaFunction chunk;

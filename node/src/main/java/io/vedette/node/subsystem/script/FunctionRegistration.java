@@ -9,7 +9,7 @@ import io.vedette.store.script.ScriptFlag;
 import java.util.Locale;
 import java.util.Set;
 
-/** What {@code redis.register_function} does while a library is loaded. */
+/** Implements {@code redis.register_function} during a library load. */
 final class FunctionRegistration {
   private static final String OF = "redis.register_function";
 
@@ -20,7 +20,7 @@ final class FunctionRegistration {
     this.library = library;
   }
 
-  /** The library is loaded: what its functions kept of this is of no use to them. */
+  /** Ends the load. Later calls through a saved reference fail. */
   void end() {
     ended = true;
   }

@@ -132,12 +132,12 @@ final class FunctionRegistry {
     library.functions().keySet().forEach(name -> functions.remove(key(name)));
   }
 
-  /** Names that differ in the case of letters are one. */
+  /** Returns the case-insensitive lookup key for a name. */
   private static HashedBytes key(String name) {
     return new HashedBytes(name.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  /** Loads a library; the answer is its name. */
+  /** Loads a library and returns its name. */
   String load(byte[] source, boolean replace) {
     refresh();
     LibraryHeader header = LibraryHeader.of(source);
@@ -190,7 +190,7 @@ final class FunctionRegistry {
     counted();
   }
 
-  /** Removes a library; says whether it was there. */
+  /** Removes a library; returns whether it existed. */
   boolean delete(String name) {
     refresh();
     FunctionLibrary library = libraries.get(name);

@@ -16,7 +16,7 @@ import java.util.List;
 public final class LibraryCommands {
   private LibraryCommands() {}
 
-  /** Adds the commands that stand in a file. */
+  /** Registers the FUNCTION subcommands that can appear in a data file. */
   public static void register(Commands commands) {
     commands
         .register("function|load", LibraryCommands::load)

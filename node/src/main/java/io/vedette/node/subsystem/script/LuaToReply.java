@@ -16,7 +16,7 @@ final class LuaToReply {
   /** Redis's limit of Lua's stack, by which it bounds the depth. */
   private static final int MAX_SLOTS = 8000;
 
-  /** Up to a script's result: its error handler lies below that. */
+  /** The stack slots in use at the start: the error handler and the script's result. */
   private static final int SLOTS_BELOW = 2;
 
   private static final int SLOTS_FOR_ONE = 4;
@@ -53,7 +53,7 @@ final class LuaToReply {
     }
   }
 
-  /** Hears of the errors that are answered. */
+  /** Receives the errors that are written to the reply. */
   @FunctionalInterface
   interface Errors {
     void answered(String error, boolean counted);
@@ -190,13 +190,13 @@ final class LuaToReply {
     errors.answered(new String(line, StandardCharsets.ISO_8859_1), counted);
   }
 
-  /** An error's text as one line: without line ends around it, blanks for those within. */
+  /** Converts an error to one line: trims line breaks and replaces inner ones with spaces. */
   static byte[] errorLine(byte[] text) {
     byte[] line = trimmed(Arrays.copyOf(text, cEnd(text)));
     return singleLine(line, 0, line.length);
   }
 
-  /** A text without line ends around it. */
+  /** Removes leading and trailing line breaks. */
   static byte[] trimmed(byte[] text) {
     int from = 0;
     int to = text.length;
@@ -214,7 +214,7 @@ final class LuaToReply {
     out.line(type, singleLine(text.bytes(), 0, end));
   }
 
-  /** Where C takes a text to end. */
+  /** Returns the length up to the first NUL byte, like C's {@code strlen}. */
   private static int cEnd(byte[] text) {
     int end = 0;
     while (end < text.length && text[end] != 0) {

@@ -15,7 +15,7 @@ final class ProtectedCall extends LuaFunction {
     this.pcall = pcall;
   }
 
-  /** Without arguments Redis calls what it has put in the place of the result. */
+  /** Without arguments, Redis calls its result placeholder, {@code true}. */
   @Override
   public Object call(Object[] arguments) {
     return withText(pcall.call(arguments.length == 0 ? new Object[] {true} : arguments));

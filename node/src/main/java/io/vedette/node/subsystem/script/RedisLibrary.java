@@ -44,7 +44,7 @@ final class RedisLibrary {
     world.freeze();
   }
 
-  /** What a script of EVAL sees. */
+  /** Returns the API table for EVAL scripts. */
   LuaTable ofScripts() {
     LuaTable redis = ofFunctions();
     put(redis, "breakpoint", arguments -> false);
@@ -53,7 +53,7 @@ final class RedisLibrary {
     return redis;
   }
 
-  /** What a function sees when it is called. */
+  /** Returns the API table for function calls. */
   LuaTable ofFunctions() {
     LuaTable redis = ofLoading();
     put(redis, "call", arguments -> calls.call(arguments, true));
@@ -72,7 +72,7 @@ final class RedisLibrary {
     return redis;
   }
 
-  /** What a library sees while it is loaded, but for {@code register_function}. */
+  /** Returns the API table for library loading, without {@code register_function}. */
   static LuaTable ofLoading() {
     LuaTable redis = new LuaTable();
     put(redis, "log", RedisLibrary::log);
@@ -93,12 +93,12 @@ final class RedisLibrary {
     table.set(name, new JavaFunction(body));
   }
 
-  /** The table by which scripts know errors. */
+  /** Returns an error table, with the text in its {@code err} field. */
   static LuaTable error(String text) {
     return field("err", LuaString.of(text));
   }
 
-  /** The error that stops a script, its code word first. */
+  /** Returns an error to raise in a script. The text includes the error prefix. */
   static LuaError raised(String text) {
     return new LuaError(error(text));
   }
@@ -141,7 +141,7 @@ final class RedisLibrary {
     return LuaString.of(Sha1.hex(bytes, 0, bytes.length));
   }
 
-  /** A string's or number's bytes; none of any other value. */
+  /** Returns the bytes of a string or number, and no bytes for any other value. */
   private static byte[] text(Object value) {
     return switch (value) {
       case LuaString text -> text.bytes();

@@ -4,7 +4,7 @@ package io.vedette.node.subsystem.script;
 final class ReplyNumbers {
   private ReplyNumbers() {}
 
-  /** The number of a RESP3 double. */
+  /** Parses a RESP3 double. */
   static double parse(String text) {
     return switch (text) {
       case "inf" -> Double.POSITIVE_INFINITY;
@@ -14,7 +14,7 @@ final class ReplyNumbers {
     };
   }
 
-  /** What C makes of a double as a whole number. */
+  /** Converts a double to an integer as a C cast does on x86-64. */
   static long whole(double number) {
     return Math.abs(number) < 0x1p63 ? (long) number : Long.MIN_VALUE;
   }

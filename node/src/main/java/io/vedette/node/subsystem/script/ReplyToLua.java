@@ -25,7 +25,7 @@ final class ReplyToLua {
   private byte[] bytes;
   private int at;
 
-  /** The value of the one reply that a buffer holds. */
+  /** Converts the single reply in a buffer. */
   Object read(ReplyBuffer reply) {
     bytes = reply.bytes();
     at = 0;
@@ -61,7 +61,7 @@ final class ReplyToLua {
         yield next();
       }
       case '>' -> {
-        // What a server says unasked is no answer.
+        // Skip out-of-band data, which is not the reply.
         array();
         yield null;
       }

@@ -22,7 +22,7 @@ import io.vedette.store.command.Session;
 import io.vedette.store.number.DoubleText;
 import java.nio.charset.StandardCharsets;
 
-/** What {@code redis.call} and {@code redis.pcall} do: commands on behalf of a script. */
+/** Implements {@code redis.call} and {@code redis.pcall}. */
 final class ScriptCalls {
   private static final int KEEP_BYTES = 64 * 1024;
   private static final String FOREIGN_KEY = "ERR " + ProxyCommands.FOREIGN_KEY;
@@ -65,7 +65,7 @@ final class ScriptCalls {
     session.authenticated(true);
   }
 
-  /** A script begins, called by this client. */
+  /** Prepares for a script called by this client. */
   void begin(Session caller) {
     session.select(caller.db());
     session.actsFor(caller);
@@ -74,7 +74,7 @@ final class ScriptCalls {
     foreign = null;
   }
 
-  /** Executes a command; the answer is its reply, or raised if it is an error. */
+  /** Executes a command and returns its reply. An error is thrown if {@code raises} is set. */
   Object call(Object[] arguments, boolean raises) {
     if (!take(arguments)) {
       return fail(
@@ -128,7 +128,7 @@ final class ScriptCalls {
     return allKeys.complete(spec, session.db(), value);
   }
 
-  /** Whether the caller's user may execute such a command; null if there is none. */
+  /** Whether the caller's user may run the command; null if the command is unknown. */
   Boolean allows(Object[] arguments) {
     if (!take(arguments)) {
       throw new LuaError(

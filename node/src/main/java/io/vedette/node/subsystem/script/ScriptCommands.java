@@ -16,7 +16,7 @@ import io.vedette.store.script.ScriptFlag;
 import io.vedette.store.script.ScriptHeader;
 import java.util.Set;
 
-/** EVAL and its forms, and SCRIPT. Shard's thread only. */
+/** Implements EVAL, its variants and SCRIPT. Confined to the shard's thread. */
 final class ScriptCommands {
   private static final int DIGEST_LENGTH = 40;
   private static final CommandError NO_SCRIPT =
@@ -26,9 +26,9 @@ final class ScriptCommands {
   private static final LuaString ARGV = LuaString.of("ARGV");
 
   /**
-   * What is executed of a script.
+   * A compiled script.
    *
-   * @param flags what its first line says; null without such a line
+   * @param flags the flags in its shebang line; null without one
    */
   private record Compiled(String name, Set<ScriptFlag> flags, LuaFunction body)
       implements ScriptRunner.Callee {
@@ -44,10 +44,10 @@ final class ScriptCommands {
   private final ScriptCache cache;
   private final ScriptPort port;
 
-  /** Null until the first script comes, since most copies never see one. */
+  /** Created on first use, since most copies never run a script. */
   private LuaEnvironment world;
 
-  /** One table serves all scripts, since none has a place to keep it beyond its end. */
+  /** Reused for all scripts, since none can keep a reference after it ends. */
   private final LuaTable keys = new LuaTable();
 
   private final LuaTable arguments = new LuaTable();
@@ -107,7 +107,7 @@ final class ScriptCommands {
     }
   }
 
-  /** What a script that came from elsewhere lacks until it is called. */
+  /** Compiles a cached script on first use. */
   private Compiled compile(CachedScript script) {
     if (script.compiled() instanceof Compiled compiled) {
       return compiled;
@@ -129,7 +129,7 @@ final class ScriptCommands {
     }
   }
 
-  /** Adds a script that compiles; replicas hear of it as well. */
+  /** Compiles, caches and replicates a script. */
   private CachedScript add(Execution x, int argument, boolean kept) {
     CachedScript script = new CachedScript(x.copy(argument), kept);
     compile(script);
@@ -149,7 +149,7 @@ final class ScriptCommands {
     x.reply().bulk(script.sha());
   }
 
-  /** Another shard's script, which was compiled there. */
+  /** Caches a script that another shard has already validated. */
   private void learn(Execution x) {
     if (cache.findSource(x.bytes(), x.offset(2), x.length(2)) == null) {
       port.onScriptCached(cache.add(x.copy(2), false));

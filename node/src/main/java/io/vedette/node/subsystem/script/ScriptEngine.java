@@ -81,7 +81,7 @@ public final class ScriptEngine implements RunningScripts {
     }
   }
 
-  /** Sets {@code busy-reply-threshold}; 0 or less: others wait for as long as it takes. */
+  /** Sets {@code busy-reply-threshold}. With 0 or less, other clients wait indefinitely. */
   public void busyAfterMs(long thresholdMs) {
     watch.busyAfterMs(thresholdMs);
   }
@@ -119,7 +119,7 @@ public final class ScriptEngine implements RunningScripts {
       Set<ScriptFlag> flags = ScriptHeader.of(source).flags();
       return flags != null && flags.contains(ScriptFlag.NO_WRITES);
     } catch (CommandError e) {
-      // Its caller hears of it when it is called.
+      // The invalid header is reported when the script is called.
       return false;
     }
   }

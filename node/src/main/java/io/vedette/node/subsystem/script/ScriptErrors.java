@@ -10,7 +10,7 @@ import io.vedette.lua.runtime.LuaType;
 final class ScriptErrors {
   private ScriptErrors() {}
 
-  /** The text, its code word first. */
+  /** Returns the error text, including its prefix. */
   static String text(LuaError error) {
     if (error.value() instanceof LuaTable table) {
       return text(table.get("err"), "ERR unknown error");
@@ -18,12 +18,12 @@ final class ScriptErrors {
     return "ERR " + text(error.value(), LuaType.shown(error.value()));
   }
 
-  /** The text with the script's name and the place in it. */
+  /** Returns the error text with the script's name and line number. */
   static String placed(LuaError error, String script) {
     return text(error) + " script: " + script + ", on " + error.source() + ":" + error.line() + ".";
   }
 
-  /** Whether a command of the script has been counted with the error. */
+  /** Whether the error was already counted for one of the script's commands. */
   static boolean isCounted(LuaError error) {
     return error.value() instanceof LuaTable table
         && Boolean.TRUE.equals(table.get(ReplyToLua.COUNTED));

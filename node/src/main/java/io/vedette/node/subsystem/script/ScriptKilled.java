@@ -6,7 +6,7 @@ import io.vedette.lua.runtime.LuaError;
 final class ScriptKilled extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** The same as an error, with the place where the script was. */
+  /** The corresponding Lua error, with the script's position. */
   private final transient LuaError error;
 
   ScriptKilled(String text) {

@@ -12,13 +12,13 @@ import io.vedette.store.keyspace.CachedScript;
  * thread.
  */
 public interface ScriptPort {
-  /** Shows a call of a script to who watches, whether it succeeds or not. */
+  /** Sends a script call to the MONITOR clients, whether or not it succeeds. */
   void feedMonitors(Execution caller);
 
-  /** A script begins: what its commands change belongs together until {@link #end}. */
+  /** Starts a script. Its writes form one transaction until {@link #end}. */
   void begin(Execution caller);
 
-  /** Executes a command that may run, and has replicas hear of its changes if they are to. */
+  /** Executes a permitted command, and replicates its effects if requested. */
   void call(
       Execution x,
       Session session,
@@ -34,25 +34,24 @@ public interface ScriptPort {
   void undo();
 
   /**
-   * The script ended, however it did.
+   * Ends the script, whether or not it succeeded.
    *
-   * @return what its caller hears if all of it was in vain; null if not
+   * @return the error for the caller if the run was rolled back; otherwise null
    */
   CommandError end(Execution caller);
 
-  /** A script became known, or is to stay from now on. */
+  /** Called when a script is cached or becomes exempt from eviction. */
   void onScriptCached(CachedScript script);
 
-  /** All scripts were forgotten. */
   void onScriptsFlushed();
 
-  /** A command was refused before its execution; null if it is unknown. */
+  /** Counts a command rejected before execution; {@code spec} is null for an unknown one. */
   void rejected(CommandSpec spec, String error);
 
   /**
-   * A script answers an error.
+   * Counts a script that returned an error.
    *
-   * @param counted whether a command of the script had been counted with it
+   * @param counted whether the error was already counted for one of its commands
    */
   void failed(CommandSpec spec, String error, boolean counted);
 }

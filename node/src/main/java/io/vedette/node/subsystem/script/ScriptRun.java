@@ -22,13 +22,13 @@ final class ScriptRun {
   private boolean readOnly;
   private boolean exceedsMemory;
 
-  /** What the script sees of replies, 2 or 3. */
+  /** The RESP version of the replies that the script receives. */
   int protocol;
 
-  /** Where its writes go. */
+  /** The propagation targets set with {@code redis.set_repl}. */
   int replicationFlags;
 
-  /** Whether it has written, so that nothing may stop it any more. */
+  /** Whether the script has written, so that it can no longer be killed. */
   boolean hasWritten;
 
   /** Whether it has published a message, which a second run would publish again. */
@@ -43,7 +43,7 @@ final class ScriptRun {
   /** Whether the script has been asked to stop. */
   boolean killed;
 
-  /** A script begins, which may be called so that it cannot write. */
+  /** Resets the state for a new call. */
   void begin(Execution by, ScriptRunner.Callee called, boolean cannotWrite) {
     Set<ScriptFlag> flags = called.flags();
     caller = by;
@@ -67,12 +67,12 @@ final class ScriptRun {
     return caller != null;
   }
 
-  /** The command that called it; null if none runs. */
+  /** Returns the calling command; null if no script is running. */
   Execution caller() {
     return caller;
   }
 
-  /** The digest of a script, the name of a function. */
+  /** Returns the script's digest or the function's name. */
   String name() {
     return callee.name();
   }
@@ -96,7 +96,7 @@ final class ScriptRun {
     return readOnly;
   }
 
-  /** Whether it may call commands that need memory where there is none. */
+  /** Whether the script has the {@code allow-oom} flag. */
   boolean mayExceedMemory() {
     return exceedsMemory;
   }

@@ -48,7 +48,7 @@ final class ScriptRunner {
         new LuaToReply((error, counted) -> port.failed(run.caller().spec(), error, counted));
   }
 
-  /** Index of the word behind a call's keys, of which there are as many as the third word says. */
+  /** Returns the index of the first argument after the keys, as given by numkeys. */
   static int behindKeys(Execution x) {
     long keys = x.integer(2);
     if (keys > x.argumentCount() - FIRST_KEY) {
@@ -60,12 +60,10 @@ final class ScriptRunner {
     return FIRST_KEY + (int) keys;
   }
 
-  /** The keys of a call. */
   static Object[] keys(Execution x, int behindKeys) {
     return texts(x, FIRST_KEY, behindKeys);
   }
 
-  /** The arguments of a call. */
   static Object[] arguments(Execution x, int behindKeys) {
     return texts(x, behindKeys, x.argumentCount());
   }
@@ -83,12 +81,12 @@ final class ScriptRunner {
 
   /** A script or function that can be called. */
   interface Callee {
-    /** The digest of a script, the name of a function. */
+    /** Returns the script's digest or the function's name. */
     String name();
 
     boolean isEval();
 
-    /** What it says of itself; null if nothing. */
+    /** Returns the declared flags; null if there is no declaration. */
     Set<ScriptFlag> flags();
 
     LuaFunction body();
@@ -121,9 +119,9 @@ final class ScriptRunner {
   }
 
   /**
-   * Calls what lives in a world and answers its result.
+   * Runs a script or function in a Lua environment and writes its reply.
    *
-   * @param readOnly whether it may not write, whatever it says of itself
+   * @param readOnly whether writes are forbidden regardless of its flags
    */
   void call(
       Execution x, Callee callee, boolean readOnly, LuaEnvironment world, Object[] arguments) {

@@ -28,7 +28,7 @@ public final class ScriptTransaction implements ScriptPort {
   private final SpeculativeExecution speculation;
   private final KeyAccessGuard guard;
 
-  /** Where the present script began. */
+  /** The savepoint at the start of the current script. */
   private SpeculativeExecution.Mark before;
 
   public ScriptTransaction(
@@ -45,7 +45,7 @@ public final class ScriptTransaction implements ScriptPort {
     this.stats = of.stats();
   }
 
-  /** Between MULTI and EXEC a transaction has begun already. */
+  /** False inside MULTI, where a transaction is already open. */
   private static boolean isOutermost(Execution caller) {
     return caller.mayBlock();
   }

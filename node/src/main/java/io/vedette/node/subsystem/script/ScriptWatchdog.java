@@ -40,13 +40,13 @@ final class ScriptWatchdog implements LuaHost {
     busyAfterMs = thresholdMs;
   }
 
-  /** A script or function is called. Its start is taken when it turns out to run long. */
+  /** Called for each script call. The clock is read only if the script runs long. */
   void onCallStarted() {
     startedMs = NEVER;
     warned = false;
   }
 
-  /** A library is loaded: it has half a second. */
+  /** Starts the time limit for a library load. */
   void onLoadStarted() {
     loadingEndsMs = monotonicMs.getAsLong() + LOADING_MS;
   }
@@ -69,7 +69,7 @@ final class ScriptWatchdog implements LuaHost {
     }
     startedMs = Math.min(startedMs, now);
     onInterval.run();
-    // Or a script that waits for a time would wait for ever.
+    // Let TIME advance, or a script that polls it would never end.
     run.timeMoved = isBusy();
     if (run.killed) {
       LOG.info("Lua script killed by user with SCRIPT KILL.");

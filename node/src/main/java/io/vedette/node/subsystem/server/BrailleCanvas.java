@@ -13,14 +13,14 @@ final class BrailleCanvas {
   private final int height;
   private final boolean[] dots;
 
-  /** An empty one, of so many dots. */
+  /** Creates an empty canvas; the size is in pixels. */
   BrailleCanvas(int width, int height) {
     this.width = width;
     this.height = height;
     dots = new boolean[width * height];
   }
 
-  /** Draws a line between two dots; what lies outside is not seen. */
+  /** Draws a line, clipped to the canvas. */
   void line(int fromX, int fromY, int toX, int toY) {
     int steps = Math.max(1, Math.max(Math.abs(toX - fromX), Math.abs(toY - fromY)));
     for (int i = 0; i <= steps; i++) {

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * handler, and internal ones, are not shown.
  */
 public final class CommandCommands {
-  /** Where the asked-for command begins in {@code COMMAND GETKEYS}. */
+  /** The argument index of the inspected command in {@code COMMAND GETKEYS}. */
   private static final int COMMAND = 2;
 
   private final Commands commands;
@@ -35,7 +35,7 @@ public final class CommandCommands {
     this.commands = commands;
   }
 
-  /** Adds the handlers; to be called after all others were added, or before, as one likes. */
+  /** Adds the handlers. Other commands may be registered before or after. */
   public static void register(Commands commands) {
     CommandCommands own = new CommandCommands(commands);
     commands
@@ -47,7 +47,7 @@ public final class CommandCommands {
         .register("command|getkeys", x -> own.getKeys(x, false))
         .register("command|getkeysandflags", x -> own.getKeys(x, true))
         .register("command|help", HelpText.handler(HELP))
-        // None can be loaded, which tools ask about before anything else.
+        // Modules are not supported, but many tools list them on connect.
         .register("module|list", x -> x.reply().array(0));
   }
 
@@ -195,7 +195,7 @@ public final class CommandCommands {
     }
   }
 
-  /** Whether a number of keys is announced that do not follow. */
+  /** Whether numkeys is nonzero but the keys are missing. */
   private static boolean lacksCounted(Execution x, KeySpec keys) {
     return keys.place() instanceof KeyPosition.Counted counted
         && x.argumentCount() > counted.countAt() + COMMAND

@@ -9,7 +9,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Arrays;
 import java.util.List;
 
-/** Command specs in the shape in which COMMAND answers them. */
+/** Formats command specifications for COMMAND replies. */
 final class CommandReplies {
   private CommandReplies() {}
 
@@ -51,7 +51,7 @@ final class CommandReplies {
         .toList();
   }
 
-  /** A set of statuses. */
+  /** Writes a set of simple strings. */
   static void statuses(ReplyBuffer reply, String prefix, List<String> words) {
     reply.set(words.size());
     words.forEach(word -> reply.simple(prefix + word));

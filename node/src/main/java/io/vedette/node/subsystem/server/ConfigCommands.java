@@ -79,7 +79,7 @@ public final class ConfigCommands {
     x.reply().ok();
   }
 
-  /** Arguments after the subcommand, one char a byte. */
+  /** Returns the arguments after the subcommand, with one char for each byte. */
   private static List<String> arguments(Execution x) {
     List<String> arguments = new ArrayList<>();
     for (int i = 2; i < x.argumentCount(); i++) {

@@ -21,7 +21,6 @@ public final class InfoCommand {
     this.copy = copy;
   }
 
-  /** Adds the handler. */
   static void register(Commands commands, ShardCopyContext copy) {
     commands.register("info", new InfoCommand(copy)::info);
   }

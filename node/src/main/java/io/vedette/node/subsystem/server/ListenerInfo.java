@@ -6,14 +6,14 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.transport.tls.TlsDirectives;
 import java.util.List;
 
-/** Where a copy takes connections, as INFO's section Server lists it. */
+/** Reports a copy's listeners in INFO server. */
 final class ListenerInfo {
   private ListenerInfo() {}
 
   /**
-   * A line for each kind of listener.
+   * Reports one line per listener type.
    *
-   * @param port that the copy is known by
+   * @param port the copy's announced port
    */
   static void report(StatsSink out, ConfigSet config, int port) {
     int encrypted = config.get(TlsDirectives.PORT);

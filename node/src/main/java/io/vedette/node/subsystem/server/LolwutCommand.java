@@ -18,14 +18,13 @@ public final class LolwutCommand {
 
   private static final String VERSION_LINE = "Redis ver. " + RedisVersion.REPORTED + "\n";
 
-  /** How far the last row's squares turn at most, in radians, and move, in sides. */
+  /** The maximum rotation of the squares in the last row, in radians. */
   private static final double MAX_TURN = 1;
 
   private static final double MAX_SHIFT = 0.5;
 
   private LolwutCommand() {}
 
-  /** Adds the handler. */
   public static void register(Commands commands) {
     commands.register("lolwut", LolwutCommand::lolwut);
   }
@@ -51,7 +50,7 @@ public final class LolwutCommand {
     int width = 2 * columns;
     int margin = width > 4 ? 2 : 0;
     int side = (width - 2 * margin) / perRow;
-    // Redis would draw hundreds of megabytes of few squares as wide as can be.
+    // Limit the output, which for a few very large squares would be hundreds of megabytes.
     int rows = Math.min(wantedRows, Math.max(1, MAX_DOTS / (width * Math.max(1, side))));
     BrailleCanvas canvas = new BrailleCanvas(width, side * rows + 2 * margin);
     for (int row = 0; row < rows; row++) {

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Reports the INFO fields about the process, and those that exist only for Redis compatibility. */
 final class ServerInfo {
-  /** Its numbers in Prometheus. */
+  /** The Prometheus metric definitions. */
   static final String METRICS =
       """
       latest_fork_usec redis_latest_fork_usec 1 Always 0; Vedette does not fork
@@ -24,7 +24,7 @@ final class ServerInfo {
   private static final int LRU_CLOCK_MASK = 0xffffff;
   private static final int SECONDS_DECIMALS = 6;
 
-  /** What Redis counts of things that do not exist here; tools read it all the same. */
+  /** Redis counters that do not apply to Vedette, reported because tools expect them. */
   private static final List<String> ABSENT =
       List.of(
           "active_defrag_hits",
@@ -62,7 +62,7 @@ final class ServerInfo {
         .text("monotonic_clock", "POSIX clock_gettime")
         .text("multiplexing_api", process.transport())
         .text("atomicvar_api", "java-varhandle")
-        // What Redis says where another compiler made it.
+        // Redis reports this value when it is not built with GCC.
         .text("gcc_version", "0.0.0")
         .count("process_id", process.pid())
         .text("process_supervised", process.supervised())
@@ -91,7 +91,7 @@ final class ServerInfo {
         .measure("used_cpu_user_main_thread", process.threadUserCpuSeconds(), SECONDS_DECIMALS);
   }
 
-  /** The end of the section Stats. */
+  /** Reports the remaining fields of INFO stats. */
   static void rest(StatsSink out, CopyStats stats) {
     out.count("latest_fork_usec", 0)
         .count("total_forks", 0)

@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
  * </pre>
  */
 public final class CopyShutdown {
-  /** An append-only file that takes longer to sync has a disk that does not work. */
+  /** If the final fsync takes longer than this, the disk is considered failed. */
   private static final long MAX_SYNC_MS = 10_000;
 
   private enum State {
@@ -48,12 +48,12 @@ public final class CopyShutdown {
   private long offset;
   private long deadlineMs;
 
-  /** Tells saves of different shutdowns apart: one that was cancelled may still end. */
+  /** Numbers the shutdowns, because the save of a canceled one may still complete. */
   private int attempt;
 
   /**
-   * @param timeoutMs longest wait for replicas, {@code shutdown-timeout}; 0: none
-   * @param log an operator should read this
+   * @param timeoutMs the maximum wait for replicas, {@code shutdown-timeout}; 0 not to wait
+   * @param log receives messages for the operator
    */
   public CopyShutdown(
       Replication replication,
@@ -75,9 +75,9 @@ public final class CopyShutdown {
   }
 
   /**
-   * Begins, unless it has begun already.
+   * Starts the shutdown, unless one is in progress.
    *
-   * @param whenDone gets the reason if the copy cannot leave; it serves again then
+   * @param whenDone receives the failure reason, if any; the copy then resumes serving
    */
   public void begin(ShutdownRequest wanted, Consumer<Optional<String>> whenDone) {
     if (state != State.SERVING) {
@@ -106,7 +106,7 @@ public final class CopyShutdown {
     return !replication.isMaster() || replication.replicas().allHave(offset);
   }
 
-  /** Looks whether the next step can be taken; to be called after every message. */
+  /** Advances to the next step if possible. Call it after every message. */
   public void proceed() {
     if (state != State.SERVING && state != State.READY && replication.isDataReleased()) {
       // A full resync has released the data meanwhile, so there is nothing left to sync or save.
@@ -192,7 +192,7 @@ public final class CopyShutdown {
     done.accept(Optional.of(reason));
   }
 
-  /** Serves again, if the process is still there to serve. */
+  /** Cancels the shutdown and resumes serving. */
   public void cancel() {
     if (state == State.SAVING) {
       saves.abort("the shutdown was canceled");

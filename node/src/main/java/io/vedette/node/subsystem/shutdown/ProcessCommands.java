@@ -10,22 +10,22 @@ import java.nio.charset.StandardCharsets;
 /** TIME and SHUTDOWN. */
 public final class ProcessCommands {
 
-  /** Microseconds since 1970. */
+  /** Supplies the time in Unix microseconds. */
   @FunctionalInterface
   public interface Clock {
     long microseconds();
   }
 
-  /** Ends the process. */
+  /** Shuts down the process. */
   public interface Shutdowns {
     /**
-     * Begins to; returns at once.
+     * Starts a shutdown without blocking.
      *
-     * @param failed run on the caller's thread if it does not come to the end
+     * @param failed runs on the caller's thread if the shutdown fails or is aborted
      */
     void request(ShutdownRequest request, Runnable failed);
 
-    /** Cancels what was begun; false if there is nothing, or if it is too late. */
+    /** Cancels the shutdown in progress; returns false if there is none or it is too late. */
     boolean abort();
   }
 
@@ -40,7 +40,6 @@ public final class ProcessCommands {
     this.shutdown = shutdown;
   }
 
-  /** Adds the handlers. */
   public static void register(Commands commands, Clock clock, Shutdowns shutdown) {
     ProcessCommands own = new ProcessCommands(clock, shutdown);
     commands.register("time", own::time).register("shutdown", own::shutdown);
@@ -53,10 +52,7 @@ public final class ProcessCommands {
     x.reply().bulkLong(now % 1_000_000);
   }
 
-  /**
-   * The client waits until its connection ends with the process, and is answered only if that does
-   * not happen.
-   */
+  /** Blocks the client until the process exits. It gets a reply only if the shutdown fails. */
   private void shutdown(Execution x) {
     boolean save = false;
     boolean noSave = false;

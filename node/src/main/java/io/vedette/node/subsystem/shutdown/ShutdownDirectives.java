@@ -15,7 +15,7 @@ public final class ShutdownDirectives {
   public static final Directive<ShutdownRequest> SHUTDOWN_ON_SIGTERM =
       Directive.of("shutdown-on-sigterm", new ShutdownType(), ShutdownRequest.DEFAULT);
 
-  /** What a signal of this name, without SIG, asks for. */
+  /** Returns the shutdown options for a signal name (TERM or INT). */
   public static ShutdownRequest onSignal(ConfigSet config, String name) {
     return config.get(name.equals("INT") ? SHUTDOWN_ON_SIGINT : SHUTDOWN_ON_SIGTERM);
   }

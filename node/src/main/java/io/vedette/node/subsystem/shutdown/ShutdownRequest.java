@@ -9,10 +9,10 @@ package io.vedette.node.subsystem.shutdown;
  * @param force to exit even if saving fails
  */
 public record ShutdownRequest(boolean save, boolean noSave, boolean now, boolean force) {
-  /** As the save points say. */
+  /** Saves only if save points are configured. */
   public static final ShutdownRequest DEFAULT = new ShutdownRequest(false, false, false, false);
 
-  /** The copies have no data any more. */
+  /** Skips the save, for a process whose copies have no data left. */
   public static final ShutdownRequest NOTHING_TO_SAVE =
       new ShutdownRequest(false, true, false, false);
 }

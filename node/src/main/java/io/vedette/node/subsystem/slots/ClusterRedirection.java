@@ -49,7 +49,7 @@ final class ClusterRedirection {
     this.directory = directory;
   }
 
-  /** The error, code word first; null if the command is served here. */
+  /** Returns the error, with its prefix; null if this copy serves the command. */
   String refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
     Transaction transaction = session.transaction();
     if (transaction != null && spec.name().equals(Transaction.EXEC)) {
@@ -90,7 +90,7 @@ final class ClusterRedirection {
       if (owner != null) {
         return moved(slot, owner, session);
       }
-      // A copy that has just started says that it loads.
+      // A copy that is still loading returns LOADING instead.
       return state.isLoading() ? null : UNBOUND;
     }
     return switch (control.role()) {
@@ -123,7 +123,7 @@ final class ClusterRedirection {
     return "MOVED " + slot + " " + host + ":" + port;
   }
 
-  /** The slot of all keys so far; {@link #NO_KEY}, {@link #SEVERAL}. */
+  /** Returns the common slot of all keys so far, {@link #NO_KEY} or {@link #SEVERAL}. */
   private static int slotOf(CommandSpec spec, CommandBatch batch, int command, int before) {
     if (spec.keySpecs().isEmpty() || beginsScan(spec, batch, command)) {
       return before;
@@ -143,7 +143,7 @@ final class ClusterRedirection {
         batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
   }
 
-  /** Any copy answers the cursor 0, which is the only one that is so short. */
+  /** Any copy accepts the initial cursor 0, the only one with a single character. */
   private static boolean beginsScan(CommandSpec spec, CommandBatch batch, int command) {
     return spec.has(CommandFlag.ABSENT)
         && spec.name().equals("clusterscan")
@@ -154,7 +154,7 @@ final class ClusterRedirection {
     return before == NO_KEY || before == slot ? slot : SEVERAL;
   }
 
-  /** There is one database for these clients. */
+  /** Redis Cluster clients may use only database 0. */
   private static String wrongDatabase(CommandSpec spec, CommandBatch batch, int command) {
     return switch (spec.name()) {
       case "select" ->

@@ -33,7 +33,7 @@ final class HiddenKeys {
   private final UnownedKeyCleaner cleaner;
   private final BackgroundScheduler.Job countJob;
 
-  /** Deletes keys that neither belong here nor to a move; null: there is nothing to do. */
+  /** Deletes keys of slots that are neither owned nor migrating; null while idle. */
   private UnownedKeyCleaner rest;
 
   /**
@@ -56,12 +56,12 @@ final class HiddenKeys {
 
   private boolean counting;
 
-  /** The moves after which keys are being deleted, and the epoch in which that began. */
+  /** The migrations whose leftover keys are being deleted. */
   private List<TopologyVersion> cleaned = List.of();
 
   private long cleanedEpoch;
 
-  /** Where the last deletion stands in the stream; -1 before it is known. */
+  /** The stream offset of the last deletion; -1 until it is known. */
   private long cleanOffset;
 
   HiddenKeys(
@@ -78,7 +78,7 @@ final class HiddenKeys {
     this.cleaner = new UnownedKeyCleaner(copy, replication, scriptPaused);
   }
 
-  /** Another topology holds, or another role. */
+  /** Called when the topology or the copy's role changes. */
   void onTopology() {
     checkForStaleData();
     copy.keyspace().moving(present());
@@ -99,7 +99,7 @@ final class HiddenKeys {
     count();
   }
 
-  /** A shard without slots has no keys, but copies of an earlier one may not have heard of that. */
+  /** Deletes stale keys, including those left by a removed shard of the same name. */
   private void cleanRest(boolean isAppointed) {
     SlotSet own = moving.shard().map(Shard::slots).orElse(SlotSet.NONE);
     boolean isMaster = replication.isMaster() && moving.shard().isPresent();
@@ -168,7 +168,7 @@ final class HiddenKeys {
     return moving.leaving().isEmpty() ? null : new MigratingKeys(moving.leaving(), Fate.LEAVING);
   }
 
-  /** Counts on, if other data were loaded since. */
+  /** Does periodic work, and recounts the keys if the data has been replaced. */
   void tick() {
     if (rest != null && rest.isDone()) {
       stopRest();
@@ -220,7 +220,7 @@ final class HiddenKeys {
     }
   }
 
-  /** How far the master is with deleting. */
+  /** Returns the master's cleanup progress. */
   List<SlotMoveProgress> progress() {
     boolean isClean = isClean();
     return cleaned.stream()
@@ -256,7 +256,7 @@ final class HiddenKeys {
         && (deletion == null || deletion.isComplete());
   }
 
-  /** What INFO says while slots move. */
+  /** Reports the INFO fields of a running slot migration. */
   void report(StatsSink out) {
     if (!moving.hidden().isEmpty() || !moving.leaving().isEmpty()) {
       out.count("moving_slots_hidden", moving.hidden().size())

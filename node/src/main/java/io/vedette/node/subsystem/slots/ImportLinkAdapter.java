@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class ImportLinkAdapter implements SlotImport.Surroundings {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
-  /** How far copied keys may run ahead of replicas: a fraction of what these may lack at most. */
+  /** How far the import may run ahead of the replicas; a fraction of their buffer limit. */
   private static final long MAX_AHEAD_BYTES = 16L << 20;
 
   private final ShardCopyContext copy;

@@ -55,7 +55,7 @@ final class ImportedKeys {
     return word.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Takes a key out of what was loaded, and has it here; false if it is not there. */
+  /** Moves a staged key into this shard's keyspace; returns false if it is not staged. */
   boolean take(Database from, byte[] key) {
     Object entry = from.remove(key, 0, key.length);
     if (entry == null) {
@@ -88,7 +88,7 @@ final class ImportedKeys {
     return executor.hasDatabase(index);
   }
 
-  /** Executes a command of the other master's stream, and has it in ours. */
+  /** Executes a command of the source's stream and appends it to this shard's stream. */
   void execute(CommandBatch batch, int command, int database) {
     executor.executeWithoutExpiry(batch, command, database);
     stats.recordChanges(1);

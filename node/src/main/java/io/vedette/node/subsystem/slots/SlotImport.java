@@ -55,14 +55,14 @@ final class SlotImport {
     FOLLOWING
   }
 
-  /** The way to the other master, and what else is not this class's. */
+  /** The link to the source master and the other services that the import needs. */
   interface Surroundings {
     /**
-     * Connects, and ends the link before.
+     * Connects, replacing any previous link.
      *
-     * @param number marks its events
-     * @param historyId to continue, or {@link PsyncDecision#NO_HISTORY}
-     * @param nextByte wanted next, counted from 1; -1 without a history
+     * @param number identifies the link in its events
+     * @param historyId the history to continue, or {@link PsyncDecision#NO_HISTORY}
+     * @param nextByte the next offset, counted from 1; -1 without a history
      */
     void connect(int number, SlotMove move, Endpoint master, String historyId, long nextByte);
 
@@ -75,7 +75,7 @@ final class SlotImport {
     /** Returns an applied batch to the link. */
     void recycle(CommandBatch batch);
 
-    /** Has {@link #slice} called soon, behind what clients want. */
+    /** Schedules a call of {@link #slice} after pending client work. */
     void requestSlice();
 
     /** Whether clients send this shard their FUNCTION commands. If not, it follows the source's. */
@@ -87,7 +87,7 @@ final class SlotImport {
     /** Sets the memory of the snapshot being loaded, and returns whether that much is free. */
     boolean reserveMemory(long bytes);
 
-    /** Whether this shard's own replicas have to catch up first, lest they be cut off. */
+    /** Whether this shard's replicas must catch up first to avoid being disconnected. */
     boolean areReplicasBehind();
 
     void logInfo(String text);
@@ -133,16 +133,16 @@ final class SlotImport {
   private long expected;
   private boolean hasReportedCopy;
 
-  /** No more keys are taken until there is memory for them. */
+  /** Whether the import is paused for lack of memory. */
   private boolean paused;
 
   /** Whether the last snapshot did not fit in memory. */
   private boolean isTooLarge;
 
-  /** No more keys are taken until replicas have more of those before. */
+  /** Whether the import is paused until the replicas catch up. */
   private boolean waits;
 
-  /** The former owner was fenced in this epoch, and its leader told that all is here; 0: none. */
+  /** The handover epoch whose leader was told that the import is complete; 0 for none. */
   private long promisedEpoch;
 
   /** Whether a flush on this shard has deleted imported keys. */
@@ -172,9 +172,9 @@ final class SlotImport {
   }
 
   /**
-   * A topology came in which the slots are still on their way.
+   * Handles a topology in which the slots are still being copied.
    *
-   * @param epoch in which the other shard's master was appointed
+   * @param epoch the epoch of the source's master
    */
   void follow(Endpoint now, long epoch, long nowMs) {
     if (epoch >= promisedEpoch) {
@@ -212,8 +212,8 @@ final class SlotImport {
   }
 
   /**
-   * Whole databases were flushed here, or exchanged. Once the slots are about to change hands that
-   * concerns their keys as well: then it counts only if they do not.
+   * Records a local flush or swap, which restarts the import. During a handover it applies to the
+   * imported keys too, so the import restarts only if the handover fails.
    */
   void onFlushed() {
     if (stage != Stage.CLEANING) {
@@ -226,7 +226,7 @@ final class SlotImport {
     }
   }
 
-  /** The slots are this shard's, or stay where they were; or this is no master any more. */
+  /** Stops the import after a handover, a cancellation or a demotion. */
   void stop() {
     link++;
     staged = null;
@@ -281,7 +281,7 @@ final class SlotImport {
     cleaner.begin(move.slots());
   }
 
-  // ---- what the link brings
+  // ---- link events
 
   void onLink(LinkEvent event, long nowMs) {
     if (event.linkNumber() != link) {
@@ -328,7 +328,7 @@ final class SlotImport {
             + " s");
   }
 
-  /** The other side does not know any more where we were. */
+  /** Called when the source cannot continue with a partial resync. */
   private void mustStartOver(long nowMs) {
     if (promisedEpoch == 0) {
       surroundings.logInfo("Restarting the copy of slots " + move.slots() + " from " + master);
@@ -341,7 +341,7 @@ final class SlotImport {
   }
 
   private void onLoaded(LinkEvent.Loaded snapshot, long nowMs) {
-    // From now on each key counts as the copy's own when it is taken.
+    // From now on, each key counts toward the copy's memory when it is imported.
     surroundings.reserveMemory(0);
     isTooLarge = false;
     staged = snapshot.data();
@@ -362,7 +362,7 @@ final class SlotImport {
     surroundings.requestSlice();
   }
 
-  /** Takes some of the keys that were loaded. */
+  /** Imports the next slice of staged keys. */
   void slice() {
     if (stage != Stage.TAKING || staged == null) {
       return;
@@ -391,7 +391,7 @@ final class SlotImport {
       }
     }
     if (staged.size() > 0) {
-      // Keys may change their places while others are taken away.
+      // Scan again: removals may have moved other keys within the table.
       takingDatabase = 0;
       surroundings.requestSlice();
       return;
@@ -490,7 +490,7 @@ final class SlotImport {
             batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
   }
 
-  /** From all databases, as COPY and MOVE write to another one than that of the stream. */
+  /** Imports a command's keys from all databases, since COPY and MOVE can target any. */
   private void takeKeysOf(CommandBatch batch, int command, CommandSpec spec) {
     for (KeySpec names : spec.keySpecs()) {
       for (int name : names.place().in(batch, command, 0)) {
@@ -523,7 +523,7 @@ final class SlotImport {
     return sum[0];
   }
 
-  // ---- what others want to know
+  // ---- state
 
   /**
    * Returns whether everything up to the offset has been imported. If so, the import does not
@@ -559,9 +559,9 @@ final class SlotImport {
   }
 
   /**
-   * How far it is.
+   * Returns the import's progress.
    *
-   * @param safe whether a majority has nearly all of it, and has persisted the copied keys
+   * @param safe whether a majority is nearly in sync and has persisted the copied keys
    * @param diskTrouble why the keys are not persisted; empty if there is no problem
    */
   SlotMoveProgress progress(boolean safe, String diskTrouble) {

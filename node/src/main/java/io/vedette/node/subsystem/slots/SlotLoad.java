@@ -8,7 +8,7 @@ import io.vedette.protocol.topology.SlotRange;
 
 /** Estimates the command rate of each slot by sampling. Samples older than a minute decay. */
 final class SlotLoad implements CommandSampler {
-  /** Enough to tell busy slots from others, few enough to cost nothing. */
+  /** Enough to identify busy slots at negligible cost. */
   private static final int SAMPLES_PER_SECOND = 100;
 
   private static final long HALF_LIFE_MS = 60_000;
@@ -23,12 +23,12 @@ final class SlotLoad implements CommandSampler {
     fadesAtMs = nowMs + HALF_LIFE_MS;
   }
 
-  /** One command in so many is to be sampled where so many are executed a second. */
+  /** Returns the number of commands per sample for a command rate. */
   static int interval(long commandsPerSecond) {
     return Math.clamp(commandsPerSecond / SAMPLES_PER_SECOND, 1, 100_000);
   }
 
-  /** It is charged to the slot of its first key: all the others are mostly there as well. */
+  /** Attributes the command to its first key's slot, which usually holds the others too. */
   @Override
   public void onSample(CommandSpec spec, CommandBatch batch, int command, int standsFor) {
     int[] keys = spec.keysIn(batch, command, 0);

@@ -37,7 +37,6 @@ public final class SlotMigrationState {
     }
   }
 
-  /** What the copy knows of the whole database. */
   public Topology topology() {
     return topology;
   }
@@ -47,17 +46,17 @@ public final class SlotMigrationState {
     return hidden;
   }
 
-  /** Slots that another shard copies from here: it must understand what the stream says of them. */
+  /** Returns the slots that another shard is importing from this copy's stream. */
   public SlotSet leaving() {
     return leaving;
   }
 
-  /** Whether keys are refused that are not this shard's. */
+  /** Whether commands on other shards' keys are refused. */
   boolean isGuarded() {
     return topology.hasMoved() && topology.shards().size() > 1 || !hidden.isEmpty();
   }
 
-  /** The move that brings slots here at present. */
+  /** Returns the migration that is copying slots to this shard, if any. */
   public Optional<SlotMove> arriving() {
     return topology.moves().stream()
         .filter(move -> move.phase() == Phase.COPYING && move.to().equals(shard))
@@ -72,7 +71,7 @@ public final class SlotMigrationState {
         .findFirst();
   }
 
-  /** Moves after which keys are to be deleted here. */
+  /** Returns the migrations whose leftover keys this shard must delete. */
   List<SlotMove> toClean() {
     return topology.moves().stream()
         .filter(move -> move.isHiddenAt(shard) && move.phase() != Phase.COPYING)

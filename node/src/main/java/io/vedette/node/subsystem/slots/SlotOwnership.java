@@ -24,10 +24,10 @@ final class SlotOwnership implements SlotGuard {
   private final SlotMigrationState moving;
   private SlotSet own = SlotSet.NONE;
 
-  /** Every command asks. */
+  /** Cached, because every command checks it. */
   private boolean isOn;
 
-  /** What clients of Redis Cluster are told; null: there are none. */
+  /** Null unless Redis Cluster clients are enabled. */
   private ClusterRedirection redirection;
 
   SlotOwnership(
@@ -41,13 +41,12 @@ final class SlotOwnership implements SlotGuard {
     this.moving = moving;
   }
 
-  /** Has clients guided as Redis Cluster does; null: not any more. */
+  /** Enables Redis Cluster redirections; null disables them. */
   void redirect(ClusterRedirection by) {
     redirection = by;
     isOn = moving.isGuarded() || by != null;
   }
 
-  /** Another topology holds. */
   void onTopology() {
     SlotSet before = own;
     own = moving.shard().map(Shard::slots).orElse(SlotSet.NONE);
@@ -82,7 +81,7 @@ final class SlotOwnership implements SlotGuard {
     Transaction transaction = session.transaction();
     String refusal = moved(spec, batch, command);
     if (transaction != null && spec.name().equals(Transaction.EXEC)) {
-      // Slots may have left since its commands were queued.
+      // Slots may have moved since the transaction's commands were queued.
       CommandBatch queued = transaction.commands();
       for (int i = 0; i < transaction.size() && refusal == null; i++) {
         refusal = moved(transaction.spec(i), queued, i);
@@ -93,7 +92,7 @@ final class SlotOwnership implements SlotGuard {
 
   @Override
   public String moved(CommandSpec spec, CommandBatch batch, int command) {
-    // Channels have slots, too, but a message is nobody's.
+    // Channels hash to slots too, but any shard accepts Pub/Sub commands.
     if (spec.keySpecs().isEmpty() || spec.has(CommandFlag.PUBSUB)) {
       return null;
     }

@@ -41,12 +41,12 @@ final class SlotWeightSampler {
   }
 
   /**
-   * What the copy weighs now.
+   * Returns the copy's current weight.
    *
-   * @param slots whose weights are to be told
+   * @param slots the slots whose weights to include
    */
   CopyWeight weight(SlotSet slots) {
-    // There may be keys of other slots, too, which arrive or have left.
+    // The total may include keys of slots that are arriving or have left.
     double seen = bytes.total();
     double each = seen == 0 ? 0 : copy.keyspace().memoryBytes() / seen;
     return new CopyWeight(

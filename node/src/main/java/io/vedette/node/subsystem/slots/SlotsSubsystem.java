@@ -40,7 +40,7 @@ import java.util.Optional;
  * weights to the sentinels.
  */
 public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
-  /** Its numbers in Prometheus. */
+  /** The Prometheus metric definitions. */
   private static final String METRICS =
       """
       moving_keys vedette_moving_keys 1 Keys on this copy in slots that are being migrated
@@ -52,7 +52,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
 
-  /** What replicas may lack of the copied keys when these are said to be here. */
+  /** The maximum replica lag at which an import is reported as ready. */
   private static final long MAX_BEHIND_BYTES = 4L << 20;
 
   private final ShardCopyContext copy;
@@ -70,13 +70,13 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   private final SlotWeightSampler weightSampler;
   private final ImportDurability durability;
 
-  /** Slots that are copied from another master; null: none are. */
+  /** The running import, or null. */
   private SlotImport arriving;
 
-  /** What a leader waits for to hand slots over; null: nothing. */
+  /** The leader's pending catch-up request for a slot handover, or null. */
   private CatchUp asked;
 
-  /** How often databases had been flushed or exchanged when that was last looked at. */
+  /** The number of database flushes and swaps at the last check. */
   private long exchanges;
 
   /**
@@ -220,7 +220,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     }
   }
 
-  // ---- what sentinels want
+  // ---- sentinel messages
 
   @Override
   public void onTopology(Topology topology) {
@@ -252,7 +252,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     }
   }
 
-  /** The shard is gone: it had no key any more, and one of that name later shall have none. */
+  /** Clears the copy of a removed shard, so that a later shard of that name starts empty. */
   private void rest() {
     if (replication.isMaster()) {
       ImportedKeys keys = new ImportedKeys(copy, replication);
@@ -300,7 +300,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     answer();
   }
 
-  /** More of the other master's stream is here, which a leader may be waiting for. */
+  /** Answers the leader's catch-up request if the import has reached its offset. */
   private void answer() {
     lookAtData();
     // A pending FLUSHALL that the old owner has already applied would delete the later writes too.
@@ -327,7 +327,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     durability.confirm(request.epoch(), () -> control.send(request.from(), reply));
   }
 
-  /** Slots change hands only when a majority has their keys: until then writes would wait. */
+  /** A handover blocks writes until a majority has the keys, so replica lag must be low. */
   private boolean areReplicasNear() {
     long held = replication.quorum().heldOffset(ConfirmPolicy.MAJORITY);
     return held >= replication.offset() - MAX_BEHIND_BYTES;

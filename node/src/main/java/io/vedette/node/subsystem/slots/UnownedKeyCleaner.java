@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 public final class UnownedKeyCleaner {
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
-  /** How soon to look again whether keys may be deleted. */
+  /** The retry delay while deletions are not allowed. */
   private static final long AGAIN_MS = 20;
 
   private final ShardCopyContext copy;
@@ -25,7 +25,7 @@ public final class UnownedKeyCleaner {
   private final WriteStream stream;
   private final BackgroundScheduler.Job job;
 
-  /** Null before the first, and after {@link #stop}. */
+  /** Null before {@link #begin} and after {@link #stop}. */
   private SlotSweep sweep;
 
   public UnownedKeyCleaner(
@@ -36,18 +36,18 @@ public final class UnownedKeyCleaner {
     this.job = copy.background().newJob(BackgroundScheduler.Kind.SLOT_CLEANUP, this::slice);
   }
 
-  /** Begins to delete all keys of these slots, in place of what it did before. */
+  /** Starts to delete the keys of these slots, replacing any running cleanup. */
   public void begin(SlotSet slots) {
     sweep = new SlotSweep(copy.keyspace(), slots, this::deleted);
     job.request();
   }
 
-  /** Leaves what is not deleted yet. */
+  /** Stops the cleanup and leaves the remaining keys. */
   public void stop() {
     sweep = null;
   }
 
-  /** Whether no such key is left: a whole walk has found none. */
+  /** Whether a full scan has found no more keys to delete. */
   public boolean isDone() {
     return sweep != null && sweep.isDone();
   }
@@ -71,7 +71,7 @@ public final class UnownedKeyCleaner {
     }
   }
 
-  /** Whether keys may go that no client deletes: then the stream is this copy's to write, too. */
+  /** Whether this copy may delete keys on its own and write that to the stream. */
   private boolean mayDelete() {
     return stream.isMaster()
         && copy.keyspace().expiryPolicy().mayDelete()

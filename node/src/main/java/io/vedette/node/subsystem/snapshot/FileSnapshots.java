@@ -20,24 +20,24 @@ import java.util.function.Supplier;
  * Confined to the shard's thread.
  */
 public final class FileSnapshots {
-  /** Most bytes of a snapshot in memory before writes are held. */
+  /** The buffered snapshot size at which writes are held. */
   public static final long MAX_UNWRITTEN_SNAPSHOT_BYTES = 32L << 20;
 
-  /** The walk pauses at this many, so that the rest is left to writes. */
+  /** The buffered size at which the scan pauses, leaving the rest for copy-on-write. */
   static final long MAX_WALKED_BYTES = 8L << 20;
 
   /** In a heap below 128 MB, ZGC gives an array of 256 KiB or more its own page of 2 MB. */
   static final int DRAFT_BYTES = 255 * 1024;
 
-  /** Drafts kept for use again: what is usually on its way. */
+  /** The number of buffers kept for reuse; about as many as are usually in flight. */
   private static final int MAX_FREE_DRAFTS = 16;
 
-  /** Hears of the end of a snapshot, on the shard's thread; it may begin the next one. */
+  /** Receives a snapshot's result on the shard's thread. It may start the next snapshot. */
   public interface Listener {
-    /** The file is durable and in its place. */
+    /** The file is durable under its final name. */
     void completed(long bytes, long entries);
 
-    /** There is no file, or still the one of before. */
+    /** The snapshot has failed. Any previous file is unchanged. */
     void failed(String reason);
   }
 
@@ -65,11 +65,10 @@ public final class FileSnapshots {
   }
 
   /**
-   * Begins a snapshot of the data as they are now.
+   * Starts a point-in-time snapshot.
    *
-   * @param identity what it stands for in the replication stream
-   * @return false while another snapshot is being taken, be it for a file or for a replica: to be
-   *     tried again later
+   * @param identity its position in the replication stream
+   * @return false while another snapshot for a file or replica is in progress; retry later
    */
   public boolean begin(SnapshotTarget target, SnapshotIdentity identity, Listener listener) {
     if (running != null || keyspace.isTaken()) {
@@ -81,7 +80,7 @@ public final class FileSnapshots {
     try {
       next.walk = keyspace.beginDrafts(identity, next, target.aofBase()).orElseThrow();
     } catch (RuntimeException | Error e) {
-      // The caller hears of it as of any other failure, when he knows that it has begun.
+      // Report the failure through the listener later, after this call has returned.
       next.failure = e;
     }
     requestSlice();
@@ -95,7 +94,7 @@ public final class FileSnapshots {
     }
   }
 
-  /** Goes on with the walk for a moment; to be called as requested of the port. */
+  /** Scans one time slice. Called in response to {@link SnapshotPorts#requestSlice}. */
   public void slice() {
     Running now = running;
     if (now == null || now.walked) {
@@ -105,7 +104,7 @@ public final class FileSnapshots {
     try {
       walk(now);
     } catch (RuntimeException | Error e) {
-      // Usually there is no memory: that costs the snapshot, not the process.
+      // Usually out of memory. Fail the snapshot and keep the process running.
       now.failure = e;
     }
     if (now.failure != null) {
@@ -117,7 +116,7 @@ public final class FileSnapshots {
     long untilNs = nanoTime.getAsLong() + BackgroundScheduler.SLICE_NS;
     do {
       if (now.failure != null || now.unwrittenBytes >= MAX_WALKED_BYTES) {
-        // Goes on when the disk has taken some.
+        // The scan resumes when the disk has written some buffers.
         return;
       }
       // One segment, or less if its entries are large.
@@ -128,7 +127,6 @@ public final class FileSnapshots {
     requestSlice();
   }
 
-  /** News of the file. */
   public void onEvent(SnapshotFileEvent event) {
     Running now = running;
     if (now == null || event.number() != now.number) {
@@ -169,7 +167,7 @@ public final class FileSnapshots {
     free.clear();
   }
 
-  /** Gives up the snapshot that is being taken, if any; its listener hears the reason. */
+  /** Aborts the running snapshot, if any, and passes the reason to its listener. */
   public void abort(String reason) {
     Running now = running;
     if (now != null) {
@@ -177,17 +175,17 @@ public final class FileSnapshots {
     }
   }
 
-  /** Whether a snapshot is on its way to a file. */
+  /** Whether a snapshot is being written to a file. */
   public boolean isOpen() {
     return running != null;
   }
 
-  /** Whether a snapshot is on its way to a replica, so that none can begin. */
+  /** Whether a snapshot is being sent to a replica, so that no other can start. */
   public boolean isTakenElsewhere() {
     return running == null && keyspace.isTaken();
   }
 
-  /** Whether writes must wait, since the disk does not take what they preserve. */
+  /** Whether writes must wait because the disk cannot keep up with copy-on-write. */
   public boolean holdsWrites() {
     return running != null && !running.walked && unwrittenBytes() >= MAX_UNWRITTEN_SNAPSHOT_BYTES;
   }
@@ -202,12 +200,12 @@ public final class FileSnapshots {
     return running == null ? 0 : running.walk.entriesTotal();
   }
 
-  /** Bytes of the snapshot in memory: what it costs. */
+  /** Returns the number of snapshot bytes buffered in memory. */
   public long unwrittenBytes() {
     return running == null ? 0 : running.unwrittenBytes + running.walk.waitingBytes();
   }
 
-  /** The most bytes that the latest snapshot has had in memory. */
+  /** Returns the peak buffer size of the latest snapshot. */
   public long peakUnwrittenBytes() {
     return peakUnwrittenBytes;
   }

@@ -26,13 +26,12 @@ public final class RdbSaver implements SnapshotSaver {
           + " the RDB error.";
 
   /**
-   * What saving must know of the copy.
+   * What the saver needs from the copy.
    *
-   * @param identity of the data as they are now
-   * @param changes keys changed since the start
-   * @param monotonicMs milliseconds that never go back
+   * @param identity the current position in the replication stream
+   * @param changes the number of key changes since startup
    * @param wallMs Unix milliseconds
-   * @param log an operator should read this
+   * @param log receives messages for the operator
    */
   public record Copy(
       Supplier<SnapshotIdentity> identity,
@@ -46,10 +45,10 @@ public final class RdbSaver implements SnapshotSaver {
   private final Copy copy;
   private final SaveSchedule saving;
 
-  /** Who waits for a save in the foreground; the first one's has begun if one is in progress. */
+  /** The callbacks of foreground saves. Only the first one's save can be in progress. */
   private final Queue<Consumer<Optional<String>>> waiting = new ArrayDeque<>();
 
-  /** What the running save covers, and the last completed one; null before the first. */
+  /** The stream position of the last save that was started; null before the first. */
   private SnapshotIdentity started;
 
   private SnapshotIdentity saved;
@@ -63,7 +62,6 @@ public final class RdbSaver implements SnapshotSaver {
     this.saving = new SaveSchedule(copy.monotonicMs.getAsLong(), copy.wallMs.getAsLong());
   }
 
-  /** What became of the saves so far. */
   public SaveSchedule saving() {
     return saving;
   }
@@ -72,7 +70,7 @@ public final class RdbSaver implements SnapshotSaver {
     return settings;
   }
 
-  /** Changes that no save holds yet. */
+  /** Returns the number of changes since the last successful save. */
   public long unsavedChanges() {
     return saving.unsaved(copy.changes.getAsLong());
   }
@@ -97,7 +95,7 @@ public final class RdbSaver implements SnapshotSaver {
       return "Background saving scheduled";
     }
     if (!begin(true)) {
-      // A snapshot is on its way to a replica; in Redis that is a background save as well.
+      // A snapshot is being sent to a replica, which Redis also counts as a background save.
       throw new CommandError(IN_PROGRESS);
     }
     copy.log.accept("Background saving started");
@@ -105,16 +103,16 @@ public final class RdbSaver implements SnapshotSaver {
   }
 
   /**
-   * Saves in the foreground: from now on {@link #holdsCommands}, until the listener is told.
+   * Saves in the foreground; {@link #holdsCommands} is true until it ends.
    *
-   * @param done gets the reason if it failed
+   * @param done receives the failure reason, if any
    */
   public void foreground(Consumer<Optional<String>> done) {
     waiting.add(done);
     tryForeground();
   }
 
-  /** SAVE is refused during one, and while a replica is sent a snapshot, which may take long. */
+  /** Refuses SAVE during another save or a snapshot transfer, which may take long. */
   public void requireNoneInProgress() {
     if (saving.isInProgress() || snapshots.isTakenElsewhere()) {
       throw new CommandError(IN_PROGRESS);
@@ -173,7 +171,7 @@ public final class RdbSaver implements SnapshotSaver {
     return lastFailure;
   }
 
-  /** Gives up the save in progress, if there is one. */
+  /** Aborts the save in progress, if any. */
   public void abort(String reason) {
     if (saving.isInProgress()) {
       saving.aborted();
@@ -182,8 +180,8 @@ public final class RdbSaver implements SnapshotSaver {
   }
 
   /**
-   * All data were deleted: where saving is on, the deleted shall not come back with a restart, and
-   * a save of them is of no use any more.
+   * Handles FLUSHALL. With save points, the snapshot is replaced so that a restart does not restore
+   * the deleted data.
    */
   public void onFlushed() {
     if (!saving.points().isNone()) {
@@ -194,7 +192,7 @@ public final class RdbSaver implements SnapshotSaver {
     }
   }
 
-  /** The data were just read from disk: there is nothing to save. */
+  /** Records that the data was just loaded, so that there are no unsaved changes. */
   public void onLoaded() {
     saving.loaded(copy.changes.getAsLong(), copy.monotonicMs.getAsLong());
   }
@@ -204,7 +202,7 @@ public final class RdbSaver implements SnapshotSaver {
     isRecovered = true;
   }
 
-  /** Does what time asks for. */
+  /** Starts a save if one is due. */
   public void tick() {
     if (!waiting.isEmpty()) {
       tryForeground();

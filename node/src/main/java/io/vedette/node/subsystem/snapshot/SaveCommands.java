@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 public final class SaveCommands {
   private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
 
-  /** Redis says no more to the client; the log has the reason. */
+  /** As in Redis, the client gets no details; the reason is logged. */
   private static final byte[] FAILED = "-ERR\r\n".getBytes(StandardCharsets.US_ASCII);
 
   private final RdbSaver saves;
@@ -20,7 +20,6 @@ public final class SaveCommands {
     this.saves = saves;
   }
 
-  /** Adds the handlers; FLUSHALL has its own already. */
   public static void register(Commands commands, RdbSaver saves) {
     SaveCommands own = new SaveCommands(saves);
     commands

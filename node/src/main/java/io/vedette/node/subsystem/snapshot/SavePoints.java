@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.snapshot;
 import java.util.ArrayList;
 import java.util.List;
 
-/** When the data set is saved by itself, {@code save}: when any of the points is reached. */
+/** The value of {@code save}. A snapshot is saved when any of the points is reached. */
 public record SavePoints(List<Point> points) {
   /**
    * @param seconds since the last save, at least 1
@@ -11,10 +11,9 @@ public record SavePoints(List<Point> points) {
    */
   public record Point(long seconds, long changes) {}
 
-  /** Never. */
+  /** Disables automatic saves. */
   public static final SavePoints NONE = new SavePoints(List.of());
 
-  /** What redis-server does unless it is told otherwise. */
   public static final SavePoints REDIS_DEFAULT =
       new SavePoints(List.of(new Point(3600, 1), new Point(300, 100), new Point(60, 10_000)));
 
@@ -26,7 +25,7 @@ public record SavePoints(List<Point> points) {
     return points.isEmpty();
   }
 
-  /** These points and those. */
+  /** Returns these points followed by {@code more}. */
   public SavePoints and(SavePoints more) {
     List<Point> all = new ArrayList<>(points);
     all.addAll(more.points);

@@ -39,7 +39,7 @@ final class SavePointsType implements DirectiveType<SavePoints> {
         return number;
       }
     } catch (NumberFormatException e) {
-      // Told below, with the text that Redis has for all of them.
+      // Reported below, with Redis's error text.
     }
     throw new InvalidValueException("Invalid save parameters");
   }
@@ -47,7 +47,7 @@ final class SavePointsType implements DirectiveType<SavePoints> {
   @Override
   public SavePoints parseLine(List<String> arguments, SavePoints current)
       throws InvalidValueException {
-    // The very object: nothing was said so far, and the first word replaces the default.
+    // Compare by identity: the first save directive replaces the default.
     SavePoints before = current == byDefault ? SavePoints.NONE : current;
     return arguments.equals(List.of("")) ? SavePoints.NONE : before.and(parse(arguments, current));
   }
@@ -57,7 +57,7 @@ final class SavePointsType implements DirectiveType<SavePoints> {
     return linesForFile(value).stream().flatMap(List::stream).toList();
   }
 
-  /** Redis 6 takes a line for each pair only. */
+  /** Redis 6 accepts only one pair per line. */
   @Override
   public List<List<String>> linesForFile(SavePoints value) {
     return value.isNone()

@@ -33,7 +33,6 @@ public final class SaveSchedule {
     this.savedWallMs = wallMs;
   }
 
-  /** Puts save points into force. */
   public void points(SavePoints now) {
     points = now;
   }
@@ -42,7 +41,7 @@ public final class SaveSchedule {
     return points;
   }
 
-  /** The save point that is reached, if one is and nothing speaks against a save now. */
+  /** Returns a save point that has been reached, if a save may start now. */
   public Optional<SavePoints.Point> due(long changes, long nowMs) {
     if (inProgress || mustRest(nowMs)) {
       return Optional.empty();
@@ -85,9 +84,9 @@ public final class SaveSchedule {
   }
 
   /**
-   * The file is in its place.
+   * Records a successful save.
    *
-   * @param peakBytes most memory that it took on its way
+   * @param peakBytes its peak buffer size
    */
   public void completed(long peakBytes, long nowMs, long wallMs) {
     lastPeakBytes = peakBytes;
@@ -97,14 +96,14 @@ public final class SaveSchedule {
     ended(true, nowMs);
   }
 
-  /** There is no new file. */
+  /** Records a failed save. */
   public void failed(long nowMs) {
     ended(false, nowMs);
   }
 
   private void ended(boolean ok, long nowMs) {
     inProgress = false;
-    // Who asked for a save in the foreground was told of its failure: writes go on.
+    // A failed foreground save is reported to its caller and does not stop writes.
     lastOk = ok || !isBackground && lastOk;
     if (isBackground) {
       lastTookMs = nowMs - begunMs;
@@ -116,7 +115,7 @@ public final class SaveSchedule {
     inProgress = false;
   }
 
-  /** The data on disk and in memory are the same now: they were just loaded. */
+  /** Records that the data was just loaded, so that there are no unsaved changes. */
   public void loaded(long changes, long nowMs) {
     savedChanges = changes;
     savedMs = nowMs;
@@ -135,17 +134,17 @@ public final class SaveSchedule {
     return scheduled;
   }
 
-  /** Whether the last save in the background was good, or any since; true before the first. */
+  /** False from a failed background save until the next successful save. */
   public boolean lastWasOk() {
     return lastOk;
   }
 
-  /** Changes that no save holds yet. */
+  /** Returns the number of changes since the last successful save. */
   public long unsaved(long changes) {
     return changes - savedChanges;
   }
 
-  /** When the last good save ended: Unix milliseconds. */
+  /** Returns when the last successful save ended, in Unix milliseconds. */
   public long savedWallMs() {
     return savedWallMs;
   }
@@ -160,7 +159,7 @@ public final class SaveSchedule {
     return isBackground() ? nowMs - begunMs : -1;
   }
 
-  /** Most memory that the last good save took: what its file's entries occupied on their way. */
+  /** Returns the peak buffer size of the last successful save. */
   public long lastPeakBytes() {
     return lastPeakBytes;
   }

@@ -15,7 +15,7 @@ public final class SnapshotDirectives {
                       : null)
           .guarded();
 
-  /** What nothing was said about; the process puts redis-server's default there. */
+  /** Marks {@code save} as not configured, so that the process can apply its default. */
   private static final SavePoints UNSAID = new SavePoints(List.of());
 
   public static final Directive<SavePoints> SAVE =

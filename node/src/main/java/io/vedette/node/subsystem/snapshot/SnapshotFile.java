@@ -7,14 +7,12 @@ import io.vedette.protocol.rdb.RdbDraft;
  * SnapshotFileEvent}s.
  */
 public interface SnapshotFile {
-  /** The next piece; it comes back in {@link SnapshotFileEvent.Written}. */
+  /** Appends a buffer, which is returned in {@link SnapshotFileEvent.Written}. */
   void write(RdbDraft draft);
 
-  /** That was all: makes the file durable and puts it in its place. */
+  /** Finishes the file: fsyncs it and renames it to its final name. */
   void end();
 
-  /**
-   * Gives up and removes what was written; no event follows. The last call, also after a failure.
-   */
+  /** Deletes the unfinished file; no event follows. Must also be called after a failure. */
   void abort();
 }

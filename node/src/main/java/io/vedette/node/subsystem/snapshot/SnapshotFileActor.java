@@ -34,7 +34,7 @@ final class SnapshotFileActor extends AbstractOnMessageBehavior<SnapshotFileActo
   private final Consumer<SnapshotFileEvent> shard;
   private boolean opened;
 
-  /** After a failure whatever was on its way already is of no use. */
+  /** Set after a failure, so that queued writes are ignored. */
   private boolean failed;
 
   private SnapshotFileActor(
@@ -61,7 +61,8 @@ final class SnapshotFileActor extends AbstractOnMessageBehavior<SnapshotFileActo
     try {
       return handle(message);
     } catch (IOException | RuntimeException | Error e) {
-      // Without an answer the snapshot would stay open for ever; an error would end the process.
+      // Report every failure, or the snapshot would never end. An uncaught Error would stop the
+      // process.
       failed = true;
       discard();
       shard.accept(new SnapshotFileEvent.Failed(number, reason(e)));

@@ -11,9 +11,9 @@ public sealed interface SnapshotFileEvent extends SubsystemMessage {
   /** A piece is handed to the operating system; its draft is free again. */
   record Written(long number, RdbDraft draft) implements SnapshotFileEvent {}
 
-  /** The file is durable and in its place. */
+  /** The file is durable under its final name. */
   record Completed(long number, long bytes) implements SnapshotFileEvent {}
 
-  /** The file was given up and removed; whatever stood in its place before is untouched. */
+  /** The unfinished file was deleted. Any previous file is unchanged. */
   record Failed(long number, String reason) implements SnapshotFileEvent {}
 }

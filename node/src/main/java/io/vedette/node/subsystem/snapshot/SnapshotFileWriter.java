@@ -18,7 +18,7 @@ import java.nio.file.StandardOpenOption;
 final class SnapshotFileWriter {
   private static final int BUFFER_BYTES = 256 * 1024;
 
-  /** As Redis: the disk works off at most this much at once. */
+  /** The interval for incremental fsyncs, the same as in Redis. */
   private static final long SYNC_EVERY_BYTES = 4L << 20;
 
   private final SnapshotTarget target;

@@ -2,9 +2,9 @@ package io.vedette.node.subsystem.snapshot;
 
 import io.vedette.node.stats.StatsSink;
 
-/** What INFO says about snapshots, in Redis's words. */
+/** Reports the snapshot fields of INFO under Redis's names. */
 final class SnapshotInfo {
-  /** Its numbers in Prometheus. */
+  /** The Prometheus metric definitions. */
   static final String METRICS =
       """
       loading redis_loading_dump_file 1 Whether the dataset is being loaded

@@ -6,12 +6,12 @@ package io.vedette.node.subsystem.snapshot;
  */
 public interface SnapshotPorts {
   /**
-   * Begins a file.
+   * Opens a file.
    *
-   * @param number that its events carry
+   * @param number identifies the file in its events
    */
   SnapshotFile open(SnapshotTarget target, long number, SnapshotSettings settings);
 
-  /** Has {@link FileSnapshots#slice} called once, after the sockets have been looked at. */
+  /** Schedules one call of {@link FileSnapshots#slice}, after pending socket I/O. */
   void requestSlice();
 }

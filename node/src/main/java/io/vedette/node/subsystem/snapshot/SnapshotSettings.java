@@ -1,13 +1,13 @@
 package io.vedette.node.subsystem.snapshot;
 
 /**
- * How snapshots are written; the values at the beginning of one hold for all of it.
+ * The settings of a snapshot, fixed when it starts.
  *
- * @param checksum {@code rdbchecksum}: whether files end with their checksum
- * @param incrementalSync {@code rdb-save-incremental-fsync}: whether the disk gets its work in
- *     steps instead of all at the end
+ * @param checksum {@code rdbchecksum}: whether the file ends with a checksum
+ * @param incrementalSync {@code rdb-save-incremental-fsync}: whether to fsync periodically while
+ *     writing
  */
 public record SnapshotSettings(boolean checksum, boolean incrementalSync) {
-  /** As Redis has it. */
+  /** Redis's defaults. */
   public static final SnapshotSettings DEFAULT = new SnapshotSettings(true, true);
 }

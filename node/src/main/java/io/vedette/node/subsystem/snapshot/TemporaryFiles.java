@@ -24,9 +24,9 @@ public final class TemporaryFiles {
   }
 
   /**
-   * Removes what processes left that are gone; to be called before this one writes any.
+   * Deletes the temporary files of dead processes. Call it before this process writes any.
    *
-   * @return how many there were
+   * @return the number of files deleted
    */
   public static int removeLeftovers(Path directory) throws IOException {
     int removed = 0;
@@ -41,7 +41,7 @@ public final class TemporaryFiles {
     return removed;
   }
 
-  /** Our own number was another process's before; in a container it often is. */
+  /** A file with this process's PID is from an earlier process, as is common in containers. */
   private static boolean isGone(long pid) {
     return pid == ProcessHandle.current().pid() || ProcessHandle.of(pid).isEmpty();
   }

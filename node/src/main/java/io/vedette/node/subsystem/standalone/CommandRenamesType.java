@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** {@code rename-command <name> <new name>}; each line changes what the lines before it left. */
+/** Parses {@code rename-command <name> <new name>}. The lines apply in order. */
 final class CommandRenamesType implements DirectiveType<List<CommandRename>> {
   @Override
   public List<CommandRename> parse(List<String> arguments, List<CommandRename> current)

@@ -33,16 +33,16 @@ public final class ServerDirectives {
   /** As redis-server: all addresses, guarded by {@code protected-mode}. */
   public static final Directive<List<String>> BIND = Directive.texts("bind", "*", "-::*");
 
-  /** 0: no TCP. */
+  /** 0 disables the plain TCP port. */
   public static final Directive<Integer> PORT = Directive.integer("port", 6379, 0, 65_535);
 
-  /** Empty: none. */
+  /** Empty for no Unix domain socket. */
   public static final Directive<String> UNIXSOCKET = Directive.text("unixsocket", "").immutable();
 
   public static final Directive<Integer> UNIXSOCKETPERM =
       Directive.of("unixsocketperm", new PermissionsType(), 0).immutable();
 
-  /** One of Valkey's. */
+  /** A Valkey directive. */
   public static final Directive<String> UNIXSOCKETGROUP =
       Directive.text("unixsocketgroup", "").immutable().unlisted();
 
@@ -97,7 +97,7 @@ public final class ServerDirectives {
     }
   }
 
-  /** Three numbers: of a master, of a replica, of a child process. */
+  /** Parses three OOM scores: for a master, a replica and a child process. */
   private static final class ScoresType implements DirectiveType<List<Integer>> {
     private static final int MAX_VALUE = 2000;
 
@@ -113,7 +113,7 @@ public final class ServerDirectives {
           return scores;
         }
       } catch (NumberFormatException _) {
-        // Told below, with the text that Redis has for both.
+        // Reported below, with Redis's error text.
       }
       throw new InvalidValueException(
           "Invalid oom-score-adj-values, elements must be between -2000 and 2000.");

@@ -37,7 +37,7 @@ public final class StandaloneSubsystem implements Subsystem {
     }
   }
 
-  /** {@code replicaof}, from the start on; it shows and keeps what REPLICAOF says later. */
+  /** Takes the initial role from {@code replicaof}. */
   @Override
   public void onStart(Optional<RecoveredState> data) {
     config

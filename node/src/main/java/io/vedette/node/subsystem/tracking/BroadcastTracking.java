@@ -18,13 +18,13 @@ final class BroadcastTracking {
   private static final class Group {
     final Set<Tracker> hearers = new LinkedHashSet<>();
 
-    /** The keys, each with who changed it last: null for nobody who tracks. */
+    /** The changed keys, each with its last writer; null if that client does not track. */
     Map<HashedBytes, Tracker> changed = new TreeMap<>();
   }
 
   private final Map<HashedBytes, Group> groups = new TreeMap<>();
 
-  /** The lengths that prefixes have, each once, the shortest first. */
+  /** The distinct prefix lengths, in ascending order. */
   private int[] lengths = {};
 
   /** Number of prefixes. */
@@ -37,7 +37,7 @@ final class BroadcastTracking {
     measure();
   }
 
-  /** The client wants to hear of none of its prefixes any more. */
+  /** Unsubscribes a client from all its prefixes. */
   void leave(Tracker hearer) {
     for (HashedBytes prefix : hearer.prefixes) {
       Group group = groups.get(prefix);
@@ -72,7 +72,7 @@ final class BroadcastTracking {
     return key != null;
   }
 
-  /** Hands each client, group by group, the keys that it is to hear of. */
+  /** Passes each client the changed keys of each of its prefixes, and clears them. */
   void drain(BiConsumer<Tracker, Set<HashedBytes>> telling) {
     for (Group group : groups.values()) {
       if (!group.changed.isEmpty()) {

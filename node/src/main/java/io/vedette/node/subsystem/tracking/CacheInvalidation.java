@@ -29,10 +29,10 @@ import java.util.Set;
  * it while no client uses tracking. Confined to the shard's thread.
  */
 public final class CacheInvalidation implements ChangeListener {
-  /** Where clients hear of changes that have them told to a subscriber of RESP2. */
+  /** The channel on which a RESP2 REDIRECT target receives invalidations. */
   public static final String CHANNEL = "__redis__:invalidate";
 
-  /** Most keys that are forgotten in one go when there are too many. */
+  /** The maximum number of keys evicted from the tracking table in one step. */
   private static final int FORGOTTEN_AT_ONCE = 1000;
 
   /** Work that is postponed until the messages already in the copy's inbox are handled. */
@@ -51,7 +51,7 @@ public final class CacheInvalidation implements ChangeListener {
   private final BroadcastTracking broadcasts = new BroadcastTracking();
   private final ReplyBuffer frame = new ReplyBuffer();
 
-  /** The clients of each proxy's connection, by their ids there. */
+  /** The trackers of each proxy connection, by the proxy's client IDs. */
   private final Map<Session, Map<Long, Tracker>> proxied = new IdentityHashMap<>();
 
   private long maxKeys;
@@ -75,24 +75,23 @@ public final class CacheInvalidation implements ChangeListener {
     }
   }
 
-  /** Sets how many keys are remembered at most, 0 for any number. */
+  /** Sets {@code tracking-table-max-keys}; 0 means no limit. */
   public void maxKeys(long now) {
     maxKeys = now;
     forgetSurplus();
   }
 
-  /** The client's choice, made new and without effect yet if it has none. */
+  /** Returns the client's tracker, or a new inactive one. */
   Tracker of(Session session) {
     return session.tracker() != null ? session.tracker() : new Tracker(session, this::executed);
   }
 
-  /** The same for a client of a proxy. */
+  /** Returns the tracker of a proxy's client, creating it if necessary. */
   Tracker of(Session proxy, long client) {
     Map<Long, Tracker> all = proxied.computeIfAbsent(proxy, key -> new HashMap<>());
     return all.computeIfAbsent(client, id -> new Tracker(proxy, id, this::executed));
   }
 
-  /** The client tracks from now on, as the tracker says. */
   void startTracking(Tracker tracker) {
     if (trackers.add(tracker) && trackers.size() == 1) {
       keyspace.addChangeListener(this);
@@ -103,7 +102,7 @@ public final class CacheInvalidation implements ChangeListener {
     tracker.prefixes.forEach(prefix -> broadcasts.join(tracker, prefix));
   }
 
-  /** The client tracks no more, or is gone. */
+  /** Called when a client turns tracking off or disconnects. */
   public void stopTracking(Session session) {
     Tracker tracker = session.tracker();
     session.tracker(null);
@@ -115,7 +114,7 @@ public final class CacheInvalidation implements ChangeListener {
     }
   }
 
-  /** A client of a proxy tracks no more. */
+  /** Stops tracking for a proxy's client. */
   void stopTracking(Session proxy, long client) {
     Map<Long, Tracker> clients = proxied.get(proxy);
     Tracker tracker = clients == null ? null : clients.remove(client);
@@ -155,7 +154,7 @@ public final class CacheInvalidation implements ChangeListener {
     }
   }
 
-  /** What CLIENT CACHING said holds for one command, or for a whole transaction. */
+  /** CLIENT CACHING applies to one command or one whole transaction. */
   private static boolean endsCaching(Execution x) {
     CommandSpec family = x.spec().container();
     boolean aboutClients = family != null && family.name().equals("client");
@@ -201,7 +200,7 @@ public final class CacheInvalidation implements ChangeListener {
     }
   }
 
-  /** Has a client drop everything that it keeps. */
+  /** Invalidates a client's whole cache. */
   void sendFlushInvalidation(Tracker tracker) {
     if (opens(tracker)) {
       if (tracker.isProxied()) {
@@ -213,7 +212,7 @@ public final class CacheInvalidation implements ChangeListener {
     }
   }
 
-  /** Forgets random keys of too many, and tells their readers, who would not hear of changes. */
+  /** Evicts random keys from an oversized table, and invalidates them for their readers. */
   private void forgetSurplus() {
     for (int i = 0; maxKeys > 0 && keys.size() > maxKeys; i++) {
       if (i == FORGOTTEN_AT_ONCE) {
@@ -231,7 +230,7 @@ public final class CacheInvalidation implements ChangeListener {
   }
 
   private void sendKeyInvalidation(Tracker reader, byte[] bytes, int offset, int length) {
-    // Who has changed to hearing of prefixes is told of these alone.
+    // A client that has switched to BCAST gets invalidations only for its prefixes.
     if (trackers.contains(reader) && reader.mode != Mode.BCAST && opens(reader)) {
       frame.array(1);
       frame.bulk(bytes, offset, length);
@@ -240,9 +239,9 @@ public final class CacheInvalidation implements ChangeListener {
   }
 
   /**
-   * Begins the frame that tells a client; its content follows.
+   * Writes the header of an invalidation frame.
    *
-   * @return false if it cannot be told
+   * @return false if the client cannot receive it
    */
   private boolean opens(Tracker tracker) {
     Session target = target(tracker);
@@ -287,7 +286,7 @@ public final class CacheInvalidation implements ChangeListener {
     return tracker.redirect == 0 ? tracker.session() : server.session(tracker.redirect);
   }
 
-  /** What INFO's section Stats says of tracked keys. */
+  /** Reports the tracking fields of INFO stats. */
   public void report(StatsSink out) {
     out.count("tracking_total_keys", keys.size())
         .count("tracking_total_items", keys.items())

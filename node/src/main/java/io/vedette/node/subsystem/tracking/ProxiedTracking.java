@@ -28,7 +28,7 @@ public final class ProxiedTracking {
         .register("vedette|untrack", own::untrack);
   }
 
-  /** Whether a command only says something about the one behind it. */
+  /** Whether a command only annotates the next one. */
   static boolean isPreface(CommandSpec spec) {
     return spec.name().equals("vedette|as") || spec.name().equals("vedette|block");
   }

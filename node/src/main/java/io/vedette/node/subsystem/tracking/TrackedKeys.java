@@ -34,7 +34,7 @@ final class TrackedKeys {
   private final RandomGenerator random;
   private final Map<HashedBytes, Row> byKey = new HashMap<>();
 
-  /** The same rows in any order, so that a random one is found at once. */
+  /** All rows in a list, for random selection in constant time. */
   private final List<Row> rows = new ArrayList<>();
 
   private long items;
@@ -53,7 +53,7 @@ final class TrackedKeys {
     return items;
   }
 
-  /** A client read a key. */
+  /** Records that a client has read a key. */
   void add(byte[] bytes, int offset, int length, Tracker reader) {
     Row row = byKey.get(new HashedBytes(bytes, offset, length));
     if (row == null) {
@@ -75,7 +75,7 @@ final class TrackedKeys {
     }
   }
 
-  /** Forgets a key; answers who has read it. */
+  /** Removes a key and returns its readers. */
   Iterable<Tracker> remove(byte[] bytes, int offset, int length) {
     Row row = byKey.isEmpty() ? null : byKey.remove(new HashedBytes(bytes, offset, length));
     return row == null ? List.of() : taken(row);

@@ -15,7 +15,6 @@ public final class TrackingCommands {
     this.tracking = tracking;
   }
 
-  /** Adds the handlers. */
   public static void register(Commands commands, CacheInvalidation tracking) {
     TrackingCommands own = new TrackingCommands(tracking);
     commands

@@ -24,9 +24,9 @@ public final class TrackingOptions {
   private TrackingOptions() {}
 
   /**
-   * Reads the words behind ON or OFF.
+   * Parses the arguments after ON or OFF.
    *
-   * @param isClient whether a client has that id
+   * @param isClient tests whether a client ID exists
    */
   public static TrackingOptions parse(List<byte[]> words, LongPredicate isClient) {
     TrackingOptions options = new TrackingOptions();
@@ -70,9 +70,9 @@ public final class TrackingOptions {
   }
 
   /**
-   * Refuses what does not go together.
+   * Rejects incompatible options.
    *
-   * @param now what the client has chosen already, or null
+   * @param now the client's current mode, or null
    */
   public void check(TrackingMode now) {
     if (!broadcast && !prefixes.isEmpty()) {
@@ -125,12 +125,12 @@ public final class TrackingOptions {
     }
   }
 
-  /** One char a byte. */
+  /** Decodes with one char for each byte. */
   private static String text(HashedBytes bytes) {
     return new String(bytes.bytes(), bytes.offset(), bytes.length(), StandardCharsets.ISO_8859_1);
   }
 
-  /** Makes the choice; to be called once it is checked. */
+  /** Applies the options. Call {@link #check} first. */
   public void applyTo(TrackingMode choice) {
     choice.redirect = redirect;
     choice.redirectBroken = false;

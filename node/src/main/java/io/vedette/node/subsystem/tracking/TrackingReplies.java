@@ -15,10 +15,10 @@ public final class TrackingReplies {
   private TrackingReplies() {}
 
   /**
-   * CLIENT CACHING.
+   * Handles CLIENT CACHING.
    *
-   * @param word YES or NO, in any case
-   * @throws CommandError if it makes no sense now
+   * @param word YES or NO, ignoring case
+   * @throws CommandError if it is invalid in the current tracking mode
    */
   public static void cache(TrackingMode choice, String word) {
     if (choice == null) {
@@ -39,7 +39,7 @@ public final class TrackingReplies {
     choice.caching = true;
   }
 
-  /** CLIENT GETREDIR: -1 without tracking, 0 where the client itself is told. */
+  /** CLIENT GETREDIR: -1 without tracking, 0 without redirection. */
   public static long redirect(TrackingMode choice) {
     return choice == null ? -1 : choice.redirect;
   }

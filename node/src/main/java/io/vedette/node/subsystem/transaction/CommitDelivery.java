@@ -24,7 +24,7 @@ import java.util.Optional;
 final class CommitDelivery {
   private static final long RESEND_MS = 500;
 
-  /** A large record is given time to travel and to be applied at this rate. */
+  /** The transfer and apply rate assumed in the resend timeout of a large record. */
   private static final long BYTES_PER_MS = PeerLinks.MIN_BYTES_PER_MS;
 
   private static final int RESP2 = 2;
@@ -169,7 +169,7 @@ final class CommitDelivery {
     }
   }
 
-  /** Has the next {@link #tick} send again what a shard may have missed. */
+  /** Makes the next {@link #tick} resend the records that a shard may have missed. */
   void onUnreachable(String participant) {
     for (Delivery delivery : deliveries.values()) {
       if (delivery.pending.containsKey(participant)) {
@@ -179,7 +179,7 @@ final class CommitDelivery {
     }
   }
 
-  /** Takes up inherited records and repeats what was not acknowledged. */
+  /** Adopts inherited records and resends unacknowledged ones. */
   void tick() {
     List<CommitRecord> inherited =
         records.all().stream().filter(record -> !deliveries.containsKey(record.id())).toList();

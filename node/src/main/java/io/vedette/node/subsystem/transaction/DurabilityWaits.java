@@ -25,7 +25,7 @@ import java.util.List;
 final class DurabilityWaits {
   private static final long ASK_TIMEOUT_MS = 100;
 
-  /** Only makes the replicas and the disk report; the offsets are compared here. */
+  /** Only triggers acknowledgments and fsyncs; the outer class compares the offsets. */
   private record Question(ReplicaQuorum quorum, ConfirmPolicy policy) implements WaitRequest {
     @Override
     public boolean isHeld(long offset) {
@@ -191,9 +191,9 @@ final class DurabilityWaits {
     return isOnline(replica) && (replica.fsyncedOffset() >= 0 || !replica.hasAcknowledged());
   }
 
-  // ---- asking
+  // ---- acknowledgment requests
 
-  /** Asks the replicas and the disk on behalf of all new waits. */
+  /** Requests acknowledgments and an fsync for all new waits. */
   void ask() {
     if (!mustAsk || isEmpty()) {
       mustAsk = false;
@@ -218,7 +218,7 @@ final class DurabilityWaits {
     }
   }
 
-  /** Drops overdue replies, and has the next {@link #ask} repeat the question. */
+  /** Drops overdue replies, and makes the next {@link #ask} repeat its request. */
   void tick() {
     long nowMs = copy.clock().monotonicMs();
     replies.removeIf(wait -> nowMs > wait.deadlineMs);

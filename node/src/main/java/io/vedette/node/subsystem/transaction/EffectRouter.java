@@ -54,7 +54,7 @@ final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
   /** The databases that this run has flushed, so that no key of them is unknown. */
   private final BitSet flushed = new BitSet();
 
-  // Of the running command.
+  // The state of the running command.
   private final Set<String> accessedShards = new LinkedHashSet<>();
   private final Set<DatabaseKey> writtenKeys = new LinkedHashSet<>();
   private CommandSpec running;

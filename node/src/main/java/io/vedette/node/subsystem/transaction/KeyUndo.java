@@ -18,7 +18,7 @@ import java.util.Set;
  * rolled back. A value object is kept as a {@link Value.Savepoint}. Confined to the shard's thread.
  */
 final class KeyUndo {
-  /** Whose key is written. */
+  /** The ownership of a written key. */
   enum Kind {
     OWN,
     /** Another shard's key, which is removed again even if the run completes. */
@@ -27,7 +27,7 @@ final class KeyUndo {
     MISSING
   }
 
-  /** How much was written at a moment. */
+  /** A position in the undo log. */
   record Mark(int keys, int irreversibleWrites) {}
 
   private record Saved(DatabaseKey key, Kind kind, Before before) {}
@@ -54,7 +54,6 @@ final class KeyUndo {
     this.keyspace = keyspace;
   }
 
-  /** Forgets everything. */
   void clear() {
     irreversibleWrites = 0;
     while (!flushes.isEmpty()) {

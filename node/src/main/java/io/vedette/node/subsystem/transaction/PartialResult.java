@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record PartialResult(
     String transactionId, int protocol, ConfirmPolicy policy, byte[] head, List<Step> steps) {
-  /** Starts the encoded form, and no RESP reply. */
+  /** The first byte of the encoded form. No RESP reply starts with it. */
   private static final byte MARK = '?';
 
   private static final String SKIP = "+";

@@ -11,7 +11,7 @@ final class ProxyResults {
   private final ReplyBuffer frame = new ReplyBuffer();
   private final Set<Session> unflushed = new LinkedHashSet<>();
 
-  /** Ends the wait with this id. */
+  /** Sends the result for the proxy's wait with this ID. */
   void send(Session connection, long id, byte[] result) {
     frame.pushFrame(3);
     frame.bulk(ProxyCommands.WAIT_PUSH);

@@ -25,7 +25,6 @@ interface ShippedKeys {
   /** Returns how many keys of a counted database the local {@code DBSIZE} does not include. */
   long uncountedKeys(int database);
 
-  /** A command begins. */
   void beginCommand(CommandSpec spec);
 
   /** The running command accesses a key of this shard or a shipped one. */

@@ -136,7 +136,7 @@ final class TransactionContext {
     wake.run();
   }
 
-  /** Has queued messages, results and questions sent, when they were queued outside a task. */
+  /** Schedules a flush of messages, results and inquiries that were queued outside a task. */
   void wake() {
     wake.run();
   }

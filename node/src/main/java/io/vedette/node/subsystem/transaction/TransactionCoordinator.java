@@ -77,7 +77,7 @@ final class TransactionCoordinator {
     DONE
   }
 
-  /** What happens to a transaction. */
+  /** An input to the state machine. */
   sealed interface Event {
     record Start() implements Event {}
 
@@ -357,7 +357,7 @@ final class TransactionCoordinator {
     return false;
   }
 
-  /** Nothing else runs on this shard meanwhile, so the own lock can make way for the steps. */
+  /** Releases the coordinator's lock first, which is safe because nothing else runs meanwhile. */
   private void runSteps(Session session) {
     Runnable endTiming = context.commands.startTiming(session, steps.commands());
     Lock own = context.locks.get(id);
@@ -496,7 +496,7 @@ final class TransactionCoordinator {
     context.peers.send(shard, new Commit(id, false, call.protocol(), call.policy(), operations));
   }
 
-  // ---- the end
+  // ---- completion
 
   private void answerIfComplete() {
     if (state == State.COLLECTING && awaited.isEmpty()) {

@@ -29,7 +29,7 @@ import java.util.Set;
  * memory, because its writes and the commit record form one entry of its stream.
  */
 final class TransactionLocks {
-  /** Smaller values travel rather than cost another attempt on another coordinator. */
+  /** Shipping smaller values is cheaper than retrying on another coordinator. */
   private static final long MIN_REDIRECT_BYTES = 64 * 1024;
 
   private final TransactionContext context;

@@ -290,7 +290,7 @@ final class TransactionParticipant {
         .toList();
   }
 
-  /** Gives up whatever of a coordinator's transactions this shard has not promised to keep. */
+  /** Drops a coordinator's transactions, except those that are prepared. */
   void onUnreachable(String coordinator) {
     refuseQueued(
         coordinator::equals, TransactionErrors.retry(context.shard() + " lost its connection"));

@@ -62,7 +62,7 @@ final class TransactionSteps {
   /** The error for the first write of a script, or null if scripts may write. */
   private String scriptWriteRefusal;
 
-  /** The words of split commands; null until there is one. */
+  /** The arguments of split commands; null until a command is split. */
   private CommandBatch pieces;
 
   private Map<TransactionStep, byte[]> killedScripts = new HashMap<>();

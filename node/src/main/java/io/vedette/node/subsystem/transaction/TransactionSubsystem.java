@@ -32,7 +32,7 @@ import java.util.function.BooleanSupplier;
  * write to each peer, one replica acknowledgment and one fsync (group commit).
  */
 public final class TransactionSubsystem implements Subsystem {
-  /** Its numbers in Prometheus. The last two keep the names of earlier releases. */
+  /** The Prometheus metrics. The last two keep the names of earlier releases. */
   private static final String METRICS =
       """
       transaction_locks vedette_transaction_locks 1 Cross-shard transactions that hold a lock here
@@ -44,7 +44,7 @@ public final class TransactionSubsystem implements Subsystem {
 
   public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
 
-  /** The longest that transactions keep the shard from its sockets. */
+  /** The maximum time spent on transactions before yielding to socket I/O. */
   private static final long SLICE_NS = 5_000_000;
 
   /** How long new transactions are refused after a request to hand over. Sentinels repeat it. */
@@ -187,7 +187,7 @@ public final class TransactionSubsystem implements Subsystem {
         });
   }
 
-  /** Takes a topology after the copy has taken its role in it. */
+  /** Applies a topology after the copy has assumed its role in it. */
   public void onTopology(Topology topology) {
     if (!topology.version().isNewerThan(context.topology().version())) {
       return;
@@ -356,7 +356,7 @@ public final class TransactionSubsystem implements Subsystem {
     context.peers.flush();
     results.flush();
     if (isCutShort) {
-      // A timer lets the sockets go first.
+      // Use a timer to yield to socket I/O.
       copy.ports().schedule(0, ProcessQueue.INSTANCE);
     } else {
       isScheduled = false;

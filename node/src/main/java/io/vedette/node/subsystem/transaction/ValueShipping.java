@@ -40,7 +40,7 @@ final class ValueShipping {
     if (estimate > prepare.redirectAboveBytes()) {
       throw new CommandError(TransactionErrors.redirect(context.shard()));
     }
-    // A value takes more memory than its payload, so only the payload can show a narrow excess.
+    // The estimate exceeds the payload size, so reject only values far above the limit.
     if (estimate > 4 * TransactionErrors.MAX_SHIPPED_BYTES) {
       throw new CommandError(TransactionErrors.TOO_LARGE);
     }
@@ -137,7 +137,7 @@ final class ValueShipping {
     };
   }
 
-  /** Writes a collection with one element, which consists of so many strings. */
+  /** Writes a collection with one element that consists of the given number of strings. */
   private static void writeElement(RdbWriter out, int strings) {
     out.length(1);
     for (int i = 0; i < strings; i++) {

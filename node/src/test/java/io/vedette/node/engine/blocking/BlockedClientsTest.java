@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Clients wait here for strings, which need no more than a key space. */
+/** Tests blocked clients with string keys, which require only a keyspace. */
 class BlockedClientsTest {
   private final Keyspace keyspace = new Keyspace(2, new Random(5), (database, key) -> {});
   private final BlockedClients blocked = new BlockedClients(keyspace);

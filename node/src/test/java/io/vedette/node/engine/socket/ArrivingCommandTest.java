@@ -17,7 +17,7 @@ import java.util.Queue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a client has sent of commands that cannot be executed yet takes memory, and counts. */
+/** Tests that partially received commands count toward memory usage. */
 class ArrivingCommandTest {
   private static final String HALF_SET = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n";
   private static final int SENT_BYTES = 2_000_000;
@@ -70,7 +70,7 @@ class ArrivingCommandTest {
     assertThat(rig.memory.evictedClients()).isOne();
   }
 
-  /** Beyond what there was without the client. */
+  /** Returns the memory usage above the baseline without the client. */
   private long used() {
     rig.tick();
     return rig.memory.usedBytes() - rig.keyspace.memoryBytes() * 9 / 8;

@@ -132,7 +132,7 @@ class ClientDisconnectTest {
     channel.writeInbound(Unpooled.copiedBuffer(bytes, US_ASCII));
   }
 
-  /** Asks as another client that stays. */
+  /** Sends a command from another client, which stays connected. */
   private String ask(String command) {
     other.writeInbound(Unpooled.copiedBuffer(command + "\r\n", US_ASCII));
     runShard();

@@ -18,9 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Clients wait for queues of several shards that answer late, lose connections and swap queues,
- * while others push, steal and leave: no element is given twice or lost, no client is asked for
- * twice at a time, and nobody waits beside an element for ever.
+ * Simulates blocking pops across shards with delays, lost connections, slot migrations and
+ * competing clients. No element may be duplicated or lost, no client may have two pops in flight,
+ * and no client may stay blocked while an element is available.
  */
 class MultiShardPopSimTest {
   private static final int SHARDS = 3;
@@ -44,7 +44,7 @@ class MultiShardPopSimTest {
   private long count;
   private int attempts;
 
-  /** A look that a shard knows. */
+  /** A wait that is registered on a shard. */
   private static final class Waiting {
     final Client client;
     final int shard;
@@ -165,7 +165,7 @@ class MultiShardPopSimTest {
     after(1 + random.nextInt(4), () -> to.look.onOffer(which));
   }
 
-  /** Pops again and again, until it leaves. */
+  /** Pops repeatedly until it disconnects. */
   private final class Client implements MultiShardPop.World {
     private MultiShardPop pop = new MultiShardPop(this, KEYS);
     private boolean isTaking;
@@ -195,8 +195,8 @@ class MultiShardPopSimTest {
     @Override
     public Runnable look(int shard, int[] keys, Look look) {
       Waiting here = new Waiting(this, shard, keys, look);
-      // Answers come in order, and so does the end; but what is to end on a connection that is lost
-      // is not told to the next one, which hears the question.
+      // Replies and cancellations arrive in order. After a reconnect, however, a parked request may
+      // be sent without its cancellation.
       boolean isParked = random.nextInt(20) == 0;
       long arrivesMs = isParked ? 60 : 3;
       long arrivedMs = nowMs + arrivesMs;
@@ -273,7 +273,7 @@ class MultiShardPopSimTest {
 
     @Override
     public void markSilent(int shard) {
-      // Asked like the others the next time.
+      // The shard is queried normally the next time.
     }
 
     @Override

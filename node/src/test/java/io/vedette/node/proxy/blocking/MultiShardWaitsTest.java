@@ -12,7 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Pops that wait at two shards; {@code bar} is in the first of them, {@code foo} not. */
+/**
+ * Tests blocking pops across two shards. Key {@code bar} is on the first, {@code foo} on the
+ * second.
+ */
 class MultiShardWaitsTest {
   private final ProxyHarness proxy = new ProxyHarness();
   private final ProxyHarness.FakeClient client = proxy.client();
@@ -260,7 +263,7 @@ class MultiShardWaitsTest {
     assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 3 TIMEOUT");
   }
 
-  /** Who reads at several shards gets all that they gave; {@code a} is in the second, too. */
+  /** The client gets the entries from all shards. Key {@code a} is on the second shard. */
   @Test
   void whoReadsStreamsWaitsAtAllShards() {
     client.send("XREADGROUP GROUP g c COUNT 2 BLOCK 900 STREAMS foo bar a > > 0");

@@ -7,7 +7,7 @@ import io.vedette.node.proxy.ProxyHarness;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Clients of the proxy that keep what they read, over connections that they share. */
+/** Tests client-side caching over the proxy's shared upstream connections. */
 class ProxyTrackingTest {
   private static final String OF_FOO = ">2|$10|invalidate|*1|$3|foo";
   private static final String OF_ALL = ">2|$10|invalidate|_";

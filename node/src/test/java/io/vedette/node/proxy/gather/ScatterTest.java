@@ -18,7 +18,7 @@ class ScatterTest {
     proxy.topology(topology(2, 1, 1));
   }
 
-  /** On the shared connection it would wait for the script that it is to end. */
+  /** On the shared connection, the kill command would be queued behind the script. */
   @Test
   void aScriptIsKilledBesideTheSharedConnection() {
     ProxyHarness.FakeClient other = proxy.client();
@@ -236,7 +236,7 @@ class ScatterTest {
 
   @Test
   void cursorsAreNumbersThatEveryLanguageKnows() {
-    // What a shard of an earlier version says in the upper half of its table, one of three deep.
+    // An earlier release's cursor for a segment of depth 3 in the upper half of the table.
     long ofShard = (0b101L << 27 << 5 | 3) << 9 | 77;
     client.send("SCAN 0");
     proxy.accept();

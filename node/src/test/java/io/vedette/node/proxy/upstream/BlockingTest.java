@@ -7,7 +7,7 @@ import io.vedette.node.proxy.ProxyHarness;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Commands that wait for keys; {@code bar} is in the first of two shards, {@code foo} not. */
+/** Tests blocking commands. Key {@code bar} is on the first shard, {@code foo} on the second. */
 class BlockingTest {
   private final ProxyHarness proxy = new ProxyHarness();
   private final ProxyHarness.FakeClient client = proxy.client();
@@ -211,7 +211,7 @@ class BlockingTest {
                 + " Try CLIENT HELP.");
   }
 
-  /** It takes nothing before both lists are at one place. */
+  /** The element is popped only inside the cross-shard transaction. */
   @Test
   void whatMovesToAnotherShardWaitsAtItsSource() {
     client.send("BLMOVE foo bar LEFT LEFT 0");

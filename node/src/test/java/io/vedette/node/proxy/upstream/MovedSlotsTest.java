@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The slot of {@code foo} goes from the second shard to the first. */
+/** Tests routing when the slot of {@code foo} moves from the second shard to the first. */
 class MovedSlotsTest {
   private static final String STALE = "-STALEPROXY An earlier command was refused.";
   private static final String SEALED = "-READONLY This master is handing over.";
@@ -35,7 +35,7 @@ class MovedSlotsTest {
     proxy.topology(before);
   }
 
-  /** Both shards have a connection each that has answered something. */
+  /** Connects to both shards and completes one command on each. */
   private void connect() {
     client.send("GET foo", "GET bar");
     proxy.accept();
@@ -142,7 +142,7 @@ class MovedSlotsTest {
     proxy.accept();
   }
 
-  /** A part of a command that was spread before may have to be cut again. */
+  /** A fragment of a split command may have to be split again. */
   @Test
   void partsAreCutAgain() {
     String near = near("foo");
@@ -192,7 +192,7 @@ class MovedSlotsTest {
     assertThat(client.replies()).isEqualTo("+OK|+OK|+QUEUED|*-1|+OK");
   }
 
-  /** The sealed master refuses hands until it has heard of its new epoch. */
+  /** The fenced master rejects handshakes until it learns its new epoch. */
   @Test
   void aMasterThatHearsOfItsNewEpochLateIsAskedAgain() {
     connect();
@@ -327,7 +327,7 @@ class MovedSlotsTest {
     assertThat(client.replies()).isEqualTo("*3|$8|smessage|$3|foo|$1|1|*3|$8|smessage|$3|foo|$1|2");
   }
 
-  /** The connection stays, so that no message is lost between two of them. */
+  /** The connection stays open, because a reconnect could lose messages. */
   @Test
   void subscriptionsOutliveANewEpochAndAreRepeatedWhenRefused() {
     client.send("SUBSCRIBE a");

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class PendingCommandTest {
-  /** What goes to other shards than it was meant for must not lose it on the way. */
+  /** A rerouted command must keep its large value. */
   @Test
   void aLongValueIsPartOfTheWholeCommand() {
     String head = "*5\r\n$4\r\nMSET\r\n$1\r\na\r\n$3\r\n";

@@ -286,7 +286,7 @@ class ProxyPubSubTest {
         .isIn("*3|$1|a|$1|b|$1|c|:3|*4|$1|a|:1|$1|b|:4", "*3|$1|a|$1|b|$1|c|:3|*4|$1|a|:3|$1|b|:2");
   }
 
-  /** Has the client subscribe while all shards answer. */
+  /** Subscribes the client, with confirmations from all shards. */
   private void subscribe(ProxyHarness.FakeClient who, String channel) {
     who.send("SUBSCRIBE " + channel);
     proxy.accept();

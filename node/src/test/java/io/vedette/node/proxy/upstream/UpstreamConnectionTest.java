@@ -305,7 +305,7 @@ class UpstreamConnectionTest {
     assertThat(client.replies()).isEqualTo("+OK|+QUEUED|" + aborted + "no reason to try again");
   }
 
-  /** A master without a lease for a moment still has the writes before that. */
+  /** A master that briefly loses its lease still has the earlier writes. */
   @Test
   void aWaitConfirmsWhatWasWrittenBeforeARefusal() {
     proxy.exchange(client, "SET a 1", 0, "+OK");
@@ -319,7 +319,7 @@ class UpstreamConnectionTest {
     assertThat(client.replies()).isEqualTo("+OK|+OK|:1");
   }
 
-  /** A SELECT behind a refused command is refused as well: the next handshake begins anew. */
+  /** A SELECT after a refused command is refused too. The next handshake resets the state. */
   @Test
   void noDatabaseIsSelectedAfterARefusal() {
     client.send("GET a");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What users may do, wherever their commands come from. */
+/** Tests that ACL permissions apply to commands from every source. */
 class AccessTest {
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private ShardRig.Connection admin;

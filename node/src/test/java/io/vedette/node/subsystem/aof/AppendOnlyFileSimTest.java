@@ -275,7 +275,7 @@ class AppendOnlyFileSimTest {
 
     @Override
     public void forceSelect() {
-      // The stream here knows no databases.
+      // This test's stream does not select databases.
     }
 
     @Override

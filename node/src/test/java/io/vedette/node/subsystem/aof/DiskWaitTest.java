@@ -39,7 +39,7 @@ class DiskWaitTest {
 
     assertThat(wait.await(TimeUnit.SECONDS.toNanos(20))).isTrue();
 
-    // The disk's thread is known now: it is moved here and let go again.
+    // The disk thread is known now, so begin() pins it and onAsyncTask() unpins it.
     assertThat(wait.await(1)).as("answered before").isTrue();
     wait.begin();
     wait.onAsyncTask();

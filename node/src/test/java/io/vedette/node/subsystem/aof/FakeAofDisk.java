@@ -111,7 +111,7 @@ final class FakeAofDisk {
     return increment.start + increment.stream.size();
   }
 
-  /** Ends of blocks lie at commands' ends: the bytes that would be loaded, up to the last one. */
+  /** Returns the stream bytes of the active incremental files. Blocks end at command boundaries. */
   byte[] loadable() {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     inForce
@@ -120,12 +120,12 @@ final class FakeAofDisk {
     return all.toByteArray();
   }
 
-  /** The offset from which on {@link #loadable} goes; -1 if nothing is in force. */
+  /** Returns the start offset of {@link #loadable}; -1 if there is no active base file. */
   long loadableFrom() {
     return inForce.base().map(AofFile::name).map(bases::get).orElse(-1L);
   }
 
-  /** Up to where a power cut at this moment would leave everything, -1 if nothing is in force. */
+  /** Returns the offset that would survive a power loss; -1 if there is no active base file. */
   long safeOffset() {
     long reached = loadableFrom();
     for (AofFile file : inForce.increments()) {
@@ -142,13 +142,13 @@ final class FakeAofDisk {
     return reached;
   }
 
-  /** What a power cut leaves, from {@link #loadableFrom} on. */
+  /** Returns the bytes that would survive a power loss, starting at {@link #loadableFrom}. */
   byte[] safeBytes() {
     long length = Math.max(0, safeOffset() - loadableFrom());
     return Arrays.copyOf(loadable(), (int) length);
   }
 
-  /** Names of everything that is loaded at a start. */
+  /** Returns the names of the files that are loaded at startup. */
   List<String> loaded() {
     return new ArrayList<>(inForce.toLoad().stream().map(AofFile::name).toList());
   }

@@ -38,7 +38,7 @@ class FullDiskTest {
       assertThat(aof.holdsClients()).isFalse();
       run(100);
     }
-    // What a master sends is another matter: it would fill the memory.
+    // The replication stream is paused, because it would otherwise fill the memory.
     assertThat(aof.holdsWrites()).isTrue();
     fate = FakeAofDisk.Fate.SUCCEEDS;
     run(1000);
@@ -60,7 +60,7 @@ class FullDiskTest {
     assertThat(aof.holdsClients()).isTrue();
   }
 
-  /** Until then a crash would lose all that was written, however long ago. */
+  /** Until the first file exists, a crash would lose all writes, however old. */
   @Test
   void aFirstFileThatIsLongInComingIsWaitedFor() {
     settings.enabled = true;
@@ -106,7 +106,7 @@ class FullDiskTest {
     aof.afterBatch();
   }
 
-  /** Lets time pass, in which the disk answers. */
+  /** Advances the clock and completes disk tasks. */
   private void run(int ms) {
     for (long endNs = around.nowNs + ms * 1_000_000L; around.nowNs < endNs; ) {
       around.nowNs += STEP_NS;
@@ -184,7 +184,7 @@ class FullDiskTest {
 
     @Override
     public void forceSelect() {
-      // The stream here knows no databases.
+      // This test's stream does not select databases.
     }
 
     @Override

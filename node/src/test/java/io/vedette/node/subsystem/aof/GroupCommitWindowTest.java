@@ -79,7 +79,7 @@ class GroupCommitWindowTest {
     assertThat(gathering.isOn()).isTrue();
   }
 
-  /** One fsync after which so many replies are held; says whether the block waited for them. */
+  /** Simulates one group commit with this many held replies; returns whether it waited. */
   private boolean attempt(int come) {
     gathering.begin(10, 2, 0);
     boolean waited = gathering.isOn();

@@ -15,7 +15,7 @@ class ConnectionCommandsTest {
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final ShardRig.Connection client = rig.connect();
 
-  /** Answers of redis-server 7.0.15 to the same lines. */
+  /** Replies of redis-server 7.0.15 to the same lines. */
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',

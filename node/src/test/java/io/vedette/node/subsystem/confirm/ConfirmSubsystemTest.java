@@ -421,7 +421,7 @@ class ConfirmSubsystemTest {
     rig.config.change(List.of("confirm-writes", policy), false);
   }
 
-  /** Time passes in ticks; the replicas are there but do not get on. */
+  /** Advances the clock in ticks. Replicas stay connected but make no progress. */
   private void after(long ms) {
     for (long left = ms; left > 0; left -= TICK_MS) {
       rig.nowMs += Math.min(left, TICK_MS);
@@ -431,7 +431,7 @@ class ConfirmSubsystemTest {
     }
   }
 
-  /** One that follows the stream and says how far it is. */
+  /** A fake replica that acknowledges offsets. */
   private final class Replica {
     private final long id;
 

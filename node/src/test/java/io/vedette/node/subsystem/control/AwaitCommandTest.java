@@ -9,7 +9,7 @@ import io.vedette.store.command.ProxySocket;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Clients that wait at several shards, as one of these sees them. */
+/** Tests one shard's side of a blocking command that waits on several shards. */
 class AwaitCommandTest {
   private final ShardRig rig = new ShardRig(DebugAccess.YES);
   private final ShardRig.Connection proxy = rig.connect();

@@ -199,7 +199,7 @@ class CopyRoleControllerTest {
     assertThat(refused.asked()).isEqualTo(8);
   }
 
-  /** A leader fenced it to take it out of its shard, whose master goes on in its old epoch. */
+  /** A leader fenced the copy to remove it from its shard, whose master keeps its epoch. */
   @Test
   void whoIsNamedNoMoreForgetsAllAndMayFollowTheSameMasterLater() {
     copy.onTopology(appointing("node-2", 5), 0);
@@ -244,7 +244,7 @@ class CopyRoleControllerTest {
         new Endpoint("h" + number, 7000));
   }
 
-  /** Replication that only remembers what it was told. */
+  /** A fake that records its calls. */
   private final class Told implements CopyReplication {
     @Override
     public void becomeMaster(long epoch) {
@@ -302,7 +302,7 @@ class CopyRoleControllerTest {
     }
   }
 
-  /** Fails whoever looks at it. */
+  /** A clock that fails the test if it is read. */
   private static final class Unread implements ShardClock {
     @Override
     public long wallMs() {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From a log to the file with what a new master does not have of it. */
+/** Tests saving the writes that a new master lacks from the replication log to a file. */
 class LostWritesTest {
   private static final long MUCH = 1 << 20;
   private static final String LONG = "v".repeat(200_000);
@@ -92,7 +92,7 @@ class LostWritesTest {
                 + text("DEL", "m"));
   }
 
-  /** It is shared with the log and not copied. */
+  /** A large value is shared with the log instead of being copied. */
   @Test
   void aLongValueIsWhole() throws Exception {
     tick(1);
@@ -115,7 +115,7 @@ class LostWritesTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  /** It begins between two commands, whatever a value there looks like. */
+  /** The file starts at a command boundary, even if a value looks like a command. */
   @Test
   void whatTheLogHasForgottenIsCounted() throws Exception {
     String command = text("SET", "k", text("FLUSHALL") + "v".repeat(1000));

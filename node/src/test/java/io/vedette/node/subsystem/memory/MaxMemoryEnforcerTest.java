@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What clients, replicas and subscribers see of a copy whose memory is limited. */
+/** Tests the effects of {@code maxmemory} on clients, replicas and subscribers. */
 class MaxMemoryEnforcerTest {
   private static final String OOM = "-OOM command not allowed when used memory > 'maxmemory'.";
 

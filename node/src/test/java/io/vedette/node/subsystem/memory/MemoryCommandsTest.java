@@ -17,7 +17,7 @@ class MemoryCommandsTest {
   private final Machine machine = new Machine();
   private ShardRig.Connection client;
 
-  /** A process of which the test says what it needs. */
+  /** A fake process whose memory usage the test sets. */
   private static final class Machine implements ProcessInfo {
     long used = 40 * MIB;
     long peak = 50 * MIB;
@@ -102,7 +102,7 @@ class MemoryCommandsTest {
     client = rig.connect();
   }
 
-  /** Answers of redis-server 7.0.15 to the same lines. */
+  /** Replies of redis-server 7.0.15 to the same lines. */
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',

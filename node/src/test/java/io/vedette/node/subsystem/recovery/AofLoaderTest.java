@@ -112,7 +112,7 @@ class AofLoaderTest {
     return new AofAnnotation.History(id, offset, OTHER_ID, 77, epoch, database);
   }
 
-  /** An increment of ours: its head, then every text as a block. */
+  /** Builds an incremental AOF with a header and one block for each string. */
   private byte[] increment(AofAnnotation.History head, String... blocks) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     AofBlock block = new AofBlock(head.streamOffset());

@@ -23,11 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The files in {@code resources/newer} were written by Redis 8.8.0 and Valkey 9.1.0: what DUMP
- * answered for values of every type, and an append-only file with a snapshot of these and the
- * servers' newer commands behind it. The digests are Redis's own {@code DEBUG DIGEST}. Valkey
- * computes another one of fields that expire, so for its files they are ours, of data that were
- * found equal key by key.
+ * Tests loading the files in {@code resources/newer}, written by Redis 8.8.0 and Valkey 9.1.0: DUMP
+ * payloads of every type, and an AOF with a snapshot followed by newer commands. The digests are
+ * from Redis's {@code DEBUG DIGEST}. Valkey digests expiring fields differently, so its files use
+ * Vedette's digests, verified by comparing the data key by key.
  */
 class NewerFilesTest {
   private static final Path FILES = Path.of("src", "test", "resources", "newer");

@@ -156,7 +156,7 @@ class ScriptEngineTest {
             "-BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN"
                 + " NOSAVE.");
     assertThat(other.send("FUNCTION KILL")).startsWith("-BUSY");
-    // What a proxy says first on the connection by which it ends a script.
+    // A proxy sends this first on the connection that it opens to kill a script.
     assertThat(other.send("HELLO 2 SETNAME proxy:a")).startsWith("*14 ");
     assertThat(other.send("SCRIPT KILL")).isEqualTo("+OK");
     rig.nowMs += 20;
@@ -247,7 +247,7 @@ class ScriptEngineTest {
     assertThat(watching.take()).contains("\"EVALSHA\" \"0\" \"0\"", "\"FCALL\" \"none\" \"0\"");
   }
 
-  /** What came before it in its transaction stays, and is what replicas hear. */
+  /** Earlier commands of the transaction keep their effects and are replicated. */
   @Test
   void aScriptThatNeedsAnotherShardsKeyLeavesNothing() {
     rig.state.foreignSlot = Slots.slotOf("far".getBytes(StandardCharsets.US_ASCII));
@@ -263,7 +263,7 @@ class ScriptEngineTest {
     assertThat(rig.logged(0)).contains("RPUSH $4 near $1 1 *3 $5 RPUSH $4 near $1 2 *1 $4 EXEC");
   }
 
-  /** It has the script executed again where all keys are, so nobody may hear of this try. */
+  /** The proxy retries the script with all keys, so this attempt must have no visible effect. */
   @Test
   void aProxyHearsWhichKeysAScriptLacks() {
     rig.state.foreignSlot = Slots.slotOf("far".getBytes(StandardCharsets.US_ASCII));
@@ -287,7 +287,7 @@ class ScriptEngineTest {
     assertThat(proxy.send("GET near")).startsWith("-STALEPROXY");
   }
 
-  /** What stands beside the script is executed again with it. */
+  /** The other commands of the transaction are retried with the script. */
   @Test
   void aProxysTransactionIsUndoneWithItsScript() {
     rig.state.foreignSlot = Slots.slotOf("far".getBytes(StandardCharsets.US_ASCII));

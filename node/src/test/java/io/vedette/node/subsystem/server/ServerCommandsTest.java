@@ -49,7 +49,7 @@ class ServerCommandsTest {
     client = rig.connect();
   }
 
-  /** Answers of redis-server 7.0.15 to the same lines. */
+  /** Replies of redis-server 7.0.15 to the same lines. */
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',

@@ -100,7 +100,7 @@ final class MigratingKeysRig {
     topology(false, "shard-1", "shard-0", Phase.DROPPING, false);
   }
 
-  /** The sentinels have heard that all is clean. */
+  /** Ends the migration after the cleanup has completed. */
   void over() {
     topology(false, "shard-0", "shard-1", null, true);
   }
@@ -129,7 +129,7 @@ final class MigratingKeysRig {
     hidden.onTopology();
   }
 
-  /** Clients are those of Redis Cluster. */
+  /** Enables Redis Cluster redirections. */
   void redirect() {
     own.redirect(new ClusterRedirection(shard.copy, control, moving, directory));
   }

@@ -109,7 +109,7 @@ class SlotImportTest {
     load();
   }
 
-  /** The other master's snapshot comes, with a key of each kind. */
+  /** Delivers the source master's snapshot, with a key of each kind. */
   private void load() {
     rig.passMs(30);
     copying.tick(rig.shard.nowMs);
@@ -216,7 +216,7 @@ class SlotImportTest {
     assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.FOLLOWING);
   }
 
-  /** Else the other master would have to keep what it writes meanwhile. */
+  /** Otherwise the source master would have to buffer its writes meanwhile. */
   @Test
   void theStreamGoesOnWhileKeysAreTaken() {
     copying.onFlushed();

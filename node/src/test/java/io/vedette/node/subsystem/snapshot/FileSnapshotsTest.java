@@ -34,7 +34,7 @@ class FileSnapshotsTest {
           new KeyspaceSnapshots(keyspace, () -> true, () -> 0),
           disk,
           () -> SnapshotSettings.DEFAULT,
-          // Each look at the clock takes time, so that slices end.
+          // The clock advances on every read, so that time slices end.
           () -> nowNs += 40_000);
   private String outcome = "";
 
@@ -188,7 +188,7 @@ class FileSnapshotsTest {
         disk.work(1);
       }
       assertThat(load(dump()).digest(Types::value)).isEqualTo(previous);
-      // What a killed process leaves has its number, which is ours here, in the name.
+      // A killed process leaves a file with its pid in the name; here that is the test's pid.
       disk.queue.clear();
       disk.open.discardNothing();
       snapshots.abort("crash");
@@ -262,13 +262,13 @@ class FileSnapshotsTest {
     assertThat(load(dump()).digest(Types::value)).isEqualTo(keyspace.digest(Types::value));
   }
 
-  /** Runs what the shard and the file's actor would, when told to. */
+  /** Runs the tasks of the shard and the file actor on demand. */
   private final class Disk implements SnapshotPorts {
     final ArrayDeque<Runnable> queue = new ArrayDeque<>();
     boolean sliceRequested;
     boolean full;
 
-    /** Whether whoever hands over a piece finds no memory for it. */
+    /** Whether submitting a chunk fails for lack of memory. */
     boolean noMemory;
 
     Open open;

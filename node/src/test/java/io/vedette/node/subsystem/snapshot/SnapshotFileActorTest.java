@@ -24,7 +24,7 @@ class SnapshotFileActorTest {
     kit.shutdownTestKit();
   }
 
-  /** An error that leaves an actor ends the process. */
+  /** An error that escapes from an actor would terminate the process. */
   @Test
   void soIsAnError() {
     SnapshotFileWriter writer =

@@ -86,7 +86,7 @@ class CacheInvalidationTest {
     assertThat(heardAfter("SET k 1")).isEqualTo(OF_K);
   }
 
-  /** Whose connection is still open, since its last reply has not left yet. */
+  /** The redirect target's connection is still open, because its last reply is not sent yet. */
   @Test
   void anEarThatSaidQuitIsGone() {
     ShardRig.Connection ear = rig.connect();

@@ -37,7 +37,7 @@ class ContentionSimTest {
         seed, who -> who == 0 ? "MSETNX {b}0 x {b}1 x a x" : "COPY {b}" + who % 2 + " a");
   }
 
-  /** Which key it needs is another one as soon as anybody else has had his turn. */
+  /** The key that the script needs changes whenever another client runs. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
   void scriptsThatNumberTheirKeysAreNotOutrun(long seed) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands with keys of several shards, against shards that execute for real. */
+/** Tests cross-shard commands against real shard cores. */
 class CrossShardSimTest {
   private static final int ACCOUNTS = 8;
   private static final int EACH = 100;
@@ -116,7 +116,7 @@ class CrossShardSimTest {
     return java.util.Arrays.stream(reply.split(" ")).sorted().toList();
   }
 
-  /** The sum of all accounts never changes, whoever fails, and nobody sees another one. */
+  /** The sum of all accounts is constant despite failures, and every reader sees that sum. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void moneyIsNeitherLostNorMade(long seed) {
@@ -169,7 +169,7 @@ class CrossShardSimTest {
     assertThat(seen).as("seed %s", seed).isGreaterThan(20);
   }
 
-  /** How often a client saw all accounts; their sum is always the same. */
+  /** Checks the sum in each complete read of the accounts, and returns the number of reads. */
   private static int check(long seed, String replies) {
     int found = 0;
     String head = "*1|*" + ACCOUNTS + "|";
@@ -185,7 +185,7 @@ class CrossShardSimTest {
     return found;
   }
 
-  /** Who asks for that sees all keys change at once, also without a transaction. */
+  /** In atomic mode, all keys change at once even without MULTI. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
   void commandsThatCanBeCutMayBeAtomic(long seed) {
@@ -215,7 +215,7 @@ class CrossShardSimTest {
         .allMatch(line -> line.matches("\\*3 (\\$-1|\\$\\d+ \\d+) \\1 \\1"));
   }
 
-  /** Each adds one by what it has read: none of that may be lost. */
+  /** Each client increments by read-modify-write, and no increment may be lost. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void whoWatchesLosesNoUpdate(long seed) {
@@ -257,7 +257,7 @@ class CrossShardSimTest {
     assertThat(done).isGreaterThan(20);
   }
 
-  /** {@code %} stands for a number by chance; blanks within a script are tabs. */
+  /** {@code %} stands for a random number. Scripts use tabs instead of spaces. */
   private static final List<String> SCRIPTS =
       List.of(
           "SET p% %",
@@ -311,7 +311,7 @@ class CrossShardSimTest {
     return "EVAL " + script.replaceAll("\\bcall\\(", "redis.call(").replace(' ', '\t') + " 0";
   }
 
-  /** Scripts find the keys that they name by themselves, wherever these are. */
+  /** Scripts can access undeclared keys on any shard. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void scriptsMayBuildTheirKeys(long seed) {
@@ -334,7 +334,7 @@ class CrossShardSimTest {
       String line = scripts.get(random.nextInt(scripts.size()));
       String same = Integer.toString(random.nextInt(5));
       while (line.contains("%")) {
-        // What comes behind a script concerns its own key: so it is the same one.
+        // Commands after a script must use the script's key, so they get the same number.
         String number = line.contains("|") ? same : Integer.toString(random.nextInt(5));
         line = line.replaceFirst("%", number);
       }
@@ -353,9 +353,7 @@ class CrossShardSimTest {
         .isEqualTo(one.keyspace.size());
   }
 
-  /**
-   * Its transaction is void at first, as if others had been faster; it tries again, and succeeds.
-   */
+  /** The first EXEC aborts as if a watched key had changed. The retry succeeds. */
   @Test
   void whoWatchesMayHaveScriptsBuildTheirKeys() {
     ShardsRig sim = new ShardsRig(new Random(5), 3, 1);
@@ -367,9 +365,7 @@ class CrossShardSimTest {
     assertThat(sim.call(client, "MGET c0 c1 c2 c3 c4")).isEqualTo("*5" + "|$1|1".repeat(5));
   }
 
-  /**
-   * No shard tells a client of changes to what a coordinator read for it: it drops that at once.
-   */
+  /** Shards do not track reads made by a coordinator, so those keys are invalidated at once. */
   @Test
   void aTrackingClientDropsWhatItReadAcrossShards() {
     ShardsRig sim = new ShardsRig(new Random(5), 3, 1);

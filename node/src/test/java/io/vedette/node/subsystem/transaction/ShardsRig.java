@@ -49,7 +49,7 @@ final class ShardsRig {
   private final Random random;
   private final Map<FakeLink, Wire> wires = new IdentityHashMap<>();
 
-  /** One connection, with what is on its way. */
+  /** A connection and its data in flight. */
   private static final class Wire {
     final ShardRig.Connection end;
     final ArrayDeque<byte[]> requests = new ArrayDeque<>();
@@ -153,7 +153,6 @@ final class ShardsRig {
     return peerWires.getLast();
   }
 
-  /** One more proxy. */
   void add(ProxyHarness proxy, int number) {
     proxy.random = number;
     proxy.topology(ProxyHarness.topology(shards.size(), 1, 1));
@@ -162,7 +161,7 @@ final class ShardsRig {
 
   // ---- time
 
-  /** Something arrives somewhere. */
+  /** Advances the simulation by delivering on randomly chosen connections. */
   void step() {
     if (++steps % STEPS_PER_TICK == 0) {
       shards.forEach(shard -> shard.nowMs += 100);
@@ -248,7 +247,7 @@ final class ShardsRig {
     }
   }
 
-  /** A proxy's connection breaks, and what is on its way with it. */
+  /** Breaks a proxy's connection, dropping the data in flight. */
   void breakConnection() {
     ProxyHarness proxy = proxies.get(random.nextInt(proxies.size()));
     List<FakeLink> open = proxy.links.stream().filter(link -> !link.closed && link.ready).toList();
@@ -257,7 +256,7 @@ final class ShardsRig {
     }
   }
 
-  /** The open connections between shards deliver nothing more, and nobody is told. */
+  /** Makes the open connections between shards silently drop all data. */
   void silencePeerConnections() {
     peerWires.forEach(wire -> wire.isSilent = true);
   }
@@ -283,7 +282,7 @@ final class ShardsRig {
     link.lose();
   }
 
-  /** A proxy ends without a word. */
+  /** Simulates a proxy crash. */
   void kill(ProxyHarness proxy) {
     proxies.remove(proxy);
     proxy.links.stream()
@@ -310,7 +309,7 @@ final class ShardsRig {
                             && shard.keyspace.commitRecords().all().isEmpty()));
   }
 
-  /** Everything arrives. */
+  /** Delivers all pending messages. */
   void settle() {
     for (int i = 0; i < 3000; i++) {
       step();
@@ -319,7 +318,7 @@ final class ShardsRig {
 
   // ---- clients
 
-  /** A command of its own connection to a shard, as text. */
+  /** Sends a command to a shard on a new connection and returns the reply. */
   String ask(int shard, String... words) {
     ShardRig.Connection end = shards.get(shard).connect();
     end.offer(CommandText.of(words));
@@ -328,7 +327,7 @@ final class ShardsRig {
     return reply;
   }
 
-  /** A client's command, and its whole reply. */
+  /** Sends a client's commands and returns the complete replies. */
   String call(ProxyHarness.FakeClient client, String... lines) {
     client.send(lines);
     StringBuilder all = new StringBuilder();

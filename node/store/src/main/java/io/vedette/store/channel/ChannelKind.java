@@ -24,17 +24,17 @@ public enum ChannelKind {
     this.message = message.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Whether the word begins a message. */
+  /** Whether the bytes are the frame type of a message. */
   public boolean isMessage(byte[] bytes, int offset, int length) {
     return is(message, bytes, offset, length);
   }
 
-  /** Whether the word begins the confirmation of a subscription. */
+  /** Whether the bytes are the frame type of a subscribe confirmation. */
   public boolean isSubscribe(byte[] bytes, int offset, int length) {
     return is(subscribe, bytes, offset, length);
   }
 
-  /** Whether the word begins the confirmation of a subscription's end. */
+  /** Whether the bytes are the frame type of an unsubscribe confirmation. */
   public boolean isUnsubscribe(byte[] bytes, int offset, int length) {
     return is(unsubscribe, bytes, offset, length);
   }

@@ -13,12 +13,12 @@ public final class ChannelName implements Comparable<ChannelName> {
     this.hash = HashedBytes.hash(bytes, 0, bytes.length);
   }
 
-  /** A name of its own from a range of the caller's array. */
+  /** Creates a name from a copy of the given range. */
   public static ChannelName of(byte[] source, int offset, int length) {
     return new ChannelName(Arrays.copyOfRange(source, offset, offset + length));
   }
 
-  /** The bytes themselves, not to be changed. */
+  /** Returns the backing array, which must not be modified. */
   public byte[] bytes() {
     return bytes;
   }

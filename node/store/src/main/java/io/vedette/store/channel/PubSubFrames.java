@@ -3,28 +3,25 @@ package io.vedette.store.channel;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 
-/**
- * What subscribers are sent: in RESP3 push frames, in RESP2 arrays with the same elements. The
- * buffer's version decides.
- */
+/** Encodes Pub/Sub frames as RESP3 pushes or RESP2 arrays, depending on the buffer's protocol. */
 public final class PubSubFrames {
   private PubSubFrames() {}
 
-  /** Asks for a subscription. */
+  /** Writes a subscribe command. */
   public static void subscribe(ReplyBuffer out, ChannelKind kind, ChannelName name) {
     out.array(2);
     out.bulk(kind.subscribeWord());
     out.bulk(name.bytes());
   }
 
-  /** Asks for the end of a subscription. */
+  /** Writes an unsubscribe command. */
   public static void unsubscribe(ReplyBuffer out, ChannelKind kind, ChannelName name) {
     out.array(2);
     out.bulk(kind.unsubscribeWord());
     out.bulk(name.bytes());
   }
 
-  /** Says for how many clients of a proxy a subscription stands. */
+  /** Writes the command that reports how many proxy clients share a subscription. */
   public static void hearers(ReplyBuffer out, ChannelKind kind, ChannelName name, int count) {
     out.array(5);
     out.bulk(ProxyCommands.VEDETTE);
@@ -34,7 +31,7 @@ public final class PubSubFrames {
     out.bulk(name.bytes());
   }
 
-  /** Confirms a subscription; the count is that after it. */
+  /** Writes a subscribe confirmation. The count includes the new subscription. */
   public static void subscribed(ReplyBuffer out, ChannelKind kind, ChannelName name, int count) {
     out.push(3);
     out.bulk(kind.subscribeWord());
@@ -42,7 +39,7 @@ public final class PubSubFrames {
     out.integer(count);
   }
 
-  /** Confirms the end of a subscription; the name is null if there was nothing to end. */
+  /** Writes an unsubscribe confirmation. The name is null if there was no subscription. */
   public static void unsubscribed(ReplyBuffer out, ChannelKind kind, ChannelName name, int count) {
     out.push(3);
     out.bulk(kind.unsubscribeWord());
@@ -55,9 +52,9 @@ public final class PubSubFrames {
   }
 
   /**
-   * A message.
+   * Writes a message.
    *
-   * @param pattern that matched; null unless the kind is {@link ChannelKind#PATTERN}
+   * @param pattern the matching pattern; null unless the kind is {@link ChannelKind#PATTERN}
    */
   public static void message(
       ReplyBuffer out,

@@ -20,13 +20,13 @@ import java.util.function.Predicate;
  * @param <S> the type of subscribers, which are compared with {@code equals}
  */
 public final class SubscriberIndex<S> {
-  /** Gets each message for each subscriber; must not subscribe or unsubscribe anybody. */
+  /** Delivers a message to one subscriber. Must not change any subscription. */
   @FunctionalInterface
   public interface Delivery<S> {
     /**
-     * @param kind what the subscriber had subscribed to
-     * @param pattern that matched, null for a channel
-     * @return how many have got it thereby
+     * @param kind the kind of the subscription
+     * @param pattern the matching pattern; null for a channel
+     * @return the number of clients that received the message
      */
     int deliver(S subscriber, ChannelKind kind, ChannelName pattern);
   }
@@ -34,15 +34,14 @@ public final class SubscriberIndex<S> {
   private final Map<ChannelKind, Map<ChannelName, Set<S>>> byKind =
       new EnumMap<>(ChannelKind.class);
 
-  /** Starts without subscribers. */
   public SubscriberIndex() {
     byKind.put(ChannelKind.CHANNEL, new HashMap<>());
-    // Messages of several patterns come in the order in which the patterns came.
+    // Pattern messages are delivered in subscription order.
     byKind.put(ChannelKind.PATTERN, new LinkedHashMap<>());
     byKind.put(ChannelKind.SHARD_CHANNEL, new HashMap<>());
   }
 
-  /** Adds a subscriber; says whether it is the name's first one. */
+  /** Adds a subscriber; returns whether it is the name's first one. */
   public boolean add(ChannelKind kind, ChannelName name, S subscriber) {
     Map<ChannelName, Set<S>> names = byKind.get(kind);
     Set<S> subscribers = names.get(name);
@@ -55,7 +54,7 @@ public final class SubscriberIndex<S> {
     return first;
   }
 
-  /** Removes a subscriber; says whether it was the name's last one. */
+  /** Removes a subscriber; returns whether it was the name's last one. */
   public boolean remove(ChannelKind kind, ChannelName name, S subscriber) {
     Set<S> subscribers = byKind.get(kind).get(name);
     if (subscribers == null || !subscribers.remove(subscriber) || !subscribers.isEmpty()) {
@@ -65,7 +64,7 @@ public final class SubscriberIndex<S> {
     return true;
   }
 
-  /** Visits the subscribers to a name; the visitor must not subscribe or unsubscribe anybody. */
+  /** Visits the subscribers of a name. The visitor must not change any subscription. */
   public void forEach(ChannelKind kind, ChannelName name, Consumer<S> visitor) {
     Set<S> subscribers = byKind.get(kind).get(name);
     if (subscribers != null) {
@@ -73,7 +72,7 @@ public final class SubscriberIndex<S> {
     }
   }
 
-  /** Whether nobody would get any message of this kind and of patterns. */
+  /** Whether there are no channel or pattern subscribers. Shard channels do not count. */
   public boolean isDeaf() {
     return byKind.get(ChannelKind.CHANNEL).isEmpty() && byKind.get(ChannelKind.PATTERN).isEmpty();
   }
@@ -105,7 +104,7 @@ public final class SubscriberIndex<S> {
    * Delivers a message to a channel's subscribers and, unless it is a shard channel, then to those
    * of every matching pattern.
    *
-   * @return how many have got it; one counts once for each of its subscriptions
+   * @return the number of receivers, counting a client once per matching subscription
    */
   public int publish(ChannelKind kind, ChannelName channel, Delivery<S> delivery) {
     int delivered = 0;

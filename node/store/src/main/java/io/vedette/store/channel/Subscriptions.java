@@ -11,13 +11,13 @@ import java.util.Set;
 
 /** The subscriptions of one client, in the order in which it made them. Confined to one thread. */
 public final class Subscriptions {
-  /** Null before the first, as with most clients for ever. */
+  /** Null until the first subscription, because most clients never subscribe. */
   private Map<ChannelKind, Set<ChannelName>> byKind;
 
-  /** For how many clients a name stands where that is not one, as with proxies; else null. */
+  /** The number of proxy clients per subscription, where it is not 1; null if unused. */
   private Map<ChannelKind, Map<ChannelName, Integer>> hearers;
 
-  /** Adds a name; says whether it is a new one. */
+  /** Adds a name; returns whether it is a new one. */
   public boolean add(ChannelKind kind, ChannelName name) {
     if (byKind == null) {
       byKind = new EnumMap<>(ChannelKind.class);
@@ -31,7 +31,7 @@ public final class Subscriptions {
     return names != null && names.contains(name);
   }
 
-  /** Removes a name; says whether it was there. */
+  /** Removes a name; returns whether it was there. */
   public boolean remove(ChannelKind kind, ChannelName name) {
     Set<ChannelName> names = setOf(kind);
     if (hearers != null) {
@@ -40,7 +40,7 @@ public final class Subscriptions {
     return names != null && names.remove(name);
   }
 
-  /** Says for how many clients a name stands; without effect if it is not subscribed to. */
+  /** Sets how many proxy clients share a subscription. Ignored if it does not exist. */
   public void hearers(ChannelKind kind, ChannelName name, int count) {
     Set<ChannelName> names = setOf(kind);
     if (names != null && names.contains(name)) {
@@ -54,7 +54,7 @@ public final class Subscriptions {
     }
   }
 
-  /** For how many clients a name that is subscribed to stands. */
+  /** Returns how many clients share a subscription. */
   public int hearers(ChannelKind kind, ChannelName name) {
     return hearers == null ? 1 : hearers.get(kind).getOrDefault(name, 1);
   }
@@ -71,19 +71,18 @@ public final class Subscriptions {
     return names == null ? 0 : names.size();
   }
 
-  /** The number that the confirmation of a subscription tells: channels and patterns together. */
+  /** Returns the count for confirmations, in which channels and patterns are added together. */
   public int reportedCount(ChannelKind kind) {
     return kind == ChannelKind.SHARD_CHANNEL
         ? count(kind)
         : count(ChannelKind.CHANNEL) + count(ChannelKind.PATTERN);
   }
 
-  /** Whether there is nothing. */
   public boolean isEmpty() {
     return byKind == null || byKind.values().stream().allMatch(Set::isEmpty);
   }
 
-  /** Whether there is something among it that the user may not hear. */
+  /** Whether the user lacks permission for any of these subscriptions. */
   public boolean overhears(User user) {
     for (ChannelKind kind : ChannelKind.values()) {
       for (ChannelName name : names(kind)) {

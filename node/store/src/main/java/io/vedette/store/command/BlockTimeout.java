@@ -15,7 +15,7 @@ public final class BlockTimeout {
 
   private BlockTimeout() {}
 
-  /** Milliseconds, rounded up, of an argument in seconds, which may have a fraction. */
+  /** Parses a timeout in fractional seconds and returns milliseconds, rounded up. */
   public static long ofSeconds(Execution x, int argument) {
     int from = x.offset(argument);
     int length = x.length(argument);
@@ -40,7 +40,7 @@ public final class BlockTimeout {
     return checked(x, ms.longValue());
   }
 
-  /** Milliseconds of an argument that is a whole number of them. */
+  /** Parses a timeout in whole milliseconds. */
   public static long ofMillis(Execution x, int argument) {
     int from = x.offset(argument);
     int length = x.length(argument);

@@ -12,7 +12,7 @@ public interface ClientSocket {
    */
   void send(byte[] bytes, int offset, int length);
 
-  /** Sends all that was written; long values are shared until they have left. */
+  /** Sends the buffer's content. Large values are shared until they have been sent. */
   default void send(ReplyBuffer replies) {
     byte[] all = replies.toByteArray();
     send(all, 0, all.length);
@@ -33,15 +33,15 @@ public interface ClientSocket {
   /** Sends what {@link #sendLater} left waiting. */
   default void flush() {}
 
-  /** Whether the client takes what is sent; who produces output by itself waits until it does. */
+  /** Whether the socket accepts more output. Streaming producers must wait while it does not. */
   boolean isWritable();
 
-  /** Whether the client's next command may run: it takes its replies, or there is room for them. */
+  /** Whether there is enough room for replies to run the client's next command. */
   default boolean hasOutputCapacity() {
     return isWritable();
   }
 
-  /** What has arrived of a command that is not complete; null if nothing has. */
+  /** Returns the partially received command; null if there is none. */
   default CommandBatch arriving() {
     return null;
   }
@@ -49,7 +49,7 @@ public interface ClientSocket {
   /** Reports that the actor that has taken over the connection has handled this much input. */
   default void onInputHandled(int bytes) {}
 
-  /** Bytes of replies that have not left yet. */
+  /** Returns the number of reply bytes not sent yet. */
   default long outputBytes() {
     return 0;
   }
@@ -59,22 +59,22 @@ public interface ClientSocket {
     return false;
   }
 
-  /** Number of the socket in this process, -1 if there is none. */
+  /** Returns the socket's file descriptor; -1 if there is none. */
   default int fileDescriptor() {
     return -1;
   }
 
   /**
-   * Has the socket carry connections to other copies from now on; for this one it ends with {@link
-   * #close}. Returns what its peer is to be answered; empty if it stays what it is.
+   * Converts the socket to a multiplexed connection to other copies. For this copy, it ends with
+   * {@link #close}. Returns the reply for the peer; empty if the socket is not converted.
    */
   default Optional<String> upgradeToMux() {
     return Optional.empty();
   }
 
-  /** Closes the connection after what was sent has left. */
+  /** Closes the connection after pending output has been sent. */
   void close();
 
-  /** Closes the connection at once, for example because its peer takes nothing any more. */
+  /** Closes the connection at once, for example because the peer has stopped reading. */
   void abort();
 }

@@ -2,22 +2,22 @@ package io.vedette.store.command;
 
 /** Unblocks a blocked client early, as CLIENT UNBLOCK does. Shard's thread only. */
 public interface ClientUnblocker {
-  /** The reason of CLIENT UNBLOCK that has the client answered an error. */
+  /** The CLIENT UNBLOCK option that unblocks the client with an error. */
   String ERROR = "ERROR";
 
-  /** The reason that has it answered as if the time were up. */
+  /** The CLIENT UNBLOCK option that unblocks the client as if it had timed out. */
   String TIMEOUT = "TIMEOUT";
 
-  /** What the client is answered then. */
+  /** The error reply for the {@link #ERROR} option. */
   String UNBLOCKED = "UNBLOCKED client unblocked via CLIENT UNBLOCK";
 
-  /** Answers as if the time were up. */
+  /** Replies as if the timeout had expired. */
   void timeOut();
 
-  /** Answers an error, its code word first. */
+  /** Replies with an error, which must start with its prefix. */
   void fail(String error);
 
-  /** Answers what CLIENT UNBLOCK promises. */
+  /** Replies as CLIENT UNBLOCK specifies. */
   default void unblock(boolean byError) {
     if (byError) {
       fail(UNBLOCKED);

@@ -24,7 +24,7 @@ public final class CommandError extends ErrorReply {
     return new CommandError("ERR wrong number of arguments for '" + lowerCaseName + "' command");
   }
 
-  /** For arguments that a subcommand has no use for, though their number is not the lowest. */
+  /** Returns the error for invalid subcommand arguments that pass the arity check. */
   public static CommandError subcommandSyntax(Execution x) {
     CommandSpec spec = x.spec();
     CommandSpec container = spec.container() == null ? spec : spec.container();

@@ -10,7 +10,7 @@ public interface CommandHandler {
   /**
    * Executes the command.
    *
-   * @throws CommandError to answer an error; nothing may have been changed by then
+   * @throws CommandError to reply with an error; only allowed before any data has changed
    */
   void execute(Execution x);
 }

@@ -3,17 +3,17 @@ package io.vedette.store.command;
 import java.util.Map;
 
 /**
- * One {@code rename-command}.
+ * One {@code rename-command} directive.
  *
- * @param from the present name, in lower case
- * @param to the new name, in lower case; empty: the command is not to be had
+ * @param from the current name, in lower case
+ * @param to the new name, in lower case; empty to disable the command
  */
 public record CommandRename(String from, String to) {
   /**
-   * Changes the names.
+   * Applies the rename.
    *
-   * @throws IllegalArgumentException with Redis's text if there is no such command, or one by the
-   *     new name
+   * @throws IllegalArgumentException with Redis's message if the command is unknown or the new name
+   *     is taken
    */
   public <T> void apply(Map<String, T> names) {
     if (!names.containsKey(from)) {

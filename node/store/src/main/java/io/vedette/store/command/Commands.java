@@ -24,10 +24,10 @@ public final class Commands {
   private final CommandTable table;
   private final CommandHandler[] handlers;
 
-  /** What is done after commands that have no handler yet. */
+  /** The {@link #after} hooks of commands that have no handler yet. */
   private final Map<CommandSpec, Runnable> afterwards = new HashMap<>();
 
-  /** Commands that nobody asked for yet. */
+  /** The lazily registered groups that have not been needed yet. */
   private final List<Group> groups = new ArrayList<>();
 
   private boolean allInScripts;
@@ -37,7 +37,6 @@ public final class Commands {
 
   private record Group(CommandCategory category, Consumer<Commands> registration) {}
 
-  /** Starts with no handlers. */
   public Commands(CommandTable table) {
     this.table = table;
     this.handlers = new CommandHandler[table.size()];
@@ -49,10 +48,7 @@ public final class Commands {
     }
   }
 
-  /**
-   * Has a command that is absent by the table do something all the same; with null it is absent
-   * again.
-   */
+  /** Sets a handler for a command that the table marks as unsupported; null removes it. */
   public Commands overrideUnsupported(String name, CommandHandler handler) {
     CommandSpec spec = table.find(name);
     if (spec == null || !spec.has(CommandFlag.ABSENT)) {
@@ -62,7 +58,7 @@ public final class Commands {
     return this;
   }
 
-  /** Whether the table has it as absent, and nothing has changed that. */
+  /** Whether the command is marked as unsupported and has no overriding handler. */
   public boolean isAbsent(CommandSpec spec) {
     return spec.has(CommandFlag.ABSENT) && (spec.isContainer() || handlers[spec.id()] == ABSENT);
   }
@@ -72,10 +68,9 @@ public final class Commands {
   }
 
   /**
-   * Says what a command does. The name is lower case, a subcommand's is {@code container|name}.
+   * Registers a handler. The name is lower case; a subcommand's is {@code container|name}.
    *
-   * @throws IllegalArgumentException if the table does not know the name or it has a handler
-   *     already
+   * @throws IllegalArgumentException if the name is unknown or already has a handler
    */
   public Commands register(String name, CommandHandler handler) {
     CommandSpec spec = table.find(name);
@@ -91,17 +86,17 @@ public final class Commands {
   }
 
   /**
-   * Says what some commands do when one of them is first asked for: making hundreds of handlers
-   * takes longer than the rest of a copy's start.
+   * Registers a group of handlers on first use, because creating hundreds of handlers would
+   * dominate a copy's startup time.
    *
-   * @param category that most of them have, and few others
+   * @param category a category that most of these commands have, and few others
    */
   public Commands registerLazily(CommandCategory category, Consumer<Commands> registration) {
     groups.add(new Group(category, registration));
     return this;
   }
 
-  /** Has something done after each execution of a command. */
+  /** Adds a hook that runs after each execution of a command. */
   public Commands after(String name, Runnable more) {
     CommandSpec spec = table.find(name);
     CommandHandler first = handlers[spec.id()];
@@ -120,7 +115,7 @@ public final class Commands {
     };
   }
 
-  /** Says whether scripts may call commands that are not for scripts: for tests, by DEBUG. */
+  /** Sets whether scripts may call {@code noscript} commands. DEBUG enables this for tests. */
   public void allInScripts(boolean now) {
     allInScripts = now;
   }
@@ -133,10 +128,7 @@ public final class Commands {
     return table;
   }
 
-  /**
-   * Has clients and scripts use other names, one change after the other; logs and files keep the
-   * table's.
-   */
+  /** Applies renames in order, for clients and scripts. Logs and files keep the original names. */
   public void rename(List<CommandRename> changes) {
     if (!changes.isEmpty()) {
       renamed = new HashMap<>();
@@ -145,7 +137,7 @@ public final class Commands {
     }
   }
 
-  /** The table's name of a command that clients know by another; null if they use the table's. */
+  /** Returns the original name of a renamed command; null if it is not renamed. */
   public String originalName(CommandSpec spec) {
     if (renamed == null) {
       return null;
@@ -154,7 +146,7 @@ public final class Commands {
     return renamed.get(known.name()) == known ? null : known.name();
   }
 
-  /** As {@link #resolve}, by the names that clients and scripts use. */
+  /** Like {@link #resolve}, but honors {@code rename-command}. */
   public CommandSpec resolveNamed(CommandBatch batch, int command) {
     if (renamed == null) {
       return resolve(batch, command);
@@ -168,7 +160,7 @@ public final class Commands {
     return below(renamed.get(name.toLowerCase(Locale.ROOT)), batch, command);
   }
 
-  /** What a command of a batch names: a subcommand where it has one, null if it is unknown. */
+  /** Returns the spec of a command or its subcommand; null if it is unknown. */
   public CommandSpec resolve(CommandBatch batch, int command) {
     return below(
         table.find(batch.bytes(), batch.offset(command, 0), batch.length(command, 0)),

@@ -13,13 +13,13 @@ public final class Effects {
   private int commands;
   private boolean together;
 
-  /** Has replicas and files get all commands or none. */
+  /** Makes the effects atomic on replicas and in the AOF. */
   public Effects together() {
     together = true;
     return this;
   }
 
-  /** Whether they must stand between MULTI and EXEC. */
+  /** Whether the effects must be wrapped in MULTI and EXEC. */
   public boolean needTransaction() {
     return together && commands > 1;
   }
@@ -32,9 +32,9 @@ public final class Effects {
   }
 
   /**
-   * The deletion of a key.
+   * Adds the deletion of a key.
    *
-   * @param lazily whether it is to be freed beside the commands
+   * @param lazily whether to use UNLINK instead of DEL
    */
   public void deletion(Execution x, int key, boolean lazily) {
     command(2).arg(lazily ? "UNLINK" : "DEL").arg(x, key);
@@ -45,7 +45,7 @@ public final class Effects {
     return this;
   }
 
-  /** An argument of the command that is being executed. */
+  /** Appends an argument of the running command. */
   public Effects arg(Execution x, int argument) {
     out.bulk(x.batch(), x.commandIndex(), argument);
     return this;

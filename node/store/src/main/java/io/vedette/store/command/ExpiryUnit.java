@@ -2,7 +2,7 @@ package io.vedette.store.command;
 
 import java.util.function.BiConsumer;
 
-/** The four ways to say when a key or a field expires, named as the options of SET are. */
+/** The four ways to specify an expiry, named after the options of SET. */
 public enum ExpiryUnit {
   EX(1000, true, "expire", "ttl"),
   PX(1, true, "pexpire", "pttl"),
@@ -23,7 +23,7 @@ public enum ExpiryUnit {
     this.getter = getter;
   }
 
-  /** Adds EXPIRE, TTL and their like in all units, with a prefix before their names. */
+  /** Registers the EXPIRE and TTL commands for all units, with a prefix before their names. */
   public static void register(
       Commands commands,
       String prefix,
@@ -35,7 +35,7 @@ public enum ExpiryUnit {
     }
   }
 
-  /** The unit that an option names, or null if it is no such option. */
+  /** The unit that an option names, or null if there is no such option. */
   public static ExpiryUnit named(Execution x, int argument) {
     for (ExpiryUnit unit : ALL) {
       if (x.is(argument, unit.name())) {
@@ -45,7 +45,7 @@ public enum ExpiryUnit {
     return null;
   }
 
-  /** The error of a time that the running command does not take. */
+  /** Returns the error for an invalid expire time in the running command. */
   public static CommandError invalid(Execution x) {
     return new CommandError("ERR invalid expire time in '" + x.spec().name() + "' command");
   }
@@ -55,9 +55,9 @@ public enum ExpiryUnit {
   }
 
   /**
-   * Unix milliseconds of a number of these units.
+   * Converts a number in this unit to Unix milliseconds.
    *
-   * @throws CommandError if it is beyond the range of time
+   * @throws CommandError on overflow
    */
   public long atMs(Execution x, long number) {
     try {
@@ -67,13 +67,13 @@ public enum ExpiryUnit {
     }
   }
 
-  /** Unix milliseconds as the nearest number of these units; 0 if they are past. */
+  /** Converts Unix milliseconds to this unit, rounded to nearest; never negative. */
   public long nearest(Execution x, long atMs) {
     long leftMs = Math.max(0, atMs - baseMs(x));
     return leftMs / ms + leftMs % ms * 2 / ms;
   }
 
-  /** Unix milliseconds in these units, rounded up so that time that is left is never 0. */
+  /** Converts Unix milliseconds to this unit, rounded up so that a remaining TTL is never 0. */
   public long roundedUp(Execution x, long atMs) {
     return Math.ceilDiv(atMs - baseMs(x), ms);
   }

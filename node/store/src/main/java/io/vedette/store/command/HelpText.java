@@ -2,16 +2,15 @@ package io.vedette.store.command;
 
 import io.vedette.protocol.resp.HelpReply;
 
-/** The answer of a HELP subcommand: lines of a status array under Redis's usual heading. */
+/** Writes the reply of a HELP subcommand: Redis's heading followed by status lines. */
 public final class HelpText {
   private HelpText() {}
 
-  /** A handler that answers the given lines for the container that it is called of. */
+  /** Returns a handler that replies with these help lines for its container command. */
   public static CommandHandler handler(String... lines) {
     return x -> reply(x, x.spec().container().name(), lines);
   }
 
-  /** Answers the lines for the command of this name. */
   public static void reply(Execution x, String name, String... lines) {
     HelpReply.write(x.reply(), name, lines);
   }

@@ -26,7 +26,7 @@ public record KeyWait(
     boolean isPolled,
     List<byte[]> words) {
 
-  /** To wait until one of the keys holds a value of the type. */
+  /** Creates a wait that ends when one of the keys holds a value of the type. */
   public KeyWait(ValueType type, int firstKey, int keys, long timeoutMs) {
     this(type, firstKey, keys, timeoutMs, false, false, null);
   }

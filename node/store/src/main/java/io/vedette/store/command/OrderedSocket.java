@@ -13,10 +13,10 @@ import java.util.Optional;
  * #close} waits as well. Shard's thread only.
  */
 public final class OrderedSocket implements ClientSocket {
-  /** Held bytes of one client at which its next commands wait. */
+  /** The size of a client's held replies at which backpressure starts. */
   public static final long MAX_HELD_BYTES = 1024 * 1024;
 
-  /** A reply that was held back, or what waits behind one. */
+  /** A held reply, or output that is queued behind one. */
   public static final class Part {
     private byte[] bytes;
     private boolean held;
@@ -36,7 +36,7 @@ public final class OrderedSocket implements ClientSocket {
     this.connection = connection;
   }
 
-  /** Keeps a reply until {@link #release}; what is held later may be released before. */
+  /** Holds a reply until {@link #release}. Replies may be released in any order. */
   public Part hold(byte[] bytes, int offset, int length) {
     if (waiting == null) {
       waiting = new ArrayDeque<>(4);
@@ -51,7 +51,7 @@ public final class OrderedSocket implements ClientSocket {
     return part;
   }
 
-  /** Sends a held reply, and what waits behind it alone, once nothing is held before it. */
+  /** Releases a held reply, and sends all output up to the first reply that is still held. */
   public void release(Part reply) {
     reply.held = false;
     if (!isHolding() || waiting.peek().held) {

@@ -1,20 +1,20 @@
 package io.vedette.store.command;
 
 /**
- * What LMPOP, ZMPOP and their blocking forms ask for: elements of the first of some keys that has
- * any.
+ * The arguments of LMPOP, ZMPOP and their blocking variants, which pop from the first non-empty
+ * key.
  *
- * @param firstKey index of the argument that is the first key
- * @param keys how many arguments are keys, one behind the other
- * @param atSecondEnd at which of the two ends to take
- * @param count how many elements to take at most
+ * @param firstKey the argument index of the first key
+ * @param keys the number of keys
+ * @param atSecondEnd whether to pop from the right or maximum end
+ * @param count the maximum number of elements to pop
  */
 public record PopRequest(int firstKey, int keys, boolean atSecondEnd, long count) {
   /**
-   * Reads the arguments from the one that counts the keys on.
+   * Parses the arguments, starting at {@code numkeys}.
    *
-   * @param firstEnd what the command calls the one end
-   * @param secondEnd what it calls the other
+   * @param firstEnd the keyword for one end, such as LEFT
+   * @param secondEnd the keyword for the other end
    */
   public static PopRequest parse(Execution x, int numkeys, String firstEnd, String secondEnd) {
     long keys = x.integerAtLeast(numkeys, 1, "ERR numkeys should be greater than 0");

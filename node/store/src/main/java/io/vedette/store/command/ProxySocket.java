@@ -37,7 +37,7 @@ public final class ProxySocket {
   private boolean isExactlyOnce;
   private NumberedCommands numberedCommands;
 
-  /** A connection whose handshake was accepted. */
+  /** Creates the state after an accepted handshake. */
   public ProxySocket(String proxyName) {
     this.proxyName = proxyName;
   }
@@ -58,7 +58,7 @@ public final class ProxySocket {
     return id;
   }
 
-  /** It wants to hear of the policies of users. */
+  /** Subscribes the proxy to changes of the users' confirmation policies. */
   public void hearsOfPolicies() {
     hearsOfPolicies = true;
   }
@@ -157,13 +157,13 @@ public final class ProxySocket {
     broken = true;
   }
 
-  /** The copy is no master any more: whatever comes on this connection is refused. */
+  /** Called when the copy stops being master. All later commands are refused. */
   public void onDemoted() {
     broken = true;
     former = true;
   }
 
-  /** Whether the copy was demoted since: what the connection waited for is forgotten. */
+  /** Whether the copy was demoted after the handshake, which discards the connection's waits. */
   public boolean isFormer() {
     return former;
   }
@@ -173,7 +173,7 @@ public final class ProxySocket {
     return broken && !spec.name().equals(HANDSHAKE);
   }
 
-  /** The refusal of what must wait. */
+  /** Returns the error for commands that are refused until the next handshake. */
   public String stale() {
     return ProxyCommands.STALE_PROXY + " An earlier command of this connection was refused.";
   }

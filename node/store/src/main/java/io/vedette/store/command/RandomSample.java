@@ -28,17 +28,17 @@ public final class RandomSample {
     return count;
   }
 
-  /** Whether so few of all are wanted that drawing until enough are distinct is the fast way. */
+  /** Whether the sample is small enough that redrawing duplicates is the faster method. */
   public static boolean isSparse(long wanted, long all) {
     return wanted * SPARSE_FACTOR < all;
   }
 
-  /** Notes a member; says whether it is new. */
+  /** Notes a member; returns whether it is new. */
   public boolean add(byte[] bytes, int offset, int length) {
     return seen.add(new HashedBytes(Arrays.copyOfRange(bytes, offset, offset + length)));
   }
 
-  /** How many distinct ones were noted. */
+  /** Returns the number of distinct members added. */
   public int size() {
     return seen.size();
   }

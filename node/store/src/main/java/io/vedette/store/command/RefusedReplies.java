@@ -15,7 +15,7 @@ import java.util.Arrays;
 final class RefusedReplies {
   private static final byte PUSH = '>';
 
-  /** Begins the frame in which a proxy gets the reply to a client that waited. */
+  /** The prefix of the push frame that carries a blocked client's reply to a proxy. */
   private static final byte[] WAITED =
       (">3\r\n$" + ProxyCommands.WAIT_PUSH.length() + "\r\n" + ProxyCommands.WAIT_PUSH + "\r\n")
           .getBytes(StandardCharsets.US_ASCII);

@@ -5,9 +5,9 @@ public enum ReplyMode {
   ON,
   OFF,
 
-  /** CLIENT REPLY SKIP was the last command: the next one is answered nothing. */
+  /** The last command was CLIENT REPLY SKIP, so the next one gets no reply. */
   SKIP_NEXT,
 
-  /** The command that is being executed is answered nothing. */
+  /** The running command gets no reply. */
   SKIP
 }

@@ -6,27 +6,26 @@ import java.util.Locale;
 import java.util.function.IntPredicate;
 
 /**
- * Cursor and options of the SCAN family.
+ * The options of the SCAN family.
  *
- * @param count about how many elements to visit
- * @param pattern what MATCH asks for; null for everything
- * @param type what TYPE asks for, lower case; null for every type
+ * @param count the approximate number of elements to visit
+ * @param pattern the MATCH pattern; null for all elements
+ * @param type the TYPE filter in lower case; null for all types
  * @param namesOnly whether to omit the values of HSCAN or the scores of ZSCAN
  */
 public record ScanOptions(long count, byte[] pattern, String type, boolean namesOnly) {
   private static final int DEFAULT_COUNT = 10;
 
   /**
-   * A cursor as C's {@code strtoul} reads it: it ends at a zero byte, empty text is 0, a minus
-   * negates.
+   * Parses a cursor like C's {@code strtoul}: it ends at a zero byte, empty text is 0, and a minus
+   * sign negates.
    *
-   * @throws CommandError if it is none
+   * @throws CommandError if the cursor is invalid
    */
   public static long cursor(Execution x, int argument) {
     return cursor(x.text(argument));
   }
 
-  /** The same of a text. */
   public static long cursor(String text) {
     int end = text.indexOf(0);
     String number = end < 0 ? text : text.substring(0, end);
@@ -42,17 +41,17 @@ public record ScanOptions(long count, byte[] pattern, String type, boolean names
     }
   }
 
-  /** COUNT and MATCH, from an argument on. */
+  /** Parses COUNT and MATCH, starting at the given argument. */
   public static ScanOptions parse(Execution x, int first) {
     return parse(x, first, false, _ -> false);
   }
 
-  /** COUNT, MATCH and TYPE, from an argument on. */
+  /** Parses COUNT, MATCH and TYPE, starting at the given argument. */
   public static ScanOptions parseWithType(Execution x, int first) {
     return parseWithType(x, first, _ -> false);
   }
 
-  /** The same, where the caller takes other options that have a value, and says whether it did. */
+  /** Also offers other name-value options to {@code takes}, which returns true to accept one. */
   public static ScanOptions parseWithType(Execution x, int first, IntPredicate takes) {
     return parse(x, first, true, takes);
   }
@@ -99,12 +98,12 @@ public record ScanOptions(long count, byte[] pattern, String type, boolean names
     return true;
   }
 
-  /** Whether MATCH lets an element through. */
+  /** Whether an element passes the MATCH filter. */
   public boolean matches(byte[] text, int offset, int length) {
     return pattern == null || Glob.matches(pattern, 0, pattern.length, text, offset, length, false);
   }
 
-  /** The reply of a scan of nothing. */
+  /** Writes an empty scan result. */
   public static void replyEmpty(ReplyBuffer reply) {
     reply.array(2);
     reply.bulkLong(0);

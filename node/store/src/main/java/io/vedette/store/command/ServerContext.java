@@ -15,34 +15,33 @@ public interface ServerContext {
     return sessions().stream().filter(session -> session.id() == id).findAny().orElse(null);
   }
 
-  /** The client whose command is being executed, perhaps by its script; null if nobody's is. */
+  /** Returns the client whose command or script is running; null if there is none. */
   default Session running() {
     return null;
   }
 
   /**
-   * Makes a client wait: its further commands are executed after {@link #unblock}. For the client
-   * whose command is being executed, which must leave the reply to {@link #unblock}.
+   * Blocks the client of the running command, which must not reply. {@link #unblock} sends the
+   * reply and resumes the client's later commands.
    */
   void block(Session session);
 
   /**
-   * Answers a client that waits, if it is still there, and goes on with its commands.
+   * Replies to a blocked client, if it is still connected, and resumes its commands.
    *
-   * @param reply empty if it is to get none
+   * @param reply empty for no reply
    */
   void unblock(Session session, byte[] reply);
 
-  /** Closes another client's connection at once: it waits for nothing and hears nothing more. */
+  /** Closes another client's connection at once, ending its waits and subscriptions. */
   void close(Session session);
 
   /**
-   * Sends a client something that is no reply of its: a message, an event. It leaves soon, in order
-   * with the replies; to the client whose command is being executed, after that command's reply. A
-   * client that takes too little is closed.
+   * Sends an out-of-band message, in order with the client's replies. The client of the running
+   * command gets it after that command's reply. A client that reads too slowly is disconnected.
    */
   void push(Session session, byte[] bytes, int offset, int length);
 
-  /** A browser may have been made to talk to this port; its connection is being closed. */
+  /** Called when a connection is closed because it appears to come from a web browser. */
   default void onCrossProtocolAttack(Session session) {}
 }

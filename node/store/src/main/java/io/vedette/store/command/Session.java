@@ -21,7 +21,7 @@ public final class Session extends ClientState {
 
   private int db;
 
-  /** Who it is while its command is another user's; else null. */
+  /** The connection's own account while it acts for another user; otherwise null. */
   private Account oneself;
 
   private long lastWriteOffset;
@@ -30,7 +30,7 @@ public final class Session extends ClientState {
   private ClientKind kind = ClientKind.NORMAL;
   private ProxySocket proxy;
 
-  /** On whose behalf a script's commands are executed; null for any client. */
+  /** The calling client if this is a script's session; otherwise null. */
   private Session caller;
 
   private CommandSpec lastCommand;
@@ -47,25 +47,24 @@ public final class Session extends ClientState {
   private ClientUnblocker unblocker;
   private long inputBytes;
 
-  /** Creates the state of a new connection. */
   public Session(
       long id, String remoteAddress, String localAddress, long connectedAtMs, ClientSocket socket) {
     super(id, remoteAddress, localAddress, connectedAtMs);
     this.socket = new OrderedSocket(socket);
   }
 
-  /** Has the next command be judged by the rights of a proxy's client. */
+  /** Runs the next command with the permissions of a proxy's client. */
   public void actFor(Account user) {
     oneself = account();
     account(user);
   }
 
-  /** The user for whom its command is executed; null if it is its own. */
+  /** Returns the user set by {@link #actFor}; null if there is none. */
   public Account actsFor() {
     return oneself == null ? null : account();
   }
 
-  /** The command of {@link #actFor} has ended. */
+  /** Restores the connection's own user after {@link #actFor}. */
   public void clearActingUser() {
     if (oneself != null) {
       account(oneself);
@@ -73,12 +72,11 @@ public final class Session extends ClientState {
     }
   }
 
-  /** The connection itself. */
   public ClientSocket socket() {
     return socket;
   }
 
-  /** The same, for who holds replies back. */
+  /** Returns the socket, with support for holding replies back. */
   public OrderedSocket replies() {
     return socket;
   }
@@ -101,7 +99,7 @@ public final class Session extends ClientState {
     lastWriteOffset = offset;
   }
 
-  /** Whether the connection closes once the replies so far have left. */
+  /** Whether the connection closes after the pending replies are sent. */
   public boolean closeAfterReply() {
     return closeAfterReply;
   }
@@ -110,7 +108,6 @@ public final class Session extends ClientState {
     closeAfterReply = close;
   }
 
-  /** Which replies the client wants. */
   public ReplyMode replyMode() {
     return replyMode;
   }
@@ -119,7 +116,6 @@ public final class Session extends ClientState {
     replyMode = mode;
   }
 
-  /** What the connection is to this copy. */
   public ClientKind kind() {
     return kind;
   }
@@ -128,7 +124,7 @@ public final class Session extends ClientState {
     kind = now;
   }
 
-  /** What binds the connection of a proxy; null for any other client. */
+  /** Returns the state of a proxy's connection; null for any other client. */
   public ProxySocket proxy() {
     return proxy;
   }
@@ -147,7 +143,7 @@ public final class Session extends ClientState {
     return caller == null ? this : caller;
   }
 
-  /** Says which client called the script that this session stands for. */
+  /** Sets the client that called this session's script. */
   public void actsFor(Session client) {
     caller = client;
   }
@@ -157,7 +153,6 @@ public final class Session extends ClientState {
     return lastCommand;
   }
 
-  /** A command of this client begins. */
   public void onCommandStart(CommandSpec command, long atMs) {
     lastCommand = command;
     markActive(atMs);
@@ -178,12 +173,11 @@ public final class Session extends ClientState {
     return watches;
   }
 
-  /** The channels and patterns it is subscribed to. */
   public Subscriptions subscriptions() {
     return subscriptions;
   }
 
-  /** What it chose by CLIENT TRACKING; null while it does not track. */
+  /** Returns the CLIENT TRACKING state; null if tracking is off. */
   public Tracker tracker() {
     return tracker;
   }
@@ -192,7 +186,7 @@ public final class Session extends ClientState {
     tracker = now;
   }
 
-  /** Whether it sees every command, by MONITOR. */
+  /** Whether the client is in MONITOR mode. */
   public boolean isMonitor() {
     return monitor;
   }
@@ -201,7 +195,7 @@ public final class Session extends ClientState {
     monitor = now;
   }
 
-  /** Whether its commands count as uses of their keys; CLIENT NO-TOUCH says no. */
+  /** Whether commands update LRU and LFU data; false after CLIENT NO-TOUCH ON. */
   public boolean touchesKeys() {
     return touchesKeys;
   }
@@ -210,7 +204,7 @@ public final class Session extends ClientState {
     touchesKeys = now;
   }
 
-  /** Whether a replica may serve what it reads, rather than name the master: by READONLY. */
+  /** Whether the client sent READONLY, so that a replica serves reads instead of redirecting. */
   public boolean readsReplicas() {
     return readsReplicas;
   }
@@ -240,7 +234,7 @@ public final class Session extends ClientState {
     }
   }
 
-  /** Whether its next command waits until the copy goes on: for the end of a pause, or a save. */
+  /** Whether the client's next command waits for the end of a pause or a save. */
   public boolean isPostponed() {
     return postponed;
   }
@@ -249,12 +243,12 @@ public final class Session extends ClientState {
     postponed = now;
   }
 
-  /** What ends its waiting before the time; null if nothing may, or it does not wait. */
+  /** Returns null if the client is not blocked or cannot be unblocked early. */
   public ClientUnblocker unblocker() {
     return unblocker;
   }
 
-  /** Says what ends its waiting; forgotten when it ends. */
+  /** Sets the unblocker, which is cleared when the client is unblocked. */
   public void unblocker(ClientUnblocker means) {
     unblocker = means;
   }
@@ -268,7 +262,7 @@ public final class Session extends ClientState {
     inputBytes = now;
   }
 
-  /** Memory of all that it sent and was not executed yet, and of what it has not taken yet. */
+  /** Returns the memory used by unexecuted input and unsent output. */
   public long memoryBytes() {
     CommandBatch arriving = socket.arriving();
     return inputBytes

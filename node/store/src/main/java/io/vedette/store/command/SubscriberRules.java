@@ -6,9 +6,7 @@ import java.util.Set;
 
 /** Defines which commands a client in subscriber mode may send, and the replies that it gets. */
 public final class SubscriberRules {
-  /**
-   * What a subscriber that speaks RESP2 may say; with RESP3 replies and messages are told apart.
-   */
+  /** The commands allowed for a RESP2 subscriber. RESP3 subscribers are not restricted. */
   private static final Set<String> ALLOWED =
       Set.of(
           "ping",
@@ -33,12 +31,12 @@ public final class SubscriberRules {
     return notAllowed(spec);
   }
 
-  /** Whether a subscriber that speaks RESP2 may give the command. */
+  /** Whether a RESP2 subscriber may send the command. */
   public static boolean isAllowedToSubscribers(CommandSpec spec) {
     return ALLOWED.contains(spec.name());
   }
 
-  /** The error for a command that a subscriber with RESP2 may not give. */
+  /** Returns the error for a command that a RESP2 subscriber may not send. */
   public static String notAllowed(CommandSpec spec) {
     return "ERR Can't execute '"
         + spec.name()

@@ -14,37 +14,36 @@ public final class Tracker extends TrackingMode {
   private final BiConsumer<Tracker, Execution> reads;
 
   /**
-   * A client of this copy.
+   * Creates the tracker of a directly connected client.
    *
-   * @param reads hears of every command that the client had executed
+   * @param reads called after each of the client's commands
    */
   public Tracker(Session session, BiConsumer<Tracker, Execution> reads) {
     this(session, DIRECT, reads);
   }
 
-  /** A client of a proxy, by its id there. */
+  /** Creates the tracker of a proxy's client, identified by its ID on that proxy. */
   public Tracker(Session proxy, long client, BiConsumer<Tracker, Execution> reads) {
     this.session = proxy;
     this.proxied = client;
     this.reads = reads;
   }
 
-  /** Its connection, which may be its proxy's. */
+  /** Returns the connection of the client, or of its proxy. */
   public Session session() {
     return session;
   }
 
-  /** Whether it is the client of a proxy. */
   public boolean isProxied() {
     return proxied != DIRECT;
   }
 
-  /** Its id at its proxy. */
+  /** Returns the client's ID on its proxy. */
   public long proxied() {
     return proxied;
   }
 
-  /** A command of the client was executed, perhaps by its script; arguments are still there. */
+  /** Called after a command of the client or its script, while the arguments are still valid. */
   public void onExecuted(Execution x) {
     reads.accept(this, x);
   }

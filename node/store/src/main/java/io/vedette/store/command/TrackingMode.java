@@ -6,36 +6,36 @@ import java.util.TreeSet;
 
 /** The options that a client has set with CLIENT TRACKING. */
 public class TrackingMode {
-  /** Which keys a client wants to hear of. */
+  /** Selects the keys for which a client gets invalidation messages. */
   public enum Mode {
-    /** Those that it read. */
+    /** All keys that the client has read. */
     DEFAULT,
-    /** Those that it read right behind CLIENT CACHING YES. */
+    /** Only keys read immediately after CLIENT CACHING YES. */
     OPTIN,
-    /** Those that it read, but for what follows CLIENT CACHING NO. */
+    /** All keys read, except immediately after CLIENT CACHING NO. */
     OPTOUT,
-    /** All that begin with one of its prefixes, read or not. */
+    /** All keys that match one of the client's prefixes, whether read or not. */
     BCAST
   }
 
   public Mode mode = Mode.DEFAULT;
 
-  /** Whether it does not want to hear of its own changes. */
+  /** Whether to suppress invalidations for the client's own writes. */
   public boolean noLoop;
 
-  /** Id of the client that is told instead; 0 for none. */
+  /** The ID of the client that receives the invalidations instead; 0 for none. */
   public long redirect;
 
-  /** Whether that client was found gone. */
+  /** Whether the redirect target has disconnected. */
   public boolean redirectBroken;
 
-  /** Whether CLIENT CACHING was said for the commands that follow. */
+  /** Whether CLIENT CACHING applies to the following commands. */
   public boolean caching;
 
-  /** The beginnings of keys in {@link Mode#BCAST}; an empty one is that of every key. */
+  /** The key prefixes for {@link Mode#BCAST}. An empty prefix matches every key. */
   public final Set<HashedBytes> prefixes = new TreeSet<>();
 
-  /** Whether the client wants to hear of what the next command reads. */
+  /** Whether the keys that the next command reads are tracked. */
   public boolean wantsReads() {
     return switch (mode) {
       case DEFAULT -> true;
@@ -45,7 +45,7 @@ public class TrackingMode {
     };
   }
 
-  /** Its letters among the flags of CLIENT LIST. */
+  /** Returns the tracking flags for CLIENT LIST. */
   public String letters() {
     return "t" + (redirectBroken ? "R" : "") + (mode == Mode.BCAST ? "B" : "");
   }

@@ -16,10 +16,9 @@ import java.util.List;
  * thread.
  */
 public final class Transaction {
-  /** The command that executes what is queued. */
   public static final String EXEC = "exec";
 
-  /** Most bytes that one transaction may queue; beyond them commands are refused. */
+  /** The maximum size of the queue. Further commands are refused. */
   public static final int MAX_QUEUED_BYTES = RespLimits.MAX_QUERY_BUFFER_BYTES;
 
   private static final int REFERENCE_BYTES = 8;
@@ -29,7 +28,7 @@ public final class Transaction {
   private long queuedBytes;
   private boolean aborted;
 
-  /** Whose scripts it calls, if that is not the connection's own user; else null. */
+  /** The user that its scripts run as; null for the connection's own user. */
   private Account user;
 
   /**
@@ -54,12 +53,12 @@ public final class Transaction {
     queuedBytes += bytes;
   }
 
-  /** Its commands have these rights. */
+  /** Sets the user whose permissions apply to the queued commands. */
   public void setUser(Account actor) {
     user = actor;
   }
 
-  /** Whose rights they have; null for those of the connection. */
+  /** Returns the user whose permissions apply; null for the connection's own user. */
   public Account user() {
     return user;
   }

@@ -29,7 +29,7 @@ public final class WatchedKeys implements WatchListener {
     return keys.size();
   }
 
-  /** Whether EXEC must fail: a key was changed, or ran out, since it is watched. */
+  /** Whether EXEC must fail because a watched key has changed or expired. */
   public boolean isBroken() {
     return changed
         || keys.stream()
@@ -38,7 +38,6 @@ public final class WatchedKeys implements WatchListener {
                     watched.database().watchedKeys().hasExpiredSinceWatch(this, watched.key()));
   }
 
-  /** Watches nothing any more. */
   public void clear() {
     for (WatchedKey watched : keys) {
       watched.database().watchedKeys().unwatch(this, watched.key());

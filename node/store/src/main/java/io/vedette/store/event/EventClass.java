@@ -2,7 +2,7 @@ package io.vedette.store.event;
 
 /** Classes of events, each with its letter in {@code notify-keyspace-events}. */
 public enum EventClass {
-  /** Commands that know no type: DEL, EXPIRE, RENAME and the like. */
+  /** Type-independent commands such as DEL, EXPIRE and RENAME. */
   GENERIC('g'),
   STRING('$'),
   LIST('l'),
@@ -10,10 +10,10 @@ public enum EventClass {
   HASH('h'),
   ZSET('z'),
 
-  /** A key was deleted because its time had come. */
+  /** A key expired. */
   EXPIRED('x'),
 
-  /** A key was deleted to make room. */
+  /** A key was evicted. */
   EVICTED('e'),
   STREAM('t'),
 

@@ -1,10 +1,9 @@
 package io.vedette.store.event;
 
 /**
- * The value of {@code notify-keyspace-events}: which classes of events are told, and in which of
- * the two forms.
+ * The value of {@code notify-keyspace-events}.
  *
- * @param classes bits of {@link EventClass}
+ * @param classes the bits of the enabled {@link EventClass}es
  * @param keyspace whether {@code __keyspace@} messages are sent, whose channel is the key
  * @param keyevent whether {@code __keyevent@} messages are sent, whose channel is the event
  */
@@ -22,7 +21,7 @@ public record EventSelection(int classes, boolean keyspace, boolean keyevent) {
     return all;
   }
 
-  /** The selection that letters mean, or null if one of them means nothing. */
+  /** Parses the flag letters; returns null if one is unknown. */
   public static EventSelection parse(String letters) {
     int classes = 0;
     boolean keyspace = false;
@@ -53,7 +52,9 @@ public record EventSelection(int classes, boolean keyspace, boolean keyevent) {
     return 0;
   }
 
-  /** The letters, in Redis's order; {@code n} is not shown beside {@code A}, as there. */
+  /**
+   * Returns the flag letters as Redis formats them, which omits {@code n} if there is {@code A}.
+   */
   public String letters() {
     StringBuilder letters = new StringBuilder();
     if ((classes & ALL) == ALL) {
@@ -82,7 +83,7 @@ public record EventSelection(int classes, boolean keyspace, boolean keyevent) {
     return (enabledClasses() & (EventClass.NEW.bit() | EventClass.KEY_MISS.bit())) != 0;
   }
 
-  /** The classes of which anything is told at all. */
+  /** Returns the bits of the classes for which notifications are published. */
   int enabledClasses() {
     return keyspace || keyevent ? classes : 0;
   }

@@ -9,12 +9,12 @@ import java.util.Arrays;
  * one check of a bit mask. Confined to the shard's thread.
  */
 public final class KeyspaceEvents implements KeyListener {
-  /** Takes messages for the channels' subscribers. */
+  /** Publishes messages to subscribers. */
   public interface Publisher {
     /** Whether any message would find a subscriber. */
     boolean hasListeners();
 
-    /** Hands over a message; the arrays may be kept. */
+    /** Publishes a message. The implementation may keep the arrays. */
     void publish(byte[] channel, byte[] payload);
   }
 
@@ -41,22 +41,21 @@ public final class KeyspaceEvents implements KeyListener {
   private int enabledClasses;
   private Filter filter;
 
-  /** Tells the publisher's subscribers what {@link #select} chooses; nothing at first. */
+  /** No events are published until {@link #select} is called. */
   public KeyspaceEvents(Publisher publisher) {
     this.publisher = publisher;
   }
 
-  /** Events that are never told: where there are no subscribers. */
+  /** Returns an instance that publishes nothing. */
   public static KeyspaceEvents disabled() {
     return new KeyspaceEvents(NOBODY);
   }
 
-  /** Has the subscribers of another publisher told. */
   public void publisher(Publisher now) {
     publisher = now;
   }
 
-  /** Chooses what is told from now on. */
+  /** Sets which events are published. */
   public void select(EventSelection now) {
     selection = now;
     enabledClasses = now.enabledClasses();
@@ -69,12 +68,12 @@ public final class KeyspaceEvents implements KeyListener {
     return previous;
   }
 
-  /** Whether events of the class are told. */
+  /** Whether events of this class are enabled. */
   public boolean wants(EventClass ofClass) {
     return (enabledClasses & ofClass.bit()) != 0;
   }
 
-  /** Tells an event, if it is wanted. */
+  /** Publishes an event if its class is enabled. */
   public void emit(
       EventClass ofClass, String event, int database, byte[] bytes, int offset, int length) {
     if (wants(ofClass) && (filter != null || publisher.hasListeners())) {

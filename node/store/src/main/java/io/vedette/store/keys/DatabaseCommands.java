@@ -62,7 +62,7 @@ final class DatabaseCommands {
     x.reply().ok();
   }
 
-  /** Both modes take the same: a table is dropped at once and the collector frees it. */
+  /** SYNC and ASYNC are equivalent: the table is dropped at once and garbage collected. */
   private static void checkMode(Execution x) {
     boolean known =
         x.argumentCount() == 1 || x.argumentCount() == 2 && (x.is(1, "SYNC") || x.is(1, "ASYNC"));

@@ -16,7 +16,7 @@ final class ExpireCommands {
   private static final int TIME = 2;
   private static final int FIRST_OPTION = 3;
 
-  /** On what the change depends. */
+  /** The NX, XX, GT and LT options. */
   private record Condition(boolean nx, boolean xx, boolean gt, boolean lt) {
     boolean allows(long currentMs, long newMs) {
       boolean none = currentMs < 0;

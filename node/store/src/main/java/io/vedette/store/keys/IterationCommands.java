@@ -33,10 +33,10 @@ public final class IterationCommands {
   }
 
   /**
-   * Answers one step of a scan.
+   * Replies to one SCAN call.
    *
-   * @param wanted which entries may be shown
-   * @param replyCursor writes where to go on; it gets 0 at the end
+   * @param wanted filters the entries
+   * @param replyCursor writes the next cursor, which is 0 at the end
    */
   public static void scan(
       Execution x,

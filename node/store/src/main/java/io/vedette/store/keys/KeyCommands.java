@@ -55,7 +55,7 @@ public final class KeyCommands {
   }
 
   private static void touch(Execution x) {
-    // Also for clients whose other commands count as no use of their keys.
+    // TOUCH updates the access time even with CLIENT NO-TOUCH.
     x.keyspace().notesAccess(true);
     int found = 0;
     for (int i = 1; i < x.argumentCount(); i++) {

@@ -6,7 +6,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.keyspace.AccessClock;
 import io.vedette.store.keyspace.Entry;
 
-/** OBJECT: how a value is kept. */
+/** Implements OBJECT, which inspects how a value is stored. */
 final class ObjectCommands {
   private static final int KEY = 2;
   private static final String ADJUSTS =

@@ -15,7 +15,7 @@ public final class AccessClock {
   private static final int MINUTES_MASK = 0xffff;
   private static final int COUNTER_MASK = 0xff;
 
-  /** A new key must not be the first to go. */
+  /** The initial LFU counter, which keeps a new key from being evicted first. */
   private static final int INITIAL_COUNT = 5;
 
   private final RandomGenerator random;
@@ -37,7 +37,7 @@ public final class AccessClock {
     }
   }
 
-  /** Has entries remember how often they are used instead of when, or the other way round. */
+  /** Selects LFU if true, and LRU otherwise. */
   public void countsUses(boolean now) {
     countsUses = now;
   }
@@ -46,22 +46,22 @@ public final class AccessClock {
     return countsUses;
   }
 
-  /** {@code lfu-log-factor}: how many more uses each further step of the counter takes. */
+  /** Sets {@code lfu-log-factor}. A higher factor makes the counter grow more slowly. */
   public void logFactor(int factor) {
     logFactor = factor;
   }
 
-  /** {@code lfu-decay-time}: minutes without use that take one from the counter; 0: none do. */
+  /** Sets {@code lfu-decay-time}: the idle minutes per counter decrement; 0 disables decay. */
   public void decayMinutes(int each) {
     decayMinutes = each;
   }
 
-  /** For an entry that is new. */
+  /** Returns the access data for a new entry. */
   int fresh() {
     return countsUses ? minutes << 8 | INITIAL_COUNT : seconds;
   }
 
-  /** For an entry that is used now and remembered this. */
+  /** Returns the updated access data after an access. */
   int used(int before) {
     return countsUses ? minutes << 8 | counted(decayed(before)) : seconds;
   }
@@ -74,7 +74,7 @@ public final class AccessClock {
     return steps == 0 || random.nextDouble() * (steps * logFactor + 1) < 1 ? count + 1 : count;
   }
 
-  /** How often an entry is used, in the counter's steps. */
+  /** Returns an entry's logarithmic LFU counter. */
   public int frequency(Object entry) {
     return decayed(Entry.accessClock(entry));
   }
@@ -93,12 +93,11 @@ public final class AccessClock {
     return seconds - Entry.accessClock(entry) & MASK;
   }
 
-  /** Says that an entry was last used so many seconds ago. */
   public void setIdleSeconds(Object entry, long idleSeconds) {
     Entry.setAccessClock(entry, (int) (seconds - idleSeconds) & MASK);
   }
 
-  /** Says how often an entry is used. */
+  /** Sets an entry's logarithmic LFU counter. */
   public void setFrequency(Object entry, int steps) {
     Entry.setAccessClock(entry, minutes << 8 | steps & COUNTER_MASK);
   }

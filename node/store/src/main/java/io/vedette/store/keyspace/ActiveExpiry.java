@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * starve the others, and resumes each database where it stopped.
  */
 public final class ActiveExpiry {
-  /** Segments between two looks at the clock. */
+  /** The number of segments between two checks of the time budget. */
   private static final int SEGMENTS_PER_CHECK = 32;
 
   /** A database is behind while more than one in this many of its volatile keys has expired. */

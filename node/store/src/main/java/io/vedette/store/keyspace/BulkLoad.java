@@ -23,13 +23,12 @@ public final class BulkLoad {
   /** Keeps the reads of the look-ahead from being optimized away. */
   private int touched;
 
-  /** Loads into one database of a key space. */
   public BulkLoad(Keyspace keyspace, int database) {
     this.keyspace = keyspace;
     this.database = keyspace.database(database);
   }
 
-  /** As {@link Database#putString}, with an expiry of its own or none. */
+  /** Like {@link Database#putString}, but does not support {@link Database#KEEP_EXPIRY}. */
   public void putString(
       byte[] key, int offset, int length, byte[] value, int at, int bytes, long expiresAtMs) {
     if (bytes > PackedEntry.MAX_VALUE_BYTES) {
@@ -45,7 +44,7 @@ public final class BulkLoad {
     put(database.table().hash(key, offset, length), entry);
   }
 
-  /** Puts a collection that is packed, with an expiry of its own or none. */
+  /** Adds a packed collection with an optional expiry. */
   public void putPacked(byte[] key, int offset, int length, PackableValue value, long expiresAtMs) {
     byte[] bytes = value.bytes();
     int from = value.from();
@@ -62,7 +61,7 @@ public final class BulkLoad {
     }
   }
 
-  /** Puts what has gathered into the database. */
+  /** Inserts the buffered entries into the database. */
   public void flush() {
     EntryTable table = database.table();
     lookAhead(table);
@@ -70,7 +69,7 @@ public final class BulkLoad {
     for (int i = 0; i < count; i++) {
       byte[] entry = entries[i];
       PackedEntry.setAccessClock(entry, clock);
-      // Not the segment of the look-ahead: an entry before this one may have split it.
+      // Look the segment up again, because an earlier insertion may have split it.
       Segment segment = table.segmentOf(hashes[i]);
       int slot =
           segment.find(

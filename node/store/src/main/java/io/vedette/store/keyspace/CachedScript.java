@@ -5,15 +5,15 @@ public final class CachedScript {
   private final byte[] source;
   private final String sha;
 
-  /** Whether it stays however many others come: SCRIPT LOAD asked for that. */
+  /** Whether the script came from SCRIPT LOAD and is exempt from eviction. */
   private boolean kept;
 
   private Object compiled;
 
   /**
-   * A script that is not looked for yet. The array is kept.
+   * Creates a script without adding it to a cache. The array is not copied.
    *
-   * @param kept whether it stays however many others come
+   * @param kept whether the script is exempt from eviction
    */
   public CachedScript(byte[] source, boolean kept) {
     this.source = source;

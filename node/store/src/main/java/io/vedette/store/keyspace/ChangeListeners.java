@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Forwards each change to several {@link ChangeListener}s. */
 record ChangeListeners(List<ChangeListener> all) implements ChangeListener {
-  /** One for all of them; null: there is none. */
+  /** Combines the listeners into one; returns null if there are none. */
   static ChangeListener of(List<ChangeListener> listeners) {
     return switch (listeners.size()) {
       case 0 -> null;

@@ -10,12 +10,12 @@ import java.util.Arrays;
 public final class Entry {
   private static final int CACHE_LINE_BYTES = 64;
 
-  /** Longest string that Redis keeps together with its object. */
+  /** The longest string for which Redis uses the {@code embstr} encoding. */
   private static final int EMBEDDED_BYTES = 44;
 
   private Entry() {}
 
-  /** An entry of a value: packed if that is, with copies of key and bytes; else an object. */
+  /** Creates an entry. A packed value is copied into a packed entry; any other is wrapped. */
   static Object of(byte[] key, int offset, int length, Value value, long expiresAtMs) {
     if (value instanceof PackableValue packable && packable.isPacked()) {
       byte[] bytes = packable.bytes();
@@ -50,7 +50,6 @@ public final class Entry {
         : ((ObjectEntry) entry).key.length;
   }
 
-  /** A copy of the key. */
   public static byte[] copyKey(Object entry) {
     int offset = keyOffset(entry);
     return Arrays.copyOfRange(keyBytes(entry), offset, offset + keyLength(entry));
@@ -62,7 +61,7 @@ public final class Entry {
         : ((ObjectEntry) entry).value().type();
   }
 
-  /** What {@code OBJECT ENCODING} answers. */
+  /** Returns the reply of {@code OBJECT ENCODING}. */
   public static String encoding(Object entry) {
     return switch (entry) {
       case byte[] packed when !PackedEntry.isString(packed) -> PackedEntry.form(packed).encoding();
@@ -105,9 +104,9 @@ public final class Entry {
   }
 
   /**
-   * Gives back at once what the garbage collector would find late; the entry is of no use then.
+   * Frees a removed entry's off-heap memory at once. The entry must not be used afterwards.
    *
-   * @return whether there is an entry
+   * @return whether the entry is not null
    */
   static boolean end(Object removed) {
     if (removed instanceof ObjectEntry entry && entry.value() instanceof StringValue string) {
@@ -123,7 +122,7 @@ public final class Entry {
         : ((ObjectEntry) entry).memoryBytes();
   }
 
-  /** The same with its slot in the table. */
+  /** Like {@link #memoryBytes}, but includes the table slot. */
   public static long memoryBytesWithSlot(Object entry) {
     return memoryBytes(entry) + Segment.BYTES / Segment.SLOTS;
   }
@@ -132,9 +131,9 @@ public final class Entry {
     return KeyHash.hash(seed, keyBytes(entry), keyOffset(entry), keyLength(entry));
   }
 
-  /** Brings the start of an entry, if there is one, into the processor's cache. */
+  /** Prefetches the start of an entry, which may be null, into the CPU cache. */
   static int touch(Object entry) {
-    // Even a short entry often lies in two lines of the cache.
+    // Even a short entry often spans two cache lines.
     return entry instanceof byte[] packed
         ? packed[0] + packed[Math.min(packed.length - 1, CACHE_LINE_BYTES)]
         : 0;

@@ -6,16 +6,16 @@ package io.vedette.store.keyspace;
  * then avoids most garbage collections, which would have to traverse all live data.
  */
 final class EntryArrayPool {
-  /** Room for a value of 1 kB with its key; longer ones are rarer, and dear to keep. */
+  /** Fits a 1 kB value and its key. Larger arrays are rarer and costly to retain. */
   static final int MAX_BYTES = 1200;
 
-  /** Of each length; all together hold 6 MiB at most. */
+  /** The maximum number of arrays per length, which limits the pool to 6 MiB. */
   private static final int KEPT = 8;
 
   private final byte[][] arrays = new byte[(MAX_BYTES + 1) * KEPT][];
   private final byte[] counts = new byte[MAX_BYTES + 1];
 
-  /** Takes what nobody refers to any more. */
+  /** Adds an entry's array to the pool. No other reference to it may remain. */
   void recycle(Object entry) {
     if (entry instanceof byte[] array && array.length <= MAX_BYTES && counts[array.length] < KEPT) {
       arrays[array.length * KEPT + counts[array.length]++] = array;

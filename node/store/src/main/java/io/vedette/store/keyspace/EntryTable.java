@@ -14,10 +14,10 @@ import java.util.function.Consumer;
  */
 final class EntryTable {
 
-  /** Buddies are merged when together they hold no more; far below the size that splits again. */
+  /** The combined size at which buddy segments merge; far below the split threshold. */
   static final int MERGE_BELOW = Segment.MAX_ENTRIES / 4;
 
-  /** Up to this mean fill hardly any segment is so far above the mean that it splits. */
+  /** The target mean of entries per segment, low enough that few segments split. */
   private static final long USUAL_ENTRIES = 380;
 
   private static final int MAX_INITIAL_DEPTH = 24;
@@ -43,10 +43,10 @@ final class EntryTable {
 
   private long entryBytes;
 
-  /** Of keys that move between shards; null if none do. */
+  /** Counts the keys in migrating slots; null if no slots are migrating. */
   private SlotCount moving;
 
-  /** Whether there was ever a string that the garbage collector would find late. */
+  /** Whether the table has ever held an off-heap string. */
   private boolean hadPages;
 
   /** The snapshot that still reads this table; null if none. */
@@ -54,7 +54,7 @@ final class EntryTable {
 
   private int snapshotDatabase;
 
-  /** Segments made now, or seen by this snapshot, have this number. */
+  /** The latest snapshot's number, which marks new and already visited segments. */
   private long snapshotNumber;
 
   EntryTable(long seed) {
@@ -72,7 +72,7 @@ final class EntryTable {
     }
   }
 
-  /** An empty table that so many entries fill without a split, or with few. */
+  /** Creates a table that holds this many entries with few or no splits. */
   static EntryTable withCapacity(long entries, long seed) {
     int depth = 0;
     while (depth < MAX_INITIAL_DEPTH && (USUAL_ENTRIES << depth) < entries) {
@@ -133,12 +133,12 @@ final class EntryTable {
     return segments;
   }
 
-  /** Says what counts the keys that move between shards; null: none do. */
+  /** Sets the counter of migrating keys; null if no slots are migrating. */
   void moving(SlotCount now) {
     moving = now;
   }
 
-  /** The same; null if none do. */
+  /** Returns the counter of migrating keys; null if no slots are migrating. */
   SlotCount moving() {
     return moving;
   }
@@ -153,7 +153,7 @@ final class EntryTable {
     return entryBytes + ownBytes();
   }
 
-  /** The same without the entries. */
+  /** Like {@link #memoryBytes}, but excludes the entries. */
   long ownBytes() {
     return segments * Segment.BYTES + 8L * directory.length;
   }
@@ -175,9 +175,9 @@ final class EntryTable {
   }
 
   /**
-   * Gives the snapshot what it still needs of a segment, whose turn has come.
+   * Passes a segment's remaining entries to the snapshot.
    *
-   * @return whether it needs nothing more of it; it may have stopped before
+   * @return false if the snapshot stopped before the end of the segment
    */
   boolean handOver(Segment segment) {
     if (segment.snapshotSeen != snapshotNumber) {
@@ -223,7 +223,7 @@ final class EntryTable {
     }
   }
 
-  /** Says that an entry of the segment gets another expiry. */
+  /** Updates the expiry statistics when an entry's expiry changes. */
   void onExpiryChange(Segment segment, long fromMs, long toMs) {
     if (fromMs == toMs) {
       return;
@@ -238,7 +238,7 @@ final class EntryTable {
     }
   }
 
-  /** Counts an entry of the segment out and another, or none, in. */
+  /** Updates the counts of values with expiring fields. Either entry may be null. */
   private void partsChange(Segment segment, Object from, Object to) {
     if (FieldExpiryPolicy.of(from) != null) {
       segment.partlyExpiring--;
@@ -281,7 +281,7 @@ final class EntryTable {
     entryBytes -= accountedBytes(entry);
   }
 
-  /** Memory of an entry of a table as it was last accounted, without a look at the value. */
+  /** Returns an entry's last accounted size, without inspecting the value. */
   static long accountedBytes(Object entry) {
     return entry instanceof ObjectEntry object ? object.accountedBytes : Entry.memoryBytes(entry);
   }
@@ -374,31 +374,31 @@ final class EntryTable {
     }
   }
 
-  /** Slots of a table whose segments all were as small as the smallest possible one. */
+  /** Returns the number of slots if every directory entry had its own segment. */
   long places() {
     return (long) directory.length * Segment.SLOTS;
   }
 
-  /** How much more often a random prefix meets this segment than the smallest possible one. */
+  /** Returns log2 of the number of directory entries that point to the segment. */
   int weightBits(Segment segment) {
     return 64 - shift - segment.depth;
   }
 
-  /** Nobody uses the table any more but a snapshot, if one is open. */
+  /** Frees the off-heap values of a discarded table, unless a snapshot still reads it. */
   void release() {
     if (hadPages && snapshot == null) {
       PageMemory.releaseLater(() -> forEach(Entry::end));
     }
   }
 
-  /** Begins a snapshot of the table as it is now, which is that of a database. */
+  /** Begins a point-in-time snapshot of this table. */
   void freeze(SnapshotCursor cursor, int database, long number) {
     snapshot = cursor;
     snapshotDatabase = database;
     snapshotNumber = number;
   }
 
-  /** Ends the snapshot: writes hand nothing over any more. */
+  /** Ends the snapshot, so that writes no longer pass entries to it. */
   void thaw() {
     snapshot = null;
   }

@@ -9,19 +9,19 @@ import java.util.random.RandomGenerator;
  * earlier ones.
  */
 public final class Eviction {
-  /** How an attempt to make room ended. */
+  /** The result of an eviction run. */
   public enum Outcome {
-    /** There is room. */
+    /** Memory usage is within the limit. */
     ROOM,
-    /** Time ran out before there was; to be continued soon. */
+    /** The time budget ran out, and eviction must continue soon. */
     UNDERWAY,
     /** Only imported keys could make room, and they are evicted once their slots have arrived. */
     DEFERRED,
-    /** There is none, and no key that may go. */
+    /** Memory is full, and no key can be evicted. */
     FULL
   }
 
-  /** Keys between two looks at the clock. */
+  /** The number of keys between two checks of the time budget. */
   private static final int KEYS_PER_CHECK = 16;
 
   /** The rank of locked and imported keys, which are not evicted. */
@@ -30,7 +30,7 @@ public final class Eviction {
   /** How many samples must contain only such keys before eviction starts to give up. */
   private static final int SPARING_SAMPLES = 32;
 
-  /** A sample in which keys are rare is content with fewer after so many segments. */
+  /** After this many segments, sampling settles for fewer keys than requested. */
   private static final int MANY_SEGMENTS = 16;
 
   /** Locked keys are never evicted; after meeting so many, eviction gives up for now. */
@@ -45,7 +45,6 @@ public final class Eviction {
   private Object[] sample = new Object[5];
   private int nextDatabase;
 
-  /** Evicts from a key space. */
   public Eviction(Keyspace keyspace, EvictionListener listener) {
     this.keyspace = keyspace;
     this.listener = listener;
@@ -93,7 +92,7 @@ public final class Eviction {
     return hasImportedCandidate ? Outcome.DEFERRED : Outcome.FULL;
   }
 
-  /** Deletes the best candidate; false if the policy lets no key go. */
+  /** Evicts the best candidate; returns false if no key is evictable. */
   boolean evictOne() {
     hasImportedCandidate = false;
     if (policy.order == EvictionPolicy.Order.NONE) {
@@ -119,7 +118,7 @@ public final class Eviction {
     return false;
   }
 
-  /** Samples every database; false if none has a key that may go. */
+  /** Samples every database; returns false if none has an evictable key. */
   private boolean sampleAll() {
     boolean any = false;
     for (int i = 0; i < keyspace.databases(); i++) {
@@ -128,7 +127,7 @@ public final class Eviction {
     return any;
   }
 
-  /** Takes one key of the next database that has any. */
+  /** Samples one key from the next database that has any. */
   private boolean sampleOne() {
     for (int i = 0; i < keyspace.databases(); i++) {
       nextDatabase = (nextDatabase + 1) % keyspace.databases();
@@ -157,8 +156,8 @@ public final class Eviction {
   }
 
   /**
-   * Takes neighbours from a random place on. A random hash meets a segment as often as it has
-   * entries, about, so that all are equally likely.
+   * Samples adjacent entries from a random position. A random hash selects a segment roughly in
+   * proportion to its entries, so the sample is about uniform.
    */
   private int take(EntryTable table, int wanted) {
     RandomGenerator random = keyspace.random();
@@ -183,7 +182,7 @@ public final class Eviction {
     return found;
   }
 
-  /** The lower, the sooner an entry goes. */
+  /** Returns the eviction rank. Lower ranks are evicted first. */
   private long rank(Object entry) {
     if (keyspace.isPinned(entry)) {
       return keyspace.isOfNoUse(entry) ? Long.MIN_VALUE : SPARED;
@@ -196,7 +195,7 @@ public final class Eviction {
     };
   }
 
-  /** Deletes who was remembered, unless it is gone or was used since. */
+  /** Evicts a pooled candidate, unless it was deleted or accessed after it was sampled. */
   private boolean evict(int index, long hash, long rank) {
     Database database = keyspace.existing(index);
     Segment segment = database.table().segmentOf(hash);

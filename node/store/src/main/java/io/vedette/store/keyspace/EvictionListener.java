@@ -4,8 +4,7 @@ package io.vedette.store.keyspace;
 @FunctionalInterface
 public interface EvictionListener {
   /**
-   * The key is already gone; the effect to propagate is its deletion. Must not change the key
-   * space.
+   * The key is already gone; the effect to propagate is its deletion. Must not change the keyspace.
    *
    * @param database number of the database
    * @param bytes holds the key at the offset, during the call

@@ -1,6 +1,6 @@
 package io.vedette.store.keyspace;
 
-/** Which keys go first when memory is full; named as {@code maxmemory-policy} takes them. */
+/** The values of {@code maxmemory-policy}. */
 public enum EvictionPolicy {
   VOLATILE_LRU(Order.IDLE, true),
   VOLATILE_LFU(Order.RARE, true),
@@ -9,10 +9,10 @@ public enum EvictionPolicy {
   ALLKEYS_LRU(Order.IDLE, false),
   ALLKEYS_LFU(Order.RARE, false),
   ALLKEYS_RANDOM(Order.RANDOM, false),
-  /** None goes: what needs memory is refused. */
+  /** Evicts nothing. Commands that need memory are refused. */
   NOEVICTION(Order.NONE, false);
 
-  /** By what keys are compared. */
+  /** The criterion for ranking eviction candidates. */
   enum Order {
     IDLE,
     RARE,
@@ -29,7 +29,7 @@ public enum EvictionPolicy {
     this.onlyExpiring = onlyExpiring;
   }
 
-  /** Whether entries remember how often they are used, instead of when. */
+  /** Whether this is an LFU policy. */
   public boolean countsUses() {
     return order == Order.RARE;
   }

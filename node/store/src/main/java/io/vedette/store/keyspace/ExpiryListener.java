@@ -6,8 +6,7 @@ import java.util.List;
 @FunctionalInterface
 public interface ExpiryListener {
   /**
-   * The key is already gone; the effect to propagate is its deletion. Must not change the key
-   * space.
+   * The key is already gone; the effect to propagate is its deletion. Must not change the keyspace.
    *
    * @param database number of the database
    * @param key a copy that the listener may keep

@@ -2,18 +2,16 @@ package io.vedette.store.keyspace;
 
 /** Specifies how a shard copy treats expired keys. */
 public enum ExpiryPolicy {
-  /** It is deleted when met, and the {@link ExpiryListener} hears of it: a master. */
+  /** Deletes expired keys and notifies the {@link ExpiryListener}. Used by a master. */
   DELETE,
-  /** It is hidden but stays until the master's deletion arrives: a replica that serves clients. */
+  /** Hides expired keys until the master deletes them. Used for the clients of a replica. */
   HIDE,
-  /** It counts as alive: a replica that applies its master's stream. */
+  /** Treats expired keys as live. Used while a replica applies its master's stream. */
   KEEP,
-  /**
-   * It counts as alive for now: a master that is still to hear of what another server did to it.
-   */
+  /** Treats expired keys as live on a master that still awaits another server's changes. */
   SPARE;
 
-  /** Whether keys may be deleted here for other reasons than a command, and replicas be told. */
+  /** Whether this copy may delete keys on its own and replicate the deletions. */
   public boolean mayDelete() {
     return this == DELETE || this == SPARE;
   }

@@ -3,8 +3,8 @@ package io.vedette.store.keyspace;
 import io.vedette.protocol.rdb.RdbWriter;
 
 /**
- * A packed value whose RDB encoding is a string of the very bytes it is kept in. It copies nothing,
- * so it must be written before the value changes.
+ * A packed value whose bytes are written unchanged as an RDB string. It copies nothing, so it must
+ * be written before the value changes.
  */
 public record FrozenBytes(int rdbType, byte[] bytes, int from) implements FrozenValue {
   @Override

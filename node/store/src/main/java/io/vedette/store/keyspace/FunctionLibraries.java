@@ -13,7 +13,7 @@ public final class FunctionLibraries {
   private long version;
   private int functions;
 
-  /** Changes with every change here, so that who derived something from them knows. */
+  /** Increases with every change, so that callers can invalidate derived state. */
   public long version() {
     return version;
   }
@@ -24,7 +24,7 @@ public final class FunctionLibraries {
     version++;
   }
 
-  /** Removes a library; says whether it was there. */
+  /** Removes a library; returns whether it was there. */
   public boolean remove(String name) {
     version++;
     return sources.remove(name) != null;
@@ -55,7 +55,7 @@ public final class FunctionLibraries {
     return sources.get(name);
   }
 
-  /** Their names, the oldest first. */
+  /** Returns the library names, oldest first. */
   public Set<String> names() {
     return sources.keySet();
   }

@@ -31,23 +31,23 @@ public final class KeyCursor {
   /** A directory is an array, so no segment is deeper. */
   static final int PREFIX_BITS = 30;
 
-  /** What is no longer than this is given out as it is. */
+  /** Cursors of up to this many bits are returned in the wide format. */
   static final int SHORT_BITS = 39;
 
-  /** A depth that no segment has. */
+  /** An impossible depth that marks the compact format. */
   private static final int COMPACT = (1 << DEPTH_BITS) - 1;
 
-  /** A depth that takes more memory for a directory than there is. */
+  /** Marks the noted format. A directory of this depth would not fit in memory. */
   private static final int NOTED = COMPACT - 1;
 
   private static final int NOTE_BITS = 5;
 
-  /** The least number that is too large for a note. */
+  /** The exclusive upper bound of a note. */
   public static final int NOTES = 1 << NOTE_BITS;
 
   private static final int HOME_MASK = (1 << HOME_BITS) - 1;
 
-  /** Above the longest compact cursor. */
+  /** The bit of a marked cursor, above all bits of a compact one. */
   private static final long MARK = 1L << 1 + PREFIX_BITS + DEPTH_BITS + HOME_BITS;
 
   private KeyCursor() {}
@@ -62,7 +62,7 @@ public final class KeyCursor {
     return (cursor & MARK) != 0;
   }
 
-  /** The form to give out of a cursor in any form. */
+  /** Converts a cursor in any format to the format that clients receive. */
   public static long compact(long cursor) {
     int depth = depth(cursor);
     if (cursor >>> SHORT_BITS == 0 || depth == COMPACT) {
@@ -71,13 +71,13 @@ public final class KeyCursor {
     return (field(cursor) << DEPTH_BITS | COMPACT) << HOME_BITS | cursor & HOME_MASK;
   }
 
-  /** The bits of a wide cursor's prefix that count, behind a 1. */
+  /** Returns the significant prefix bits of a wide cursor, with a leading 1 bit. */
   private static long field(long wide) {
     long prefix = wide >>> DEPTH_BITS + HOME_BITS;
     return 1L << depth(wide) | prefix >>> PREFIX_BITS - depth(wide);
   }
 
-  /** A cursor in any form with a note, from 0 below {@link #NOTES}; it is never 0. */
+  /** Attaches a note, which must be below {@link #NOTES}, to a cursor. Never returns 0. */
   public static long noted(long cursor, int note) {
     long wide = wide(cursor);
     long field = field(wide) << NOTE_BITS | note;

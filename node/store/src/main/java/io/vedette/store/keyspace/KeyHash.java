@@ -14,7 +14,6 @@ public final class KeyHash {
 
   private KeyHash() {}
 
-  /** The hash of a range of bytes. */
   public static long hash(long seed, byte[] key, int offset, int length) {
     long state = seed ^ P0;
     long mask = Long.rotateLeft(seed, 32) ^ P1;

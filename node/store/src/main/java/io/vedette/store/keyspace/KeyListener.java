@@ -2,9 +2,9 @@ package io.vedette.store.keyspace;
 
 /** Is notified of new keys and of key misses. */
 public interface KeyListener {
-  /** A key that did not exist now does; the range is valid during the call. */
+  /** Called when a key is created. The range is valid only during the call. */
   void onNew(int database, byte[] bytes, int offset, int length);
 
-  /** A command was to read a key that does not exist. */
+  /** Called when a command reads a missing key. */
   void onMiss(int database, byte[] bytes, int offset, int length);
 }

@@ -2,7 +2,7 @@ package io.vedette.store.keyspace;
 
 import java.nio.charset.StandardCharsets;
 
-/** Digest of the whole key space, equal to what Redis's DEBUG DIGEST answers for the same data. */
+/** Digest of the whole keyspace, equal to what Redis's DEBUG DIGEST returns for the same data. */
 public final class KeyspaceDigest {
   private static final byte[] HAS_EXPIRY = "!!expire!!".getBytes(StandardCharsets.US_ASCII);
 
@@ -24,8 +24,8 @@ public final class KeyspaceDigest {
   }
 
   /**
-   * Digest of one entry's type, content and having an expiry, as DEBUG DIGEST-VALUE answers it; all
-   * zeros for null.
+   * Returns the DEBUG DIGEST-VALUE digest of an entry's type, content and expiry flag; all zeros
+   * for null.
    */
   public static byte[] ofValue(Object entry, ValueViews views) {
     KeyspaceDigest digest = new KeyspaceDigest(views);

@@ -1,8 +1,8 @@
 package io.vedette.store.keyspace;
 
-/** Counters of a key space since its start or the last reset, as INFO names them. */
+/** Counters of a keyspace since its start or the last reset, as INFO names them. */
 public final class KeyspaceStats {
-  /** Of the latest round in the mean of all. */
+  /** The weight of the latest expiry cycle in the moving average. */
   private static final double NEWEST_WEIGHT = 0.05;
 
   long hits;
@@ -24,17 +24,16 @@ public final class KeyspaceStats {
     return misses;
   }
 
-  /** Keys deleted because their time had come. */
   public long expiredKeys() {
     return expiredKeys;
   }
 
   /**
-   * A round of deletions has ended.
+   * Records an active expiry cycle.
    *
-   * @param looked keys with a time to live that it met
-   * @param expired those of them whose time had come
-   * @param timedOut whether time was up before all were met
+   * @param looked the number of visited keys with an expiry
+   * @param expired how many of them had expired
+   * @param timedOut whether the cycle used up its time budget
    */
   void recordExpiryCycle(long looked, long expired, boolean timedOut) {
     double share = looked == 0 ? 0 : (double) expired / looked;
@@ -47,12 +46,11 @@ public final class KeyspaceStats {
     return 100 * staleShare;
   }
 
-  /** Rounds of deletions that ended because their time was up. */
+  /** Returns the number of expiry cycles that used up their time budget. */
   public long expiryTimeouts() {
     return expiryTimeouts;
   }
 
-  /** Keys deleted to make room. */
   public long evictedKeys() {
     return evictedKeys;
   }

@@ -6,9 +6,9 @@ package io.vedette.store.keyspace;
  * Redis server.
  */
 public final class LazyFree {
-  /** Those whose time has come. */
+  /** Applies to expired keys. */
   public boolean expired;
 
-  /** Those that a command deletes though it is not asked to. */
+  /** Applies to keys that a command deletes as a side effect. */
   public boolean byServer;
 }

@@ -2,19 +2,19 @@ package io.vedette.store.keyspace;
 
 /** Specifies how loaded data is combined with the existing data of a keyspace. */
 public enum LoadMergePolicy {
-  /** They take their place. */
+  /** Replaces the existing data. */
   INSTEAD,
 
-  /** They are added, unless a key or library is in both. */
+  /** Adds to the existing data, and fails if a key or library exists in both. */
   BESIDE,
 
-  /** They are added; what is in both is as it was loaded. */
+  /** Adds to the existing data, overwriting duplicates. */
   OVER;
 
   /**
-   * Gives a key space the data of another, which is of no use afterwards.
+   * Merges the loaded keyspace, which must not be used afterwards, into another.
    *
-   * @return whether that was possible; if not, nothing has changed
+   * @return false on a conflict, in which case nothing has changed
    */
   public boolean apply(Keyspace to, Keyspace loaded) {
     if (this == INSTEAD) {

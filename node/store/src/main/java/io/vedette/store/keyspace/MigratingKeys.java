@@ -8,13 +8,13 @@ import io.vedette.protocol.topology.SlotSet;
  * counted, and they are hidden while another shard owns them.
  */
 public record MigratingKeys(SlotSet slots, Fate fate) {
-  /** What becomes of them. */
+  /** The migration state of the keys. */
   public enum Fate {
-    /** They are this shard's, which gives them away. */
+    /** This shard owns the keys and is migrating them away. */
     LEAVING,
-    /** They are another shard's, which says how they change and when they end. */
+    /** The keys are being imported. The source shard still controls writes and expiry. */
     ARRIVING,
-    /** They are another shard's, and of no use here: they are being deleted. */
+    /** Another shard owns the keys, and the local leftovers are being deleted. */
     LEFT,
     /** They are in another shard's slots, and are only counted. */
     MISPLACED

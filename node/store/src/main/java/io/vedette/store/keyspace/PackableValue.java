@@ -13,13 +13,13 @@ public abstract class PackableValue implements Value {
   private byte[] bytes;
   private final int from;
 
-  /** A packed value: the bytes of an array from a place on. */
+  /** Creates a packed value that starts at the given offset. */
   protected PackableValue(byte[] bytes, int from) {
     this.bytes = bytes;
     this.from = from;
   }
 
-  /** A large value. */
+  /** Creates a value in the large encoding. */
   protected PackableValue() {
     this(null, 0);
   }
@@ -33,7 +33,7 @@ public abstract class PackableValue implements Value {
     return bytes;
   }
 
-  /** Where a packed value begins in its array; 0 where it lies in no entry yet. */
+  /** Returns a packed value's offset in its array; 0 if it is not stored in an entry yet. */
   public final int from() {
     return from;
   }
@@ -41,20 +41,20 @@ public abstract class PackableValue implements Value {
   /** The form of a packed value. */
   public abstract PackedForm form();
 
-  /** An edit of a packed value answered with this array. */
+  /** Adopts the array that an edit of the packed value returned. */
   protected final void edited(byte[] array) {
     bytes = array;
   }
 
-  /** The value is an object of its own from now on. */
+  /** Marks the value as converted to the large encoding. */
   protected final void unpacked() {
     bytes = null;
   }
 
-  /** What {@code OBJECT ENCODING} answers of a large value. */
+  /** Returns the {@code OBJECT ENCODING} of a large value. */
   protected abstract String largeEncoding();
 
-  /** Estimate of the heap that a large value occupies; kept as it changes, not counted. */
+  /** Estimates the heap usage of a large value, without traversing it. */
   protected abstract long largeMemoryBytes();
 
   @Override

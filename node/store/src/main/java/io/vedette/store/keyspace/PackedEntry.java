@@ -21,12 +21,12 @@ public final class PackedEntry {
   private static final int ARRAY_HEADER_BYTES = 12;
   private static final long HEAP_PAGE_BYTES = 2L << 20;
 
-  /** Up to here arrays share a page of the heap. */
+  /** Arrays up to this size share a heap page. */
   private static final long SHARED_PAGE_BYTES = HEAP_PAGE_BYTES / 8;
 
   private PackedEntry() {}
 
-  /** The same in an array that an evicted entry left, if there is one of that size. */
+  /** Creates a string entry, reusing a pooled array of the right size if there is one. */
   static byte[] ofBytes(
       EntryArrayPool spare,
       byte[] key,
@@ -67,7 +67,7 @@ public final class PackedEntry {
     return entry;
   }
 
-  /** An entry of a packed collection, whose bytes from a place on are copied. */
+  /** Creates an entry with a copy of a packed collection. */
   static byte[] ofForm(
       PackedForm form,
       byte[] key,
@@ -83,12 +83,10 @@ public final class PackedEntry {
     return entry;
   }
 
-  /** What the value is. */
   public static PackedForm form(byte[] entry) {
     return PackedForm.of((entry[0] & FORM_MASK) >>> FORM_SHIFT);
   }
 
-  /** Says what the value is. */
   static void setForm(byte[] entry, PackedForm form) {
     entry[0] = (byte) (entry[0] & ~FORM_MASK | form.ordinal() << FORM_SHIFT);
   }
@@ -133,7 +131,6 @@ public final class PackedEntry {
     return HEADER_BYTES + ((entry[0] & HAS_EXPIRY) << 3);
   }
 
-  /** Length of the key in bytes. */
   public static int keyLength(byte[] entry) {
     int at = keyLengthAt(entry);
     int length = entry[at] & 0x7f;
@@ -143,7 +140,6 @@ public final class PackedEntry {
     return length;
   }
 
-  /** Where the key starts. */
   public static int keyOffset(byte[] entry) {
     int at = keyLengthAt(entry);
     while (entry[at] < 0) {

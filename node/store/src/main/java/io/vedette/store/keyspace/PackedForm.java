@@ -31,7 +31,7 @@ public enum PackedForm {
     return type;
   }
 
-  /** What {@code OBJECT ENCODING} answers. */
+  /** Returns the reply of {@code OBJECT ENCODING}. */
   public String encoding() {
     return encoding;
   }

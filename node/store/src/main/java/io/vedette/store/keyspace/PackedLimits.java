@@ -6,7 +6,6 @@ package io.vedette.store.keyspace;
  * to later writes.
  */
 public final class PackedLimits {
-  /** Fields. */
   public long hashMaxListpackEntries = 512;
 
   /** Bytes of a field or value. */
@@ -27,7 +26,7 @@ public final class PackedLimits {
   /** Elements of a listpack in a list; negative: bytes, -1 to -5 for 4 to 64 KiB. */
   public long listMaxListpackSize = -2;
 
-  /** Bytes of a stream's node from which on no entry is added to it; 0: no limit. */
+  /** The size at which a stream node accepts no more entries; 0 for no limit. */
   public long streamNodeMaxBytes = 4096;
 
   /** Entries of a stream's node, deleted ones included; 0: no limit. */

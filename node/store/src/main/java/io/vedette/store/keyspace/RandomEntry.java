@@ -10,10 +10,10 @@ import java.util.random.RandomGenerator;
  * no more slots. Rejection sampling corrects this bias.
  */
 final class RandomEntry {
-  /** So many expired entries in a row mean that hardly any other is left. */
+  /** This many expired entries in a row suggest that few live ones are left. */
   private static final int EXPIRED_TRIES = 1024;
 
-  /** As many random draws as this take longer than to go through the slots of one segment. */
+  /** This many random draws cost more than scanning one segment. */
   private static final int SLOW_DRAWS = 4;
 
   private RandomEntry() {}
@@ -36,9 +36,9 @@ final class RandomEntry {
     return onlyHidden ? hidden : firstLiving(database, keyspace);
   }
 
-  /** Any entry, each equally likely; the table must not be empty. */
+  /** Returns a uniformly random entry. The table must not be empty. */
   private static Object any(EntryTable table, RandomGenerator random) {
-    // A table that has shrunk keeps its directory: there nearly all draws would meet nothing.
+    // A shrunken table keeps its directory, so nearly all draws would miss.
     if (table.places() > table.size() * (SLOW_DRAWS + table.segmentCount())) {
       return ranked(table, random.nextLong(table.size()));
     }
@@ -54,7 +54,7 @@ final class RandomEntry {
     }
   }
 
-  /** The entry that so many come before in the table's own order. */
+  /** Returns the entry at this index in iteration order. */
   private static Object ranked(EntryTable table, long rank) {
     Segment segment = table.first();
     long before = rank;
@@ -70,7 +70,7 @@ final class RandomEntry {
     return database.peek(key, Entry.keyOffset(entry), Entry.keyLength(entry));
   }
 
-  /** For databases full of keys that have expired, or are another shard's. */
+  /** The fallback when most keys are expired or belong to another shard. */
   private static Object firstLiving(Database database, Keyspace keyspace) {
     EntryTable table = database.table();
     for (Segment segment = table.first(); segment != null; segment = table.after(segment)) {

@@ -11,12 +11,12 @@ import java.util.function.LongSupplier;
  * master's deletion, but the master does not know these.
  */
 public final class ReplicaExpiry {
-  /** Keys between two looks at the clock. */
+  /** The number of keys between two checks of the time budget. */
   private static final int KEYS_PER_CHECK = 64;
 
   private record Place(int database, HashedBytes key) {}
 
-  /** The number tells those apart that are due at the same time. */
+  /** The number breaks ties between keys that expire at the same time. */
   private record Due(long atMs, long number, Place place) {}
 
   private final Keyspace keyspace;
@@ -29,7 +29,7 @@ public final class ReplicaExpiry {
     this.keyspace = keyspace;
   }
 
-  /** A client of a replica wrote to a key, which may have an expiry now, or none any more. */
+  /** Updates the tracked expiry after a client has written a key on the replica. */
   public void onKeyWritten(int database, byte[] key, int offset, int length) {
     Object entry = keyspace.database(database).peek(key, offset, length);
     long expiresAtMs = entry == null ? Database.NO_EXPIRY : Entry.expiresAtMs(entry);
@@ -54,7 +54,7 @@ public final class ReplicaExpiry {
     inOrder.remove(due);
   }
 
-  /** How many keys wait for their time. */
+  /** Returns the number of keys whose expiry is tracked. */
   public int tracked() {
     return inOrder.size();
   }
@@ -69,7 +69,7 @@ public final class ReplicaExpiry {
       Due due = inOrder.first();
       forget(due);
       HashedBytes key = due.place.key;
-      // What has another expiry by now is the master's, or was written again.
+      // A different expiry means that the master or a client has rewritten the key.
       keyspace.database(due.place.database).expireIf(key.bytes(), due.atMs);
       if (i % KEYS_PER_CHECK == 0 && nanoTime.getAsLong() - deadline >= 0) {
         return false;
@@ -78,7 +78,7 @@ public final class ReplicaExpiry {
     return true;
   }
 
-  /** There is a master no more, or another data set. */
+  /** Called when the copy stops being a replica or its data is replaced. */
   public void clear() {
     byPlace.clear();
     inOrder.clear();

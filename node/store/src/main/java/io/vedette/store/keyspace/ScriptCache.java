@@ -21,20 +21,20 @@ public final class ScriptCache {
   private final Map<HashedBytes, CachedScript> bySha = new HashMap<>();
   private final Map<HashedBytes, CachedScript> bySource = new HashMap<>();
 
-  /** Those that may leave, the one unused for longest first. */
+  /** The evictable scripts, least recently used first. */
   private final LinkedHashMap<String, CachedScript> evaluated =
       new LinkedHashMap<>(16, 0.75f, true);
 
   private final byte[] wanted = new byte[SHA_LENGTH];
 
-  /** The script that was found last, and the digits it was asked for by. */
+  /** Caches the last lookup: the script and the digest that was requested. */
   private CachedScript latest;
 
   private final byte[] latestSha = new byte[SHA_LENGTH];
   private long sourceBytes;
   private long evicted;
 
-  /** The script of a digest in any case of letters, or null. */
+  /** Returns the script with this digest, ignoring case; null if there is none. */
   public CachedScript find(byte[] bytes, int offset, int length) {
     if (length != SHA_LENGTH) {
       return null;
@@ -59,7 +59,7 @@ public final class ScriptCache {
     return bySha.get(new HashedBytes(wanted));
   }
 
-  /** Whether there is a script of this digest in any case of letters; that is no use of it. */
+  /** Whether a script has this digest, ignoring case. Does not affect the LRU order. */
   public boolean has(byte[] bytes, int offset, int length) {
     return length == SHA_LENGTH && lookUp(bytes, offset) != null;
   }
@@ -87,9 +87,9 @@ public final class ScriptCache {
   }
 
   /**
-   * Adds a script that is not there yet. The array is kept.
+   * Adds a new script. The array is not copied.
    *
-   * @param kept whether it stays however many others come
+   * @param kept whether the script is exempt from eviction
    */
   public CachedScript add(byte[] source, boolean kept) {
     CachedScript script = new CachedScript(source, kept);
@@ -134,7 +134,7 @@ public final class ScriptCache {
     }
   }
 
-  /** Has a script stay. */
+  /** Exempts a script from eviction. */
   public void keep(CachedScript script) {
     script.keep();
     evaluated.remove(script.sha());
@@ -153,7 +153,7 @@ public final class ScriptCache {
     other.all().forEach(script -> add(script.source(), script.isKept()));
   }
 
-  /** All of them: those that stay, then the others, the one unused for longest first. */
+  /** Returns the permanent scripts, then the evictable ones, least recently used first. */
   public List<CachedScript> all() {
     List<CachedScript> all = new ArrayList<>();
     bySha.values().stream().filter(CachedScript::isKept).forEach(all::add);
@@ -169,7 +169,7 @@ public final class ScriptCache {
     return sourceBytes;
   }
 
-  /** How many left because others came. */
+  /** Returns the number of evicted scripts. */
   public long evicted() {
     return evicted;
   }

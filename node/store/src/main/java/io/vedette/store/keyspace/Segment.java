@@ -35,7 +35,7 @@ final class Segment {
   /** Number of leading hash bits that all entries here share. */
   final int depth;
 
-  /** Those bits, left aligned. */
+  /** The shared hash bits, left-aligned. */
   final long prefix;
 
   /** The position in a hash of the lowest prefix bit that the tags hold. */
@@ -55,13 +55,10 @@ final class Segment {
    */
   long earliestExpiryMs = Long.MAX_VALUE;
 
-  /** Number of the last snapshot that needs nothing more from here. */
+  /** The number of the last snapshot that has finished this segment. */
   long snapshotSeen;
 
-  /**
-   * While a snapshot needs something from here: the slots whose entries it has already, or that are
-   * younger than it; one bit each.
-   */
+  /** A bitmap of the slots that the running snapshot skips: already written, or added later. */
   private long[] taken;
 
   /** Number of the snapshot that {@link #taken} is about. */
@@ -112,7 +109,7 @@ final class Segment {
     return -1;
   }
 
-  /** The next slot after one, or the first if that is -1, whose entry may have this hash; or -1. */
+  /** Returns the next slot whose tag matches the hash, or -1. Pass -1 to find the first. */
   int alike(long hash, int previous) {
     char tag = tag(hash);
     int slot = previous < 0 ? (int) hash & MASK : previous + 1 & MASK;
@@ -125,7 +122,7 @@ final class Segment {
     return -1;
   }
 
-  /** The entry that so many come before. */
+  /** Returns the entry at this index in iteration order. */
   Object ranked(int rank) {
     int slot = 0;
     for (int before = rank; before > 0 || tags[slot] == 0; slot++) {
@@ -138,12 +135,12 @@ final class Segment {
     return count >= MAX_ENTRIES;
   }
 
-  /** Whether a snapshot that is not done here needs nothing more of a slot. */
+  /** Whether a snapshot that has not finished this segment can skip the slot. */
   boolean isTaken(int slot, long snapshot) {
     return takenBy == snapshot && taken != null && (taken[slot >> 6] & 1L << slot) != 0;
   }
 
-  /** Says that. */
+  /** Marks a slot as done for the snapshot. */
   void taken(int slot, long snapshot) {
     if (taken == null || takenBy != snapshot) {
       taken = new long[SLOTS / Long.SIZE];
@@ -152,7 +149,7 @@ final class Segment {
     taken[slot >> 6] |= 1L << slot;
   }
 
-  /** Says that of every entry before a slot. */
+  /** Marks all occupied slots before {@code end} as done for the snapshot. */
   void markTakenBefore(int end, long snapshot) {
     for (int slot = 0; slot < end; slot++) {
       if (slots[slot] != null) {
@@ -161,7 +158,7 @@ final class Segment {
     }
   }
 
-  /** A snapshot is done here. */
+  /** Marks the whole segment as done for the snapshot. */
   void markAllTaken(long snapshot) {
     snapshotSeen = snapshot;
     taken = null;
@@ -201,7 +198,7 @@ final class Segment {
     }
   }
 
-  /** Something expires here at this time. */
+  /** Lowers the bound for the earliest expiry if necessary. */
   void noteExpiry(long atMs) {
     earliestExpiryMs = Math.min(earliestExpiryMs, atMs);
   }
@@ -211,7 +208,7 @@ final class Segment {
     noteExpiry(expiresAtMs);
   }
 
-  /** Empties a slot and closes the gap in its cluster; later slots change their entries. */
+  /** Empties a slot and closes the gap by shifting later entries backward. */
   void removeAt(int slot) {
     count--;
     int hole = slot;
@@ -236,9 +233,9 @@ final class Segment {
   }
 
   /**
-   * This segment's entries as two segments, by their next hash bit.
+   * Splits this segment in two by the next hash bit.
    *
-   * @param snapshot the number of the latest snapshot, of which the halves know the same
+   * @param snapshot the number of the latest snapshot, whose progress the halves inherit
    */
   Segment[] split(long seed, long snapshot) {
     long next = Long.MIN_VALUE >>> depth;
@@ -269,9 +266,9 @@ final class Segment {
   }
 
   /**
-   * One segment in place of two halves, which together must fit.
+   * Merges two buddy segments, whose entries must fit into one.
    *
-   * @param snapshot the number of the latest snapshot, of which the whole knows what they knew
+   * @param snapshot the number of the latest snapshot, whose progress the result inherits
    */
   static Segment merge(Segment low, Segment high, long seed, long snapshot) {
     long seen = Math.min(low.snapshotSeen, high.snapshotSeen);

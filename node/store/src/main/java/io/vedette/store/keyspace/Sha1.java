@@ -4,7 +4,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The digest by which scripts are known. */
+/** Computes the SHA-1 digests that identify scripts. */
 public final class Sha1 {
   private Sha1() {}
 

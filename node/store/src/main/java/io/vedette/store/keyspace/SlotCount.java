@@ -9,7 +9,7 @@ final class SlotCount {
   private final MigratingKeys which;
   private long keys;
 
-  /** Keys whose hashes, without sign, are below this are counted. */
+  /** Keys with an unsigned hash below this value have been counted. */
   private long passed;
 
   private boolean complete;
@@ -30,7 +30,7 @@ final class SlotCount {
     return complete;
   }
 
-  /** An entry came or, with -1, went. */
+  /** Records that an entry was added (1) or removed (-1). */
   void changed(long hash, Object entry, int by) {
     if ((complete || isPassed(hash)) && which.has(entry)) {
       keys += by;
@@ -45,7 +45,7 @@ final class SlotCount {
   void step(EntryTable table) {
     Segment segment = table.segmentOf(passed);
     for (Object entry : segment.slots) {
-      // A segment that was merged since has some that were passed before.
+      // A merged segment may contain entries that were already counted.
       if (entry != null
           && which.has(entry)
           && (segment.prefix == passed || !isPassed(Entry.hash(table.seed, entry)))) {

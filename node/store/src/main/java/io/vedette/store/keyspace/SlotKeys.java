@@ -19,10 +19,10 @@ public final class SlotKeys {
   private long prefix;
 
   /**
-   * Begins a walk.
+   * Begins a scan.
    *
-   * @param slot whose keys are noted
-   * @param maximum so many of them; with these the walk ends
+   * @param slot the slot whose keys are collected
+   * @param maximum the number of collected keys at which the scan ends
    */
   public SlotKeys(Keyspace keyspace, int slot, long maximum) {
     this.keyspace = keyspace;
@@ -30,16 +30,16 @@ public final class SlotKeys {
     this.maximum = maximum;
   }
 
-  /** Begins to count only. */
+  /** Begins a scan that only counts keys. */
   public static SlotKeys counted(Keyspace keyspace) {
     return new SlotKeys(keyspace, -1, Long.MAX_VALUE);
   }
 
   /**
-   * Goes on for some time, and at most a segment more.
+   * Continues the scan. It may exceed the time budget by one segment.
    *
    * @param nanoTime a monotonic clock
-   * @return whether the walk has ended
+   * @return whether the scan is complete
    */
   public boolean run(LongSupplier nanoTime, long budgetNs) {
     Database database = keyspace.existing(0);
@@ -77,7 +77,7 @@ public final class SlotKeys {
     return counts[of];
   }
 
-  /** The keys that were noted. */
+  /** Returns the collected keys. */
   public List<byte[]> keys() {
     return keys;
   }

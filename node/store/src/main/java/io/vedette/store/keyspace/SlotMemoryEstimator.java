@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * of earlier scans decay.
  */
 public final class SlotMemoryEstimator {
-  /** Of what earlier walks saw, a fourth is left at each new one. */
+  /** Each new scan reduces the weight of earlier results to a quarter. */
   private static final int FADES_BITS = 2;
 
   private final Keyspace keyspace;
@@ -24,10 +24,10 @@ public final class SlotMemoryEstimator {
   }
 
   /**
-   * Goes on for some time, and at most a segment more.
+   * Continues the scan. It may exceed the time budget by one segment.
    *
    * @param nanoTime a monotonic clock
-   * @return whether this has ended a walk; the next call begins another one
+   * @return whether the scan is complete; the next call starts a new one
    */
   public boolean run(LongSupplier nanoTime, long budgetNs) {
     long deadline = nanoTime.getAsLong() + budgetNs;
@@ -67,7 +67,7 @@ public final class SlotMemoryEstimator {
     }
   }
 
-  /** How much was seen of a slot: it counts in proportion to that of others. */
+  /** Returns a slot's weight, which is meaningful only relative to other slots. */
   public long of(int slot) {
     return seen[slot];
   }

@@ -11,14 +11,13 @@ import java.util.function.LongSupplier;
  * the work, for example after a restart.
  */
 public final class SlotSweep {
-  /** Hears of what was deleted. */
+  /** Is notified of deleted keys. */
   @FunctionalInterface
   public interface Listener {
-    /** These keys of one database are gone. */
     void deleted(int database, List<byte[]> keys);
   }
 
-  /** Segments without a find between two looks at the clock. */
+  /** The number of segments without a match between two checks of the time budget. */
   private static final int SEGMENTS_PER_CHECK = 8;
 
   private final Keyspace keyspace;
@@ -29,12 +28,11 @@ public final class SlotSweep {
   private long deleted;
   private long exchanges;
 
-  /** Whether the walk under way, or the last one, has found a key. */
+  /** Whether the current or last pass has found a key. */
   private boolean found;
 
   private boolean done;
 
-  /** Begins at the first database. */
   public SlotSweep(Keyspace keyspace, SlotSet slots, Listener listener) {
     this.keyspace = keyspace;
     this.which = new MigratingKeys(slots, MigratingKeys.Fate.LEFT);
@@ -42,7 +40,7 @@ public final class SlotSweep {
     this.exchanges = keyspace.exchanges();
   }
 
-  /** Whether a whole walk has found nothing. */
+  /** Whether a full pass has found no key. */
   public boolean isDone() {
     return done;
   }
@@ -53,7 +51,7 @@ public final class SlotSweep {
   }
 
   /**
-   * Goes on for some time, and at most a segment more.
+   * Continues the sweep. It may exceed the time budget by one segment.
    *
    * @param nanoTime a monotonic clock
    */
@@ -62,7 +60,7 @@ public final class SlotSweep {
     int untilCheck = SEGMENTS_PER_CHECK;
     while (!done) {
       if (exchanges != keyspace.exchanges()) {
-        // What was in another database a moment ago may be in one that was walked.
+        // A swap may have moved keys into a database that was already swept.
         exchanges = keyspace.exchanges();
         restart();
       }
@@ -82,7 +80,7 @@ public final class SlotSweep {
     found = false;
   }
 
-  /** Visits a segment; says whether it had such keys. */
+  /** Sweeps one segment; returns whether it had matching keys. */
   private boolean step() {
     Database current = keyspace.existing(database);
     boolean any = false;

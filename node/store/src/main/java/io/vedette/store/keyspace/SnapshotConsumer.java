@@ -4,11 +4,10 @@ package io.vedette.store.keyspace;
 @FunctionalInterface
 public interface SnapshotConsumer {
   /**
-   * One entry as it was when the snapshot began. It must be read before the call returns: the next
-   * write may change it in place. Databases may alternate, since a write hands over the entries
-   * next to it first.
+   * Receives an entry as it was when the snapshot began. It is valid only during the call.
+   * Databases may interleave, because an entry is passed early if it is about to be modified.
    *
-   * @param database number of the database at the time the snapshot began
+   * @param database the database number when the snapshot began
    * @param entry see {@link Entry}
    */
   void entry(int database, Object entry);

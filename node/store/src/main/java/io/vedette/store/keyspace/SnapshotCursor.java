@@ -23,10 +23,10 @@ public final class SnapshotCursor {
   private boolean closed;
   private long handedOver;
 
-  /** What is left of the bytes of the current {@link #walk}. */
+  /** The remaining byte budget of the current {@link #walk}. */
   private long bytesLeft;
 
-  /** Keeps the reads of {@link #touch} from being left out. */
+  /** Keeps the reads of {@link #touch} from being optimized away. */
   int touched;
 
   SnapshotCursor(Keyspace keyspace, List<Database> all, long number, SnapshotConsumer consumer) {
@@ -44,23 +44,22 @@ public final class SnapshotCursor {
     this.entriesTotal = total;
   }
 
-  /** Entries that the snapshot will have handed over at its end. */
+  /** Returns the total number of entries in the snapshot. */
   public long entriesTotal() {
     return entriesTotal;
   }
 
-  /** Entries handed over so far. */
+  /** Returns the number of entries passed to the consumer so far. */
   public long entriesDone() {
     return handedOver;
   }
 
   /**
-   * Hands over the next segments until about {@code maxEntries} are done (up to {@link
-   * Segment#MAX_ENTRIES} more), or {@code maxBytes}, whichever comes first: of entries that are
-   * large it stops within a segment, at most one entry beyond.
+   * Passes entries to the consumer until either limit is reached. It may exceed {@code maxEntries}
+   * by {@link Segment#MAX_ENTRIES}, and {@code maxBytes} by one entry.
    *
-   * @param maxBytes bytes of memory of the entries
-   * @return whether anything is left; once false the snapshot is complete and closed
+   * @param maxBytes the limit on the entries' memory size
+   * @return whether entries remain; if false, the snapshot is complete and closed
    */
   public boolean walk(int maxEntries, long maxBytes) {
     long until = handedOver + Math.max(1, maxEntries);
@@ -103,16 +102,16 @@ public final class SnapshotCursor {
     return closed;
   }
 
-  /** Hands over an entry that is about to change. */
+  /** Passes an entry to the consumer before it is modified. */
   void take(int database, Object entry) {
     consumer.entry(database, entry);
     handedOver++;
   }
 
   /**
-   * Hands over what was not yet taken of a segment while bytes are left.
+   * Passes a segment's remaining entries to the consumer, within the byte budget.
    *
-   * @return whether the segment is done; else its slots know what was taken
+   * @return whether the segment is done; otherwise the segment records the progress
    */
   boolean take(int database, Segment segment, long number) {
     touch(segment);
@@ -131,10 +130,7 @@ public final class SnapshotCursor {
     return true;
   }
 
-  /**
-   * Reads a little of every entry: entries lie all over the heap, and these reads wait for memory
-   * all at once, where those of the consumer would wait one after the other.
-   */
+  /** Prefetches a segment's entries, so that their cache misses overlap. */
   private void touch(Segment segment) {
     int sum = 0;
     for (Object entry : segment.slots) {

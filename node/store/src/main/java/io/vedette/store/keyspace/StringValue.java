@@ -30,8 +30,8 @@ public final class StringValue implements Value {
   private record Overwritten(byte[] array, int at, byte[] before) {}
 
   /**
-   * @param bytes kept, not copied
-   * @param length how many of them are content
+   * @param bytes the backing array, which is not copied
+   * @param length the length of the content
    */
   public StringValue(byte[] bytes, int length) {
     this.bytes = bytes;
@@ -39,14 +39,14 @@ public final class StringValue implements Value {
   }
 
   /**
-   * @param pages released by this
+   * @param pages the content; this value takes over the caller's reference
    */
   public StringValue(PagedBytes pages) {
     this.pages = pages;
     this.length = pages.length();
   }
 
-  /** The content where it is kept outside of the heap, else null. */
+  /** Returns the off-heap content; null if the content is on the heap. */
   public PagedBytes pages() {
     return pages;
   }
@@ -64,7 +64,7 @@ public final class StringValue implements Value {
     return pages != null ? pages.toByteArray() : Arrays.copyOf(bytes, length);
   }
 
-  /** The value is no key's any more, and nobody else's. */
+  /** Releases the off-heap memory. The value must not be used afterwards. */
   void end() {
     if (pages != null) {
       replace(NOTHING, 0);
@@ -75,7 +75,7 @@ public final class StringValue implements Value {
     return length;
   }
 
-  /** Puts bytes at a place, which may lie beyond the end: the gap is filled with zero bytes. */
+  /** Writes bytes at an offset, padding with zeros if it is beyond the end. */
   public void write(int at, byte[] source, int offset, int count) {
     if (pages != null && pages.isUnshared()) {
       pages.write(at, source, offset, count);
@@ -136,8 +136,8 @@ public final class StringValue implements Value {
   /**
    * Replaces the content.
    *
-   * @param now kept, not copied; zero behind the content
-   * @param bytesOfContent how many of them are content
+   * @param now the new backing array, which is not copied and must be zero after the content
+   * @param bytesOfContent the length of the content
    */
   public void replace(byte[] now, int bytesOfContent) {
     bytes = now;
@@ -186,7 +186,7 @@ public final class StringValue implements Value {
     digest.mix(pages != null ? pages.toByteArray() : bytes, 0, length);
   }
 
-  /** An array as of a packed value, to be written before the string changes; pages stay. */
+  /** The view of an on-heap string is valid only until it changes. An off-heap view stays valid. */
   @Override
   public FrozenValue freeze() {
     if (pages != null) {

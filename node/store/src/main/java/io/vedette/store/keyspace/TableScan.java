@@ -16,7 +16,7 @@ final class TableScan {
   private static final int DEPTH_BITS = KeyCursor.DEPTH_BITS;
   private static final int PREFIX_BITS = KeyCursor.PREFIX_BITS;
 
-  /** A call gives up after this many empty homes per requested entry; sparse tables need it. */
+  /** The minimum budget of home slots per call. The budget bounds the work on sparse tables. */
   private static final int MIN_HOMES = Segment.SLOTS;
 
   private static final long MAX_HOMES_PER_ENTRY = 10;
@@ -58,7 +58,7 @@ final class TableScan {
     return KeyCursor.compact((prefix << DEPTH_BITS | segment.depth) << HOME_BITS | home);
   }
 
-  /** Visits the entries whose home is in a range: they lie there and up to the cluster's end. */
+  /** Visits the entries whose home slot is in a range, probing to the end of the cluster. */
   private static int visitHomes(Segment segment, int from, int until, Consumer<Object> visitor) {
     int visited = 0;
     int width = until - from;

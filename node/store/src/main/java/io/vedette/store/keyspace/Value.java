@@ -1,22 +1,21 @@
 package io.vedette.store.keyspace;
 
 /**
- * A value of any type.
+ * A value of any type. It is never shared between two keys.
  *
- * <p>One that is not packed into its entry is changed in place between {@link
- * Database#findForWrite} and {@link Database#changed} or {@link Database#putBack}; never shared
- * between two keys.
+ * <p>An unpacked value is modified in place between {@link Database#findForWrite} and {@link
+ * Database#changed} or {@link Database#putBack}.
  */
 public interface Value {
   ValueType type();
 
-  /** What {@code OBJECT ENCODING} answers. */
+  /** Returns the reply of {@code OBJECT ENCODING}. */
   String encoding();
 
-  /** How many elements, fields or members it holds; of a string the bytes. */
+  /** Returns the number of elements, fields or members; for a string, the number of bytes. */
   long elements();
 
-  /** Whether no key can hold it: a collection without elements, of most types. */
+  /** Whether the value's key must be deleted, which is true for most empty collections. */
   default boolean isVoid() {
     return elements() == 0;
   }
@@ -24,7 +23,7 @@ public interface Value {
   /** Estimate of the heap that this value occupies; must not depend on counting its elements. */
   long memoryBytes();
 
-  /** A value of the same content whose changes this one does not see, nor the other way round. */
+  /** Returns an independent copy. */
   Value copy();
 
   /**
@@ -33,8 +32,8 @@ public interface Value {
   void digestInto(EntryDigest digest);
 
   /**
-   * The value as it is now. That of a packed value is to be written before the next change; that of
-   * any other stays as it is, and taking it must not take longer if there are many elements.
+   * Returns a point-in-time view. A packed value's view must be written before the next change. Any
+   * other view stays valid, and its creation must not visit every element.
    */
   FrozenValue freeze();
 

@@ -15,7 +15,7 @@ public record ValueKind<V extends Value>(
   /** Makes the view of a packed entry. */
   @FunctionalInterface
   public interface PackedView<V> {
-    /** The value that lies in the entry's array from a place on. */
+    /** Returns a view of the value that starts at this offset of the entry. */
     V of(PackedForm form, byte[] entry, int from);
   }
 

@@ -1,6 +1,6 @@
 package io.vedette.store.keyspace;
 
-/** The types of values; numbers as Redis's {@code DEBUG DIGEST} and RDB object types count them. */
+/** The value types, numbered as in Redis's {@code DEBUG DIGEST} and RDB object types. */
 public enum ValueType {
   STRING("string"),
   LIST("list"),
@@ -16,7 +16,7 @@ public enum ValueType {
     this.wireName = wireName;
   }
 
-  /** What {@code TYPE} answers. */
+  /** Returns the reply of {@code TYPE}. */
   public String wireName() {
     return wireName;
   }

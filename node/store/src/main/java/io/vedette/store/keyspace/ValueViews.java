@@ -3,6 +3,6 @@ package io.vedette.store.keyspace;
 /** Finds the value in an entry of any type but packed strings. */
 @FunctionalInterface
 public interface ValueViews {
-  /** The value of its own object, or a view of the packed one. */
+  /** Returns the entry's value object, or a view if the entry is packed. */
   Value of(Object entry);
 }

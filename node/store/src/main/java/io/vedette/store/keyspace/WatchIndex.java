@@ -21,29 +21,28 @@ public final class WatchIndex {
 
   private ChangeListener listener;
 
-  /** One look tells every write that nobody is to hear of it. */
+  /** True if there are no watchers and no listener, so that a write needs only one check. */
   private boolean deaf = true;
 
   WatchIndex(Database database) {
     this.database = database;
   }
 
-  /** Whether nobody hears of changes. */
+  /** Whether there are no watchers and no listener. */
   boolean isDeaf() {
     return deaf;
   }
 
-  /** Has a listener hear of changes to any key; null: nobody. */
+  /** Sets the listener for changes to any key; null for none. */
   void listener(ChangeListener now) {
     listener = now;
     deaf = now == null && watchers.isEmpty();
   }
 
   /**
-   * Begins to tell the watcher of changes to a key; one that is already watched by it keeps its
-   * state.
+   * Starts watching a key. An existing watch keeps its state.
    *
-   * @param key kept, not copied
+   * @param key not copied
    * @return whether the watch is new
    */
   public boolean watch(WatchListener watcher, byte[] key) {
@@ -54,7 +53,7 @@ public final class WatchIndex {
         == null;
   }
 
-  /** Ends a {@link #watch}; must not be called while the watcher is being told of a change. */
+  /** Ends a {@link #watch}. Must not be called from the watcher's callback. */
   public void unwatch(WatchListener watcher, byte[] key) {
     HashedBytes wrapped = new HashedBytes(key);
     IdentityHashMap<WatchListener, Boolean> ofKey = watchers.get(wrapped);
@@ -64,7 +63,7 @@ public final class WatchIndex {
     }
   }
 
-  /** Whether a key ran out since its watch began, which EXEC must treat as a change. */
+  /** Whether a key has expired since its watch began, which EXEC must treat as a change. */
   public boolean hasExpiredSinceWatch(WatchListener watcher, byte[] key) {
     IdentityHashMap<WatchListener, Boolean> ofKey = watchers.get(new HashedBytes(key));
     return ofKey != null && !ofKey.getOrDefault(watcher, true) && isExpired(key);
@@ -97,7 +96,7 @@ public final class WatchIndex {
     }
   }
 
-  /** The keys of these slots count as changed, whatever was done to them. */
+  /** Marks all watched keys in these slots as changed. */
   void touch(SlotSet slots) {
     for (Map.Entry<HashedBytes, IdentityHashMap<WatchListener, Boolean>> watched :
         watchers.entrySet()) {
@@ -109,11 +108,11 @@ public final class WatchIndex {
   }
 
   /**
-   * All keys went at once, and perhaps others came. A key that had run out when its watch began,
-   * and is not there any more, is no change.
+   * Notifies watchers after a flush or swap. A key that had already expired when its watch began,
+   * and is now absent, does not count as changed.
    *
-   * @param emptied what the database held
-   * @param now what it holds instead, or null
+   * @param emptied the previous table
+   * @param now the new table, or null
    */
   void touchAll(EntryTable emptied, EntryTable now) {
     for (Map.Entry<HashedBytes, IdentityHashMap<WatchListener, Boolean>> watched :

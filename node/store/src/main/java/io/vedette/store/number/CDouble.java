@@ -12,7 +12,7 @@ public final class CDouble {
   private boolean hasDigits;
   private boolean hasNonZero;
 
-  /** Reads what a range begins with; without a number that is 0 and nothing. */
+  /** Parses the number at the start of a range. If there is none, the value is 0. */
   public CDouble(byte[] text, int offset, int length) {
     this.text = text;
     this.from = offset;
@@ -29,17 +29,17 @@ public final class CDouble {
     return at;
   }
 
-  /** Whether digits that are not all zero were so small that only zero is left. */
+  /** Whether a nonzero number was rounded to zero. */
   public boolean isUnderflow() {
     return hasNonZero && value == 0;
   }
 
-  /** Whether digits told a number beyond all finite ones. */
+  /** Whether a finite number was rounded to infinity. */
   public boolean isOverflow() {
     return hasDigits && Double.isInfinite(value);
   }
 
-  /** What C's {@code isspace} takes for a blank. */
+  /** Equivalent to C's {@code isspace}. */
   public static boolean isBlank(byte b) {
     return b == ' ' || b >= '\t' && b <= '\r';
   }
@@ -101,7 +101,7 @@ public final class CDouble {
     return place < until && text[place] >= 0 && Character.digit(text[place], radix) >= 0;
   }
 
-  /** Passes digits with at most one point among them; says whether there was a digit. */
+  /** Skips digits with at most one point among them; returns whether there was a digit. */
   private boolean digits(int radix) {
     int start = at;
     boolean point = false;

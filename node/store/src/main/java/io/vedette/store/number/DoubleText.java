@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 
 /** Doubles as Redis 7.2 writes them: the shortest digits that read back as the same number. */
 public final class DoubleText {
-  /** Up to here whole numbers are written as such. */
+  /** Whole numbers up to this magnitude are formatted as integers. */
   private static final double MAX_WHOLE = 0x1p62;
 
   private static final int MAX_ZEROS_BEHIND = 7;
@@ -13,7 +13,7 @@ public final class DoubleText {
 
   private DoubleText() {}
 
-  /** Whether a number is written as a whole one; the sign of a zero would be lost then. */
+  /** Whether a number is formatted as an integer, which loses the sign of zero. */
   public static boolean isWhole(double number) {
     return Math.abs(number) <= MAX_WHOLE && number == (long) number;
   }

@@ -38,7 +38,7 @@ public final class LongDouble implements Comparable<LongDouble> {
 
   private static final Pattern INFINITE = Pattern.compile("(?i)[+-]?inf(inity)?");
 
-  /** Of an infinite one only the sign counts. */
+  /** For infinity, only the sign is meaningful. */
   private final BigDecimal value;
 
   private final boolean infinite;
@@ -48,7 +48,7 @@ public final class LongDouble implements Comparable<LongDouble> {
     this.infinite = infinite;
   }
 
-  /** Reads what C's {@code strtold} reads completely; null if it is no number or out of range. */
+  /** Parses the whole text like C's {@code strtold}; null if it is invalid or out of range. */
   public static LongDouble parse(String text) {
     if (text.length() > MAX_TEXT) {
       return null;

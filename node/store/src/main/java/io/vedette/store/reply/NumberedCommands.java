@@ -1,6 +1,5 @@
 package io.vedette.store.reply;
 
-
 /**
  * Assigns a proxy's numbers to the commands of one socket, which carries one generation of a {@link
  * WriteSequence}. It exists only on the master.

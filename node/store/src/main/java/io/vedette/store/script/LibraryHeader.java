@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * The first line of a library: {@code #!lua name=...}.
  *
- * @param engine as it is written there
- * @param code the library without the line, whose end stays so that lines keep their numbers
+ * @param engine the engine name as written
+ * @param code the library without that line; the line break stays, to preserve line numbers
  */
 public record LibraryHeader(String engine, String name, byte[] code) {
   private static final String NAME = "name=";
@@ -41,7 +41,7 @@ public record LibraryHeader(String engine, String name, byte[] code) {
         words.getFirst().substring(2), name, Arrays.copyOfRange(source, end, source.length));
   }
 
-  /** Refuses names that libraries and functions must not have. */
+  /** Throws if the name is not valid for a library or function. */
   public static void checkName(String name) {
     if (!isName(name)) {
       throw new CommandError("ERR " + BAD_NAME);

@@ -15,7 +15,7 @@ public enum ScriptFlag {
 
   private final String text = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-  /** As scripts write it. */
+  /** Returns the flag's name as written in scripts. */
   public String text() {
     return text;
   }

@@ -19,12 +19,12 @@ public final class ScriptReplication {
   private static final byte[] KEPT = word("vedette-kept-script:");
   private static final byte[] NONE = word("vedette-no-scripts");
 
-  /** All scripts were forgotten. */
+  /** The command that flushes the script cache. */
   public static final byte[] FORGOTTEN = command(NONE);
 
   private ScriptReplication() {}
 
-  /** A script is known, or stays from now on. */
+  /** Returns the command that caches a script or exempts it from eviction. */
   public static byte[] of(CachedScript script) {
     byte[] head = script.isKept() ? KEPT : EVALUATED;
     byte[] news = Arrays.copyOf(head, head.length + script.source().length);
@@ -40,7 +40,7 @@ public final class ScriptReplication {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Takes in what a REPLCONF of three words says, if it is about scripts. */
+  /** Applies a {@code REPLCONF} of three arguments if it changes the script cache. */
   public static void take(CommandBatch batch, int command, Keyspace keyspace) {
     int offset = batch.offset(command, 2);
     int end = offset + batch.length(command, 2);

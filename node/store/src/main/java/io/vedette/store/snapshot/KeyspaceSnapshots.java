@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Takes snapshots of a key space as RDB. Confined to the shard's thread. */
+/** Takes snapshots of a keyspace as RDB. Confined to the shard's thread. */
 public final class KeyspaceSnapshots implements SnapshotSource {
   /** The Redis version whose behaviour we report, and whose RDB we write. */
   private static final String REDIS_VERSION = "7.2.0";
@@ -40,7 +40,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
     this.wallMs = wallMs;
   }
 
-  /** Begins none while the data stand half way through something. */
+  /** Prevents new snapshots while the supplier reports that the data is inconsistent. */
   public void holdWhile(BooleanSupplier halfWay) {
     held = halfWay;
   }
@@ -128,9 +128,9 @@ public final class KeyspaceSnapshots implements SnapshotSource {
     AOF_BASE
   }
 
-  /** A snapshot on its way to a file. */
+  /** A snapshot that is being written to a file. */
   public interface FileWalk extends SnapshotSource.Walk {
-    /** One that has not begun. */
+    /** The placeholder for a snapshot that has not begun. */
     FileWalk NONE =
         new FileWalk() {
           @Override
@@ -163,7 +163,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
     /** Entries that the snapshot will have at its end. */
     long entriesTotal();
 
-    /** Memory of what was preserved but must wait, since a large value is being written. */
+    /** Returns the memory used by entries that are queued behind a large value. */
     long waitingBytes();
   }
 
@@ -172,12 +172,12 @@ public final class KeyspaceSnapshots implements SnapshotSource {
     private final Use use;
     private final SnapshotEntries entries;
 
-    /** Whose keys are written; empty: all are. */
+    /** The slots to include; empty for all. */
     private final SlotSet slots;
 
     private SnapshotCursor cursor;
 
-    /** Why the snapshot lacks an entry; null while it is whole. */
+    /** The error that made the snapshot incomplete; null if there is none. */
     private Throwable failure;
 
     RdbWalk(RdbWriter out, Use use, SlotSet slots) {
@@ -189,7 +189,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
 
     void begin(SnapshotCursor of, SnapshotIdentity identity, RdbDialect dialect) {
       cursor = of;
-      // Older servers refuse the newer version, and should read all that they can.
+      // Use the newer RDB version only if necessary, because older servers reject it.
       if (keyspace.isPartlyExpiring()) {
         out.writeHeaderWithFieldExpiry(dialect);
       } else {
@@ -215,7 +215,9 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       writeLibraries(out);
     }
 
-    /** A write that finds no memory for what it is about to change costs the snapshot only. */
+    /**
+     * Running out of memory here fails only the snapshot, not the write that triggered the call.
+     */
     @Override
     public void entry(int database, Object entry) {
       if (failure == null && (slots.isEmpty() || slots.contains(slotOf(entry)))) {

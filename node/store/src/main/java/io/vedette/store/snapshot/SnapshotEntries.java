@@ -22,12 +22,12 @@ import java.util.ArrayDeque;
  * interleave. Queued small values are copied, because they may be modified in place.
  */
 final class SnapshotEntries implements SnapshotConsumer {
-  /** Values of up to this are written whole when they are handed over, and strings always. */
+  /** Values up to this size, and strings, are written at once instead of in pieces. */
   static final int MAX_WHOLE_BYTES = 64 * 1024;
 
   /**
-   * When more bytes of small entries wait, the value that they wait for is written to its end: so
-   * memory stays bounded even where nobody takes the snapshot for a long time.
+   * If the queue exceeds this size, the current large value is written to its end. This bounds
+   * memory usage even if the snapshot's reader stalls.
    */
   static final long MAX_WAITING_BYTES = 64L << 20;
 
@@ -84,7 +84,7 @@ final class SnapshotEntries implements SnapshotConsumer {
     return new Waiting(database, key, Entry.expiresAtMs(entry), value, bytes);
   }
 
-  /** What a small entry holds, where it cannot change before it is written. */
+  /** Returns a copy of a small entry's value that later writes do not affect. */
   private static FrozenValue preserved(Object entry) {
     if (entry instanceof byte[] packed) {
       if (!PackedEntry.isString(packed)) {
@@ -107,12 +107,12 @@ final class SnapshotEntries implements SnapshotConsumer {
     return current != null || !waiting.isEmpty();
   }
 
-  /** Memory of the copies that wait. */
+  /** Returns the memory used by the queued copies. */
   long waitingBytes() {
     return waitingBytes;
   }
 
-  /** Writes about so many bytes of what waits. */
+  /** Writes about {@code maxBytes} of the queued data. */
   void writeWaiting(long maxBytes) {
     int budget = Math.clamp(maxBytes, 1, PART_BYTES);
     if (current == null) {

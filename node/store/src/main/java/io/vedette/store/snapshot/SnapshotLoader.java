@@ -59,10 +59,10 @@ public final class SnapshotLoader implements RdbVisitor {
   /** The size of the selected database if no key of the RDB has replaced another. */
   private long expectedKeys;
 
-  /** Entries that the source can hold at all; 0 where its size is not known. */
+  /** An upper bound on the entries, derived from the RDB's size; 0 if that is unknown. */
   private long plausibleEntries;
 
-  /** Loads into this key space, whose limits say which values are packed. */
+  /** The keyspace's limits determine which values are packed. */
   public SnapshotLoader(Keyspace keyspace) {
     this.keyspace = keyspace;
     this.database = keyspace.database(0);
@@ -71,8 +71,8 @@ public final class SnapshotLoader implements RdbVisitor {
   }
 
   /**
-   * Says how long the RDB is. Its announced sizes are then believed as far as they can be true, and
-   * room is made at once, which spares moving entries as the tables grow.
+   * Sets the RDB's size. Its size hints are then used, up to a plausible bound, to presize the
+   * tables.
    */
   public void setRdbSize(long rdbBytes) {
     plausibleEntries = rdbBytes / SHORTEST_USUAL_ENTRY_BYTES;

@@ -17,23 +17,23 @@ public interface SnapshotSource {
      */
     boolean walk(int maxEntries, long maxBytes);
 
-    /** Gives up. */
+    /** Aborts the snapshot. */
     void close();
   }
 
   /**
-   * Begins a snapshot of the data as they are now.
+   * Begins a point-in-time snapshot.
    *
-   * @param identity the history and the offset that the snapshot stands for
-   * @param slots whose keys it is to hold; empty: all
-   * @param dialect of its readers, which matters once fields of hashes expire
-   * @return empty while another snapshot is being taken
+   * @param identity the snapshot's replication ID and offset
+   * @param slots the slots to include; empty for all
+   * @param dialect the RDB dialect, which matters only if hash fields expire
+   * @return empty while another snapshot is in progress
    */
   Optional<Walk> begin(SnapshotIdentity identity, RdbSink sink, SlotSet slots, RdbDialect dialect);
 
   /** Whether a snapshot is being taken, so that none can begin. */
   boolean isTaken();
 
-  /** A whole RDB that holds no keys, but perhaps the libraries of functions. */
+  /** Returns a complete RDB without keys, optionally with the function libraries. */
   byte[] withoutKeys(SnapshotIdentity identity, boolean functions);
 }

@@ -86,7 +86,7 @@ public final class TransactionRecords {
     return new RespArrayBuilder().add("REPLCONF").add("capa").add(argument).toBytes();
   }
 
-  /** Applies a {@code REPLCONF} of three words if it carries a record. */
+  /** Applies a {@code REPLCONF} of three arguments if it carries a record. */
   public static void apply(
       CommandBatch batch, int command, LockTable locks, CommitRecords commits) {
     int from = batch.offset(command, 2);

@@ -52,7 +52,7 @@ public final class Types {
             all -> DumpCommands.register(all, Types::value, Types::decoder));
   }
 
-  /** The value of an entry that is no packed string: its object, or a view of the packed bytes. */
+  /** Returns an entry's value object or packed view. The entry must not be a packed string. */
   public static Value value(Object entry) {
     if (entry instanceof ObjectEntry object) {
       return object.value();
@@ -69,10 +69,10 @@ public final class Types {
   }
 
   /**
-   * How values of an RDB type are read into {@link Value}s; null for a type that cannot be.
+   * Returns the decoder for an RDB type; null if the type is unsupported.
    *
-   * @param type the type byte, not that of strings
-   * @param limits up to where values become packed ones
+   * @param type any type byte except that of strings
+   * @param limits the size limits for packed encodings
    */
   public static RdbDecoder decoder(int type, PackedLimits limits) {
     RdbDecoder found = HashRdb.decoder(type, limits);

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Executes single commands on a key space of its own and shows replies and effects as text. */
+/** Executes single commands on a keyspace of its own and shows replies and effects as text. */
 public final class CommandRunner {
   public static final long START_MS = 1_800_000_000_000L;
 
@@ -62,35 +62,35 @@ public final class CommandRunner {
     return session;
   }
 
-  /** Lets time pass. */
+  /** Advances the clock. */
   public void passMs(long ms) {
     nowMs += ms;
     keyspace.advanceTo(nowMs);
   }
 
   /**
-   * What ran out so far, each key with its database: {@code 0:key}, and fields: {@code 0:key.f}.
+   * Returns the expired keys as {@code 0:key} and fields as {@code 0:key.f}, with their database.
    */
   public List<String> expired() {
     return expired;
   }
 
-  /** What the last command sent to the replication log; arguments separated by blanks. */
+  /** What the last command sent to the replication log; arguments separated by spaces. */
   public String effects() {
     return effects;
   }
 
-  /** Changes that the last command told of. */
+  /** Returns the number of changes that the last command reported. */
   public long changes() {
     return execution.changes();
   }
 
-  /** Executes words separated by blanks. */
+  /** Executes a command whose arguments are separated by spaces. */
   public String run(String words) {
     return runArguments(words.split(" "));
   }
 
-  /** Executes a command; the answer is the reply in RESP with each line end shown as a blank. */
+  /** Executes a command and returns the RESP reply, with spaces for line breaks. */
   public String runArguments(String... arguments) {
     CommandBatch batch = parse(arguments);
     CommandSpec spec = commands.resolve(batch, 0);

@@ -40,7 +40,7 @@ class AccessClockTest {
     assertThat(clock.frequency(peek(database, "l"))).isEqualTo(6);
   }
 
-  /** Redis's documentation gives these for a factor of 10: about 10 after 100 uses, 18 a 1000. */
+  /** Redis documents these counters for a factor of 10: 10 after 100 hits, and 18 after 1000. */
   @Test
   void countsLogarithmically() {
     use(100);

@@ -44,7 +44,7 @@ class BulkLoadTest {
     assertThat(one.database(2).scan(0, 1_000_000, entry -> {})).isZero();
   }
 
-  /** What was announced is a hint: a wrong one costs splits or room, and nothing else. */
+  /** The expected size is only a hint. A wrong one just costs splits or memory. */
   @Test
   void aWrongExpectationChangesNothing() {
     for (long expected : new long[] {0, 1, 10, 5_000, 1_000_000}) {

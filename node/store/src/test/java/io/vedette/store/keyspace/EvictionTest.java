@@ -63,7 +63,7 @@ class EvictionTest {
   void theLongestIdleGoFirst() {
     eviction.policy(EvictionPolicy.ALLKEYS_LRU);
     assertThat(shareOfOldestTenth()).isGreaterThan(0.7);
-    // Of two keys a second one is used again each second.
+    // One key is read every second, so it must survive.
     set(database, "used", "v");
     eviction.samples(10);
     for (int i = 0; i < 5_000; i++) {
@@ -75,7 +75,7 @@ class EvictionTest {
     assertThat(get(database, "used")).isEqualTo("v");
   }
 
-  /** Ages keys by a second each, evicts a tenth of them, and says how many of those were old. */
+  /** Creates one key per second, evicts a tenth, and returns the share of old keys among those. */
   private double shareOfOldestTenth() {
     int keys = 10_000;
     for (int i = 0; i < keys; i++) {
@@ -85,7 +85,7 @@ class EvictionTest {
     for (int i = 0; i < keys / 10; i++) {
       eviction.evictOne();
     }
-    // By a sample of five from 16 candidates, a few younger ones go as well.
+    // Sampling is approximate (5 samples, a pool of 16), so some newer keys are evicted too.
     long old = evicted.stream().filter(k -> Integer.parseInt(k.substring(2)) < keys / 5).count();
     return (double) old / evicted.size();
   }
@@ -165,7 +165,7 @@ class EvictionTest {
     assertThat(evicted).hasSize(32);
   }
 
-  /** Random writes, deletions and evictions never lose count, nor a key that must stay. */
+  /** Random writes, deletions and evictions keep the counters exact and spare protected keys. */
   @Test
   void agreesWithItsAccountsUnderChurn() {
     Random random = new Random(3);

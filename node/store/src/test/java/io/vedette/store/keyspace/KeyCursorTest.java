@@ -8,7 +8,7 @@ import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class KeyCursorTest {
-  /** A segment of the table: the first bits of a hash, as many as it is deep. */
+  /** Returns a segment's prefix: the first {@code depth} bits of a hash. */
   private static long prefix(long hash, int depth) {
     return depth == 0 ? 0 : hash >>> 64 - depth << KeyCursor.PREFIX_BITS - depth;
   }
@@ -24,7 +24,7 @@ class KeyCursorTest {
       @ForAll @IntRange(max = 511) int home) {
     long wide = wide(prefix(hash, depth), depth, home);
     long compact = KeyCursor.compact(wide);
-    // Ten bits more are the shard's.
+    // The proxy adds ten bits for the shard index.
     assertThat(compact << 10).isBetween(0L, 999_999_999_999_999L);
     assertThat(KeyCursor.wide(compact)).isEqualTo(wide);
     assertThat(KeyCursor.compact(compact)).isEqualTo(compact);
@@ -56,7 +56,7 @@ class KeyCursorTest {
     long understood = given >>> KeyCursor.DEPTH_BITS + KeyCursor.HOME_BITS;
     assertThat(understood).isLessThan(prefix + (1L << KeyCursor.PREFIX_BITS - depth));
     if (understood != prefix) {
-      // A depth that no segment has: the segment found is begun anew.
+      // No segment has this depth, so the scan restarts the segment.
       assertThat(given >>> KeyCursor.HOME_BITS & 31).isEqualTo(31);
     }
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyHashTest {
-  /** What the first word of a key is mixed with, as anybody can read. */
+  /** The publicly known constant that is mixed with the first 8 bytes of a key. */
   private static final long PUBLIC = 0xe7037ed1a0b428dbL;
 
   private final Random random = new Random();

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.util.Random;
 
-/** Short forms for tests of the key space. */
+/** Helpers for keyspace tests. */
 final class Keys {
   static final long START_MS = 1_800_000_000_000L;
 

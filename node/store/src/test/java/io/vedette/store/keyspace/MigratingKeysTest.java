@@ -24,9 +24,7 @@ class MigratingKeysTest {
   private final Database database = keyspace.database(0);
   private long nowNs;
 
-  /**
-   * A look at the clock takes longer than any budget, so that each call does as little as it can.
-   */
+  /** Every clock read exhausts the time budget, so each call does the minimum of work. */
   private final LongSupplier hasty = () -> nowNs += 10;
 
   private static boolean isIn(String key) {

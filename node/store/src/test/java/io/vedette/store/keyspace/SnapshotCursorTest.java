@@ -12,7 +12,7 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class SnapshotCursorTest {
-  /** More bytes than there are. */
+  /** An unlimited byte budget. */
   private static final long ANY = Long.MAX_VALUE;
 
   private final Keyspace keyspace = Keys.keyspace();

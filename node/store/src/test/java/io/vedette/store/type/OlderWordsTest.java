@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What newer servers' commands do reaches replicas in words that Redis 7.0 knows. */
+/** Tests that newer commands are replicated as commands that Redis 7.0 supports. */
 class OlderWordsTest {
   private final CommandRunner redis = new CommandRunner(Types::register);
 

@@ -36,7 +36,9 @@ public final class OneValueRdb {
     out.writeString(text.getBytes(ISO_8859_1), 0, text.length());
   }
 
-  /** Reads an RDB in pieces of so many bytes; the value, or null where it was skipped as empty. */
+  /**
+   * Loads an RDB in chunks of {@code step} bytes; returns null if the value was skipped as empty.
+   */
   public static <V extends Value> V load(Keyspace keyspace, ValueKind<V> kind, byte[] rdb, int step)
       throws RdbException {
     RdbReader reader = new RdbReader(new SnapshotLoader(keyspace));

@@ -56,10 +56,10 @@ public final class AofBacklogReader implements AutoCloseable {
   }
 
   /**
-   * Shows all that the files hold, from the increment on that has an offset: more than is wanted,
-   * since only there the selected database is known.
+   * Visits the stream from the start of the incremental file that contains an offset, because the
+   * selected database is known only there.
    *
-   * @throws IOException if no increment has it, or one cannot be read
+   * @throws IOException if no file contains the offset, or one cannot be read
    */
   public static void show(AofLocation place, long offset, AofVisitor visitor) throws IOException {
     BacklogRange range =
@@ -106,13 +106,13 @@ public final class AofBacklogReader implements AutoCloseable {
     }
   }
 
-  /** Whether it holds the range's first byte, and surely the stream's and not a SELECT's. */
+  /** Whether the file starts at or before the range, allowing for a SELECT in its header. */
   private boolean isPassed(Part part) {
     return part.start() >= 0
         && part.start() + AofAnnotation.History.MAX_SELECT_BYTES <= range.from();
   }
 
-  /** Offset at which an increment begins; -1 if it does not say. */
+  /** Returns the start offset of an incremental file; -1 if it is not recorded. */
   private static long startOf(FileChannel channel) throws IOException {
     ByteBuffer head = ByteBuffer.allocate(AofAnnotation.HISTORY_BYTES);
     while (head.hasRemaining() && channel.read(head, head.position()) >= 0) {}
@@ -123,9 +123,9 @@ public final class AofBacklogReader implements AutoCloseable {
   }
 
   /**
-   * The next bytes of the range; at least one.
+   * Returns the next bytes of the range, at least one.
    *
-   * @throws IOException if there are none, be it that a file was damaged or is shorter than it was
+   * @throws IOException if there are none, as in a corrupt or truncated file
    */
   byte[] next() throws IOException {
     piece.reset();
@@ -155,7 +155,7 @@ public final class AofBacklogReader implements AutoCloseable {
     }
   }
 
-  /** Keeps what is in the range and was not handed out yet. */
+  /** Collects the bytes in the range that have not been returned yet. */
   private final class Collector implements AofVisitor {
     @Override
     public void onCommands(
@@ -177,7 +177,7 @@ public final class AofBacklogReader implements AutoCloseable {
 
     @Override
     public void onHistory(AofAnnotation.History history) {
-      // The offsets go on; whose they are was checked when the replica asked.
+      // Offsets continue across histories, and PSYNC has already checked the history.
     }
   }
 

@@ -12,12 +12,11 @@ import java.nio.file.Path;
  *     aof-load-truncated}
  */
 public record AofLocation(Path directory, String fileName, boolean loadTruncated) {
-  /** The same while it is being written: what looks torn may be complete a moment later. */
+  /** Returns this location with truncation off, for files that are still being written. */
   public AofLocation inUse() {
     return new AofLocation(directory, fileName, false);
   }
 
-  /** The manifest's path. */
   public Path manifest() {
     return directory.resolve(AofManifest.fileName(fileName));
   }

@@ -23,7 +23,7 @@ public final class BacklogActor {
 
   private BacklogActor() {}
 
-  /** Looks for the range at once, and says whether the files hold it. */
+  /** Creates an actor that immediately reports whether the files contain the range. */
   public static Behavior<Command> create(BacklogRange range, Consumer<BacklogEvent> shard) {
     return Behaviors.setup(
         _ -> {

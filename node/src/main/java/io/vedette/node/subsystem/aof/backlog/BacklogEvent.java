@@ -2,15 +2,15 @@ package io.vedette.node.subsystem.aof.backlog;
 
 /** An event that a {@link BacklogActor} sends to the shard. */
 public sealed interface BacklogEvent {
-  /** As in the {@link BacklogRange}. */
+  /** Returns the reader ID of the {@link BacklogRange}. */
   long reader();
 
-  /** The files hold the range; pieces come when they are asked for. */
+  /** The files contain the range; pieces are sent on request. */
   record Covered(long reader) implements BacklogEvent {}
 
-  /** The next piece; the array is the receiver's. */
+  /** The next piece. The receiver owns the array. */
   record Piece(long reader, byte[] bytes) implements BacklogEvent {}
 
-  /** The files do not hold the range, or cannot be read any more; the last word. */
+  /** The files lack the range or cannot be read. This is the last event. */
   record Failed(long reader, String reason) implements BacklogEvent {}
 }

@@ -19,12 +19,11 @@ import java.util.function.Supplier;
  * time. Connections that lost data are closed when the partition ends.
  */
 public final class NetworkPartition implements FaultPoints.Network {
-  /** How long a connection is tried for meanwhile. */
+  /** How long a connection attempt takes to fail during a partition. */
   private static final int CONNECT_MS = 1_000;
 
   private static volatile long untilNs = System.nanoTime();
 
-  /** Begins at once. */
   public static void begin(long ms) {
     untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
   }
@@ -52,7 +51,7 @@ public final class NetworkPartition implements FaultPoints.Network {
     };
   }
 
-  /** Gives every accepted channel its line. */
+  /** Installs the partition handler on each accepted channel. */
   private static final class Door extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
@@ -61,7 +60,7 @@ public final class NetworkPartition implements FaultPoints.Network {
     }
   }
 
-  /** Loses what passes during a partition, and then the connection. */
+  /** Drops traffic during a partition, and closes the connection afterwards. */
   private static final class Line extends ChannelDuplexHandler {
     private boolean isBroken;
 
@@ -112,7 +111,7 @@ public final class NetworkPartition implements FaultPoints.Network {
               TimeUnit.MILLISECONDS);
     }
 
-    /** Nobody hears of it before the end. */
+    /** Delays the close until the partition ends, so that the peer does not see it. */
     @Override
     public void close(ChannelHandlerContext context, ChannelPromise promise) {
       long leftNs = leftNs();

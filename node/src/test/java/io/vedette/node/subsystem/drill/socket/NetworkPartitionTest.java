@@ -31,7 +31,6 @@ class NetworkPartitionTest {
 
   private final EventLoopGroup loops = Transport.NIO.newEventLoops(1, "test");
 
-  /** Gives every byte back. */
   @Sharable
   private static final class Echo extends ChannelInboundHandlerAdapter {
     @Override

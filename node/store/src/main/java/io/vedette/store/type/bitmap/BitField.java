@@ -1,21 +1,21 @@
 package io.vedette.store.type.bitmap;
 
 /**
- * An integer of 1 to 64 bits at any place of a bitmap, highest bit first.
+ * An integer of 1 to 64 bits at any position of a bitmap, highest bit first.
  *
  * @param signed whether in two's complement
  * @param bits 1 to 64; at most 63 if unsigned
  */
 record BitField(boolean signed, int bits) {
 
-  /** What becomes of a result that has no room. */
+  /** The OVERFLOW option of BITFIELD. */
   enum Overflow {
     WRAP,
     SAT,
     FAIL
   }
 
-  /** Reads a field; what lies behind the end of the bitmap is zero. */
+  /** Reads a field. Bits beyond the end of the bitmap are zero. */
   long read(byte[] bytes, int offset, int length, long bit) {
     int at = (int) (bit >> 3);
     int skipped = (int) (bit & 7);
@@ -80,7 +80,7 @@ record BitField(boolean signed, int bits) {
         || value < 0 && increment < 0 && increment < room;
   }
 
-  /** The sum of two numbers that has room, by the rule if it had none. */
+  /** Adds two numbers, applying the overflow rule if the sum does not fit. */
   long sum(long value, long increment, Overflow rule) {
     if (rule == Overflow.SAT) {
       if (isAbove(value, increment)) {

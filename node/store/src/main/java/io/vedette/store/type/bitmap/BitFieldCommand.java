@@ -130,7 +130,7 @@ final class BitFieldCommand {
     }
   }
 
-  /** Executes one operation, answers it, and says whether it changed the string. */
+  /** Executes one operation and writes its reply; returns whether the string changed. */
   private static boolean execute(Execution x, WritableString string, Step step) {
     BitField field = step.field;
     long old = field.read(string.array(), string.offset(), string.length(), step.bit);

@@ -8,12 +8,12 @@ import io.vedette.store.command.Execution;
 final class BitOffset {
   private BitOffset() {}
 
-  /** An argument as the place of a bit, from 0, within the longest string there may be. */
+  /** Parses a zero-based bit offset, which must be within the maximum string length. */
   static long of(Execution x, int argument) {
     return parse(x, argument, x.offset(argument), 1);
   }
 
-  /** The same, but {@code #n} is the place of the n-th field of so many bits. */
+  /** Like {@link #of}, but also accepts {@code #n}, meaning n times the field width. */
   static long ofField(Execution x, int argument, int bits) {
     int at = x.offset(argument);
     boolean counted = x.length(argument) > 0 && x.bytes()[at] == '#';

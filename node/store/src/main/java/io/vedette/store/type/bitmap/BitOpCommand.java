@@ -11,7 +11,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** BITOP: strings combined bit by bit; a shorter one is continued with zeros. */
+/** Implements BITOP. Shorter strings are padded with zeros. */
 final class BitOpCommand {
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -24,20 +24,20 @@ final class BitOpCommand {
     OR,
     XOR,
     NOT,
-    /** Bits of the first that none of the others has. */
+    /** Bits set in the first source and in no other. */
     DIFF,
-    /** Bits of any of the others that the first has not. */
+    /** Bits set in any other source but not in the first. */
     DIFF1,
-    /** Bits of the first that any of the others has. */
+    /** Bits set in the first source and in at least one other. */
     ANDOR,
-    /** Bits that exactly one has. */
+    /** Bits set in exactly one source. */
     ONE;
 
     boolean setsFirstApart() {
       return this == DIFF || this == DIFF1 || this == ANDOR;
     }
 
-    /** Whether older replicas do not know it, and must be told the result. */
+    /** Whether older replicas lack this operation, so that its result must be replicated. */
     boolean isNewer() {
       return setsFirstApart() || this == ONE;
     }

@@ -9,10 +9,10 @@ package io.vedette.store.type.bitmap;
 record BitRange(long first, long last) {
 
   /**
-   * What a start and an end mean that may be counted from the end of a string.
+   * Resolves start and end indexes, where negative values count from the end.
    *
-   * @param bytes length of the string
-   * @param inBits whether start and end count bits rather than bytes
+   * @param bytes the length of the string
+   * @param inBits whether the indexes count bits rather than bytes
    */
   static BitRange of(long start, long end, long bytes, boolean inBits) {
     long total = inBits ? bytes << 3 : bytes;

@@ -60,7 +60,7 @@ final class BitSearch {
     return found <= range.last() ? found : -1;
   }
 
-  /** The first byte from a place on that is not the given one, at most the last. */
+  /** Returns the index of the first byte that differs from the pattern, at most {@code last}. */
   private static int skip(byte[] bytes, int offset, int from, int last, long word) {
     int at = from;
     while (at + Long.BYTES <= last && (long) LONG.get(bytes, offset + at) == word) {
@@ -77,7 +77,7 @@ final class BitSearch {
     return 0xff & ~(0xff >> (bit & 7));
   }
 
-  /** The bits of a byte that lie behind the one with this index. */
+  /** Returns a mask of the bits after the given bit in its byte. */
   private static int afterMask(long bit) {
     return 0x7f >> (bit & 7);
   }

@@ -2,7 +2,7 @@ package io.vedette.store.type.bitmap;
 
 import io.vedette.store.command.Commands;
 
-/** The commands of bitmaps and their handlers. */
+/** Registers the bitmap commands. */
 public final class BitmapCommands {
   private BitmapCommands() {}
 

@@ -7,15 +7,15 @@ import io.vedette.store.keyspace.Value;
 import io.vedette.store.keyspace.ValueViews;
 import java.util.function.BiFunction;
 
-/** The commands of values as RDB and their handlers. */
+/** Registers DUMP and RESTORE, and serializes values in their format. */
 public final class DumpCommands {
   private DumpCommands() {}
 
   /**
-   * Adds the handlers.
+   * Registers the handlers.
    *
-   * @param values finds the value in an entry of a collection
-   * @param decoders what reads an RDB type other than strings; null for one that cannot be read
+   * @param values returns the value of a collection's entry
+   * @param decoders returns the decoder for a non-string RDB type, or null if it is unsupported
    */
   public static void register(
       Commands commands,
@@ -26,22 +26,22 @@ public final class DumpCommands {
         .register("restore", new RestoreCommand(decoders::apply)::restore);
   }
 
-  /** Length of what DUMP answers for an entry. */
+  /** Returns the length of an entry's DUMP payload. */
   public static long bytes(Object entry, ValueViews values) {
     return DumpCommand.payload(entry, values).length;
   }
 
-  /** What DUMP answers for an entry. */
+  /** Returns the DUMP payload of an entry. */
   public static byte[] payload(Object entry, ValueViews values) {
     return DumpCommand.payload(entry, values);
   }
 
-  /** What DUMP answers for a value. */
+  /** Returns the DUMP payload of a value. */
   public static byte[] payload(Value value) {
     return DumpCommand.payload(value, true);
   }
 
-  /** The same without compression. */
+  /** Returns the uncompressed DUMP payload of a value. */
   public static byte[] plainPayload(Value value) {
     return DumpCommand.payload(value, false);
   }

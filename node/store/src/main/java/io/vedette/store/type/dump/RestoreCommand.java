@@ -24,12 +24,12 @@ final class RestoreCommand {
   private static final int FIRST_OPTION = 4;
   private static final int MAX_FREQUENCY = 255;
 
-  /** Up to here a payload is not worth compressing again. */
+  /** Payloads up to this size are not worth recompressing. */
   private static final int LONGEST_PLAIN_BYTES = 64 * 1024;
 
   private static final String BAD_DATA = "ERR Bad data format";
 
-  /** What reads a type of RDB values. */
+  /** Looks up the decoder for an RDB type. */
   @FunctionalInterface
   interface Decoders {
     /** Null for a type that cannot be read. */
@@ -150,7 +150,7 @@ final class RestoreCommand {
     x.markChanged();
   }
 
-  /** The payload as we write it, if it is a newer server's that replicas may refuse; else null. */
+  /** Re-encodes a payload of a newer RDB version, which replicas may reject; otherwise null. */
   private static byte[] inOlderVersion(Execution x, Object value) {
     int offset = x.offset(PAYLOAD);
     int version = DumpPayload.version(x.bytes(), offset, x.length(PAYLOAD));
@@ -166,9 +166,9 @@ final class RestoreCommand {
   }
 
   /**
-   * The command with the time at which the key expires instead of how long it lives.
+   * Replicates the command with an absolute expiry time.
    *
-   * @param payload null: the one that it came with
+   * @param payload the replacement payload; null to keep the original
    */
   private static void replicate(Execution x, long expiresAtMs, byte[] payload) {
     Effects effects = x.effects().command(x.argumentCount() + 1);

@@ -24,7 +24,7 @@ final class GeoArea {
   private GeoArea(Position centre, GeoShape.Symmetric shape) {
     double latitude = centre.latitude();
     double up = Position.degrees(shape.halfHeightM() / Position.EARTH_RADIUS_M);
-    // A parallel is the shorter the nearer it is to a pole.
+    // Circles of latitude get shorter toward the poles.
     double polewards = latitude < 0 ? latitude - up : latitude + up;
     double across =
         Position.degrees(
@@ -37,12 +37,12 @@ final class GeoArea {
     east = centre.longitude() + across;
   }
 
-  /** The cells to search, in order, no two that follow each other being the same. */
+  /** Returns the cells to search, in order and without consecutive duplicates. */
   static List<GeoCell> cells(Position centre, GeoShape.Symmetric shape) {
     return new GeoArea(centre, shape).around(centre, steps(shape.reachM(), centre.latitude()));
   }
 
-  /** So many halvings that three cells in a row reach far enough in most cases. */
+  /** Returns the geohash precision at which three adjacent cells usually cover the distance. */
   private static int steps(double reachM, double latitude) {
     if (reachM == 0) {
       return GeoCell.MAX_STEP;

@@ -7,7 +7,7 @@ import io.vedette.store.type.zset.ScoreText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
-/** Reads places, sizes and units, and shows numbers, as Redis does. */
+/** Parses coordinates, distances and units, and formats numbers as Redis does. */
 final class GeoArguments {
   private static final int SHOWN_DECIMALS = 17;
   private static final int DISTANCE_DECIMALS = 4;
@@ -51,7 +51,6 @@ final class GeoArguments {
     throw new CommandError("ERR unsupported unit provided. please use M, KM, FT, MI");
   }
 
-  /** Replies with a distance. */
   static void replyDistance(ReplyBuffer reply, double distance) {
     reply.bulk(shown(distance, DISTANCE_DECIMALS));
   }
@@ -68,7 +67,7 @@ final class GeoArguments {
     return shown.signum() == 0 ? "0" : shown.stripTrailingZeros().toPlainString();
   }
 
-  /** A number with so many decimals, zeros among them. */
+  /** Formats a number with a fixed number of decimals. */
   private static String shown(double number, int decimals) {
     if (Double.isInfinite(number)) {
       return number > 0 ? "inf" : "-inf";

@@ -17,12 +17,12 @@ record GeoCell(long row, long column, int step) {
 
   private static final int SCORE_BITS = 2 * MAX_STEP;
 
-  /** The cell in which a place is. */
+  /** Returns the cell that contains a position. */
   static GeoCell of(Position at, int step) {
     return of(at, step, MAX_LATITUDE);
   }
 
-  /** The cell of a grid that reaches to other latitudes than usual. */
+  /** Returns the cell that contains a position, in a grid with the given latitude range. */
   static GeoCell of(Position at, int step, double maxLatitude) {
     double cells = 1L << step;
     double row = (at.latitude() + maxLatitude) / (2 * maxLatitude) * cells;
@@ -30,13 +30,13 @@ record GeoCell(long row, long column, int step) {
     return new GeoCell((int) (long) row & 0xFFFFFFFFL, (int) (long) column & 0xFFFFFFFFL, step);
   }
 
-  /** The smallest cell, by its score. */
+  /** Returns the full-precision cell that a score encodes. */
   static GeoCell ofScore(double score) {
     long bits = (long) score;
     return new GeoCell(everySecondBit(bits), everySecondBit(bits >>> 1), MAX_STEP);
   }
 
-  /** The place that a score stands for: the middle of its cell. */
+  /** Decodes a score to the centre of its cell. */
   static Position position(double score) {
     GeoCell cell = ofScore(score);
     double longitude = (cell.west() + cell.east()) / 2;
@@ -64,24 +64,24 @@ record GeoCell(long row, long column, int step) {
     return (x | x << 1) & 0x5555555555555555L;
   }
 
-  /** Its number among the cells of its step. */
+  /** Returns the cell's geohash: the interleaved bits of row and column. */
   long number() {
     return spread(row) | spread(column) << 1;
   }
 
-  /** The score of the first smallest cell in this one. */
+  /** Returns the lowest score in this cell. */
   long firstScore() {
     return number() << SCORE_BITS - 2 * step;
   }
 
-  /** The score after that of the last smallest cell in this one. */
+  /** Returns the exclusive upper bound of the scores in this cell. */
   long endScore() {
     return number() + 1 << SCORE_BITS - 2 * step;
   }
 
   /**
-   * The cell so many rows north and columns east; the grid is closed to a ring both ways. A row or
-   * column that is not left stays what it is: places on the outermost edge are one beyond the grid.
+   * Returns the cell at an offset to the north and east, wrapping around. An unchanged coordinate
+   * is not wrapped, because positions on the outer edge lie one cell beyond the grid.
    */
   GeoCell moved(int rows, int columns) {
     long mask = (1L << step) - 1;

@@ -8,7 +8,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.type.zset.ZSetValue;
 
-/** The commands on positions and their handlers; here those on single members. */
+/** Registers the geo commands, and implements those on single members. */
 public final class GeoCommands {
   private static final int KEY = 1;
   private static final int FIRST = 2;
@@ -89,7 +89,7 @@ public final class GeoCommands {
     x.reply().integer(ch ? added + moved : added);
   }
 
-  /** Replicas get the scores, which no rounding of theirs can change. */
+  /** Replicates the scores with ZADD, so that rounding on a replica cannot change them. */
   private static void replicate(Execution x, long[] scores, int first) {
     Effects effects = x.effects().command(first + 2 * scores.length).arg("ZADD");
     for (int i = KEY; i < first; i++) {
@@ -101,7 +101,7 @@ public final class GeoCommands {
     }
   }
 
-  /** The place of a member, or null. */
+  /** Returns a member's position, or null. */
   static Position position(Execution x, ZSetValue set, int member) {
     double score = set.score(x.bytes(), x.offset(member), x.length(member));
     return Double.isNaN(score) ? null : GeoCell.position(score);
@@ -134,7 +134,7 @@ public final class GeoCommands {
     }
   }
 
-  /** A geohash as others write it: over latitudes up to the poles; the last letter is always 0. */
+  /** Returns the standard geohash, whose latitudes extend to the poles. It always ends in 0. */
   private static String hash(Position at) {
     long number = GeoCell.of(at, GeoCell.MAX_STEP, POLE).number();
     StringBuilder text = new StringBuilder(HASH_CHARS);

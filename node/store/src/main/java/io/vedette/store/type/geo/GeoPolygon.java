@@ -33,7 +33,7 @@ record GeoPolygon(List<Position> vertices) implements GeoShape {
     return contains(place) ? centre.distanceM(place) : OUTSIDE;
   }
 
-  /** Ray casting: a place is inside if an odd number of edges pass to the east of it. */
+  /** Ray casting: a position is inside if an odd number of edges pass to the east of it. */
   private boolean contains(Position place) {
     boolean inside = false;
     Position from = vertices.getLast();

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The arguments of a search. */
 final class GeoSearch {
-  /** The commands, with where their source key stands and their options begin. */
+  /** The search commands, with the argument indexes of their source key and first option. */
   enum Kind {
     SEARCH(1, 2),
     SEARCH_STORE(2, 3),
@@ -40,7 +40,7 @@ final class GeoSearch {
   private final Execution x;
   private final Kind kind;
 
-  /** What is searched; null if there is nothing. */
+  /** The set to search; null if the key is missing. */
   final ZSetValue set;
 
   Position centre;
@@ -141,7 +141,7 @@ final class GeoSearch {
     return next;
   }
 
-  /** Takes the option at an index, behind which there are more arguments; returns the next. */
+  /** Parses option {@code i}, which {@code more} arguments follow; returns the next index. */
   private int option(int i, int more) {
     if (x.is(i, "WITHDIST")) {
       withDistance = true;

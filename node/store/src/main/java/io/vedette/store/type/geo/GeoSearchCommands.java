@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/** Members around a place: answered, or stored at another key. */
+/** Implements the geo search commands, which return or store the members in an area. */
 final class GeoSearchCommands {
   private record Found(byte[] member, double score, Position at, double distanceM) {}
 

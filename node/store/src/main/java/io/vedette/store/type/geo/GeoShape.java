@@ -4,10 +4,10 @@ import java.util.List;
 
 /** The area that a search covers; all sizes are in metres. */
 sealed interface GeoShape permits GeoShape.Symmetric, GeoPolygon {
-  /** Stands for a place outside. */
+  /** The distance returned for a position outside the shape. */
   double OUTSIDE = -1;
 
-  /** The distance of a place from the centre; {@link #OUTSIDE} if it is not in the shape. */
+  /** The distance of a position from the centre; {@link #OUTSIDE} if it is not in the shape. */
   double distanceM(Position centre, Position place);
 
   /** The cells that cover the shape, in search order. */
@@ -30,7 +30,6 @@ sealed interface GeoShape permits GeoShape.Symmetric, GeoPolygon {
     }
   }
 
-  /** Everything up to a distance. */
   record Circle(double radiusM) implements Symmetric {
     @Override
     public double distanceM(Position centre, Position place) {

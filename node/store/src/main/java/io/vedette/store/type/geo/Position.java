@@ -9,7 +9,7 @@ package io.vedette.store.type.geo;
 record Position(double longitude, double latitude) {
   static final double EARTH_RADIUS_M = 6372797.560856;
 
-  /** Metres to another place along the surface; the same to the last bit on every machine. */
+  /** Returns the great-circle distance in metres. The result is identical on every machine. */
   double distanceM(Position other) {
     double v = StrictMath.sin((radians(other.longitude) - radians(longitude)) / 2);
     if (v == 0) {
@@ -22,12 +22,12 @@ record Position(double longitude, double latitude) {
     return 2 * EARTH_RADIUS_M * StrictMath.asin(Math.sqrt(a));
   }
 
-  /** Metres along a meridian to the other place's latitude. */
+  /** Metres along a meridian to the other position's latitude. */
   double northwardM(Position other) {
     return EARTH_RADIUS_M * Math.abs(radians(other.latitude) - radians(latitude));
   }
 
-  /** Metres to another place's longitude at that place's latitude. */
+  /** Metres to another position's longitude at that position's latitude. */
   double eastwardM(Position other) {
     return other.distanceM(new Position(longitude, other.latitude));
   }

@@ -26,7 +26,7 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
     this.times = times;
   }
 
-  /** A hash that takes another one's place. */
+  /** Converts a hash to an expiring one, which replaces it. */
   static ExpiringHash of(HashValue hash) {
     if (hash instanceof ExpiringHash expiring) {
       return expiring;
@@ -75,12 +75,12 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
     return times.get(field, offset, length);
   }
 
-  /** Says when a field, which there is, expires. */
+  /** Sets the expiry of an existing field. */
   void expireAt(byte[] field, int offset, int length, long atMs) {
     times.put(field, offset, length, atMs);
   }
 
-  /** Lets a field stay; says whether it had a time. */
+  /** Removes a field's expiry; returns whether it had one. */
   boolean persist(byte[] field, int offset, int length) {
     return times.remove(field, offset, length);
   }
@@ -173,7 +173,7 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
 
   @Override
   public FrozenValue freeze() {
-    // One that a client of a replica was about to write to may have lost its last time.
+    // An attempted write on a replica may have left the hash without expiring fields.
     return times.fields() == 0 ? super.freeze() : HashRdb.freeze(table(), times);
   }
 }

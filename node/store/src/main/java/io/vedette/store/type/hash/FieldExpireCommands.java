@@ -5,7 +5,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 
-/** HEXPIRE and its like: setting the time at which fields expire. */
+/** Implements HEXPIRE and its variants. */
 final class FieldExpireCommands {
   private static final int TIME = 2;
   private static final int FIRST_OPTION = 3;
@@ -15,7 +15,7 @@ final class FieldExpireCommands {
   private static final int SET = 1;
   private static final int DELETED = 2;
 
-  /** On what the change of a field depends. */
+  /** The NX, XX, GT and LT options. */
   private enum Condition {
     NONE,
     NX,
@@ -35,7 +35,7 @@ final class FieldExpireCommands {
     }
   }
 
-  /** What stands behind the time. */
+  /** The arguments after the time. */
   private record Options(Condition condition, int firstField, int fields) {}
 
   private FieldExpireCommands() {}

@@ -22,8 +22,8 @@ final class FieldExpiry {
   private HashValue hash;
 
   /**
-   * @param hash what the command found or made
-   * @param atMs when fields are to expire
+   * @param hash the existing or newly created hash
+   * @param atMs the expiry time in Unix milliseconds
    */
   FieldExpiry(Execution x, HashValue hash, long atMs) {
     this.x = x;
@@ -32,12 +32,12 @@ final class FieldExpiry {
     this.isOver = atMs <= x.nowMs() && x.keyspace().expiryPolicy() == ExpiryPolicy.DELETE;
   }
 
-  /** Whether fields are deleted since their time is over. */
+  /** Whether the time is in the past, so that fields are deleted immediately. */
   boolean isOver() {
     return isOver;
   }
 
-  /** Gives a field, which there is, its time. */
+  /** Sets the expiry of an existing field. */
   void expire(int field) {
     if (isOver) {
       hash.remove(x.bytes(), x.offset(field), x.length(field));
@@ -50,12 +50,12 @@ final class FieldExpiry {
     timed.add(field);
   }
 
-  /** The hash as it is now, which may be another object than the one at first. */
+  /** Returns the current hash, which may have replaced the original object. */
   HashValue hash() {
     return hash;
   }
 
-  /** Keeps the hash and tells who is to hear of it; nothing happens if no field got a time. */
+  /** Stores the hash and reports the changes. Does nothing if no field was affected. */
   void settle() {
     if (timed.isEmpty() && deleted.isEmpty()) {
       return;
@@ -75,7 +75,7 @@ final class FieldExpiry {
     x.markChanged(timed.size() + deleted.size());
   }
 
-  /** Tells the events, once the hash was put back. */
+  /** Emits the keyspace notifications. Call it after the hash is stored. */
   void emitEvents() {
     if (!deleted.isEmpty()) {
       x.notify(EventClass.HASH, "hdel", KEY);

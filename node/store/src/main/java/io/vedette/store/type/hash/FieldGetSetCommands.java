@@ -6,7 +6,7 @@ import io.vedette.store.event.EventClass;
 import java.util.ArrayList;
 import java.util.List;
 
-/** HGETEX and HSETEX: fields and the times at which they expire at once. */
+/** Implements HGETEX and HSETEX, which access fields and set their expiry in one command. */
 final class FieldGetSetCommands {
   private static final int KEY = 1;
 
@@ -100,7 +100,7 @@ final class FieldGetSetCommands {
     }
   }
 
-  /** Whether there are the fields that there must be, and none that there must not. */
+  /** Whether the FXX or FNX condition holds. */
   private static boolean hasFields(Execution x, HashValue hash, FieldOptions options) {
     if (options.presence() == FieldOptions.Presence.ANY) {
       return true;

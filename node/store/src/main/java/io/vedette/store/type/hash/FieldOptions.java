@@ -19,21 +19,21 @@ record FieldOptions(
     long atMs,
     Presence presence,
     KeyCondition keyCondition) {
-  /** What becomes of the fields' times. */
+  /** The requested change to the fields' expiry. */
   enum Expiry {
-    /** Nothing was said of it. */
+    /** No expiry option was given. */
     UNSAID,
     AT,
     PERSIST,
     KEEPTTL
   }
 
-  /** Which fields there must be. */
+  /** The condition on the existence of the fields. */
   enum Presence {
     ANY,
-    /** Each of them. */
+    /** All fields must exist. */
     FXX,
-    /** None of them. */
+    /** No field may exist. */
     FNX
   }
 
@@ -51,9 +51,9 @@ record FieldOptions(
   private static final int FIRST_OPTION = 2;
 
   /**
-   * Reads the arguments of the running command.
+   * Parses the arguments of the running command.
    *
-   * @param sets whether it is HSETEX, where each field has its value behind it
+   * @param sets true for HSETEX, in which a value follows each field
    */
   static FieldOptions of(Execution x, boolean sets) {
     int width = sets ? 2 : 1;
@@ -115,7 +115,7 @@ record FieldOptions(
     return x.is(argument, other.name()) ? other : Expiry.UNSAID;
   }
 
-  /** The time behind one of the words that announce it. */
+  /** Parses the time that follows EX, PX, EXAT or PXAT. */
   private static long time(Execution x, int word) {
     if (word + 1 == x.argumentCount()) {
       throw new CommandError("ERR missing expire time");
@@ -123,7 +123,7 @@ record FieldOptions(
     return FieldTime.of(x, word + 1, ExpiryUnit.named(x, word));
   }
 
-  /** The number of fields that follow an argument, each with so many arguments. */
+  /** Parses the field count. Each field takes {@code width} arguments. */
   static int count(Execution x, int argument, int width, String error) {
     long count = x.integerAtLeast(argument, 1, "ERR " + error);
     if (count > Integer.MAX_VALUE) {

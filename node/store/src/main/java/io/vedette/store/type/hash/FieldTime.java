@@ -5,10 +5,10 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 
-/** The time at which fields expire, as an argument says it. */
+/** Parses the expiry time of hash fields. */
 final class FieldTime {
 
-  /** Redis keeps two bits of its 48 for later. */
+  /** Redis stores the time in 48 bits, of which two are reserved. */
   static final long LATEST_MS = (1L << 46) - 1;
 
   private FieldTime() {}
@@ -20,7 +20,7 @@ final class FieldTime {
       throw new CommandError("ERR invalid expire time, must be >= 0");
     }
     long atMs = unit.atMs(x, number);
-    // Valkey takes later times, and a field that it sets as our master must not be lost over that.
+    // Valkey accepts later times, and a field from a Valkey master must not be lost.
     if (atMs > LATEST_MS && x.session().kind() != ClientKind.MASTER) {
       throw ExpiryUnit.invalid(x);
     }

@@ -19,7 +19,7 @@ final class FieldTimes {
 
   private static final int OBJECT_BYTES = 32;
 
-  /** Up to so many there is no table. */
+  /** Up to this many entries are searched linearly, without a table. */
   private static final int FEW = 16;
 
   private static final int SWEEP_ENTRIES = 8;
@@ -27,7 +27,7 @@ final class FieldTimes {
   private byte[][] heap;
   private int size;
 
-  /** Null while there are few. */
+  /** Null while the entries are searched linearly. */
   private MemberTable table;
 
   /** No field expires after this time. */
@@ -54,7 +54,7 @@ final class FieldTimes {
     return new FieldTimes(heap.clone(), size, table == null ? null : table.copy());
   }
 
-  /** The times as they are now, to be asked for single fields only; takes no longer if many. */
+  /** Returns a point-in-time view that supports only lookups. Takes constant time. */
   FieldTimes freeze() {
     return table == null ? copy() : new FieldTimes(null, 0, table.copy());
   }
@@ -77,7 +77,7 @@ final class FieldTimes {
     return Bytes.getLong(entry, entry.length - Long.BYTES);
   }
 
-  /** Place of a field among few; -1: it is not there. */
+  /** Returns a field's heap index by linear search; -1 if it is absent. */
   private int find(byte[] field, int offset, int length) {
     for (int i = 0; i < size; i++) {
       int at = MemberLayout.BEFORE_VALUE.memberOffset(heap[i]);
@@ -89,7 +89,7 @@ final class FieldTimes {
     return -1;
   }
 
-  /** When a field expires; {@link #NONE}: it does not. */
+  /** Returns a field's expiry time, or {@link #NONE}. */
   long get(byte[] field, int offset, int length) {
     if (table != null) {
       byte[] entry = table.get(field, offset, length);
@@ -125,7 +125,7 @@ final class FieldTimes {
     }
   }
 
-  /** The field does not expire any more; says whether it did. */
+  /** Removes a field's expiry; returns whether it had one. */
   boolean remove(byte[] field, int offset, int length) {
     if (table == null) {
       int place = find(field, offset, length);
@@ -189,7 +189,7 @@ final class FieldTimes {
     return table == null || table.get(entry, at, entry.length - Long.BYTES - at) == entry;
   }
 
-  /** Takes away the time of a field that expires up to now, and returns the field; null: none. */
+  /** Removes and returns the earliest field that has expired; null if there is none. */
   byte[] pollUntil(long nowMs) {
     while (earliestMs() <= nowMs) {
       byte[] entry = heap[0];

@@ -30,7 +30,7 @@ final class FieldTtlCommands {
     }
   }
 
-  /** Refuses unless the arguments are FIELDS, a number, and so many fields; begins the answer. */
+  /** Validates {@code FIELDS numfields field...} and starts the reply. */
   private static ReplyBuffer beginReply(Execution x) {
     if (!x.is(FIELDS, "FIELDS")) {
       throw new CommandError(
@@ -44,7 +44,7 @@ final class FieldTtlCommands {
     return x.reply();
   }
 
-  /** When a field expires, or what is answered instead. */
+  /** Returns a field's expiry time, or the reply code for a missing field or expiry. */
   private static long timeMs(Execution x, HashValue hash, int field) {
     if (hash == null || !hash.contains(x.bytes(), x.offset(field), x.length(field))) {
       return NO_FIELD;

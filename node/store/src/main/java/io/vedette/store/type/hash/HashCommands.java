@@ -5,7 +5,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 
-/** The commands on hashes and their handlers; here those that read fields by name. */
+/** Registers the hash commands, and implements those that read fields by name. */
 public final class HashCommands {
   private static final int FIELD = 2;
 

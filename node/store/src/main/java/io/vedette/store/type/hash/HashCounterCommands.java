@@ -7,7 +7,7 @@ import io.vedette.store.event.EventClass;
 import io.vedette.store.number.LongDouble;
 import java.nio.charset.StandardCharsets;
 
-/** Fields as numbers. */
+/** Implements HINCRBY and HINCRBYFLOAT. */
 final class HashCounterCommands {
   private static final int KEY = 1;
   private static final int FIELD = 2;

@@ -4,7 +4,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ScanOptions;
 
-/** Going through all fields. */
+/** Implements the commands that iterate over all fields of a hash. */
 final class HashIterationCommands {
   private static final int KEY = 1;
   private static final int CURSOR = 2;

@@ -11,7 +11,7 @@ final class HashRandomCommand {
   private static final int COUNT = 2;
   private static final int WITH_VALUES = 3;
 
-  /** After so many fields it is seen whether the reply still has room. */
+  /** The number of fields between two checks of the reply size limit. */
   private static final long FIELDS_AT_ONCE = 1000;
 
   private HashRandomCommand() {}
@@ -104,7 +104,7 @@ final class HashRandomCommand {
     }
   }
 
-  /** Goes through all fields once and takes each with the chance that leaves the right number. */
+  /** Picks distinct fields in one pass (selection sampling). */
   private static void walk(
       HashValue hash, int wanted, RandomGenerator random, HashValue.PairVisitor visitor) {
     int[] left = {(int) hash.elements(), wanted};

@@ -29,7 +29,7 @@ public final class HashRdb {
 
   private HashRdb() {}
 
-  /** How a hash of this type byte is read; null if it is no hash. */
+  /** Returns the decoder for an RDB type; null if it is not a hash type. */
   public static RdbDecoder decoder(int type, PackedLimits limits) {
     return switch (type) {
       case PAIRS -> new PairsDecoder(limits);
@@ -67,12 +67,12 @@ public final class HashRdb {
     }
   }
 
-  /** A large hash as it is now: a count, fields and values. */
+  /** Returns a point-in-time view of a large hash, encoded as a count and field-value pairs. */
   static FrozenValue freeze(MemberTable table) {
     return new FrozenEntries(PAIRS, table.size(), table.freeze()::next, HashRdb::write);
   }
 
-  /** The same of a hash of which fields expire. */
+  /** Returns a point-in-time view of a hash with expiring fields. */
   static FrozenValue freeze(MemberTable table, FieldTimes times) {
     long earliestMs = times.earliestMs();
     FieldTimes frozenTimes = times.freeze();
@@ -105,7 +105,7 @@ public final class HashRdb {
     out.writeString(entry, valueAt, entry.length - valueAt);
   }
 
-  /** Reads a count, fields and values; goes on behind the last pair when bytes were missing. */
+  /** Reads a count and field-value pairs. If input runs out, it resumes after the last pair. */
   private static final class PairsDecoder implements RdbDecoder {
     private final PackedLimits limits;
     private final Slice field = new Slice();
@@ -175,7 +175,7 @@ public final class HashRdb {
     }
   }
 
-  /** A walk over fields and values in turn. */
+  /** Iterates over an encoding with alternating fields and values. */
   @FunctionalInterface
   private interface FlatForm {
     int read(byte[] bytes, int offset, int length, PackedVisitor visitor) throws RdbException;
@@ -191,7 +191,7 @@ public final class HashRdb {
     return collector.hash;
   }
 
-  /** Puts fields and values, which come in turn, into a hash. */
+  /** Builds a hash from alternating fields and values. */
   private static final class Collector implements PackedVisitor {
     private final PackedLimits limits;
     private final HashValue hash = new HashValue();

@@ -19,11 +19,10 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * A hash. Packed: a listpack of fields, each with its value behind it, in the order in which they
- * were added. Large: a table whose entries are a field and its value.
+ * A hash value. While packed, it is a listpack of alternating fields and values in insertion order.
+ * When large, it is a hash table.
  */
 public sealed class HashValue extends PackableValue permits ExpiringHash {
-  /** How entries become hashes. */
   public static final ValueKind<HashValue> KIND =
       new ValueKind<>(
           ValueType.HASH,
@@ -33,10 +32,10 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
 
   private static final int OBJECT_BYTES = 32;
 
-  /** Where the large form is; null while packed. */
+  /** Null while the hash is packed. */
   private MemberTable table;
 
-  /** Gets fields with their values; ranges of arrays that are valid during the call. */
+  /** Receives fields and values. The ranges are valid only during the call. */
   @FunctionalInterface
   interface PairVisitor {
     void pair(byte[] field, int offset, int length, byte[] value, int valueOffset, int valueLength);
@@ -69,7 +68,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     return PackedList.find(bytes(), first, 1, field, offset, length);
   }
 
-  /** Place of a field's value in the packed hash, or {@link PackedList#NONE}. */
+  /** Position of a field's value in the packed hash, or {@link PackedList#NONE}. */
   private int valuePlace(byte[] field, int offset, int length) {
     int at = findPacked(field, offset, length);
     return at == PackedList.NONE ? at : PackedList.next(bytes(), at);
@@ -130,15 +129,15 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     }
   }
 
-  /** When a field expires; {@link FieldTimes#NONE}: it does not, or there is none. */
+  /** Returns a field's expiry time; {@link FieldTimes#NONE} if it has none or is missing. */
   long expiresAtMs(byte[] field, int offset, int length) {
     return FieldTimes.NONE;
   }
 
   /**
-   * Sets a field, which does not expire then.
+   * Sets a field and removes its expiry.
    *
-   * @return whether it is new
+   * @return whether the field is new
    */
   boolean set(
       PackedLimits limits,
@@ -151,7 +150,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     return setValue(limits, field, offset, length, value, valueOffset, valueLength);
   }
 
-  /** As {@link #set}, but the field expires when it did before. */
+  /** Like {@link #set}, but keeps the field's expiry. */
   boolean setValue(
       PackedLimits limits,
       byte[] field,
@@ -189,14 +188,14 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
         && (long) bytes().length + length + valueLength < PackedList.MAX_BYTES;
   }
 
-  /** Makes the hash large if an argument that is to be stored in it is too long to be packed. */
+  /** Converts to a hash table if the argument is too long for a listpack. */
   void unpackFor(PackedLimits limits, int argumentLength) {
     if (isPacked() && argumentLength > limits.hashMaxListpackValue) {
       unpack();
     }
   }
 
-  /** Makes it large. */
+  /** Converts the listpack to a hash table. */
   void unpack() {
     MemberTable made = new MemberTable(MemberLayout.BEFORE_VALUE, elements());
     forEach(
@@ -206,7 +205,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     unpacked();
   }
 
-  /** Takes a field away; says whether there was one. */
+  /** Removes a field; returns whether it existed. */
   boolean remove(byte[] field, int offset, int length) {
     if (!isPacked()) {
       return table.remove(field, offset, length) != null;
@@ -253,7 +252,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     visitor.pair(entry, at, valueAt - at, entry, valueAt, entry.length - valueAt);
   }
 
-  /** Visits so many random fields, each time any of them; there must be one. */
+  /** Visits random fields, with repetition. The hash must not be empty. */
   void random(RandomGenerator random, long times, PairVisitor visitor) {
     if (!isPacked()) {
       for (long i = 0; i < times; i++) {
@@ -271,7 +270,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     }
   }
 
-  /** Visits some fields after a cursor, as {@link MemberTable#scan}; a packed hash at once. */
+  /** Like {@link MemberTable#scan}. A packed hash is visited in one call. */
   long scan(long cursor, long count, PairVisitor visitor) {
     if (isPacked()) {
       forEach(visitor);
@@ -322,7 +321,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
         });
   }
 
-  /** Adds what else there is to a field than its value. */
+  /** Lets a subclass add a field's metadata to the digest. */
   void digestField(EntryDigest pair, byte[] field, int offset, int length) {}
 
   @Override

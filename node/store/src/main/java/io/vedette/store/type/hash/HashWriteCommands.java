@@ -5,7 +5,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.PackedLimits;
 
-/** Setting and deleting fields. */
+/** Implements the commands that set and delete hash fields. */
 final class HashWriteCommands {
   private static final int KEY = 1;
   private static final int FIELD = 2;

@@ -6,7 +6,7 @@ final class Cardinality {
 
   private Cardinality() {}
 
-  /** The estimate, from how many registers have each value. */
+  /** Estimates the cardinality from a histogram of the register values. */
   static long estimate(int[] registersOfValue) {
     double registers = HyperLogLog.REGISTERS;
     int maximum = HyperLogLog.MAX_ZEROS;

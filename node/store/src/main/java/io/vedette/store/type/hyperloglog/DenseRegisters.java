@@ -14,11 +14,10 @@ final class DenseRegisters {
     int at = offset + index * 6 / 8;
     int shift = index * 6 & 7;
     int value = (bytes[at] & 0xff) >> shift;
-    // A register that ends with its byte needs no next one, which the last byte does not have.
+    // Read the next byte only if the register extends into it, to stay within the array.
     return shift > 2 ? (value | bytes[at + 1] << 8 - shift) & MASK : value & MASK;
   }
 
-  /** Sets a register. */
   static void set(byte[] bytes, int offset, int index, int value) {
     int at = offset + index * 6 / 8;
     int shift = index * 6 & 7;
@@ -29,7 +28,7 @@ final class DenseRegisters {
     }
   }
 
-  /** Raises a register to a value; says whether it was lower. */
+  /** Raises a register to a value; returns whether it was lower. */
   static boolean raise(byte[] bytes, int offset, int index, int value) {
     if (get(bytes, offset, index) >= value) {
       return false;
@@ -38,7 +37,7 @@ final class DenseRegisters {
     return true;
   }
 
-  /** Raises each of these registers to the one of that index here. */
+  /** Merges the dense registers into {@code registers}, keeping the maximum of each. */
   static void raise(byte[] registers, byte[] bytes, int offset) {
     int at = offset;
     for (int i = 0; i < HyperLogLog.REGISTERS; i += 4, at += 3) {

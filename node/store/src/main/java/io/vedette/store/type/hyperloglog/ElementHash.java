@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** Where an element belongs: MurmurHash2 in its 64 bit variant with Redis's seed. */
+/** Hashes HyperLogLog elements with 64-bit MurmurHash2 and Redis's seed. */
 final class ElementHash {
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -38,7 +38,7 @@ final class ElementHash {
     return (int) hash & HyperLogLog.REGISTERS - 1;
   }
 
-  /** What that register must at least be: one more than the zeros before the hash's next one. */
+  /** Returns the register value: one plus the trailing zeros of the remaining hash bits. */
   static int value(long hash) {
     long rest = hash >>> HyperLogLog.REGISTER_INDEX_BITS | 1L << HyperLogLog.MAX_ZEROS;
     return Long.numberOfTrailingZeros(rest) + 1;

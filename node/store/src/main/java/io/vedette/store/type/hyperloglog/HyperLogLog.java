@@ -14,7 +14,7 @@ final class HyperLogLog {
 
   static final int REGISTERS = 1 << REGISTER_INDEX_BITS;
 
-  /** Most zeros that are counted in the rest of a hash. */
+  /** The maximum number of zeros in the remaining hash bits. */
   static final int MAX_ZEROS = 64 - REGISTER_INDEX_BITS;
 
   static final int HEADER_BYTES = 16;
@@ -40,7 +40,6 @@ final class HyperLogLog {
     this.length = length;
   }
 
-  /** One that nothing was added to. */
   static HyperLogLog empty() {
     byte[] bytes = Arrays.copyOf(MAGIC, HEADER_BYTES + 2);
     bytes[ENCODING] = SPARSE;
@@ -50,7 +49,7 @@ final class HyperLogLog {
   }
 
   /**
-   * The one that lies in a string. Changes go into the string's array as long as they fit.
+   * Wraps the HyperLogLog in a string. Changes are made in place while they fit.
    *
    * @throws CommandError if the string has no valid header
    */
@@ -67,7 +66,6 @@ final class HyperLogLog {
     return new HyperLogLog(array, at, length);
   }
 
-  /** The same with bytes of its own. */
   HyperLogLog copy() {
     return new HyperLogLog(Arrays.copyOfRange(bytes, offset, offset + length), 0, length);
   }
@@ -104,7 +102,7 @@ final class HyperLogLog {
     }
   }
 
-  /** Says that the cached estimate is out of date. */
+  /** Marks the cached estimate as stale. */
   void invalidate() {
     bytes[offset + CACHED + Long.BYTES - 1] |= (byte) 0x80;
   }
@@ -121,7 +119,7 @@ final class HyperLogLog {
     return raise(ElementHash.register(hash), ElementHash.value(hash), sparseMaxBytes);
   }
 
-  /** Raises a register to a value; says whether it was lower. Otherwise as {@link #add}. */
+  /** Raises a register to a value; returns whether it was lower. Otherwise as {@link #add}. */
   boolean raise(int register, int value, long sparseMaxBytes) {
     if (!isDense()) {
       SparseRegisters sparse = new SparseRegisters(bytes, offset + HEADER_BYTES, offset + length);
@@ -141,7 +139,7 @@ final class HyperLogLog {
     return DenseRegisters.raise(bytes, offset + HEADER_BYTES, register, value);
   }
 
-  /** Gives the registers their dense form, in an array of their own. */
+  /** Converts to the dense encoding, in a new array. */
   void makeDense() {
     if (isDense()) {
       return;
@@ -160,7 +158,7 @@ final class HyperLogLog {
     length = DENSE_BYTES;
   }
 
-  /** Raises each of these registers to the one here. */
+  /** Merges this HyperLogLog into {@code registers}, keeping the maximum of each. */
   void mergeInto(byte[] registers) {
     if (isDense()) {
       DenseRegisters.raise(registers, bytes, offset + HEADER_BYTES);
@@ -174,7 +172,7 @@ final class HyperLogLog {
         });
   }
 
-  /** Estimates the number of different elements, whatever is cached. */
+  /** Estimates the cardinality, ignoring the cached value. */
   long estimate() {
     int[] registersOfValue = new int[64];
     if (isDense()) {
@@ -194,12 +192,15 @@ final class HyperLogLog {
     return Cardinality.estimate(registersOfValue);
   }
 
-  /** The value of a register of a dense one. */
+  /** Returns a register's value. Requires the dense encoding. */
   int register(int index) {
     return DenseRegisters.get(bytes, offset + HEADER_BYTES, index);
   }
 
-  /** The runs of a sparse one: {@code z:} and {@code Z:length} zeros, {@code v:value,length}. */
+  /**
+   * Formats the sparse runs: {@code z:length} or {@code Z:length} for zeros, otherwise {@code
+   * v:value,length}.
+   */
   String runs() {
     StringBuilder text = new StringBuilder();
     for (int at = offset + HEADER_BYTES; at < offset + length; ) {

@@ -58,7 +58,7 @@ final class InspectionCommands {
     x.reply().ok();
   }
 
-  /** Each register keeps what it is set to, whatever its neighbours are. */
+  /** Checks that setting a register does not affect its neighbours. */
   private static void testRegisters() {
     byte[] bytes = new byte[DenseRegisters.BYTES];
     for (int round = 1; round < 64; round++) {
@@ -82,7 +82,7 @@ final class InspectionCommands {
     }
   }
 
-  /** Sparse and dense registers agree with each other, and estimates with what was added. */
+  /** Checks that the sparse and dense encodings agree and that estimates are accurate. */
   private static void testEstimates() {
     HyperLogLog sparse = HyperLogLog.empty();
     HyperLogLog dense = HyperLogLog.empty();

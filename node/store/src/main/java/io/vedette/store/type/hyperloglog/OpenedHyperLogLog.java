@@ -7,15 +7,15 @@ import io.vedette.store.keyspace.StringValue;
 import io.vedette.store.type.string.StringBytes;
 
 /**
- * A key's HyperLogLog, to be changed where it lies.
+ * A key's HyperLogLog, opened for modification in place.
  *
- * @param entry what the key holds, null if nothing yet
- * @param registers the HyperLogLog in it, or one to be put there
+ * @param entry the key's entry; null if the key is missing
+ * @param registers the existing HyperLogLog, or a new one to store
  */
 record OpenedHyperLogLog(Object entry, HyperLogLog registers) {
 
   /**
-   * The one of the key in an argument, empty if there is none.
+   * Opens the HyperLogLog at a key argument, or an empty one if the key is missing.
    *
    * @throws io.vedette.store.command.CommandError if the key holds anything else
    */
@@ -28,12 +28,12 @@ record OpenedHyperLogLog(Object entry, HyperLogLog registers) {
     if (entry instanceof ObjectEntry object && object.value() instanceof StringValue value) {
       value.beforeOverwrite(0, value.bytes().length);
     }
-    // Within a packed entry there is no room for longer runs.
+    // The sparse encoding cannot grow inside a packed entry.
     boolean inPlace = entry instanceof ObjectEntry || registers.isDense();
     return new OpenedHyperLogLog(entry, inPlace ? registers : registers.copy());
   }
 
-  /** Puts it back after so many changes and tells of these. */
+  /** Stores the HyperLogLog and records the number of changes. */
   void store(Execution x, int key, int changes) {
     HyperLogLog now = registers;
     if (entry instanceof ObjectEntry object && object.value() instanceof StringValue value) {

@@ -14,10 +14,10 @@ final class SparseRegisters {
   private static final int MAX_SHORT_ZEROS = 64;
   private static final int MAX_VALUES = 4;
 
-  /** Most bytes by which one change makes the runs longer. */
+  /** The maximum growth of the encoding from one change. */
   private static final int MAX_GROWTH_BYTES = 3;
 
-  /** Runs that may have become equal after a change, counted from the one before it. */
+  /** The number of runs checked for merging, starting at the one before the change. */
   private static final int MERGED_RUNS = 5;
 
   private byte[] bytes;
@@ -25,9 +25,9 @@ final class SparseRegisters {
   private int end;
 
   /**
-   * @param bytes what holds the runs; copied when it becomes too small, else changed in place
-   * @param start where they start
-   * @param end where they end
+   * @param bytes holds the runs; modified in place, or copied if it becomes too small
+   * @param start the offset of the first run
+   * @param end the offset after the last run
    */
   SparseRegisters(byte[] bytes, int start, int end) {
     this.bytes = bytes;
@@ -35,13 +35,13 @@ final class SparseRegisters {
     this.end = end;
   }
 
-  /** What became of raising a register. */
+  /** The result of raising a register. */
   enum Raised {
     NO,
     YES,
-    /** The value is too large, or the runs would become too long: only dense registers can. */
+    /** The value or the encoding would be too large, so the dense encoding is required. */
     NOT_POSSIBLE,
-    /** These bytes are no valid registers. */
+    /** The encoding is invalid. */
     CORRUPT
   }
 
@@ -61,7 +61,7 @@ final class SparseRegisters {
     return (run & 0xc0) == 0x40;
   }
 
-  /** Registers of the run at a place before the end. A second byte that is missing counts as 0. */
+  /** Returns the number of registers in a run. A missing second byte counts as 0. */
   static int length(byte[] bytes, int at, int end) {
     int run = bytes[at];
     if (isValue(run)) {
@@ -80,7 +80,7 @@ final class SparseRegisters {
     return (byte) (0x80 | value - 1 << 2 | length - 1);
   }
 
-  /** Whether the place has a whole run before the end. */
+  /** Whether the run at this offset is complete. */
   private static boolean isWhole(byte[] bytes, int at, int end) {
     return !isLongZeros(bytes[at]) || at + 1 < end;
   }
@@ -88,7 +88,7 @@ final class SparseRegisters {
   /**
    * Raises a register to a value.
    *
-   * @param maxBytes most bytes of the runs
+   * @param maxBytes the maximum size of the encoding
    */
   Raised raise(int index, int value, long maxBytes) {
     if (value > MAX_VALUE) {
@@ -122,7 +122,7 @@ final class SparseRegisters {
     return Raised.YES;
   }
 
-  /** Replaces a run by what was before a register, the register, and what was behind it. */
+  /** Splits a run into the part before a register, the register, and the part after it. */
   private boolean split(int at, int left, int right, int value, long maxBytes) {
     int old = value(bytes[at]);
     int oldBytes = isLongZeros(bytes[at]) ? 2 : 1;
@@ -144,7 +144,7 @@ final class SparseRegisters {
     return true;
   }
 
-  /** Moves the end; strings have only zeros behind theirs. */
+  /** Moves the end and clears freed bytes, because a string's spare capacity must be zero. */
   private void moveEnd(int newEnd) {
     for (int at = newEnd; at < end; at++) {
       bytes[at] = 0;
@@ -167,7 +167,7 @@ final class SparseRegisters {
     return at + size;
   }
 
-  /** Joins neighbours of one value among a few runs. */
+  /** Merges adjacent runs of equal value near a change. */
   private void merge(int from) {
     int at = from;
     for (int i = 0; i < MERGED_RUNS && at < end; i++) {
@@ -191,7 +191,7 @@ final class SparseRegisters {
     void run(int first, int length, int value);
   }
 
-  /** Visits all runs; false if the bytes are no valid registers. */
+  /** Visits all runs; returns false if the encoding is invalid. */
   static boolean visit(byte[] bytes, int start, int end, RunVisitor visitor) {
     int first = 0;
     for (int at = start; at < end; ) {

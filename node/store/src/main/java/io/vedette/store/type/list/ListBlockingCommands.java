@@ -6,10 +6,7 @@ import io.vedette.store.command.KeyWait;
 import io.vedette.store.command.PopRequest;
 import io.vedette.store.keyspace.ValueType;
 
-/**
- * The commands that wait until there is an element. What they did goes to the replication log as
- * the command that does not wait.
- */
+/** Implements the blocking list commands, which are replicated as their non-blocking variants. */
 final class ListBlockingCommands {
   private ListBlockingCommands() {}
 

@@ -9,7 +9,7 @@ import java.util.Arrays;
  * array that can have free space on both sides. Positions are indexes into the array.
  */
 final class ListChunk {
-  /** Head and end of a listpack. */
+  /** The size of a listpack's header and terminator. */
   static final int LISTPACK_BYTES = 7;
 
   private static final int OBJECT_BYTES = 32;
@@ -32,7 +32,7 @@ final class ListChunk {
     this.count = count;
   }
 
-  /** A chunk of the one element. */
+  /** Creates a chunk with one element. */
   static ListChunk of(int epoch, byte[] source, int offset, int length) {
     byte[] bytes = new byte[PackedElement.bytesFor(source, offset, length)];
     PackedElement.write(bytes, 0, source, offset, length);
@@ -43,7 +43,6 @@ final class ListChunk {
     return new ListChunk(inEpoch, bytes.clone(), start, end, count);
   }
 
-  /** Size of its listpack. */
   int listpackBytes() {
     return end - start + LISTPACK_BYTES;
   }
@@ -52,7 +51,7 @@ final class ListChunk {
     return OBJECT_BYTES + PackedEntry.arrayBytes(bytes.length);
   }
 
-  /** The place of its element of this index, which must exist. */
+  /** Returns the position of the element at this index, which must exist. */
   int place(int index) {
     if (index < count / 2) {
       int at = start;
@@ -69,9 +68,9 @@ final class ListChunk {
   }
 
   /**
-   * Adds an element before the one at a place, or at the end.
+   * Inserts an element at a position, which may be the end.
    *
-   * @param roomFor bytes that an array with room for more need not exceed
+   * @param roomFor the array size beyond which no spare capacity is allocated
    */
   void insert(int at, byte[] source, int offset, int length, long roomFor) {
     int size = PackedElement.bytesFor(source, offset, length);
@@ -80,7 +79,7 @@ final class ListChunk {
     count++;
   }
 
-  /** Gives the element at a place another content. */
+  /** Replaces the element at a position. */
   void replace(int at, byte[] source, int offset, int length, long roomFor) {
     int size = PackedElement.bytesFor(source, offset, length);
     int old = PackedElement.bytesAt(bytes, at);
@@ -93,13 +92,13 @@ final class ListChunk {
     PackedElement.write(bytes, place, source, offset, length);
   }
 
-  /** Takes away the elements between two places; answers the place where those behind begin. */
+  /** Deletes the elements between two positions; returns the position of the next element. */
   int delete(int from, int to, int elements) {
     count -= elements;
     return close(from, to);
   }
 
-  /** Makes room for so many bytes at a place, on the side where less moves; answers its place. */
+  /** Opens a gap by moving the shorter side; returns the gap's position. */
   private int open(int at, int size, long roomFor) {
     int front = at - start;
     int back = end - at;
@@ -126,7 +125,7 @@ final class ListChunk {
     return from + front;
   }
 
-  /** Takes bytes away by moving the shorter side; answers where what was behind them is now. */
+  /** Removes a range by moving the shorter side; returns the position of the following bytes. */
   private int close(int from, int to) {
     int front = from - start;
     int back = end - to;
@@ -140,7 +139,7 @@ final class ListChunk {
     return from;
   }
 
-  /** Splits the elements from a place on off into a chunk of its own. */
+  /** Moves the elements from this position onward to a new chunk. */
   ListChunk splitOff(int at, int index) {
     ListChunk tail =
         new ListChunk(epoch, Arrays.copyOfRange(bytes, at, end), 0, end - at, count - index);
@@ -161,7 +160,7 @@ final class ListChunk {
     count += next.count;
   }
 
-  /** Gives back room that nobody is expected to need. */
+  /** Releases spare capacity. */
   void trim() {
     if (end - start < bytes.length) {
       bytes = Arrays.copyOfRange(bytes, start, end);
@@ -170,7 +169,6 @@ final class ListChunk {
     }
   }
 
-  /** Writes its listpack. */
   byte[] toListpack() {
     int size = listpackBytes();
     byte[] list = new byte[size];

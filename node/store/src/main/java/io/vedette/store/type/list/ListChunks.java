@@ -12,12 +12,12 @@ import java.util.Arrays;
  * released.
  */
 final class ListChunks {
-  /** Instead of a place: the chunk is no more. */
+  /** Returned instead of a position if the chunk was removed. */
   static final int GONE = -1;
 
   private static final int OBJECT_BYTES = 48;
 
-  /** A chunk that was made this small is joined to its neighbour. */
+  /** A chunk that shrinks to the size limit divided by this is merged with a neighbour. */
   private static final int JOINED_PART = 4;
 
   private ListChunk[] ring = new ListChunk[4];
@@ -40,7 +40,7 @@ final class ListChunks {
     return bytes;
   }
 
-  /** The same, counted chunk by chunk. */
+  /** Recomputes {@link #memoryBytes} by visiting every chunk. */
   long countedMemoryBytes() {
     long counted = OBJECT_BYTES + PackedEntry.arrayBytes(4 * Integer.BYTES);
     counted += (long) (ring.length - 4) * Integer.BYTES;
@@ -50,7 +50,7 @@ final class ListChunks {
     return counted;
   }
 
-  /** A chunk, only to be read. */
+  /** Returns a chunk, which must not be modified. */
   ListChunk get(int index) {
     return ring[head + index & ring.length - 1];
   }
@@ -73,7 +73,7 @@ final class ListChunks {
     }
   }
 
-  /** Adds a chunk of the present epoch before the one of an index. */
+  /** Inserts a chunk of the current epoch at an index. */
   private void add(int index, ListChunk chunk) {
     ensureCapacity();
     if (index < size - index) {
@@ -112,7 +112,7 @@ final class ListChunks {
     size--;
   }
 
-  /** A chunk that may be changed, within {@link #changed}. Places in it stay what they were. */
+  /** Returns a writable chunk with the same positions. Call {@link #changed} afterwards. */
   private ListChunk own(int index) {
     ListChunk chunk = get(index);
     if (chunk.epoch != epoch) {
@@ -131,7 +131,7 @@ final class ListChunks {
 
   // ---- elements
 
-  /** Adds chunks whose elements lie in an array from a start to an end; the array is kept. */
+  /** Appends a chunk backed by a range of the array, which is not copied. */
   void addLast(byte[] array, int start, int end, int count) {
     add(size, new ListChunk(epoch, array, start, end, count));
   }
@@ -161,11 +161,11 @@ final class ListChunks {
   }
 
   /**
-   * Adds an element within a chunk.
+   * Inserts an element into a chunk.
    *
-   * @param index of the chunk
-   * @param place of the element behind, or the chunk's end
-   * @param before how many elements of the chunk lie before
+   * @param index the index of the chunk
+   * @param place the position of the following element, or the chunk's end
+   * @param before the number of preceding elements in the chunk
    */
   void insert(
       int index, int place, int before, ListLimit limit, byte[] source, int offset, int length) {
@@ -189,7 +189,7 @@ final class ListChunks {
     join(next, limit);
   }
 
-  /** Gives the element at a place of a chunk another content. */
+  /** Replaces the element at a position in a chunk. */
   void replace(
       int index, int place, int before, ListLimit limit, byte[] source, int offset, int length) {
     ListChunk own = own(index);
@@ -207,9 +207,9 @@ final class ListChunks {
   }
 
   /**
-   * Takes away elements of one chunk, which is gone if these were all.
+   * Deletes elements of one chunk, and the chunk itself if it becomes empty.
    *
-   * @return the place in the chunk where those behind begin; {@link #GONE} if there is none left
+   * @return the position of the following element; {@link #GONE} if the chunk was removed
    */
   int delete(int index, int from, int to, int count) {
     if (get(index).count == count) {
@@ -227,7 +227,7 @@ final class ListChunks {
     joinPair(joinPair(index - 1, limit) ? index - 1 : index, limit);
   }
 
-  /** Joins a chunk with the next one if one of them is small; says whether it did. */
+  /** Joins a chunk with the next one if one of them is small; returns whether it did. */
   boolean joinPair(int index, ListLimit limit) {
     boolean joins = index >= 0 && index + 1 < size && joins(index, limit);
     if (joins) {
@@ -256,7 +256,7 @@ final class ListChunks {
 
   // ---- views
 
-  /** The chunks as they are, which will not change. */
+  /** Returns a point-in-time view of the chunks. */
   ListChunk[] freeze() {
     ListChunk[] chunks = new ListChunk[size];
     for (int i = 0; i < size; i++) {
@@ -266,7 +266,7 @@ final class ListChunks {
     return chunks;
   }
 
-  /** Other chunks of the same elements, which share what neither changes. */
+  /** Returns a copy that shares the chunks by copy-on-write. */
   ListChunks copy() {
     ListChunks copy = new ListChunks();
     ListChunk[] chunks = freeze();

@@ -3,13 +3,12 @@ package io.vedette.store.type.list;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 
-/** The commands of lists, and what several of them share; those that only read are here. */
+/** Registers the list commands, and implements the read-only ones and shared helpers. */
 public final class ListCommands {
   static final int KEY = 1;
 
   private ListCommands() {}
 
-  /** Adds the handlers. */
   public static void register(Commands commands) {
     commands
         .register("lpush", x -> ListPushCommands.push(x, ListEnd.HEAD))
@@ -69,12 +68,12 @@ public final class ListCommands {
     reply(x, ListCursor.at(list, first), ListEnd.HEAD, last - first + 1);
   }
 
-  /** An index that may count from the end, counted from the start; below 0 if it lies before. */
+  /** Resolves a negative index. The result is negative if it lies before the first element. */
   static long fromStart(long index, long size) {
     return index < 0 ? index + size : index;
   }
 
-  /** Replies with so many elements, going away from an end. */
+  /** Replies with {@code count} elements, moving away from the given end. */
   static void reply(Execution x, ListCursor at, ListEnd end, long count) {
     x.reply().array(Math.toIntExact(count));
     for (long i = 0; i < count; i++) {

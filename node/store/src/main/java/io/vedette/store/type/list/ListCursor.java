@@ -5,15 +5,15 @@ import io.vedette.store.type.packed.PackedElement;
 import io.vedette.store.type.packed.PackedList;
 
 /**
- * Walks over the elements of a list in either direction; void once the list changes. A packed list
- * is walked as if it were one chunk.
+ * Iterates over a list in either direction. It is invalid once the list changes. A packed list is
+ * treated as one chunk.
  */
 final class ListCursor {
   private final ListValue list;
   private int chunkIndex;
   private ListChunk chunk;
 
-  /** Of the element in its chunk. */
+  /** The element's index within its chunk. */
   private int inChunk;
 
   private int at;
@@ -22,7 +22,7 @@ final class ListCursor {
     this.list = list;
   }
 
-  /** At the element of an index, which must exist. */
+  /** Returns a cursor at this index, which must exist. */
   static ListCursor at(ListValue list, long index) {
     ListCursor cursor = new ListCursor(list);
     cursor.seek(index);
@@ -90,7 +90,7 @@ final class ListCursor {
     return end == ListEnd.HEAD ? next() : previous();
   }
 
-  // ---- for the list, which edits at cursors
+  // ---- for edits at the cursor
 
   int chunkIndex() {
     return chunkIndex;
@@ -114,7 +114,7 @@ final class ListCursor {
     PackedList.reply(reply, chunk.bytes, at);
   }
 
-  /** A copy of its text. */
+  /** Returns a copy of the element. */
   byte[] text() {
     return PackedList.text(chunk.bytes, at);
   }

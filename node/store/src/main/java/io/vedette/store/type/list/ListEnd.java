@@ -8,16 +8,15 @@ enum ListEnd {
   HEAD("LEFT", "LPOP", "lpop", "lpush"),
   TAIL("RIGHT", "RPOP", "rpop", "rpush");
 
-  /** What commands call it. */
+  /** The keyword in commands: LEFT or RIGHT. */
   final String word;
 
-  /** The command that takes an element from here. */
   final String popCommand;
 
-  /** The event of an element taken from here. */
+  /** The keyspace event for a pop. */
   final String popEvent;
 
-  /** The event of an element put here. */
+  /** The keyspace event for a push. */
   final String pushEvent;
 
   ListEnd(String word, String popCommand, String popEvent, String pushEvent) {

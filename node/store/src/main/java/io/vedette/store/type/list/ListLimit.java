@@ -3,14 +3,14 @@ package io.vedette.store.type.list;
 import io.vedette.store.keyspace.PackedLimits;
 
 /**
- * What {@code list-max-listpack-size} says: of a positive number, so many elements in one listpack;
- * of a negative one, so many bytes: -1 to -5 stand for 4, 8, 16, 32 and 64 KiB.
+ * The limit set by {@code list-max-listpack-size}. A positive value counts elements, and -1 to -5
+ * mean 4, 8, 16, 32 and 64 KiB.
  *
- * @param bytes of a whole listpack at most
- * @param elements in a listpack at most
+ * @param bytes the maximum size of a listpack
+ * @param elements the maximum number of elements in a listpack
  */
 record ListLimit(long bytes, long elements) {
-  /** A listpack of counted elements is no longer than this either. */
+  /** The size limit that also applies when the setting counts elements. */
   private static final long COUNTED_BYTES = 8192;
 
   private static final int SMALLEST = 4096;

@@ -8,7 +8,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.PopRequest;
 import io.vedette.store.event.EventClass;
 
-/** Commands that take elements away. */
+/** Implements the commands that remove list elements. */
 final class ListPopCommands {
   private ListPopCommands() {}
 
@@ -34,7 +34,7 @@ final class ListPopCommands {
     }
   }
 
-  /** Replies with up to so many elements of an end and takes them away; says how many. */
+  /** Pops and replies with up to {@code count} elements; returns their number. */
   private static long take(Execution x, int key, ListValue list, ListEnd end, long count) {
     long n = Math.min(count, list.elements());
     if (n == 0) {
@@ -46,14 +46,14 @@ final class ListPopCommands {
     return n;
   }
 
-  /** Takes elements that were replied with away from an end. */
+  /** Removes popped elements after their reply has been written. */
   static void taken(Execution x, int key, ListValue list, ListEnd end, long count) {
     list.remove(end == ListEnd.HEAD ? 0 : list.elements() - count, count, ListLimit.of(x.limits()));
     x.putBackLess(key, list, EventClass.LIST, end.popEvent);
     x.markChanged(count);
   }
 
-  /** LMPOP: from the first of some lists that there is. */
+  /** Implements LMPOP, which pops from the first list that exists. */
   static void popFromFirst(Execution x) {
     if (!popped(x, request(x, 1))) {
       x.reply().nullArray();
@@ -64,7 +64,7 @@ final class ListPopCommands {
     return PopRequest.parse(x, numkeys, ListEnd.HEAD.word, ListEnd.TAIL.word);
   }
 
-  /** Replies with a key and elements of its list, and takes these away; false if there is none. */
+  /** Pops from the first existing list and replies; returns false if none exists. */
   static boolean popped(Execution x, PopRequest request) {
     ListEnd end = request.atSecondEnd() ? ListEnd.TAIL : ListEnd.HEAD;
     for (int key = request.firstKey(); key < request.firstKey() + request.keys(); key++) {
@@ -80,7 +80,7 @@ final class ListPopCommands {
     return false;
   }
 
-  /** Begins the command that says which pop was done. */
+  /** Starts the pop command that is replicated. */
   static Effects popEffect(Execution x, int key, ListEnd end, int arguments) {
     return x.effects()
         .command(arguments)

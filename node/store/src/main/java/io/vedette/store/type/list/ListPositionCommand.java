@@ -6,7 +6,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import java.util.Arrays;
 
-/** LPOS: at which indexes an element stands. */
+/** Implements LPOS, which finds the indexes of an element. */
 final class ListPositionCommand {
   private static final CommandError ZERO_RANK =
       new CommandError(
@@ -17,12 +17,12 @@ final class ListPositionCommand {
           "ERR value is out of range, value must between -9223372036854775807 and"
               + " 9223372036854775807");
 
-  /** Which match to begin with, from which end. */
+  /** The first match to return; negative to search from the tail. */
   private long rank = 1;
 
   private ListEnd end = ListEnd.HEAD;
 
-  /** How many matches to reply with, 0: all; -1: one that stands for itself. */
+  /** The number of matches to return; 0 for all, or -1 for one match without an array. */
   private long count = -1;
 
   /** How many elements to compare, 0: all. */

@@ -6,7 +6,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 
-/** Commands that add elements, or give one another content. */
+/** Implements the commands that add or replace list elements. */
 final class ListPushCommands {
   private static final int FIRST_ELEMENT = 2;
   private static final CommandError OUT_OF_RANGE = new CommandError("ERR index out of range");

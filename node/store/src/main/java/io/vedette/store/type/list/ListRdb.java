@@ -27,7 +27,7 @@ public final class ListRdb {
 
   private ListRdb() {}
 
-  /** How a list of this type byte is read; null if it is no list. */
+  /** Returns the decoder for an RDB type; null if it is not a list type. */
   public static RdbDecoder decoder(int type, PackedLimits limits) {
     return switch (type) {
       case ELEMENTS -> new PartsDecoder(limits, Collector::element);
@@ -135,7 +135,7 @@ public final class ListRdb {
       limit = ListLimit.of(limits);
     }
 
-    /** One element for itself. */
+    /** Reads a single plain element. */
     void element(RdbInput in) throws RdbException, RdbInput.Underflow {
       in.string(slice);
       string(slice.bytes(), slice.offset(), slice.length());

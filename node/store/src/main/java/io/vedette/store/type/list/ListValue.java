@@ -21,7 +21,6 @@ import java.util.List;
  * a packed list allocates a new entry. {@code OBJECT ENCODING} still follows Redis's limits.
  */
 public final class ListValue extends PackableValue {
-  /** How entries become lists. */
   public static final ValueKind<ListValue> KIND =
       new ValueKind<>(
           ValueType.LIST,
@@ -35,13 +34,13 @@ public final class ListValue extends PackableValue {
   private static final int OBJECT_BYTES = 32;
   private static final int HEAD_BYTES = 6;
 
-  /** Most that an element needs beyond its text. */
+  /** The maximum encoding overhead of an element, in bytes. */
   private static final int ELEMENT_OVERHEAD = 10;
 
-  /** Where the large form is; null while packed. */
+  /** Null while the list is packed. */
   private ListChunks chunks;
 
-  /** Whether it is shown as a quicklist and no more as a listpack. */
+  /** Whether {@code OBJECT ENCODING} reports quicklist instead of listpack. */
   private boolean quicklist;
 
   /** An empty list. */
@@ -60,7 +59,6 @@ public final class ListValue extends PackableValue {
     this.quicklist = quicklist;
   }
 
-  /** A list of these elements. */
   public static ListValue of(PackedLimits limits, List<byte[]> elements) {
     ListValue list = new ListValue();
     ListLimit limit = ListLimit.of(limits);
@@ -72,10 +70,10 @@ public final class ListValue extends PackableValue {
   }
 
   /**
-   * Copies of elements.
+   * Returns copies of a range of elements, counted from the head or the tail.
    *
-   * @param from of the first, counted from the head, or else from the tail
-   * @param until behind the last, counted so as well
+   * @param from the first index, inclusive
+   * @param until the last index, exclusive
    */
   public byte[][] texts(int from, int until, boolean fromTail) {
     byte[][] texts = new byte[Math.max(0, until - from)][];
@@ -104,7 +102,7 @@ public final class ListValue extends PackableValue {
 
   // ---- elements
 
-  /** The element next to an end; there must be one. */
+  /** Returns a cursor at the given end. The list must not be empty. */
   ListCursor at(ListEnd end) {
     return ListCursor.at(this, end == ListEnd.HEAD ? 0 : elements() - 1);
   }
@@ -117,9 +115,9 @@ public final class ListValue extends PackableValue {
   }
 
   /**
-   * Makes it a quicklist, as Redis does, if a listpack would become too large.
+   * Switches to the quicklist encoding, as Redis does, if the listpack would get too large.
    *
-   * @param textBytes of the elements that are about to be added
+   * @param textBytes the total length of the elements to add
    */
   void expect(ListLimit limit, long textBytes, long more) {
     if (!quicklist && !limit.allows(listpackBytes() + textBytes, elements() + more)) {
@@ -139,7 +137,7 @@ public final class ListValue extends PackableValue {
     return sum;
   }
 
-  /** Makes room for an element in the packed form, or else leaves that. */
+  /** Unpacks the list if an element of this length would not fit. */
   private void unpackFor(int length) {
     if (isPacked()
         && (long) bytes().length - from() + length + ELEMENT_OVERHEAD > MAX_PACKED_BYTES) {
@@ -162,7 +160,6 @@ public final class ListValue extends PackableValue {
     }
   }
 
-  /** Adds an element at an end. */
   void push(ListEnd end, ListLimit limit, byte[] source, int offset, int length) {
     unpackFor(length);
     if (isPacked()) {
@@ -173,7 +170,7 @@ public final class ListValue extends PackableValue {
     }
   }
 
-  /** Adds an element before or behind that of a cursor. */
+  /** Inserts an element before or after the cursor. */
   void insert(
       ListCursor at, boolean before, ListLimit limit, byte[] source, int offset, int length) {
     int index = at.chunkIndex();
@@ -193,7 +190,7 @@ public final class ListValue extends PackableValue {
     chunks.insert(index, place, inChunk, limit, source, offset, length);
   }
 
-  /** Gives the element of a cursor another content. */
+  /** Replaces the element at the cursor. */
   void replace(ListCursor at, ListLimit limit, byte[] source, int offset, int length) {
     int place = at.place();
     if (isPacked()) {
@@ -207,7 +204,7 @@ public final class ListValue extends PackableValue {
     chunks.replace(at.chunkIndex(), place, at.inChunk(), limit, source, offset, length);
   }
 
-  /** Takes away so many elements from an index on, which must all be there. */
+  /** Removes {@code count} elements starting at an index. All of them must exist. */
   void remove(long index, long count, ListLimit limit) {
     if (count == 0) {
       return;
@@ -234,7 +231,7 @@ public final class ListValue extends PackableValue {
     shrunk(limit);
   }
 
-  /** Takes away the elements that match, at most so many, seen from an end; says how many. */
+  /** Removes up to {@code maximum} matches, starting at the given end; returns their number. */
   long removeMatching(ListPattern pattern, ListEnd end, long maximum, ListLimit limit) {
     long removed = isPacked() ? removePacked(pattern, end, maximum) : 0;
     if (isPacked()) {
@@ -302,7 +299,7 @@ public final class ListValue extends PackableValue {
     return removed;
   }
 
-  /** Elements were taken away: shows it as a listpack again if it has become short. */
+  /** Switches back to the listpack encoding if the list has become short enough. */
   void shrunk(ListLimit limit) {
     if (quicklist && chunks.size() == 1) {
       ListChunk only = chunks.get(0);
@@ -332,7 +329,7 @@ public final class ListValue extends PackableValue {
     return OBJECT_BYTES + chunks.memoryBytes();
   }
 
-  /** The same, counted chunk by chunk. */
+  /** Recomputes the memory usage by visiting every chunk. */
   long countedMemoryBytes() {
     return OBJECT_BYTES + chunks.countedMemoryBytes();
   }

@@ -3,11 +3,10 @@ package io.vedette.store.type.packed;
 import io.vedette.protocol.resp.Decimal;
 
 /**
- * One element of a listpack: a number or a string, written so that its size stands before and,
- * readable backwards, behind it.
+ * Encodes one element of a Redis listpack: a number or a string, with its size in a header and in a
+ * trailer that can be read backward.
  *
- * <p>Format: Redis's listpack elements. A string that is a whole number in its shortest decimal
- * form is always kept as the number.
+ * <p>A string that is an integer in canonical form is always stored as a number.
  */
 public final class PackedElement {
   private static final int STRING_32 = 0xF0;
@@ -20,7 +19,7 @@ public final class PackedElement {
 
   // ---- sizes
 
-  /** Bytes of an element that holds this string, its size behind it included. */
+  /** Returns the encoded size of this string, including the trailer. */
   public static int bytesFor(byte[] source, int offset, int length) {
     int head =
         Decimal.isLong(source, offset, length)
@@ -29,7 +28,7 @@ public final class PackedElement {
     return head + backLinkBytes(head);
   }
 
-  /** Bytes of an element that holds this number. */
+  /** Returns the encoded size of this number. */
   public static int bytesFor(long number) {
     int head = integerBytes(number);
     return head + backLinkBytes(head);
@@ -71,7 +70,7 @@ public final class PackedElement {
     return size < 268_435_455 ? 4 : 5;
   }
 
-  /** Bytes of the element at a place, its size behind it included. */
+  /** Returns the size of the element at a position, including the trailer. */
   public static int bytesAt(byte[] bytes, int at) {
     int head = headBytesAt(bytes, at);
     return head + backLinkBytes(head);
@@ -100,7 +99,7 @@ public final class PackedElement {
     };
   }
 
-  /** Where the element begins that ends before a place. */
+  /** Returns the start of the element that ends at this position. */
   public static int before(byte[] bytes, int end) {
     int at = end - 1;
     int size = bytes[at] & 127;
@@ -117,7 +116,7 @@ public final class PackedElement {
     return first < 0x80 || first >= 0xC0 && first < 0xE0 || first > STRING_32;
   }
 
-  /** The number of an {@linkplain #isInteger integer} element. */
+  /** Returns the value of an {@linkplain #isInteger integer} element. */
   public static long integer(byte[] bytes, int at) {
     int first = bytes[at] & 0xFF;
     if (first < 0x80) {
@@ -152,7 +151,6 @@ public final class PackedElement {
     return first < 0xF0 ? at + 2 : at + 5;
   }
 
-  /** How many bytes the string of a string element has. */
   public static int stringLength(byte[] bytes, int at) {
     int first = bytes[at] & 0xFF;
     if (first < 0xC0) {
@@ -166,7 +164,7 @@ public final class PackedElement {
 
   // ---- writing
 
-  /** Writes an element that holds this string; returns the place after it. */
+  /** Writes an element that holds this string; returns the position after it. */
   public static int write(byte[] target, int at, byte[] source, int offset, int length) {
     if (Decimal.isLong(source, offset, length)) {
       return write(target, at, Decimal.parse(source, offset, length));
@@ -185,7 +183,7 @@ public final class PackedElement {
     return backLink(target, at + head + length, head + length);
   }
 
-  /** Writes an element that holds this number; returns the place after it. */
+  /** Writes an element that holds this number; returns the position after it. */
   public static int write(byte[] target, int at, long n) {
     int size = integerBytes(n);
     switch (size) {
@@ -205,9 +203,9 @@ public final class PackedElement {
     return backLink(target, at + size, size);
   }
 
-  /** Sets bits, 1 to 127, of the number of an element, which keeps its form and size. */
+  /** ORs bits (1 to 127) into an integer element, keeping its encoding and size. */
   public static void setBits(byte[] target, int at, int bits) {
-    // No form but that of one byte has bits of the number's lowest byte in its first one.
+    // The lowest bits are in the second byte, except in the one-byte encoding.
     int lowest = target[at] >= 0 ? at : at + 1;
     target[lowest] |= (byte) bits;
   }

@@ -16,7 +16,7 @@ import java.util.Arrays;
  * elements, and {@code ff}.
  */
 public final class PackedList {
-  /** No place: beyond the first or last element, or nothing found. */
+  /** The position for no element: out of range or not found. */
   public static final int NONE = -1;
 
   /** Beyond this a list must not grow; Redis's own limit. */
@@ -56,7 +56,7 @@ public final class PackedList {
     return PackedElement.bytesFor(source, offset, length);
   }
 
-  // ---- places
+  // ---- positions
 
   public static int first(byte[] bytes, int base) {
     return elementOrNone(bytes, base + HEADER_BYTES);
@@ -66,12 +66,12 @@ public final class PackedList {
     return previous(bytes, base, bytes.length - 1);
   }
 
-  /** The place after that of an element. */
+  /** Returns the position of the next element, or {@link #NONE}. */
   public static int next(byte[] bytes, int at) {
     return elementOrNone(bytes, at + PackedElement.bytesAt(bytes, at));
   }
 
-  /** The place before that of an element. */
+  /** Returns the position of the previous element, or {@link #NONE}. */
   public static int previous(byte[] bytes, int base, int at) {
     return at == base + HEADER_BYTES ? NONE : PackedElement.before(bytes, at);
   }
@@ -80,7 +80,7 @@ public final class PackedList {
     return bytes[at] == END ? NONE : at;
   }
 
-  /** The place of the element of an index; negative ones count from the end, -1 the last. */
+  /** Returns the position of the element at an index. Negative indexes count from the end. */
   public static int at(byte[] bytes, int base, long index) {
     int count = announced(bytes, base);
     boolean known = count != UNKNOWN_COUNT;
@@ -105,10 +105,10 @@ public final class PackedList {
   }
 
   /**
-   * The first element with this content.
+   * Returns the position of the first element with this content.
    *
-   * @param from where to begin; may be {@link #NONE}
-   * @param skip how many elements to pass over after each that was looked at
+   * @param from the start position; may be {@link #NONE}
+   * @param skip the number of elements to skip after each comparison
    */
   public static int find(byte[] bytes, int from, int skip, byte[] text, int offset, int length) {
     boolean isNumber = Decimal.isLong(text, offset, length);
@@ -137,27 +137,27 @@ public final class PackedList {
 
   // ---- elements
 
-  /** Whether an element is kept as a number; then {@link #integer}, else the string's place. */
+  /** Whether an element is stored as a number, which {@link #integer} reads. */
   public static boolean isInteger(byte[] bytes, int at) {
     return PackedElement.isInteger(bytes, at);
   }
 
-  /** The number of an {@linkplain #isInteger integer} element. */
+  /** Returns the value of an {@linkplain #isInteger integer} element. */
   public static long integer(byte[] bytes, int at) {
     return PackedElement.integer(bytes, at);
   }
 
-  /** Where the bytes of an element that is no number start. */
+  /** Returns the offset of a string element's content. */
   public static int stringOffset(byte[] bytes, int at) {
     return PackedElement.stringOffset(bytes, at);
   }
 
-  /** How many bytes an element that is no number has. */
+  /** Returns the length of a string element's content. */
   public static int stringLength(byte[] bytes, int at) {
     return PackedElement.stringLength(bytes, at);
   }
 
-  /** Length of an element's text, be it a number or not. */
+  /** Returns the length of a string or integer element as text. */
   public static int textLength(byte[] bytes, int at) {
     return isInteger(bytes, at) ? Decimal.length(integer(bytes, at)) : stringLength(bytes, at);
   }
@@ -194,12 +194,11 @@ public final class PackedList {
 
   // ---- edits
 
-  /** Adds an element behind the last one. */
   public static byte[] append(byte[] bytes, int base, byte[] text, int offset, int length) {
     return insert(bytes, base, NONE, text, offset, length);
   }
 
-  /** Adds two elements behind the last one: a field with its value, a member with its score. */
+  /** Appends two elements: a field and its value, or a member and its score. */
   public static byte[] append(
       byte[] bytes,
       int base,
@@ -219,7 +218,7 @@ public final class PackedList {
     return edited;
   }
 
-  /** Adds an element before the one at a place, which is its own then; at the end for none. */
+  /** Inserts an element at a position, which stays valid. {@link #NONE} appends. */
   public static byte[] insert(byte[] bytes, int base, int at, byte[] text, int offset, int length) {
     int place = at == NONE ? bytes.length - 1 : at;
     int more = PackedElement.bytesFor(text, offset, length);
@@ -228,7 +227,7 @@ public final class PackedList {
     return edited;
   }
 
-  /** As {@link #insert(byte[], int, int, byte[], int, int)}, of a number. */
+  /** Like {@link #insert(byte[], int, int, byte[], int, int)}, for a number. */
   public static byte[] insert(byte[] bytes, int base, int at, long number) {
     int place = at == NONE ? bytes.length - 1 : at;
     byte[] edited = splice(bytes, base, place, 0, PackedElement.bytesFor(number), 1);
@@ -236,7 +235,7 @@ public final class PackedList {
     return edited;
   }
 
-  /** Gives the element at a place another content; the place stays valid. */
+  /** Replaces the element at a position, which stays valid. */
   public static byte[] replace(
       byte[] bytes, int base, int at, byte[] text, int offset, int length) {
     int more = PackedElement.bytesFor(text, offset, length);
@@ -245,7 +244,7 @@ public final class PackedList {
     return edited;
   }
 
-  /** As {@link #replace(byte[], int, int, byte[], int, int)}, by a number. */
+  /** Like {@link #replace(byte[], int, int, byte[], int, int)}, for a number. */
   public static byte[] replace(byte[] bytes, int base, int at, long number) {
     int more = PackedElement.bytesFor(number);
     byte[] edited = splice(bytes, base, at, PackedElement.bytesAt(bytes, at), more, 0);
@@ -254,8 +253,8 @@ public final class PackedList {
   }
 
   /**
-   * Takes away so many elements from a place on, which must all be there; the place is then that of
-   * the element behind them, or of the end.
+   * Deletes consecutive elements, which must all exist. The position then refers to the next
+   * element or the terminator.
    */
   public static byte[] delete(byte[] bytes, int base, int at, int elements) {
     int end = at;
@@ -265,12 +264,12 @@ public final class PackedList {
     return splice(bytes, base, at, end - at, 0, -elements);
   }
 
-  /** Whether a place, after {@link #delete}, is that of an element. */
+  /** Whether a position refers to an element and not the terminator, after {@link #delete}. */
   public static boolean isElement(byte[] bytes, int at) {
     return bytes[at] != END;
   }
 
-  /** Makes room for so many bytes in place of others; to be filled by the caller. */
+  /** Replaces a range with a gap, which the caller must fill. */
   private static byte[] splice(
       byte[] bytes, int base, int at, int removedBytes, int addedBytes, int addedElements) {
     if (removedBytes == addedBytes && addedElements == 0) {

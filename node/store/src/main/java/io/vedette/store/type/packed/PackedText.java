@@ -11,7 +11,7 @@ public final class PackedText {
   private int offset;
   private int length;
 
-  /** Aims at an element. */
+  /** Points this view at an element. */
   public PackedText of(byte[] list, int at) {
     if (PackedElement.isInteger(list, at)) {
       bytes = digits;

@@ -5,14 +5,13 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Reads and edits a sorted set of integers in an array, from a base to its end. An edit answers
- * with a new array, with what lies before the base copied.
+ * Reads and edits an intset that extends from a base offset to the end of an array. An edit returns
+ * a new array with a copy of the bytes before the base.
  *
- * <p>Format: Redis's intset, little endian: 4 bytes width (2, 4 or 8 bytes, as the largest number
- * ever held needs), 4 bytes count, the numbers in ascending order.
+ * <p>The format is Redis's, in little endian: the width (4 bytes), the count (4 bytes), and the
+ * numbers in ascending order. The width is 2, 4 or 8 bytes and never shrinks.
  */
 final class IntegerSet {
-  /** Bytes before the numbers. */
   static final int HEADER_BYTES = 8;
 
   private static final int COUNT_AT = 4;
@@ -48,7 +47,7 @@ final class IntegerSet {
     return number == (int) number ? Integer.BYTES : Long.BYTES;
   }
 
-  /** The number of a rank, from 0. */
+  /** Returns the number at a zero-based rank. */
   static long get(byte[] bytes, int base, int rank) {
     int width = width(bytes, base);
     return read(bytes, base + HEADER_BYTES + rank * width, width);
@@ -70,7 +69,7 @@ final class IntegerSet {
     }
   }
 
-  /** The rank of a number; if it is not there, {@code -1 -} the rank that it would have. */
+  /** Returns the rank of a number, or {@code -1 - insertionPoint} if it is absent. */
   static int find(byte[] bytes, int base, long number) {
     int low = 0;
     int high = count(bytes, base) - 1;
@@ -114,7 +113,7 @@ final class IntegerSet {
     return edited;
   }
 
-  /** Takes away the number of a rank. */
+  /** Removes the number at a rank. */
   static byte[] delete(byte[] bytes, int base, int rank) {
     int width = width(bytes, base);
     byte[] edited = resized(bytes, base, width, count(bytes, base) - 1);
@@ -133,7 +132,7 @@ final class IntegerSet {
     return edited;
   }
 
-  /** Whether bytes that came from outside are such a set: complete, and in ascending order. */
+  /** Whether untrusted bytes are a complete intset in ascending order. */
   static boolean isValid(byte[] bytes) {
     if (bytes.length < HEADER_BYTES) {
       return false;

@@ -42,7 +42,7 @@ final class SetAlgebra {
     }
     long members = others.stream().mapToLong(SetValue::elements).sum();
     if (!first.isPacked() && members < first.elements() * others.size() / 2) {
-      // It is quicker to take each of the few away, from a copy that shares all others.
+      // It is faster to remove the few other members from a copy-on-write copy.
       SetValue rest = first.copy();
       others.forEach(other -> other.forEach(rest::remove));
       rest.forEach(visitor);
@@ -59,7 +59,6 @@ final class SetAlgebra {
         });
   }
 
-  /** All members of all sets. */
   static SetValue union(PackedLimits limits, List<SetValue> sets) {
     long members = 0;
     for (SetValue set : sets) {

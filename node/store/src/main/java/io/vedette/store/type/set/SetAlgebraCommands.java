@@ -7,7 +7,7 @@ import io.vedette.store.event.EventClass;
 import java.util.ArrayList;
 import java.util.List;
 
-/** SINTER, SUNION and SDIFF, what they store, and SINTERCARD. */
+/** Implements SINTER, SUNION, SDIFF, their STORE variants, and SINTERCARD. */
 final class SetAlgebraCommands {
   private static final int TARGET = 1;
   private static final int FIRST_SOURCE = 2;

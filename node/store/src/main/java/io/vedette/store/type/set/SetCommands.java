@@ -5,7 +5,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ScanOptions;
 
-/** The commands on sets and their handlers; here those that read one set. */
+/** Registers the set commands, and implements those that read one set. */
 public final class SetCommands {
   private static final int KEY = 1;
   private static final int MEMBER = 2;

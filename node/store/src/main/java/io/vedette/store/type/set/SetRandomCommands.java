@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** SPOP and SRANDMEMBER. Replicas are told which members were taken. */
+/** Implements SPOP and SRANDMEMBER. SPOP is replicated as the removal of the chosen members. */
 final class SetRandomCommands {
   private static final int KEY = 1;
   private static final int COUNT = 2;
@@ -91,7 +91,7 @@ final class SetRandomCommands {
     }
   }
 
-  /** Whether so much of a large set was popped that Redis makes a new one of the rest. */
+  /** Whether so much of a large set was popped that Redis would rebuild it. */
   private static boolean isRemnant(SetValue set, int popped) {
     return !set.isPacked() && set.elements() * REMNANT_FACTOR <= popped;
   }
@@ -161,7 +161,7 @@ final class SetRandomCommands {
     }
   }
 
-  /** Goes through all members once and takes each with the chance that leaves the right number. */
+  /** Picks distinct members in one pass (selection sampling). */
   private static void walk(
       SetValue set, int wanted, RandomGenerator random, SetValue.MemberVisitor visitor) {
     int[] left = {(int) set.elements(), wanted};

@@ -26,7 +26,7 @@ public final class SetRdb {
 
   private SetRdb() {}
 
-  /** How a set of this type byte is read; null if it is no set. */
+  /** Returns the decoder for an RDB type; null if it is not a set type. */
   public static RdbDecoder decoder(int type, PackedLimits limits) {
     return switch (type) {
       case MEMBERS -> new MembersDecoder(limits);
@@ -36,7 +36,7 @@ public final class SetRdb {
     };
   }
 
-  /** A large set as it is now: a count and the members. */
+  /** Returns a point-in-time view of a large set, encoded as a count and the members. */
   static FrozenValue freeze(MemberTable table) {
     return new FrozenEntries(
         MEMBERS,
@@ -45,7 +45,7 @@ public final class SetRdb {
         (out, entry) -> out.writeString(entry, 0, entry.length));
   }
 
-  /** A packed set: Redis 7.0 knows no listpacks of sets. */
+  /** Writes a packed set member by member, because Redis 7.0 cannot read set listpacks. */
   record FrozenList(SetValue set) implements FrozenValue {
     @Override
     public int rdbType() {
@@ -60,7 +60,7 @@ public final class SetRdb {
     }
   }
 
-  /** Reads a count and members; goes on behind the last one when bytes were missing. */
+  /** Reads a count and members. If input runs out, it resumes after the last complete member. */
   private static final class MembersDecoder implements RdbDecoder {
     private final PackedLimits limits;
     private final Slice member = new Slice();

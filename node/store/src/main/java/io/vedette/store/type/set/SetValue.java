@@ -18,11 +18,10 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * A set. Packed: a sorted array of integers while all members are such, else a listpack in the
- * order in which they were added. Large: a table whose entries are the members.
+ * A set value. While packed, it is an intset if all members are integers, and otherwise a listpack
+ * in insertion order. When large, it is a hash table.
  */
 public final class SetValue extends PackableValue {
-  /** How entries become sets. */
   public static final ValueKind<SetValue> KIND =
       new ValueKind<>(ValueType.SET, SetValue.class, SetValue::new, SetValue::new);
 
@@ -33,19 +32,19 @@ public final class SetValue extends PackableValue {
 
   private PackedForm form;
 
-  /** Where the large form is; null while packed. */
+  /** Null while the set is packed. */
   private MemberTable table;
 
-  /** Gets members; ranges of arrays that are valid during the call. */
+  /** Receives members. The ranges are valid only during the call. */
   @FunctionalInterface
   interface MemberVisitor {
     void member(byte[] bytes, int offset, int length);
   }
 
-  /** Gets members until it has enough. */
+  /** Receives members, and can stop the iteration. */
   @FunctionalInterface
   public interface MemberTest {
-    /** Whether to go on. */
+    /** Returns whether to continue. */
     boolean test(byte[] bytes, int offset, int length);
   }
 
@@ -67,9 +66,9 @@ public final class SetValue extends PackableValue {
   }
 
   /**
-   * An empty set in the form that about so many members will need.
+   * Creates an empty set with the encoding for the expected size.
    *
-   * @param integers whether they may be integers
+   * @param integers whether the members may all be integers
    */
   static SetValue expecting(PackedLimits limits, long members, boolean integers) {
     if (integers && members <= limits.setMaxIntsetEntries) {
@@ -100,7 +99,7 @@ public final class SetValue extends PackableValue {
     return PackedList.find(bytes(), PackedList.first(bytes(), from()), 0, member, offset, length);
   }
 
-  /** Adds a member; says whether it is new. */
+  /** Adds a member; returns whether it is new. */
   boolean add(PackedLimits limits, byte[] member, int offset, int length) {
     if (isIntegers()) {
       if (Decimal.isLong(member, offset, length)) {
@@ -125,7 +124,7 @@ public final class SetValue extends PackableValue {
     return !found;
   }
 
-  /** Adds all members of another set; large sets share what they have in common. */
+  /** Adds all members of another set. Two large sets share the members' arrays. */
   void addAll(PackedLimits limits, SetValue other) {
     if (isPacked() || other.isPacked()) {
       other.forEach((bytes, at, length) -> add(limits, bytes, at, length));
@@ -157,7 +156,7 @@ public final class SetValue extends PackableValue {
         && (long) bytes().length + length < PackedList.MAX_BYTES;
   }
 
-  /** A member that is no integer is about to come: a listpack, or large. */
+  /** Converts an intset to a listpack or hash table before a non-integer is added. */
   private void leaveIntegers(PackedLimits limits, int length) {
     boolean fits = fitsListpack(limits, length) && longestInteger() <= limits.setMaxListpackValue;
     if (!fits) {
@@ -194,7 +193,7 @@ public final class SetValue extends PackableValue {
     return Math.max(Decimal.length(smallest), Decimal.length(largest));
   }
 
-  /** Makes it large. */
+  /** Converts the set to a hash table. */
   void unpack() {
     MemberTable made = new MemberTable(MemberLayout.WHOLE, elements());
     forEach((bytes, at, length) -> made.put(Arrays.copyOfRange(bytes, at, at + length)));
@@ -203,7 +202,7 @@ public final class SetValue extends PackableValue {
     unpacked();
   }
 
-  /** Takes a member away; says whether there was one. */
+  /** Removes a member; returns whether it existed. */
   boolean remove(byte[] member, int offset, int length) {
     if (isIntegers()) {
       if (!Decimal.isLong(member, offset, length)) {
@@ -264,7 +263,7 @@ public final class SetValue extends PackableValue {
     return test.test(text.bytes(), text.offset(), text.length());
   }
 
-  /** Any member, each equally likely; a copy. There must be one. */
+  /** Returns a copy of a uniformly random member. The set must not be empty. */
   byte[] random(RandomGenerator random) {
     if (!isPacked()) {
       return table.random(random).clone();
@@ -279,7 +278,7 @@ public final class SetValue extends PackableValue {
     return PackedList.text(bytes(), PackedList.at(bytes(), from(), rank));
   }
 
-  /** Visits some members after a cursor, as {@link MemberTable#scan}; a packed set at once. */
+  /** Like {@link MemberTable#scan}. A packed set is visited in one call. */
   long scan(long cursor, long count, MemberVisitor visitor) {
     if (isPacked()) {
       forEach(visitor);

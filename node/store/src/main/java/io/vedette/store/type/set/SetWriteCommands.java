@@ -5,7 +5,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import java.util.Arrays;
 
-/** Adding, removing and moving members. */
+/** Implements the commands that add, remove and move set members. */
 final class SetWriteCommands {
   private static final int KEY = 1;
   private static final int MEMBERS = 2;
@@ -46,7 +46,7 @@ final class SetWriteCommands {
     x.reply().integer(removed);
   }
 
-  /** Puts a set back that lost members, and tells so. */
+  /** Stores a set after members were removed, and emits the event. */
   static void putBackLess(Execution x, SetValue set, String event) {
     x.putBackLess(KEY, set, EventClass.SET, event);
   }

@@ -23,7 +23,6 @@ public final class SortCommands {
 
   private SortCommands() {}
 
-  /** Adds the handlers. */
   public static void register(Commands commands) {
     commands
         .register("sort", x -> sort(x, SortRequest.parse(x, true)))
@@ -34,8 +33,7 @@ public final class SortCommands {
     Object entry = x.db().find(x.bytes(), x.offset(KEY), x.length(KEY));
     boolean isSet = entry != null && Entry.type(entry) == ValueType.SET;
     if (isSet && request.isUnsorted() && (request.target() > 0 || x.isScripted())) {
-      // Sets have an order of their own at each server, but what is stored, or a script makes of
-      // it, must be the same.
+      // Set order differs between servers, but STORE and scripts need a deterministic result.
       request.sortByThemselves();
     }
     byte[][] elements = entry == null ? new byte[0][] : elements(entry, request);
@@ -51,9 +49,7 @@ public final class SortCommands {
     }
   }
 
-  /**
-   * All elements to be sorted; of those that are not, what LIMIT leaves, in the order asked for.
-   */
+  /** Returns all elements to sort or, without sorting, the LIMIT range in the requested order. */
   private static byte[][] elements(Object entry, SortRequest request) {
     return switch (Entry.type(entry)) {
       case LIST -> {

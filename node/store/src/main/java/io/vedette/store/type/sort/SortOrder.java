@@ -7,10 +7,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.UnaryOperator;
 
-/**
- * Puts elements in order. It is one order for all: elements of equal weight are compared as texts,
- * and texts byte by byte.
- */
+/** Sorts elements deterministically. Elements of equal weight are compared byte by byte. */
 final class SortOrder {
   private static final CommandError NO_NUMBER =
       new CommandError("ERR One or more scores can't be converted into double");
@@ -30,9 +27,9 @@ final class SortOrder {
   private SortOrder() {}
 
   /**
-   * An element and what is compared.
+   * An element with its sort key.
    *
-   * @param text in alphabetic order: null, for no weight, comes first
+   * @param text the key for ALPHA; null, for a missing weight, sorts first
    */
   private record Weighed(byte[] element, double number, byte[] text) {}
 
@@ -46,7 +43,7 @@ final class SortOrder {
     Arrays.sort(elements, descending ? order.reversed() : order);
   }
 
-  /** Sorts by weights as texts; an element without a weight, null, comes first. */
+  /** Sorts lexicographically by weight. A null weight sorts first. */
   static void byText(byte[][] elements, UnaryOperator<byte[]> weights, boolean descending) {
     Weighed[] weighed = new Weighed[elements.length];
     for (int i = 0; i < elements.length; i++) {
@@ -56,9 +53,9 @@ final class SortOrder {
   }
 
   /**
-   * Sorts by weights as numbers; an element without a weight, null, has 0.
+   * Sorts numerically by weight. A null weight counts as 0.
    *
-   * @throws CommandError if a weight is no number
+   * @throws CommandError if a weight is not a number
    */
   static void byNumber(byte[][] elements, UnaryOperator<byte[]> weights, boolean descending) {
     Weighed[] weighed = new Weighed[elements.length];
@@ -78,8 +75,8 @@ final class SortOrder {
   }
 
   /**
-   * What C's {@code strtod} makes of a text, up to a zero byte; of an empty one that is 0. Numbers
-   * too small for all their digits are out of range there.
+   * Parses text up to a zero byte like C's {@code strtod}. Empty text is 0, and subnormal numbers
+   * are out of range.
    */
   private static double number(byte[] text) {
     if (Decimal.isLong(text, 0, text.length)) {

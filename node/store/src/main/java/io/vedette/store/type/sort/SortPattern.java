@@ -53,12 +53,12 @@ final class SortPattern {
         hasField ? Arrays.copyOfRange(pattern, arrow + 2, pattern.length) : null);
   }
 
-  /** Whether it names no key that depends on the element. */
+  /** Whether the pattern has no {@code *} to substitute. */
   boolean isConstant() {
     return before == null;
   }
 
-  /** What it names for an element; null if there is no such string or field. */
+  /** Looks up the value for an element; null if there is no such string or field. */
   byte[] value(Execution x, byte[] of) {
     if (element) {
       return of;

@@ -6,7 +6,7 @@ import io.vedette.store.command.Execution;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a SORT asks for. Of options that are repeated the last one counts; each GET does. */
+/** The options of SORT. If an option other than GET is repeated, the last one applies. */
 final class SortRequest {
   static final int KEY = 1;
   private static final int FIRST_OPTION = 2;
@@ -36,7 +36,7 @@ final class SortRequest {
     return request;
   }
 
-  /** A pattern may read any key, so that only those may give one who may read all. */
+  /** A pattern can read any key, so the user needs read permission for all keys. */
   private static void needAllKeys(Execution x, String option) {
     Account account = x.session().client().account();
     if (account != null
@@ -47,7 +47,7 @@ final class SortRequest {
     }
   }
 
-  /** Reads one option; says of how many arguments it was. */
+  /** Parses one option; returns the number of arguments consumed. */
   private int option(Execution x, int at, boolean mayStore) {
     int values = x.argumentCount() - at - 1;
     if (x.is(at, "ASC") || x.is(at, "DESC")) {
@@ -68,7 +68,7 @@ final class SortRequest {
       if (!by.isConstant()) {
         needAllKeys(x, "BY");
       }
-      // Once a pattern names no keys there is no order, whatever pattern follows.
+      // A constant BY pattern disables sorting, even if another BY follows.
       unsorted |= by.isConstant();
       return 2;
     } else if (x.is(at, "GET") && values >= 1) {
@@ -79,7 +79,7 @@ final class SortRequest {
     throw CommandError.SYNTAX;
   }
 
-  /** Has the elements compared with each other as texts: an order where none was asked for. */
+  /** Forces a lexicographic sort although no order was requested. */
   void sortByThemselves() {
     unsorted = false;
     alphabetic = true;
@@ -100,27 +100,27 @@ final class SortRequest {
     return unsorted;
   }
 
-  /** Where the weights of the elements are; null if these are compared themselves. */
+  /** Returns the BY pattern; null if the elements themselves are compared. */
   SortPattern by() {
     return by;
   }
 
-  /** What is answered for each element; empty: the element itself. */
+  /** Returns the GET patterns; empty to return the elements themselves. */
   List<SortPattern> gets() {
     return gets;
   }
 
-  /** Index of the argument that says where to store the result; 0 if it is to be answered. */
+  /** Returns the argument index of the STORE destination; 0 without STORE. */
   int target() {
     return target;
   }
 
-  /** The first of so many elements that LIMIT leaves; the number of elements if it leaves none. */
+  /** Returns the start index of the LIMIT range, at most {@code size}. */
   int from(int size) {
     return Math.clamp(skipped, 0, size);
   }
 
-  /** Behind the last of so many elements that LIMIT leaves. */
+  /** Returns the exclusive end index of the LIMIT range. */
   int until(int size) {
     return maximum < 0 ? size : (int) Math.min(size, from(size) + Math.min(maximum, size));
   }

@@ -11,7 +11,7 @@ import io.vedette.store.command.Execution;
 final class AddOrTrimArguments {
   private static final int FIRST_OPTION = 2;
 
-  /** Most entries that an approximate trim without LIMIT takes away, in nodes and in all. */
+  /** The default LIMIT of an approximate trim, in nodes. */
   private static final long USUAL_LIMIT_NODES = 100;
 
   private static final long USUAL_LIMIT = 10_000;
@@ -42,7 +42,7 @@ final class AddOrTrimArguments {
   private int policyArgument;
   private boolean namesProducer;
 
-  /** Where the id is that XADD is given; the fields follow. */
+  /** The argument index of XADD's ID, which the fields follow. */
   private int idArgument;
 
   private StreamId id;
@@ -74,7 +74,7 @@ final class AddOrTrimArguments {
       i = next;
     }
     arguments.idArgument = i;
-    // What is no option must be an id; its error comes before those of the options.
+    // The first non-option must be an ID. Its error takes precedence over option errors.
     if (i < x.argumentCount() && !x.is(i, "*")) {
       arguments.choosesSequence = StreamIdText.leavesSequenceOpen(x, i);
       arguments.id =
@@ -102,7 +102,7 @@ final class AddOrTrimArguments {
     return arguments;
   }
 
-  /** Reads an option about trimming; answers where the next one is, or the same if it is none. */
+  /** Parses a trim option; returns the next index, or {@code at} if it is not a trim option. */
   private int option(int at) {
     boolean more = at + 1 < x.argumentCount();
     if (more && (x.is(at, "MAXLEN") || x.is(at, "MINID"))) {
@@ -139,12 +139,12 @@ final class AddOrTrimArguments {
     return at + words;
   }
 
-  /** Whether a master had this entry already: it passes such a command on without an id. */
+  /** Whether the master detected a duplicate, in which case it replicates no explicit ID. */
   boolean isRepeated() {
     return namesProducer && id == null;
   }
 
-  /** What trims the stream under the policy; null if the groups do not matter. */
+  /** Returns the removal that applies the reference policy; null if groups do not matter. */
   EntryRemoval removal(StreamValue stream) {
     return policy == ReferencePolicy.KEEPREF || thresholdArgument == 0
         ? null
@@ -181,7 +181,7 @@ final class AddOrTrimArguments {
 
   private void checkLimit() {
     if (x.session().kind() == ClientKind.MASTER) {
-      // What a master trimmed is trimmed whole, also where a Redis left the option in its effect.
+      // Apply a master's trim in full, even if Redis replicated the LIMIT option.
       limit = 0;
     } else if (limitArgument != 0) {
       if (!approximate) {
@@ -196,7 +196,7 @@ final class AddOrTrimArguments {
     }
   }
 
-  /** Whether no stream is to be made where there is none. */
+  /** Whether NOMKSTREAM was given. */
   boolean createsNothing() {
     return createsNothing;
   }
@@ -212,12 +212,12 @@ final class AddOrTrimArguments {
     return idArgument;
   }
 
-  /** The id that XADD is given, its number 0 if that is open; null if the stream chooses it. */
+  /** Returns XADD's ID, with sequence 0 for {@code ms-*}; null for {@code *}. */
   StreamId id() {
     return id;
   }
 
-  /** Whether the stream is to choose the number within the time. */
+  /** Whether the ID has the form {@code ms-*}. */
   boolean choosesSequence() {
     return choosesSequence;
   }
@@ -227,7 +227,7 @@ final class AddOrTrimArguments {
     return (limitArgument == 0 ? 0 : 2) + (policyArgument == 0 ? 0 : 1);
   }
 
-  /** Adds an argument to the command's effect, as it is there. */
+  /** Appends an argument to the replicated command, rewriting or omitting it as needed. */
   void effectArgument(Effects effects, int argument, TrimRequest trim, StreamValue stream) {
     if (policyArgument != 0 && argument == policyArgument
         || limitArgument != 0 && (argument == limitArgument || argument == limitArgument + 1)) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** XAUTOCLAIM: gives the pending entries from an id on that are idle to a consumer. */
+/** Implements XAUTOCLAIM, which transfers idle pending entries to a consumer. */
 final class AutoClaimCommand {
   private static final int KEY = 1;
   private static final int GROUP = 2;
@@ -17,10 +17,10 @@ final class AutoClaimCommand {
   private static final int FIRST_OPTION = 6;
   private static final long DEFAULT_COUNT = 100;
 
-  /** For each entry that is wanted, so many are looked at. */
+  /** The number of entries examined per requested entry. */
   private static final int ATTEMPTS = 10;
 
-  /** The greatest count whose attempts and deleted ids fit into their types in Redis. */
+  /** Redis's limit for COUNT, which prevents integer overflow. */
   private static final long MAX_COUNT = Long.MAX_VALUE / 16;
 
   private record Options(long minIdleMs, StreamId start, long count, boolean justId) {
@@ -70,7 +70,7 @@ final class AutoClaimCommand {
     StreamGroup group = found.group();
     ReplyBuffer reply = x.reply();
     reply.array(3);
-    // The id to go on from stands first and is known last, so the entries come aside.
+    // The cursor comes first in the reply but is known last, so it is inserted afterwards.
     int head = reply.size();
     int list = reply.beginArray();
     int claimed = 0;
@@ -116,7 +116,7 @@ final class AutoClaimCommand {
     }
   }
 
-  /** Puts an id before what was replied after the buffer had this size. */
+  /** Inserts an ID at an earlier offset of the reply. */
   private static void insertBulk(ReplyBuffer reply, int at, StreamId id) {
     if (reply.isOverfull()) {
       return;

@@ -16,12 +16,12 @@ final class ClaimCommand {
   private ClaimCommand() {}
 
   /**
-   * What to do with the entries.
+   * The options of XCLAIM.
    *
-   * @param timeMs of the delivery that is claimed
-   * @param deliveries how often they count as delivered; negative: once more, or as before
-   * @param force whether to claim entries that are not pending as well
-   * @param lastId up to where the group has read at least; null: does not matter
+   * @param timeMs the new delivery time
+   * @param deliveries the new delivery count; negative to increment it, or to keep it with JUSTID
+   * @param force whether to also claim entries that are not pending
+   * @param lastId the minimum for the group's last delivered ID; null for none
    */
   private record Options(
       List<StreamId> ids,
@@ -124,7 +124,7 @@ final class ClaimCommand {
         throw new CommandError("ERR Unrecognized XCLAIM option '" + x.text(i) + "'");
       }
     }
-    // A time that cannot be is no mistake: clients compute it by clocks of their own.
+    // An implausible time is not an error, because the client's clock may differ.
     boolean plausible = timeMs >= 0 && timeMs <= x.nowMs();
     return new Options(
         ids, minIdleMs, plausible ? timeMs : x.nowMs(), deliveries, force, justId, lastId);

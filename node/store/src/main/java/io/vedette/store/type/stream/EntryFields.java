@@ -1,13 +1,13 @@
 package io.vedette.store.type.stream;
 
-/** The fields and values of an entry that is to be added, in turn, in one array. */
+/** The alternating fields and values of a new entry, in one array. */
 interface EntryFields {
-  /** Number of fields, which is that of the values too. */
+  /** Returns the number of field-value pairs. */
   int count();
 
   byte[] bytes();
 
-  /** Where a field, of an even index, or a value, of the odd one behind it, begins. */
+  /** Returns the offset of a field (even index) or a value (odd index). */
   int offset(int index);
 
   int length(int index);

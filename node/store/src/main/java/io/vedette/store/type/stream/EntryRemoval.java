@@ -25,7 +25,7 @@ final class EntryRemoval {
     this.policy = policy;
   }
 
-  /** Says whether the entry was pending in the group, which it is no longer. */
+  /** Acknowledges an entry; returns whether it was pending in the group. */
   boolean acknowledge(StreamGroup group, StreamId id) {
     boolean wasPending = group.acknowledge(id);
     if (wasPending) {
@@ -34,7 +34,7 @@ final class EntryRemoval {
     return wasPending;
   }
 
-  /** Applies the policy to the groups; says whether the entry may go. */
+  /** Applies the policy to the groups; returns whether the entry may be deleted. */
   boolean release(StreamId id) {
     for (StreamGroup group : stream.groups().all()) {
       if (policy == ReferencePolicy.DELREF) {
@@ -51,7 +51,7 @@ final class EntryRemoval {
     return stream.delete(id) && deleted.add(id);
   }
 
-  /** Trims an entry that was released. One behind another that stays counts as deleted. */
+  /** Trims a released entry. If an earlier entry remains, it counts as deleted instead. */
   void trim(StreamId id) {
     if (id.equals(stream.firstId())) {
       stream.remove(id);
@@ -61,17 +61,17 @@ final class EntryRemoval {
     }
   }
 
-  /** How many entries are gone. */
+  /** Returns the number of trimmed and deleted entries. */
   long removed() {
     return trimmed + deleted.size();
   }
 
-  /** Whether anything is pending no longer. */
+  /** Whether any pending entry was acknowledged. */
   boolean hasAcknowledged() {
     return !acknowledged.isEmpty();
   }
 
-  /** Adds all of it to the command's effects. */
+  /** Writes the acknowledgements, deletions and trims as the command's effects. */
   void replicate(Execution x) {
     Effects effects = x.effects().together();
     acknowledged.forEach(

@@ -4,14 +4,14 @@ import io.vedette.protocol.rdb.RdbWriter;
 import java.util.List;
 
 /**
- * The groups of a stream as they were at one instant, written in parts.
+ * A point-in-time view of a stream's consumer groups, written incrementally.
  *
- * <p>Format: Redis's of RDB type 19: the number of groups; of each its name, last delivered id,
- * number of entries read, and all that is pending with time and count of deliveries; then its
- * consumers, each with a name, the time it was seen, and the ids of what is pending for it.
+ * <p>The format is RDB type 19: the group count, then each group's name, last delivered ID,
+ * entries-read counter, pending entries with delivery time and count, and consumers. A consumer has
+ * a name, a seen time and its pending IDs.
  */
 final class FrozenGroups {
-  /** What comes next. */
+  /** The next item to write. */
   private enum Step {
     START,
     GROUP,
@@ -20,7 +20,7 @@ final class FrozenGroups {
     CONSUMER_PENDING
   }
 
-  /** About what a group or consumer takes beside its name. */
+  /** The approximate size of a group or consumer, excluding its name. */
   private static final int HEAD_BYTES = 32;
 
   private static final int DELIVERY_BYTES = 25;

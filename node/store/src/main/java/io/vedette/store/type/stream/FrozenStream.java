@@ -5,10 +5,10 @@ import io.vedette.protocol.rdb.stream.StreamReader;
 import io.vedette.store.keyspace.FrozenValue;
 
 /**
- * A stream as it was at one instant, written as its nodes, ids and groups.
+ * A point-in-time view of a stream.
  *
- * <p>Format: Redis's RDB type 19, which Redis 7.0 writes: the number of nodes, of each its id in 16
- * bytes and the listpack; the length and the ids; the groups.
+ * <p>The format is RDB type 19 of Redis 7.0: the node count, each node's 16-byte ID and listpack,
+ * the length, the ID metadata, and the groups.
  */
 final class FrozenStream implements FrozenValue {
   private static final int NOT_BEGUN = -1;
@@ -48,7 +48,7 @@ final class FrozenStream implements FrozenValue {
       StreamNode node = nodes[written];
       writeNode(out, node);
       left -= node.size() + StreamId.BYTES;
-      // What was written need not be kept for the sake of the view.
+      // Let written nodes be garbage collected.
       nodes[written++] = null;
     }
     if (written == nodes.length && left > 0) {

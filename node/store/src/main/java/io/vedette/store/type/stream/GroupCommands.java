@@ -6,7 +6,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.HelpText;
 import io.vedette.store.event.EventClass;
 
-/** The commands on consumer groups and their handlers; here XGROUP and XACK. */
+/** Registers the consumer group commands, and implements XGROUP and XACK. */
 final class GroupCommands {
   private static final int KEY = 2;
   private static final int GROUP = 3;
@@ -104,7 +104,7 @@ final class GroupCommands {
     return group;
   }
 
-  /** What XGROUP and XINFO say of a group that is not there. */
+  /** Returns the error of XGROUP and XINFO for a missing group. */
   static CommandError noGroup(Execution x, int key, int group) {
     return new CommandError(
         "NOGROUP No such consumer group '"
@@ -135,7 +135,7 @@ final class GroupCommands {
     StreamGroup group = stream.groups().get(x.bytes(), x.offset(GROUP), x.length(GROUP));
     if (group != null) {
       stream.groups().delete(group);
-      // Who waits for entries of the group is to hear that it is gone.
+      // Wake the clients that are blocked on the deleted group.
       x.putBack(KEY, stream);
       changed(x, "xgroup-destroy");
     }

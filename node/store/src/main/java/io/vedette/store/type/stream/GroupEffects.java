@@ -4,10 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.vedette.store.command.Execution;
 
-/**
- * What happened to a group, in commands for the replication log that have the same result at any
- * time and place. The group's name and key are arguments of the command that did it.
- */
+/** Replicates changes to a consumer group as deterministic commands. */
 final class GroupEffects {
   private static final byte[] XCLAIM = word("XCLAIM");
   private static final byte[] XGROUP = word("XGROUP");
@@ -26,10 +23,10 @@ final class GroupEffects {
   private final byte[] text = new byte[StreamId.LONGEST_TEXT];
 
   /**
-   * Effects that replace the command's own words.
+   * Creates effects that replace the original command.
    *
-   * @param key argument that is the stream
-   * @param groupName argument that is the name of the group
+   * @param key the argument index of the stream's key
+   * @param groupName the argument index of the group's name
    */
   GroupEffects(Execution x, int key, int groupName) {
     this.x = x;
@@ -50,7 +47,7 @@ final class GroupEffects {
     x.effects().arg(text, 0, StreamId.write(id.ms(), id.seq(), '-', text, 0));
   }
 
-  /** An entry was delivered to a consumer, or is found to be gone; consumers must be there. */
+  /** Replicates a delivery, or a deleted pending entry, as XCLAIM. The consumer must exist. */
   void claimed(
       StreamGroup group, StreamConsumer consumer, StreamId id, long timeMs, long deliveries) {
     x.effects().command(14).arg(XCLAIM);
@@ -70,7 +67,7 @@ final class GroupEffects {
     x.markChanged();
   }
 
-  /** The group has read on. */
+  /** Replicates the group's read position. */
   void read(StreamGroup group) {
     x.effects().command(7).arg(XGROUP).arg(SETID);
     argument(key);
@@ -80,7 +77,7 @@ final class GroupEffects {
     x.markChanged();
   }
 
-  /** A consumer was created. */
+  /** Replicates the creation of a consumer. */
   void created(StreamConsumer consumer) {
     x.effects().command(5).arg(XGROUP).arg(CREATECONSUMER);
     argument(key);

@@ -5,7 +5,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import java.util.OptionalLong;
 
-/** What XINFO tells of groups and consumers. */
+/** Writes the XINFO replies about groups and consumers. */
 final class GroupInfo {
   private static final int KEY = 2;
   private static final int GROUP = 3;
@@ -46,7 +46,7 @@ final class GroupInfo {
     }
   }
 
-  /** Three pairs: how far a group has read. */
+  /** Writes the group's last delivered ID, entries-read counter and lag. */
   private static void progress(ReplyBuffer reply, StreamValue stream, StreamGroup group) {
     reply.bulk("last-delivered-id");
     group.lastDeliveredId.reply(reply);
@@ -87,9 +87,9 @@ final class GroupInfo {
   }
 
   /**
-   * Replies with everything about the groups of a stream, as XINFO STREAM FULL has it.
+   * Writes the groups section of XINFO STREAM FULL.
    *
-   * @param count how many pending entries of each group and consumer at most; 0: all
+   * @param count the maximum number of pending entries per group and consumer; 0 for all
    */
   static void full(ReplyBuffer reply, StreamValue stream, long count) {
     long maximum = count == 0 ? Long.MAX_VALUE : count;

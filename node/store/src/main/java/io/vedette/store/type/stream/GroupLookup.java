@@ -7,15 +7,15 @@ import io.vedette.store.event.EventClass;
 /** The stream and group that a command names, and its consumer. */
 record GroupLookup(Execution x, int key, int groupName, StreamValue stream, StreamGroup group) {
   /**
-   * For commands that only read.
+   * Looks up a group for reading.
    *
-   * @return with a null group where there is no such stream or group
+   * @return a lookup with a null group if the stream or group is missing
    */
   static GroupLookup read(Execution x, int key, int groupName) {
     return of(x, key, groupName, x.find(key, StreamValue.KIND));
   }
 
-  /** For commands that change the group, which must be {@link #storeStream} then. */
+  /** Looks up a group for writing. Call {@link #storeStream} after the change. */
   static GroupLookup write(Execution x, int key, int groupName) {
     // As in Redis these count as readers of the key, although they write.
     StreamValue found = x.find(key, StreamValue.KIND);
@@ -30,12 +30,12 @@ record GroupLookup(Execution x, int key, int groupName, StreamValue stream, Stre
     return new GroupLookup(x, key, groupName, stream, group);
   }
 
-  /** Refuses unless there is such a stream and group. */
+  /** Throws if the stream or group is missing. */
   GroupLookup required() {
     return required("");
   }
 
-  /** The same with something behind the error's text. */
+  /** Like {@link #required()}, but appends a detail to the error message. */
   GroupLookup required(String detail) {
     if (group == null) {
       throw new CommandError(
@@ -54,7 +54,7 @@ record GroupLookup(Execution x, int key, int groupName, StreamValue stream, Stre
     return group.consumer(x.bytes(), x.offset(name), x.length(name));
   }
 
-  /** The same, seen now; created where missing, which is an effect. */
+  /** Returns the consumer and updates its seen time. A missing one is created and replicated. */
   StreamConsumer seenConsumer(int name, GroupEffects effects) {
     StreamConsumer consumer = consumer(name);
     if (consumer == null) {
@@ -67,7 +67,7 @@ record GroupLookup(Execution x, int key, int groupName, StreamValue stream, Stre
     return consumer;
   }
 
-  /** Keeps the stream after a change of the group; as in Redis nobody who watches is told. */
+  /** Stores the stream after a group has changed. As in Redis, watchers are not notified. */
   void storeStream() {
     x.putBackUnnoticed(key);
   }

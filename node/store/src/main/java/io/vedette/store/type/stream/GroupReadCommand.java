@@ -7,10 +7,7 @@ import io.vedette.store.command.KeyWait;
 import io.vedette.store.keyspace.ValueType;
 import java.util.List;
 
-/**
- * XREADGROUP: gives a consumer entries that nobody of its group was given yet, or shows it again
- * those that it has not acknowledged.
- */
+/** Implements XREADGROUP, which delivers new entries or redelivers a consumer's pending ones. */
 final class GroupReadCommand {
   private static final String MEANINGLESS_ID =
       "ERR The ? ID is meaningless in the context of XREADGROUP: you want to read the history of"
@@ -20,7 +17,7 @@ final class GroupReadCommand {
   private final Execution x;
   private final ReadOptions options;
 
-  /** Per stream, the id behind which unacknowledged entries are asked for; null: new ones. */
+  /** For each stream, the ID after which pending entries are read; null for new entries. */
   private final StreamId[] after;
 
   private GroupReadCommand(Execution x) {
@@ -86,11 +83,11 @@ final class GroupReadCommand {
       throw new CommandError(MEANINGLESS_ID.replace("?", x.text(argument)));
     }
     StreamId id = StreamIdText.parse(x, argument);
-    // As in Redis: nothing can follow this one, and it stands for new entries.
+    // As in Redis, the maximum ID requests new entries.
     return id.isMax() ? null : id;
   }
 
-  /** Answers for one stream, if there is something to answer. */
+  /** Writes the reply for one stream; returns false if there is nothing to return. */
   private boolean serve(int index) {
     int key = options.firstKey() + index;
     GroupEffects effects = new GroupEffects(x, key, options.group());

@@ -8,7 +8,7 @@ final class HeapUse {
     this.bytes = bytes;
   }
 
-  /** Something grew by so much; negative: shrank. */
+  /** Adds a size change in bytes, which may be negative. */
   void add(long more) {
     bytes += more;
   }

@@ -10,7 +10,7 @@ final class NackCommand {
   private static final int GROUP = 2;
   private static final int MODE = 3;
 
-  /** How the delivery counts that came to nothing. */
+  /** Specifies how the failed delivery affects the delivery count. */
   private enum Mode {
     SILENT,
     FAIL,
@@ -26,8 +26,8 @@ final class NackCommand {
   }
 
   /**
-   * @param deliveries negative: as the mode says
-   * @param force whether entries count that are not pending
+   * @param deliveries the new delivery count; negative to derive it from the mode
+   * @param force whether to include entries that are not pending
    */
   private record Options(Mode mode, List<StreamId> ids, long deliveries, boolean force) {}
 
@@ -42,7 +42,7 @@ final class NackCommand {
     for (StreamId id : options.ids) {
       PendingCursor at = group.pending.from(id);
       boolean pending = !at.isAtEnd() && at.id().equals(id);
-      // An entry that is gone stays with its consumer: the effect would acknowledge it.
+      // A deleted entry stays with its consumer, because the replicated XCLAIM would drop it.
       boolean moves = (pending || options.force) && found.stream().find(id) != null;
       if (moves) {
         long deliveries =

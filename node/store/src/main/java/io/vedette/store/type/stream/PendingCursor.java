@@ -1,15 +1,12 @@
 package io.vedette.store.type.stream;
 
-/**
- * A place in a {@link PendingTree}: at an id, from which it goes to the next higher ones, or behind
- * the last.
- */
+/** Iterates over a {@link PendingTree} in ascending ID order. */
 final class PendingCursor {
   private final PendingNode root;
   private PendingNode leaf;
   private int slot;
 
-  /** Stands at the first id that is not less than this one. */
+  /** Starts at the first ID that is not less than the given one. */
   PendingCursor(PendingNode root, StreamId from) {
     this.root = root;
     seek(from.ms(), from.seq());
@@ -36,12 +33,10 @@ final class PendingCursor {
     leaf = slot < node.slots ? node : null;
   }
 
-  /** Whether it stands behind the last id. */
   boolean isAtEnd() {
     return leaf == null;
   }
 
-  /** Goes to the next id. */
   void next() {
     slot++;
     if (slot == leaf.slots) {

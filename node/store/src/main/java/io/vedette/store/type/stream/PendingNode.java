@@ -23,16 +23,16 @@ final class PendingNode {
   /** A node with fewer slots is merged with a neighbour where there is room. */
   private static final int MERGE_BELOW = MAX_SLOTS / 4;
 
-  /** What nodes have in common after a merge, far from the size that splits again. */
+  /** The maximum size of a merged node; well below the split threshold. */
   private static final int MERGED_SLOTS = MAX_SLOTS * 3 / 4;
 
   private static final int FIRST_SLOTS = 4;
   private static final int OBJECT_BYTES = 32;
 
-  /** A tree may change it only as long as this is the tree's own. */
+  /** A tree may modify this node only if their epochs are equal. */
   final int epoch;
 
-  /** Words of a slot, the id first. */
+  /** The number of longs per slot, starting with the ID. */
   final int stride;
 
   int slots;
@@ -53,7 +53,7 @@ final class PendingNode {
     return new PendingNode(epoch, stride, 0, new long[FIRST_SLOTS * stride], null);
   }
 
-  /** A node above two others. */
+  /** Creates the parent of two nodes. */
   static PendingNode above(int epoch, PendingNode left, PendingNode right) {
     PendingNode node =
         new PendingNode(
@@ -63,7 +63,7 @@ final class PendingNode {
     return node;
   }
 
-  /** The same slots, for a younger epoch to change. */
+  /** Returns a writable copy for a newer epoch. */
   PendingNode copy(int inEpoch) {
     return new PendingNode(
         inEpoch, stride, slots, words.clone(), isLeaf() ? null : children.clone());
@@ -103,7 +103,7 @@ final class PendingNode {
     return slot < slots && words[slot * stride] == ms && words[slot * stride + 1] == seq;
   }
 
-  /** Index of the first slot whose id is not less; the end if all are. */
+  /** Returns the first slot whose ID is not less than this one, or the slot count. */
   int firstNotBelow(long ms, long seq) {
     int low = isLeaf() ? 0 : 1;
     int high = slots;
@@ -126,7 +126,7 @@ final class PendingNode {
 
   // ---- change
 
-  /** Makes room for an id in a leaf that is not full; what belongs to the id is 0. */
+  /** Inserts an ID with zeroed delivery data into a leaf that is not full. */
   void insert(int at, long ms, long seq) {
     if ((slots + 1) * stride > words.length) {
       words = Arrays.copyOf(words, Math.min(2 * slots, MAX_SLOTS) * stride);
@@ -155,7 +155,7 @@ final class PendingNode {
     }
   }
 
-  /** Moves the slots from an index on to a new node: all, some or none. */
+  /** Moves the slots from this index onward to a new node. Either node may end up empty. */
   PendingNode splitAt(int from) {
     PendingNode right =
         new PendingNode(
@@ -172,7 +172,7 @@ final class PendingNode {
     return right;
   }
 
-  /** Adds the slots of the node behind this one; of its first child the bound is given. */
+  /** Appends the slots of the right sibling, using the given bound for its first child. */
   void append(PendingNode next, long boundMs, long boundSeq) {
     int first = slots;
     if ((slots + next.slots) * stride > words.length) {

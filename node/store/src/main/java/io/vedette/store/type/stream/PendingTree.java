@@ -10,10 +10,10 @@ package io.vedette.store.type.stream;
  * than the tree's is cloned before it changes. Confined to one thread.
  */
 final class PendingTree {
-  /** As a consumer's number: there is no such id. */
+  /** The consumer number for an ID that is not in the tree. */
   static final int ABSENT = -2;
 
-  /** As a consumer's number: the id is nobody's yet. */
+  /** The consumer number for an ID that has no owner yet. */
   static final int NOBODY = -1;
 
   static final int TIME = PendingNode.ID_WORDS;
@@ -48,12 +48,12 @@ final class PendingTree {
     nodeBytes = shared.nodeBytes;
   }
 
-  /** What is pending in a group, with deliveries; {@code heap} is told what it occupies. */
+  /** Creates a group's tree, with delivery data. Its memory is accounted in {@code heap}. */
   static PendingTree ofGroup(HeapUse heap) {
     return new PendingTree(GROUP_WORDS, heap);
   }
 
-  /** What is pending for a consumer, the ids alone; {@code heap} is told what it occupies. */
+  /** Creates a consumer's tree, with IDs only. Its memory is accounted in {@code heap}. */
   static PendingTree ofConsumer(HeapUse heap) {
     return new PendingTree(PendingNode.ID_WORDS, heap);
   }
@@ -67,14 +67,14 @@ final class PendingTree {
     return size;
   }
 
-  /** Estimate of the heap that it occupies, which is within the sum that it reports to. */
+  /** Estimates this tree's share of its {@link HeapUse} total. */
   long memoryBytes() {
     return OBJECT_BYTES + nodeBytes;
   }
 
   // ---- change
 
-  /** Adds an id to those of a consumer; says whether it is new. */
+  /** Adds an ID to a consumer's tree; returns whether it is new. */
   boolean add(StreamId id) {
     int before = size;
     place(id);
@@ -82,9 +82,9 @@ final class PendingTree {
   }
 
   /**
-   * Sets the delivery of an id, which need not be there.
+   * Sets an ID's delivery data, adding the ID if necessary.
    *
-   * @return the number of the consumer that had it, or {@link #ABSENT}
+   * @return the number of the previous consumer, or {@link #ABSENT}
    */
   int put(StreamId id, long timeMs, long deliveries, int consumer) {
     int before = size;
@@ -104,7 +104,7 @@ final class PendingTree {
     return ++placeLeaf.words[placeWord + DELIVERIES];
   }
 
-  /** Finds the id in a leaf that may be changed, or adds it there. */
+  /** Finds or inserts an ID, and makes its leaf writable. */
   private void place(StreamId id) {
     root = own(root);
     PendingNode right = add(root, id.ms(), id.seq());
@@ -119,7 +119,7 @@ final class PendingTree {
     placeWord = slot * leaf.stride;
   }
 
-  /** Adds below a node that may be changed; returns the node to stand behind it, or null. */
+  /** Inserts below a writable node; returns the new right sibling after a split, or null. */
   private PendingNode add(PendingNode node, long ms, long seq) {
     if (!node.isLeaf()) {
       int slot = node.childFor(ms, seq);
@@ -165,7 +165,7 @@ final class PendingTree {
     return right;
   }
 
-  /** Splits a full node in halves; at an end when growing there, which leaves full nodes. */
+  /** Splits a full node in half, or at the end where it grows, so that nodes stay full. */
   private PendingNode split(PendingNode node, int growingAt) {
     boolean atEnd = growingAt == 0 || growingAt == node.slots;
     PendingNode right = node.splitAt(atEnd ? growingAt : node.slots / 2);
@@ -174,9 +174,9 @@ final class PendingTree {
   }
 
   /**
-   * Takes an id away.
+   * Removes an ID.
    *
-   * @return the number of the consumer that had it, 0 in the tree of a consumer, or {@link #ABSENT}
+   * @return the number of its consumer (0 in a consumer's tree), or {@link #ABSENT}
    */
   int remove(StreamId id) {
     int had = consumer(id);
@@ -221,7 +221,7 @@ final class PendingTree {
     }
   }
 
-  /** Moves the slots of the child behind a child to this one. */
+  /** Merges a child's right sibling into it. */
   private void merge(PendingNode node, int slot) {
     PendingNode left = ownChild(node, slot);
     PendingNode right = node.children[slot + 1];
@@ -257,12 +257,12 @@ final class PendingTree {
     return node.stride == GROUP_WORDS ? (int) node.words[slot * node.stride + CONSUMER] : 0;
   }
 
-  /** Stands at the first id; void once the tree changes. */
+  /** Returns a cursor at the first ID. It is invalid once the tree changes. */
   PendingCursor first() {
     return from(StreamId.MIN);
   }
 
-  /** Stands at the first id that is not less than this one; void once the tree changes. */
+  /** Returns a cursor at or after this ID. It is invalid once the tree changes. */
   PendingCursor from(StreamId id) {
     return new PendingCursor(root, id);
   }
@@ -282,13 +282,13 @@ final class PendingTree {
 
   // ---- sharing
 
-  /** Stands at the first of all ids that are there now, whatever becomes of the tree. */
+  /** Returns a cursor over a point-in-time view of all IDs. */
   PendingCursor freeze() {
     epoch++;
     return first();
   }
 
-  /** A tree of the same content; takes no longer if there is much. {@code sum} includes it. */
+  /** Returns a copy in constant time. {@code sum} must already include its memory. */
   PendingTree copy(HeapUse sum) {
     epoch++;
     return new PendingTree(this, sum);

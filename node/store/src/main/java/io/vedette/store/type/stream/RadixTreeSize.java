@@ -47,7 +47,7 @@ final class RadixTreeSize {
     return below - parting - 1 > 0 ? 1 : 0;
   }
 
-  /** How many bytes two ids begin with in common. */
+  /** Returns the length of the common prefix of two IDs, in bytes. */
   private static int shared(StreamNode one, StreamNode other) {
     long difference = one.ms ^ other.ms;
     return difference != 0

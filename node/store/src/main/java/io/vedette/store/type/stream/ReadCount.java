@@ -22,8 +22,8 @@ final class ReadCount {
   }
 
   /**
-   * Number of entries that the group has not read, if it can be told; below 0 if a client set the
-   * group's count too high.
+   * Returns the number of unread entries, if it can be determined. It is negative if a client set
+   * the entries-read counter too high.
    */
   static OptionalLong lag(StreamValue stream, StreamGroup group) {
     if (stream.length() == 0) {
@@ -31,7 +31,7 @@ final class ReadCount {
     }
     StreamId first = stream.firstId();
     if (group.lastDeliveredId.compareTo(first) < 0 && stream.maxDeletedId().compareTo(first) < 0) {
-      // Whatever was deleted before it was read: what is left is all that is still to come.
+      // All remaining entries are unread, regardless of earlier deletions.
       return OptionalLong.of(stream.length());
     }
     boolean counted =
@@ -42,10 +42,7 @@ final class ReadCount {
         : OptionalLong.of(stream.entriesAdded() - read);
   }
 
-  /**
-   * Whether an entry from this id on was deleted, be it that of the id; those before the first
-   * entry do not matter.
-   */
+  /** Whether an entry at or after this ID was deleted, ignoring those before the first entry. */
   private static boolean isDeletedFrom(StreamValue stream, StreamId id) {
     return stream.length() > 0
         && !stream.maxDeletedId().isZero()
@@ -54,8 +51,8 @@ final class ReadCount {
   }
 
   /**
-   * How many entries were added up to an id, or {@link StreamGroup#UNKNOWN}: can be told of the
-   * first and last one, and what lies beyond.
+   * Returns the number of entries added up to an ID, or {@link StreamGroup#UNKNOWN}. It cannot be
+   * determined for IDs between the first and last entries.
    */
   static long upTo(StreamValue stream, StreamId id) {
     if (stream.entriesAdded() == 0) {

@@ -5,15 +5,15 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 
 /**
- * What XREAD and XREADGROUP have before their keys.
+ * The options of XREAD and XREADGROUP.
  *
- * @param firstKey argument that is the first key
- * @param streams how many arguments are keys; as many ids follow
- * @param count how many entries of each stream at most; 0: all
- * @param timeoutMs how long to wait, 0 for ever; {@link #AT_ONCE} not to wait
- * @param timeoutWord argument that says so; 0: none
- * @param group argument that is the name of the group, the consumer behind it; 0: none
- * @param noAck whether entries count as acknowledged at once
+ * @param firstKey the argument index of the first key
+ * @param streams the number of keys; as many IDs follow
+ * @param count the maximum number of entries per stream; 0 for all
+ * @param timeoutMs the blocking timeout; 0 for no limit, {@link #AT_ONCE} not to block
+ * @param timeoutWord the argument index of the timeout; 0 for none
+ * @param group the argument index of the group, which the consumer follows; 0 for none
+ * @param noAck whether entries are acknowledged on delivery
  * @param claimIdleMs the idle time after which pending entries are claimed; negative for never
  */
 public record ReadOptions(
@@ -28,8 +28,6 @@ public record ReadOptions(
   static final long AT_ONCE = -1;
 
   /**
-   * Reads them.
-   *
    * @param grouped whether the command is XREADGROUP
    */
   public static ReadOptions of(Execution x, boolean grouped) {
@@ -99,7 +97,7 @@ public record ReadOptions(
     }
   }
 
-  /** The argument that is the id of a stream, the first being 0. */
+  /** Returns the argument index of the ID for a stream, counted from 0. */
   public int id(int stream) {
     return firstKey + streams + stream;
   }

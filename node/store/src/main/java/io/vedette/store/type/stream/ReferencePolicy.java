@@ -4,16 +4,16 @@ import io.vedette.store.command.Execution;
 
 /** Specifies how the deletion of an entry treats the consumer groups that refer to it. */
 enum ReferencePolicy {
-  /** It stays pending where it is. */
+  /** Keeps the entry in the groups' pending lists. */
   KEEPREF,
-  /** It is pending nowhere any more. */
+  /** Removes the entry from all pending lists. */
   DELREF,
-  /** It goes only if every group has read and acknowledged it. */
+  /** Deletes the entry only if every group has read and acknowledged it. */
   ACKED;
 
   private static final ReferencePolicy[] ALL = values();
 
-  /** The policy that an option names, or null if it is none. */
+  /** The policy that an option names, or null if there is none. */
   static ReferencePolicy named(Execution x, int argument) {
     for (ReferencePolicy policy : ALL) {
       if (x.is(argument, policy.name())) {

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** A small collection of uniquely named items, sorted by the bytes of their names. */
 final class SortedNames<T extends SortedNames.Named> {
-  /** What has a name, which never changes. */
+  /** An item with an immutable name. */
   interface Named {
     byte[] name();
   }
@@ -17,7 +17,9 @@ final class SortedNames<T extends SortedNames.Named> {
     this(0);
   }
 
-  /** Has room for so many from the start. */
+  /**
+   * @param room the initial capacity
+   */
   SortedNames(int room) {
     sorted = new ArrayList<>(room);
   }
@@ -26,18 +28,18 @@ final class SortedNames<T extends SortedNames.Named> {
     return sorted.size();
   }
 
-  /** All, in order; to be read only. */
+  /** Returns the sorted items. The list must not be modified. */
   List<T> all() {
     return sorted;
   }
 
-  /** The one of this name, or null. */
+  /** Returns the item with this name, or null. */
   T get(byte[] bytes, int offset, int length) {
     int index = find(bytes, offset, length);
     return index < 0 ? null : sorted.get(index);
   }
 
-  /** Adds one; says whether its name was free. */
+  /** Adds an item; returns false if its name is taken. */
   boolean add(T named) {
     int index = find(named.name(), 0, named.name().length);
     if (index >= 0) {
@@ -47,12 +49,12 @@ final class SortedNames<T extends SortedNames.Named> {
     return true;
   }
 
-  /** Takes one away that is here. */
+  /** Removes an item, which must be present. */
   void remove(T named) {
     sorted.remove(find(named.name(), 0, named.name().length));
   }
 
-  /** Index of a name, or one below 0 that says where it would be. */
+  /** Returns the index of a name, or a negative number that encodes its insertion point. */
   private int find(byte[] bytes, int offset, int length) {
     int low = 0;
     int high = sorted.size() - 1;

@@ -7,7 +7,7 @@ import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 
-/** XADD. Its effect carries the id that the entry got, and what was trimmed exactly. */
+/** Implements XADD. It is replicated with the assigned ID and an exact trim threshold. */
 final class StreamAddCommand {
   private static final CommandError ZERO_ID =
       new CommandError("ERR The ID specified in XADD must be greater than 0-0");
@@ -22,7 +22,7 @@ final class StreamAddCommand {
 
   private StreamAddCommand() {}
 
-  /** The arguments behind the id. */
+  /** The arguments after the ID. */
   private record Fields(Execution x, int first, int count) implements EntryFields {
     @Override
     public byte[] bytes() {

@@ -3,7 +3,7 @@ package io.vedette.store.type.stream;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 
-/** The commands on streams and their handlers; here those that ask about the whole stream. */
+/** Registers the stream commands, and implements those that query a whole stream. */
 public final class StreamCommands {
   static final int KEY = 1;
 

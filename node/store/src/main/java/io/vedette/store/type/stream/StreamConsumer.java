@@ -2,22 +2,22 @@ package io.vedette.store.type.stream;
 
 import io.vedette.store.keyspace.PackedEntry;
 
-/** A consumer of a group: when it was heard of, and the ids of what it was given. */
+/** A consumer in a group, with its activity times and pending IDs. */
 final class StreamConsumer implements SortedNames.Named {
-  /** As a time: never. */
+  /** The time value for an event that has not happened. */
   static final long NEVER = -1;
 
   private static final int OBJECT_BYTES = 72;
 
   private final byte[] name;
 
-  /** Stands for it in the group's deliveries. */
+  /** Identifies this consumer in the group's pending entries. */
   final int number;
 
-  /** When it last asked for something, in Unix milliseconds. */
+  /** The time of the last attempt to read or claim, in Unix milliseconds. */
   long seenTimeMs;
 
-  /** When it last got something to acknowledge, in Unix milliseconds, or {@link #NEVER}. */
+  /** The time of the last delivery that became pending, in Unix milliseconds, or {@link #NEVER}. */
   long activeTimeMs = NEVER;
 
   /** Ids that it has not acknowledged; changed by its group only. */

@@ -18,10 +18,10 @@ final class StreamCursor {
   private int index;
   private StreamNode node;
 
-  /** Where the entry ends that was visited, or when going back begins. */
+  /** The end of the current entry, or its start when iterating backward. */
   private int edge;
 
-  /** Where the edge is once the node is passed through. */
+  /** The value of {@link #edge} at which the node is exhausted. */
   private int farEdge;
 
   private long ms;
@@ -30,7 +30,7 @@ final class StreamCursor {
   private int fieldCount;
   private boolean sameFields;
 
-  /** The first value of an entry with the node's fields, else the first field. */
+  /** The position of the first field, or of the first value if the entry omits its fields. */
   private int contentAt;
 
   /**
@@ -76,7 +76,7 @@ final class StreamCursor {
     return false;
   }
 
-  /** Passes over an entry; whether it is there, and not deleted. */
+  /** Advances by one entry; returns false if that entry is deleted. */
   private boolean step() {
     byte[] bytes = node.bytes();
     entryAt = backwards ? node.before(edge) : edge;
@@ -125,7 +125,6 @@ final class StreamCursor {
     return new StreamId(ms, seq);
   }
 
-  /** Number of its fields. */
   int fieldCount() {
     return fieldCount;
   }
@@ -141,7 +140,7 @@ final class StreamCursor {
     replyFields(reply);
   }
 
-  /** Replies with an array of the entries that are left, up to so many; says how many. */
+  /** Replies with an array of up to {@code count} remaining entries; returns their number. */
   int replyAll(ReplyBuffer reply, long count) {
     int begun = reply.beginArray();
     int replied = 0;
@@ -176,13 +175,13 @@ final class StreamCursor {
     }
   }
 
-  /** Gets the texts of an entry. */
+  /** Receives the fields and values of an entry. */
   @FunctionalInterface
   interface FieldVisitor {
     void text(byte[] bytes, int offset, int length);
   }
 
-  /** Shows fields and values in turn. */
+  /** Visits alternating fields and values. */
   void forEachText(FieldVisitor visitor) {
     byte[] bytes = node.bytes();
     PackedText text = new PackedText();

@@ -10,7 +10,7 @@ import java.util.List;
  * acknowledged yet.
  */
 final class StreamGroup implements SortedNames.Named {
-  /** As a number of entries read: not known. */
+  /** The value of {@link #entriesRead} when it cannot be determined. */
   static final long UNKNOWN = -1;
 
   private static final byte[] GIVEN_BACK = "given-back".getBytes(StandardCharsets.US_ASCII);
@@ -22,7 +22,7 @@ final class StreamGroup implements SortedNames.Named {
   /** Id of the last entry that was given to a consumer as a new one. */
   StreamId lastDeliveredId;
 
-  /** Number of entries up to that one, deleted ones included, or {@link #UNKNOWN}. */
+  /** The entries up to {@link #lastDeliveredId}, including deleted ones, or {@link #UNKNOWN}. */
   long entriesRead;
 
   /** No entry that can be claimed was delivered before this time. */
@@ -33,10 +33,10 @@ final class StreamGroup implements SortedNames.Named {
 
   private final SortedNames<StreamConsumer> consumers;
 
-  /** Consumers at their numbers; null at those that are free. */
+  /** The consumers indexed by number; null for unused numbers. */
   private final List<StreamConsumer> numbered;
 
-  /** No number below is free. */
+  /** All consumer numbers below this one are in use. */
   private int lowestFree;
 
   StreamGroup(byte[] name, StreamId lastDeliveredId, long entriesRead, HeapUse heap) {
@@ -68,7 +68,7 @@ final class StreamGroup implements SortedNames.Named {
     }
   }
 
-  /** A group of the same content; {@code sum} includes what it occupies. */
+  /** Returns a copy. {@code sum} must already include its memory. */
   StreamGroup copy(HeapUse sum) {
     return new StreamGroup(this, sum);
   }
@@ -82,7 +82,7 @@ final class StreamGroup implements SortedNames.Named {
     return OBJECT_BYTES + PackedEntry.arrayBytes(name.length);
   }
 
-  /** Estimate of the heap that it occupies; goes over the consumers. */
+  /** Estimates the heap usage by visiting every consumer. */
   long memoryBytes() {
     long sum = ownBytes() + pending.memoryBytes();
     for (StreamConsumer consumer : consumers.all()) {
@@ -93,7 +93,7 @@ final class StreamGroup implements SortedNames.Named {
 
   // ---- consumers
 
-  /** The consumers in the order of their names; to be read only. */
+  /** The consumers in the order of their names; read-only. */
   List<StreamConsumer> consumers() {
     return consumers.all();
   }
@@ -103,12 +103,12 @@ final class StreamGroup implements SortedNames.Named {
     return consumers.get(bytes, offset, length);
   }
 
-  /** The consumer that a delivery names; null if it is nobody's. */
+  /** Returns the consumer with this number; null for a negative number. */
   StreamConsumer numbered(int number) {
     return number < 0 ? null : numbered.get(number);
   }
 
-  /** Adds a consumer of a name that is free; the name is kept. */
+  /** Adds a consumer with an unused name. The array is not copied. */
   StreamConsumer create(byte[] consumerName, long nowMs) {
     int number = lowestFree;
     while (number < numbered.size() && numbered.get(number) != null) {
@@ -138,7 +138,7 @@ final class StreamGroup implements SortedNames.Named {
 
   // ---- what is pending
 
-  /** Gives an entry to a consumer, whosever it was. */
+  /** Assigns a pending entry to a consumer, replacing any previous owner. */
   void assign(StreamId id, StreamConsumer to, long timeMs, long deliveries) {
     earliestDeliveryMs = Math.min(earliestDeliveryMs, timeMs);
     int had = pending.put(id, timeMs, deliveries, to.number);
@@ -151,7 +151,7 @@ final class StreamGroup implements SortedNames.Named {
     }
   }
 
-  /** Forgets an entry that was delivered; says whether it was pending. */
+  /** Removes a pending entry; returns whether it was pending. */
   boolean acknowledge(StreamId id) {
     int had = pending.remove(id);
     StreamConsumer consumer = numbered(had);

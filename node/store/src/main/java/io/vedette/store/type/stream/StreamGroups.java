@@ -31,7 +31,7 @@ final class StreamGroups {
     return heap.bytes();
   }
 
-  /** All groups; to be read only. */
+  /** All groups; read-only. */
   List<StreamGroup> all() {
     return groups.all();
   }
@@ -44,9 +44,9 @@ final class StreamGroups {
   /**
    * Adds a group.
    *
-   * @param name kept
-   * @param entriesRead as of {@link StreamGroup#entriesRead}
-   * @return null if there is one of this name
+   * @param name not copied
+   * @param entriesRead see {@link StreamGroup#entriesRead}
+   * @return null if the name is taken
    */
   StreamGroup create(byte[] name, StreamId lastDeliveredId, long entriesRead) {
     if (groups.get(name, 0, name.length) != null) {
@@ -63,7 +63,7 @@ final class StreamGroups {
     groups.remove(group);
   }
 
-  /** Groups of the same content, which share what neither changes. */
+  /** Returns a copy that shares the pending entries by copy-on-write. */
   StreamGroups copy() {
     return new StreamGroups(this);
   }

@@ -6,10 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The id of an entry: a time and a number within it, both unsigned. Its text is {@code ms-seq}.
+ * A stream entry ID, written as {@code ms-seq}. Both parts are unsigned.
  *
- * @param ms milliseconds since 1970, unless the client chose something else
- * @param seq counts the entries of the same time
+ * @param ms Unix milliseconds, unless the client chose another value
+ * @param seq the sequence number within the millisecond
  */
 public record StreamId(long ms, long seq) implements Comparable<StreamId> {
   /** Below every entry's id. */
@@ -17,10 +17,10 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
 
   public static final StreamId MAX = new StreamId(-1, -1);
 
-  /** Bytes of an id that is not text. */
+  /** The size of an ID in binary form. */
   static final int BYTES = 16;
 
-  /** Bytes of the longest text. */
+  /** The maximum length of an ID as text. */
   static final int LONGEST_TEXT = 41;
 
   static int compare(long ms, long seq, long otherMs, long otherSeq) {
@@ -33,7 +33,7 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
     return compare(ms, seq, other.ms, other.seq);
   }
 
-  /** Whether this is {@link #MIN}, which stands for none where an entry's id is meant. */
+  /** Whether this is {@link #MIN}, which also means "no entry". */
   public boolean isZero() {
     return (ms | seq) == 0;
   }
@@ -42,7 +42,7 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
     return (ms & seq) == -1;
   }
 
-  /** The id after this one; that of {@link #MAX} does not exist. */
+  /** Returns the next ID; throws for {@link #MAX}. */
   public StreamId next() {
     if (isMax()) {
       throw new IllegalStateException("the maximum stream ID has no successor");
@@ -50,7 +50,7 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
     return seq == -1 ? new StreamId(ms + 1, 0) : new StreamId(ms, seq + 1);
   }
 
-  /** The id before this one; that of {@link #MIN} does not exist. */
+  /** Returns the previous ID; throws for {@link #MIN}. */
   public StreamId previous() {
     if (isZero()) {
       throw new IllegalStateException("the minimum stream ID has no predecessor");
@@ -58,7 +58,7 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
     return seq == 0 ? new StreamId(ms - 1, -1) : new StreamId(ms, seq - 1);
   }
 
-  /** Writes an id as both numbers, the highest byte first, so that bytes sort as ids. */
+  /** Writes an ID in big endian, so that byte order matches ID order. */
   static void writeBytes(long ms, long seq, byte[] target) {
     for (int i = 0; i < Long.BYTES; i++) {
       target[i] = (byte) (ms >>> 56 - 8 * i);
@@ -66,7 +66,7 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
     }
   }
 
-  /** Writes the text of an id and answers the index after it. */
+  /** Writes an ID as text and returns the index after it. */
   static int write(long ms, long seq, char separator, byte[] target, int at) {
     int end = writeUnsigned(ms, target, at);
     target[end] = (byte) separator;
@@ -82,7 +82,6 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
     return at + digits.length;
   }
 
-  /** The text as bytes. */
   public byte[] text() {
     byte[] text = new byte[LONGEST_TEXT];
     return Arrays.copyOf(text, write(ms, seq, '-', text, 0));

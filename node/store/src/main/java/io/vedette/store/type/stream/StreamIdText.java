@@ -5,10 +5,10 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 
 /**
- * Reads ids in arguments.
+ * Parses stream IDs in arguments.
  *
- * <p>What counts as a number is what Redis takes for one: a text up to the first zero byte, and
- * beyond plain numbers whatever C's {@code strtoull} accepts, so leading blanks, zeros and signs.
+ * <p>As in Redis, a number ends at the first zero byte, and may have the leading spaces, zeros and
+ * signs that C's {@code strtoull} accepts.
  */
 public final class StreamIdText {
   /** Longest text of an id. */
@@ -23,7 +23,7 @@ public final class StreamIdText {
 
   private final byte[] bytes;
 
-  /** Where what is left to be read begins, and ends. */
+  /** The bounds of the unparsed text. */
   private int at;
 
   private final int end;
@@ -41,12 +41,12 @@ public final class StreamIdText {
     this.end = zero;
   }
 
-  /** The id in an argument; one of a time alone stands for the first of that time. */
+  /** Parses an ID. A missing sequence number defaults to 0. */
   public static StreamId parse(Execution x, int argument) {
     return new StreamIdText(x.bytes(), x.offset(argument), x.length(argument)).id(0);
   }
 
-  /** The ids in so many arguments, so that nothing is changed if one of them is wrong. */
+  /** Parses all IDs in advance, so that an invalid one fails the command before any change. */
   static StreamId[] parseAll(Execution x, int first, int count) {
     StreamId[] ids = new StreamId[count];
     for (int i = 0; i < count; i++) {
@@ -55,7 +55,7 @@ public final class StreamIdText {
     return ids;
   }
 
-  /** The id in an argument, or null if it is none. */
+  /** Parses an ID; returns null if it is invalid. */
   static StreamId parseOrNull(Execution x, int argument) {
     try {
       return parse(x, argument);
@@ -79,7 +79,7 @@ public final class StreamIdText {
     return new StreamId(text.number(text.end), 0);
   }
 
-  /** Whether an argument has the form {@code ms-*}: the number is for the stream to choose. */
+  /** Whether an argument has the form {@code ms-*}, for a generated sequence number. */
   static boolean leavesSequenceOpen(Execution x, int argument) {
     int length = x.length(argument);
     if (length < 2 || length > MAX_TEXT) {
@@ -89,7 +89,7 @@ public final class StreamIdText {
     return x.bytes()[last] == '*' && x.bytes()[last - 1] == '-';
   }
 
-  /** The first id of the range that an argument begins; {@code (} leaves the id itself out. */
+  /** Parses the start of a range. The prefix {@code (} makes it exclusive. */
   public static StreamId parseStart(Execution x, int argument) {
     if (!isExclusive(x, argument)) {
       return parseBound(x, argument, 0);
@@ -101,7 +101,7 @@ public final class StreamIdText {
     return id.next();
   }
 
-  /** The last id of the range that an argument ends. */
+  /** Parses the end of a range. */
   public static StreamId parseEnd(Execution x, int argument) {
     if (!isExclusive(x, argument)) {
       return parseBound(x, argument, -1);
@@ -151,7 +151,7 @@ public final class StreamIdText {
     return new StreamId(ms, number(end));
   }
 
-  /** The unsigned number up to a place. */
+  /** Parses an unsigned number that ends at this offset. */
   private long number(int to) {
     if (Decimal.isLong(bytes, at, to - at)) {
       long n = Decimal.parse(bytes, at, to - at);

@@ -5,7 +5,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 
-/** XINFO STREAM: what a stream is, in short or with entries and groups. */
+/** Implements XINFO STREAM, including its FULL form. */
 final class StreamInfoCommand {
   private static final int FULL = 3;
   private static final int COUNT = 4;

@@ -24,16 +24,16 @@ final class StreamNode {
   private static final int UNKNOWN_COUNT = 0xFFFF;
   private static final byte END = (byte) 0xFF;
 
-  /** Flags, both differences and the number of elements. */
+  /** The flags, both ID deltas and the element count. */
   private static final int FIXED_ELEMENTS = 4;
 
-  /** Counts of entries, deleted ones and fields, and the 0 behind the fields. */
+  /** The entry count, deleted count, field count and terminating 0. */
   private static final int MASTER_ELEMENTS = 4;
 
-  /** More than any element has beside its text. */
+  /** An upper bound for the encoding overhead of an element. */
   private static final int ELEMENT_OVERHEAD_BYTES = 10;
 
-  /** Up to here a node's room doubles whatever it needs. */
+  /** A node's capacity doubles up to this size, and then grows by half. */
   private static final int USUAL_BYTES = 4096;
 
   private static final int OBJECT_BYTES = 48;
@@ -57,7 +57,7 @@ final class StreamNode {
     this.size = size;
   }
 
-  /** A node for the entry of this id, which is still to be added, with its fields. */
+  /** Creates an empty node with the ID and field names of its first entry. */
   static StreamNode of(int epoch, StreamId id, EntryFields fields) {
     int room = HEADER_BYTES + 1 + MASTER_ELEMENTS * ELEMENT_OVERHEAD_BYTES + roomFor(fields, false);
     StreamNode node = new StreamNode(epoch, id.ms(), id.seq(), new byte[room], HEADER_BYTES + 1);
@@ -75,7 +75,7 @@ final class StreamNode {
     return node;
   }
 
-  /** A node that was written before; its listpack, which is kept, must be sound. */
+  /** Wraps a listpack, which must be valid and is not copied. */
   static StreamNode of(int epoch, StreamId id, byte[] listpack) {
     StreamNode node = new StreamNode(epoch, id.ms(), id.seq(), listpack, listpack.length);
     node.entries = (int) PackedElement.integer(listpack, HEADER_BYTES);
@@ -112,7 +112,7 @@ final class StreamNode {
     return size - 1;
   }
 
-  /** Entries that are there. */
+  /** Returns the number of live entries. */
   int entries() {
     return entries;
   }
@@ -126,20 +126,20 @@ final class StreamNode {
     return HEADER_BYTES + PackedElement.bytesAt(bytes, HEADER_BYTES);
   }
 
-  /** The place of the number of fields, behind which the fields are. */
+  /** Returns the position of the field count, which the field names follow. */
   int fieldsAt() {
     int at = deletedAt();
     return at + PackedElement.bytesAt(bytes, at);
   }
 
-  /** The place of the first entry, be it deleted or not. */
+  /** Returns the position of the first entry, even if it is deleted. */
   int firstAt() {
     int at = fieldsAt();
     int elements = (int) PackedElement.integer(bytes, at) + 2;
     return skip(at, elements);
   }
 
-  /** The place so many elements behind another. */
+  /** Returns the position after skipping this many elements. */
   int skip(int at, int elements) {
     int behind = at;
     for (int i = 0; i < elements; i++) {
@@ -148,7 +148,7 @@ final class StreamNode {
     return behind;
   }
 
-  /** The place of the entry that ends before a place. */
+  /** Returns the start of the entry that ends at this position. */
   int before(int end) {
     int at = PackedElement.before(bytes, end);
     for (long left = PackedElement.integer(bytes, at); left > 0; left--) {
@@ -157,7 +157,7 @@ final class StreamNode {
     return at;
   }
 
-  /** The id of the last entry, be it deleted or not. */
+  /** Returns the ID of the last entry, even if it is deleted. */
   StreamId lastId() {
     int at = before(end());
     int msAt = skip(at, 1);
@@ -167,7 +167,7 @@ final class StreamNode {
 
   // ---- changes
 
-  /** Adds the entry of an id above all others. */
+  /** Appends an entry, whose ID must be greater than all others. */
   void append(StreamId id, EntryFields fields) {
     boolean same = hasFields(fields);
     reserve(roomFor(fields, same));
@@ -205,13 +205,13 @@ final class StreamNode {
     return true;
   }
 
-  /** Flags the entry at a place as deleted; {@link #count} is to follow. */
+  /** Flags the entry at a position as deleted. Call {@link #count} afterwards. */
   void flagDeleted(int at) {
-    // Places must stay as they are, also where the flags came in a longer form than they need.
+    // Positions must not shift, even if the flags use a longer encoding than necessary.
     PackedElement.setBits(bytes, at, DELETED);
   }
 
-  /** Changes the counts of entries and deleted ones; places may change. */
+  /** Adjusts the counts of live and deleted entries. Positions may shift. */
   void count(int moreEntries, int moreDeleted) {
     entries += moreEntries;
     deleted += moreDeleted;
@@ -233,7 +233,7 @@ final class StreamNode {
     PackedElement.write(bytes, at, number);
   }
 
-  /** Gives back room that nobody is going to need. */
+  /** Releases spare capacity. */
   void trim() {
     if (size < bytes.length) {
       bytes = Arrays.copyOf(bytes, size);

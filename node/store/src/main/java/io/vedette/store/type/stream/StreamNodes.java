@@ -20,19 +20,19 @@ final class StreamNodes {
   private int epoch;
   private long nodeBytes;
 
-  /** What {@link #radixTreeNodes} last answered; 0 since a node came or went. */
+  /** Caches {@link #radixTreeNodes()}; reset to 0 when a node is added or removed. */
   private long radixTreeNodes;
 
   int size() {
     return to - from;
   }
 
-  /** A node, only to be read. */
+  /** Returns a node, which must not be modified. */
   StreamNode get(int index) {
     return nodes[from + index];
   }
 
-  /** The last node, only to be read; null if there is none. */
+  /** Returns the last node, which must not be modified; null if there is none. */
   StreamNode last() {
     return from == to ? null : nodes[to - 1];
   }
@@ -42,7 +42,7 @@ final class StreamNodes {
     return OBJECT_BYTES + PackedEntry.arrayBytes(nodes.length * Integer.BYTES) + nodeBytes;
   }
 
-  /** The same, counted node by node. */
+  /** Recomputes {@link #memoryBytes} by visiting every node. */
   long countedMemoryBytes() {
     long counted = OBJECT_BYTES + PackedEntry.arrayBytes(nodes.length * Integer.BYTES);
     for (int i = from; i < to; i++) {
@@ -75,7 +75,6 @@ final class StreamNodes {
     return low - 1 - from;
   }
 
-  /** Adds a node behind the last one. */
   void addLast(StreamNode node) {
     if (to == nodes.length) {
       ensureCapacity();
@@ -87,7 +86,7 @@ final class StreamNodes {
 
   private void ensureCapacity() {
     int size = to - from;
-    // Moved only when as many were removed as there are: so each node moves a few times at most.
+    // Compact only if half of the array is free, which keeps the amortized cost constant.
     boolean moves = from >= nodes.length / 2 && from > 0;
     StreamNode[] target = moves ? nodes : new StreamNode[nodes.length * 2];
     System.arraycopy(nodes, from, target, 0, size);
@@ -125,7 +124,7 @@ final class StreamNodes {
     return epoch;
   }
 
-  /** A node that may be changed, after which {@link #changed} must follow. */
+  /** Returns a writable node. Call {@link #changed} afterwards. */
   StreamNode own(int index) {
     StreamNode node = nodes[from + index];
     nodeBytes -= node.memoryBytes();
@@ -136,18 +135,18 @@ final class StreamNodes {
     return node;
   }
 
-  /** A node that {@link #own} gave is changed. */
+  /** Updates the memory accounting after a node from {@link #own} was modified. */
   void changed(StreamNode node) {
     nodeBytes += node.memoryBytes();
   }
 
-  /** The nodes as they are, which will not change. */
+  /** Returns a point-in-time view of the nodes. */
   StreamNode[] freeze() {
     epoch++;
     return Arrays.copyOfRange(nodes, from, to);
   }
 
-  /** Other nodes of the same entries, which share what neither changes. */
+  /** Returns a copy that shares the nodes by copy-on-write. */
   StreamNodes copy() {
     StreamNodes copy = new StreamNodes();
     copy.nodes = freeze();

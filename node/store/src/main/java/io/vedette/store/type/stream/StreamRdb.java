@@ -17,7 +17,7 @@ public final class StreamRdb implements StreamVisitor {
 
   private StreamRdb() {}
 
-  /** How a stream of this type byte is read; null if it is no stream. */
+  /** Returns the decoder for an RDB type; null if it is not a stream type. */
   public static RdbDecoder decoder(int type) {
     return StreamReader.reads(type) ? new StreamReader(type, new StreamRdb()) : null;
   }
@@ -82,7 +82,7 @@ public final class StreamRdb implements StreamVisitor {
     ownerless--;
   }
 
-  /** Who asks for idle ones with XAUTOCLAIM gets these. */
+  /** Assigns a released entry to the placeholder consumer, where XAUTOCLAIM finds it. */
   @Override
   public void givenBack(Id id) throws RdbException {
     consumer = group.holderOfGivenBack();

@@ -18,7 +18,7 @@ public final class StreamValue implements Value {
           },
           StreamValue::new);
 
-  /** Most bytes of a node, and of an entry's fields and values; Redis's own limit. */
+  /** Redis's size limit for a node, and for an entry's fields and values. */
   static final long MAX_NODE_BYTES = 1L << 30;
 
   /** This object and up to three ids. */
@@ -92,7 +92,7 @@ public final class StreamValue implements Value {
     return new FrozenStream(this);
   }
 
-  // ---- what is known of it
+  // ---- metadata
 
   /** Number of entries. */
   public long length() {
@@ -129,12 +129,12 @@ public final class StreamValue implements Value {
 
   // ---- entries
 
-  /** Visits the entries of these ids and those between, the lowest first. */
+  /** Returns a cursor over an inclusive ID range, in ascending order. */
   StreamCursor range(StreamId first, StreamId last) {
     return new StreamCursor(nodes, first, last, false);
   }
 
-  /** The same, the highest first. */
+  /** Like {@link #range}, in descending order. */
   StreamCursor rangeBackwards(StreamId first, StreamId last) {
     return new StreamCursor(nodes, first, last, true);
   }
@@ -156,7 +156,7 @@ public final class StreamValue implements Value {
     return entries.next() ? entries.id() : StreamId.MIN;
   }
 
-  /** The id that an entry gets which is added now; null if there is none left. */
+  /** Returns the next generated ID; null if the IDs are exhausted. */
   StreamId nextId(long nowMs) {
     if (nowMs > lastId.ms() && lastId.ms() >= 0) {
       return new StreamId(nowMs, 0);
@@ -168,7 +168,7 @@ public final class StreamValue implements Value {
   void append(StreamId id, EntryFields fields, PackedLimits limits) {
     StreamNode tail = nodes.last();
     if (tail != null && isFull(tail, fields, limits)) {
-      // Room that a view shares must stay as it is.
+      // A node that a view shares must be copied before it is trimmed.
       StreamNode full = nodes.own(nodes.size() - 1);
       full.trim();
       nodes.changed(full);
@@ -219,7 +219,7 @@ public final class StreamValue implements Value {
     return removed;
   }
 
-  /** The same as trimming does it, which leaves {@link #maxDeletedId} alone. */
+  /** Like {@link #delete}, but does not update {@link #maxDeletedId}. Used for trimming. */
   boolean remove(StreamId id) {
     StreamCursor entry = find(id);
     if (entry == null) {
@@ -241,7 +241,7 @@ public final class StreamValue implements Value {
     return true;
   }
 
-  /** Takes the whole first node away, {@link #findFirstId} is to follow; says how many entries. */
+  /** Removes the first node and returns its entry count. Call {@link #findFirstId} afterwards. */
   long removeFirstNode() {
     int entries = nodes.get(0).entries();
     nodes.remove(0);
@@ -250,11 +250,11 @@ public final class StreamValue implements Value {
   }
 
   /**
-   * Deletes entries of the first node from the start; {@link #findFirstId} is to follow.
+   * Deletes leading entries of the first node. Call {@link #findFirstId} afterwards.
    *
-   * @param minId where to end; null to go by the number of entries
-   * @param maxLength of how many entries to end if there is no such id
-   * @return how many
+   * @param minId the lowest ID to keep; null to trim by length
+   * @param maxLength the target length if {@code minId} is null
+   * @return the number of deleted entries
    */
   long trimFirstNode(StreamId minId, long maxLength) {
     StreamNode own = nodes.own(0);
@@ -266,14 +266,14 @@ public final class StreamValue implements Value {
       own.flagDeleted(entries.entryAt());
       trimmed++;
     }
-    // With an entry that was deleted behind the last of these it stays, empty, as in Redis.
+    // As in Redis, the node stays even if only deleted entries remain in it.
     own.count(-trimmed, trimmed);
     nodes.changed(own);
     length -= trimmed;
     return trimmed;
   }
 
-  /** Looks which entry is the first one now. */
+  /** Recomputes the ID of the first entry. */
   void findFirstId() {
     StreamCursor entries = range(StreamId.MIN, StreamId.MAX);
     firstId = entries.next() ? entries.id() : StreamId.MIN;
@@ -281,7 +281,7 @@ public final class StreamValue implements Value {
 
   // ---- restoring
 
-  /** Sets what is known of the ids, as XSETID or a snapshot says. */
+  /** Sets the ID metadata from XSETID or a snapshot. */
   void restoreIds(StreamId lastId, StreamId firstId, StreamId maxDeletedId, long entriesAdded) {
     this.lastId = lastId;
     this.firstId = firstId;

@@ -8,7 +8,7 @@ import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 
-/** The commands that take entries away, or set what is known of the ids. */
+/** Implements the commands that remove stream entries or set the ID metadata. */
 final class StreamWriteCommands {
   private static final int FIRST_ID = 2;
   private static final int ID = 2;

@@ -5,18 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Down to what a stream is to be trimmed.
+ * The trim options of XADD and XTRIM.
  *
- * @param minId ids below it go; null to go by the number of entries
- * @param maxLength how many entries stay if there is no such id
- * @param approximate whether only whole nodes are taken away
- * @param limit most entries to take away; 0: any number
- * @param thresholdArgument where the command says so
+ * @param minId the lowest ID to keep; null to trim by length
+ * @param maxLength the target length if {@code minId} is null
+ * @param approximate whether to remove only whole nodes
+ * @param limit the maximum number of entries to remove; 0 for no limit
+ * @param thresholdArgument the argument index of the threshold
  */
 record TrimRequest(
     StreamId minId, long maxLength, boolean approximate, long limit, int thresholdArgument) {
 
-  /** Takes entries away from the stream's start; says how many. */
+  /** Trims the stream; returns the number of removed entries. */
   long apply(StreamValue stream) {
     long trimmed = takeAway(stream);
     if (trimmed > 0) {
@@ -25,7 +25,7 @@ record TrimRequest(
     return trimmed;
   }
 
-  /** The same entry by entry, for a policy that looks at the groups. */
+  /** Trims entry by entry, for a policy that depends on the consumer groups. */
   long apply(StreamValue stream, EntryRemoval removal) {
     int index = 0;
     while (index < stream.nodes().size()) {
@@ -76,7 +76,7 @@ record TrimRequest(
     return trimmed;
   }
 
-  /** Whether nothing of the node stays. */
+  /** Whether the whole node can be removed. */
   private boolean isWhole(StreamValue stream, StreamNode node) {
     return minId == null
         ? stream.length() - node.entries() >= maxLength
@@ -84,14 +84,14 @@ record TrimRequest(
   }
 
   /**
-   * Whether an argument of the command is another one in its effect: what was approximate must be
-   * exact there, so that it has the same result whatever the nodes are.
+   * Whether an argument is rewritten for replication. An approximate trim becomes exact, so that
+   * its result does not depend on the node layout.
    */
   boolean rewrites(int argument) {
     return approximate && (argument == thresholdArgument || argument == thresholdArgument - 1);
   }
 
-  /** Adds such an argument to an effect; the stream is trimmed. */
+  /** Appends a rewritten argument. Call it after the stream is trimmed. */
   void rewrite(Effects effects, int argument, StreamValue stream) {
     if (argument < thresholdArgument) {
       effects.arg("=");

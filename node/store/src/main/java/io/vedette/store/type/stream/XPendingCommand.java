@@ -13,10 +13,10 @@ final class XPendingCommand {
   private static final int GROUP = 2;
 
   /**
-   * Which entries to list.
+   * The entries to list.
    *
-   * @param minIdleMs how long ago they must have been delivered
-   * @param consumer argument that is the consumer whose they are, or -1
+   * @param minIdleMs the minimum time since their last delivery
+   * @param consumer the argument index of the consumer filter, or -1
    */
   private record Range(long minIdleMs, StreamId first, StreamId last, long count, int consumer) {
     static Range of(Execution x) {

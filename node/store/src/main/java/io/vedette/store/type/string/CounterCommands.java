@@ -8,7 +8,7 @@ import io.vedette.store.keyspace.PackedEntry;
 import io.vedette.store.number.LongDouble;
 import java.nio.charset.StandardCharsets;
 
-/** Strings as numbers. */
+/** Implements the commands that increment and decrement numeric strings. */
 final class CounterCommands {
   private static final int KEY = 1;
 

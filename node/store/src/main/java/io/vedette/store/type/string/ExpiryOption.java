@@ -10,10 +10,10 @@ final class ExpiryOption {
   private ExpiryOption() {}
 
   /**
-   * Unix milliseconds of an expiry argument; {@link Database#NO_EXPIRY} if the argument is 0, which
-   * is no argument's index.
+   * Parses an expiry argument as Unix milliseconds; returns {@link Database#NO_EXPIRY} for the
+   * argument index 0.
    *
-   * @throws CommandError if it is no number, not positive, or beyond the range of time
+   * @throws CommandError if it is not a positive integer, or on overflow
    */
   static long atMs(Execution x, int argument, ExpiryUnit unit) {
     if (argument == 0) {

@@ -8,7 +8,7 @@ import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
 
-/** Reading whole strings, among them the commands that delete or expire what they read. */
+/** Implements the commands that read whole strings, including GETDEL and GETEX. */
 final class GetCommands {
   private static final int KEY = 1;
 
@@ -43,7 +43,7 @@ final class GetCommands {
     }
   }
 
-  /** DELIFEQ: deletes a string that is what the client thinks; so a lock is given back. */
+  /** DELIFEQ: deletes a string if it has the expected value, typically to release a lock. */
   static void delIfEqual(Execution x) {
     Object entry = x.db().peek(x.bytes(), x.offset(KEY), x.length(KEY));
     boolean equal = StringEntry.equalsArgument(entry, x, KEY + 1);
@@ -53,7 +53,7 @@ final class GetCommands {
     x.reply().integer(equal ? 1 : 0);
   }
 
-  /** DELEX: the same with any condition, or none. */
+  /** DELEX: deletes a key, with an optional condition on its value. */
   static void delIf(Execution x) {
     Object entry = x.db().peek(x.bytes(), x.offset(KEY), x.length(KEY));
     boolean deletes = entry != null;

@@ -7,7 +7,7 @@ import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
 
-/** Setting several strings at once. */
+/** Implements the commands that set several strings at once. */
 final class MultiSetCommands {
   private static final int FIRST_PAIR = 2;
   private static final String INVALID_COUNT = "ERR invalid numkeys value";
@@ -30,7 +30,7 @@ final class MultiSetCommands {
     x.reply().integer(1);
   }
 
-  /** MSETEX: a number of keys, these with their values, and options as those of SET. */
+  /** MSETEX: takes a key count, key-value pairs, and options like those of SET. */
   static void mSetEx(Execution x) {
     long keys = x.integerAtLeast(1, 1, INVALID_COUNT);
     if (keys > Integer.MAX_VALUE) {
@@ -74,7 +74,7 @@ final class MultiSetCommands {
     x.reply().integer(1);
   }
 
-  /** As MSET, or as a SET of each key: older replicas know these. */
+  /** Replicates as MSET, or as one SET per key, which older replicas understand. */
   private static void effect(Execution x, int end, boolean keepsExpiry, long expiresAtMs) {
     Effects effects = x.effects().together();
     boolean isPlain = !keepsExpiry && expiresAtMs == 0;

@@ -63,7 +63,7 @@ final class RangeCommands {
     return entry;
   }
 
-  /** Writes an argument into the string, which becomes one that can grow. */
+  /** Writes an argument into the string, converting it to a growable value. */
   private static void write(Execution x, Object entry, int at, int argument) {
     if (entry == null || entry instanceof byte[]) {
       byte[] before = StringEntry.copy(entry);

@@ -5,25 +5,22 @@ import io.vedette.store.keyspace.PackedEntry;
 import io.vedette.store.keyspace.StringValue;
 
 /**
- * A string's bytes where they lie, for commands that only read them. Valid until the next change of
- * the key space; not to be written.
+ * A read-only view of a string's bytes, valid until the keyspace next changes.
  *
- * @param array the array that holds them, and perhaps others
- * @param offset where they start
- * @param length how many they are
+ * @param array the backing array, which may also hold other data
  */
 public record StringBytes(byte[] array, int offset, int length) {
   private static final StringBytes NONE = new StringBytes(new byte[0], 0, 0);
 
-  /** Whether an entry is a string. */
   public static boolean isString(Object entry) {
     return StringEntry.isString(entry);
   }
 
   /**
-   * The bytes of an entry from {@link Database#find}; of a number its decimal form, of null none.
+   * Returns the bytes of an entry from {@link Database#find}: decimal digits for an integer, and
+   * empty for null.
    *
-   * @throws io.vedette.store.command.CommandError if the entry is no string
+   * @throws io.vedette.store.command.CommandError if the entry is not a string
    */
   public static StringBytes of(Object entry) {
     if (entry == null) {

@@ -2,7 +2,7 @@ package io.vedette.store.type.string;
 
 import io.vedette.store.command.Commands;
 
-/** The commands of strings and their handlers. */
+/** Registers the string commands. */
 public final class StringCommands {
   private StringCommands() {}
 

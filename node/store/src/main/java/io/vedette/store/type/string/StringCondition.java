@@ -27,7 +27,7 @@ enum StringCondition {
     this.byDigest = byDigest;
   }
 
-  /** The condition that an option names, or null if it is none. */
+  /** The condition that an option names, or null if there is none. */
   static StringCondition named(Execution x, int argument) {
     for (StringCondition condition : ALL) {
       if (x.is(argument, condition.name())) {
@@ -38,11 +38,11 @@ enum StringCondition {
   }
 
   /**
-   * Whether it holds; of a missing key nothing is equal to anything.
+   * Whether the condition holds. A missing key equals nothing.
    *
-   * @param entry null if there is no such key
-   * @param argument what the string is compared with
-   * @throws CommandError if the entry is no string, or the argument no digest
+   * @param entry null if the key is missing
+   * @param argument the index of the expected value or digest
+   * @throws CommandError if the entry is not a string, or the digest is invalid
    */
   boolean holds(Object entry, Execution x, int argument) {
     return wantsEqual

@@ -11,9 +11,9 @@ import io.vedette.store.keyspace.PackedEntry;
 import io.vedette.store.keyspace.StringValue;
 import java.util.Arrays;
 
-/** Entries as strings, whichever of the three ways they are kept in: packed, number, or value. */
+/** Accesses string entries in any representation: packed bytes, integer or value object. */
 final class StringEntry {
-  /** Longest string that there may be. */
+  /** The maximum length of a string. */
   static final long MAX_BYTES = RespLimits.AUTHENTICATED.maxBulkBytes();
 
   private static final byte[] EMPTY = {};
@@ -46,7 +46,6 @@ final class StringEntry {
     }
   }
 
-  /** Whether the entry is a string. */
   static boolean isString(Object entry) {
     return entry instanceof byte[] packed && PackedEntry.isString(packed)
         || entry instanceof ObjectEntry object && object.value() instanceof StringValue;
@@ -59,7 +58,7 @@ final class StringEntry {
     }
   }
 
-  /** The value of a string that is not packed; refuses what is no string. */
+  /** Returns the value of an unpacked string; throws WRONGTYPE for other types. */
   static StringValue value(Object entry) {
     if (entry instanceof ObjectEntry object && object.value() instanceof StringValue value) {
       return value;
@@ -96,13 +95,11 @@ final class StringEntry {
     return text;
   }
 
-  /**
-   * The string as a number; {@link CommandError#NOT_AN_INTEGER} if it is none in canonical form.
-   */
+  /** Parses the string as a canonical integer, or throws {@link CommandError#NOT_AN_INTEGER}. */
   static long integer(Object entry) {
     if (entry instanceof byte[] packed && PackedEntry.isString(packed)) {
       if (!PackedEntry.isInteger(packed)) {
-        // Canonical numbers are always kept as such when they are packed.
+        // A packed string that is a canonical integer would have been stored as a number.
         throw CommandError.NOT_AN_INTEGER;
       }
       return PackedEntry.integer(packed);
@@ -114,7 +111,7 @@ final class StringEntry {
     return Decimal.parse(value.bytes(), 0, value.length());
   }
 
-  /** The first change of a command: if there is no memory for it, nothing has changed. */
+  /** Must be the command's first change, so that an OOM error leaves the data unchanged. */
   static void write(StringValue value, int at, byte[] source, int offset, int count) {
     try {
       value.write(at, source, offset, count);
@@ -131,9 +128,9 @@ final class StringEntry {
   }
 
   /**
-   * Whether there is an entry, and its string is that of an argument.
+   * Whether the entry exists and equals an argument.
    *
-   * @throws io.vedette.store.command.CommandError if the entry is no string
+   * @throws io.vedette.store.command.CommandError if the entry is not a string
    */
   static boolean equalsArgument(Object entry, Execution x, int argument) {
     StringBytes bytes = StringBytes.of(entry);

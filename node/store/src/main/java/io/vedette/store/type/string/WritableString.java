@@ -7,11 +7,11 @@ import io.vedette.store.keyspace.PackedEntry;
 import io.vedette.store.keyspace.StringValue;
 
 /**
- * A string to be changed byte by byte where it lies. Only for the command that opened it, which
- * must tell what it did with {@link #changed}.
+ * A string opened for modification in place. It is valid for one command, which must report its
+ * changes with {@link #changed}.
  */
 public final class WritableString {
-  /** Up to here OBJECT ENCODING shows whether a string was ever changed. */
+  /** Strings up to this length are unpacked, so that OBJECT ENCODING reports {@code raw}. */
   private static final int EMBEDDED_BYTES = 44;
 
   private static final byte[] NOTHING = {};
@@ -48,7 +48,7 @@ public final class WritableString {
         isPacked ? new StringValue(StringEntry.copy(entry), length) : StringEntry.value(entry);
     StringEntry.write(value, Math.max(length, minimumBytes), NOTHING, 0, 0);
     if (isPacked) {
-      // Whether this changes anything is for the command to say.
+      // Do not notify watchers yet: the command decides whether anything has changed.
       int at = x.offset(key);
       entry = x.db().putSilently(x.bytes(), at, x.length(key), value, Database.KEEP_EXPIRY);
     }
@@ -68,12 +68,10 @@ public final class WritableString {
     return array;
   }
 
-  /** Where the string starts. */
   public int offset() {
     return offset;
   }
 
-  /** Number of its bytes. */
   public int length() {
     return length;
   }
@@ -84,9 +82,9 @@ public final class WritableString {
   }
 
   /**
-   * Must follow if the string grew or bytes were changed: for watchers, memory and replication.
+   * Updates watchers, memory accounting and replication after the string grew or changed.
    *
-   * @param changes how many, for the save points
+   * @param changes the number of changes to count toward the save points
    */
   public void changed(Execution x, int changes) {
     x.db().changed(entry);

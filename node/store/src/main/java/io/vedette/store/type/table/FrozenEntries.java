@@ -5,9 +5,7 @@ import io.vedette.store.keyspace.FrozenValue;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/**
- * A large collection at one instant, as RDB has most of them: a count, and one entry after another.
- */
+/** A point-in-time view of a large collection, encoded in RDB as a count and the entries. */
 public final class FrozenEntries implements FrozenValue {
   private final int rdbType;
   private final int size;

@@ -16,7 +16,6 @@ public enum MemberLayout {
 
   private static final int SCORE_BYTES = 8;
 
-  /** Where the member starts. */
   public int memberOffset(byte[] entry) {
     return switch (this) {
       case WHOLE -> 0;
@@ -31,7 +30,6 @@ public enum MemberLayout {
     };
   }
 
-  /** How long the member is. */
   public int memberLength(byte[] entry) {
     return switch (this) {
       case WHOLE -> entry.length;

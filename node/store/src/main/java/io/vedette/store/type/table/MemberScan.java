@@ -22,7 +22,7 @@ final class MemberScan {
   /** A directory is an array, so no segment is deeper. */
   private static final int PREFIX_BITS = 30;
 
-  /** A call gives up after this many empty homes per requested entry; sparse tables need it. */
+  /** Limits the home slots visited per requested entry, to bound the work on sparse tables. */
   private static final long MAX_HOMES_PER_ENTRY = 10;
 
   private static final int MIN_HOMES = MemberSegment.MAX_SLOTS;
@@ -66,7 +66,7 @@ final class MemberScan {
         | home;
   }
 
-  /** Visits the entries whose home is in a range: they lie there and up to the cluster's end. */
+  /** Visits the entries whose home slot is in a range, probing to the end of the cluster. */
   private static int visitHomes(
       MemberSegment segment, int from, int until, Consumer<byte[]> visitor) {
     int visited = 0;

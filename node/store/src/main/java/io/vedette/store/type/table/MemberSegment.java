@@ -17,10 +17,10 @@ final class MemberSegment {
   /** Number of leading hash bits that all entries here share. */
   final int depth;
 
-  /** Those bits, left aligned. */
+  /** The shared hash bits, left-aligned. */
   final long prefix;
 
-  /** A table may change it only as long as this is the table's own. */
+  /** A table may modify this segment only if their epochs are equal. */
   final int epoch;
 
   char[] tags;
@@ -40,7 +40,7 @@ final class MemberSegment {
     this.count = count;
   }
 
-  /** The same entries, for a younger epoch to change. */
+  /** Returns a writable copy for a newer epoch. */
   MemberSegment copy(int inEpoch) {
     return new MemberSegment(depth, prefix, inEpoch, tags.clone(), slots.clone(), count);
   }
@@ -75,7 +75,7 @@ final class MemberSegment {
     return -1;
   }
 
-  /** The entry that so many come before. */
+  /** Returns the entry at this index in iteration order. */
   byte[] ranked(int rank) {
     int slot = 0;
     for (int before = rank; before > 0 || tags[slot] == 0; slot++) {
@@ -84,7 +84,7 @@ final class MemberSegment {
     return slots[slot];
   }
 
-  /** Beyond 7 of 8 slots probing becomes long; one is always free, where it ends. */
+  /** Limits the load factor to 7/8. One slot always stays free, so that probing terminates. */
   boolean isFull() {
     return count >= slots.length - Math.max(1, slots.length >>> 3);
   }
@@ -104,7 +104,7 @@ final class MemberSegment {
     count++;
   }
 
-  /** Moves all entries to so many slots, enough for them; tags hold all it takes. */
+  /** Moves the entries to a new capacity, which must fit them. The tags avoid rehashing. */
   void resize(int capacity) {
     char[] oldTags = tags;
     byte[][] oldSlots = slots;
@@ -139,7 +139,7 @@ final class MemberSegment {
   /** Puts each entry into one of two segments, by its next hash bit. */
   void splitInto(MemberSegment low, MemberSegment high, MemberLayout layout) {
     long next = Long.MIN_VALUE >>> depth;
-    // All hashes first: entries lie all over the heap, and so the waits for them overlap.
+    // Compute all hashes first, so that the cache misses overlap.
     long[] hashes = new long[slots.length];
     for (int i = 0; i < slots.length; i++) {
       if (slots[i] != null) {

@@ -17,19 +17,19 @@ import java.util.random.RandomGenerator;
  * <p>Confined to one thread. A frozen view may be read on that thread at any later time.
  */
 public final class MemberTable {
-  /** Buddies are merged when together they hold no more; far below the size that splits again. */
+  /** The combined size at which buddy segments merge; far below the split threshold. */
   private static final int MERGE_BELOW = MemberSegment.MAX_SLOTS / 4;
 
-  /** Up to this mean fill hardly any segment is so far above the mean that it splits. */
+  /** The target mean of entries per segment, low enough that few segments split. */
   private static final long USUAL_ENTRIES = 380;
 
   private static final int MAX_INITIAL_DEPTH = 20;
   private static final int OBJECT_BYTES = 96;
 
-  /** As many random draws as this take longer than to go through the slots of one segment. */
+  /** This many random draws cost more than scanning one segment. */
   private static final int SLOW_DRAWS = 4;
 
-  /** Drawn once a process and never shown, so that nobody can choose members that collide. */
+  /** Chosen once per process and never revealed, to prevent hash flooding. */
   private static final long SEED = new SecureRandom().nextLong();
 
   private final MemberLayout layout;
@@ -51,15 +51,12 @@ public final class MemberTable {
   private MemberSegment locatedSegment;
   private int locatedSlot;
 
-  /** An empty table. */
   public MemberTable(MemberLayout layout) {
     this(layout, 0);
   }
 
   /**
-   * An empty table.
-   *
-   * @param expected how many entries it will have: room is made at once, which spares moving them
+   * @param expected the number of entries for which the table is presized
    */
   public MemberTable(MemberLayout layout, long expected) {
     this.layout = layout;
@@ -109,7 +106,7 @@ public final class MemberTable {
 
   // ---- access
 
-  /** The entry of a member, or null; to be read only. */
+  /** The entry of a member, or null; read-only. */
   public byte[] get(byte[] member, int offset, int length) {
     long hash = KeyHash.hash(SEED, member, offset, length);
     MemberSegment segment = segmentOf(hash);
@@ -118,8 +115,8 @@ public final class MemberTable {
   }
 
   /**
-   * As {@link #get}; then {@link #putLocated} or {@link #removeLocated} may follow at once, which
-   * spares looking the member up again.
+   * Like {@link #get}, but remembers the slot for an immediately following {@link #putLocated} or
+   * {@link #removeLocated}.
    */
   public byte[] locate(byte[] member, int offset, int length) {
     locatedHash = KeyHash.hash(SEED, member, offset, length);
@@ -150,7 +147,7 @@ public final class MemberTable {
     size++;
   }
 
-  /** Takes away the entry of the member that was {@linkplain #locate located}, and found, last. */
+  /** Removes the entry that the last {@link #locate} found. */
   public void removeLocated() {
     MemberSegment segment = own(locatedSegment);
     locatedSegment = null;
@@ -165,14 +162,14 @@ public final class MemberTable {
     }
   }
 
-  /** Puts an entry in place of that of the same member, which is returned, or null. */
+  /** Adds or replaces a member's entry; returns the previous entry, or null. */
   public byte[] put(byte[] entry) {
     byte[] old = locate(entry, layout.memberOffset(entry), layout.memberLength(entry));
     putLocated(entry);
     return old;
   }
 
-  /** Takes away the entry of a member; returns it, or null. */
+  /** Removes and returns a member's entry; null if there is none. */
   public byte[] remove(byte[] member, int offset, int length) {
     byte[] old = locate(member, offset, length);
     if (old != null) {
@@ -181,16 +178,16 @@ public final class MemberTable {
     return old;
   }
 
-  /** An entry, each equally likely; the table must not be empty. */
+  /** Returns a uniformly random entry. The table must not be empty. */
   public byte[] random(RandomGenerator random) {
-    // A table that has shrunk keeps its directory: there nearly all draws would meet nothing.
+    // A shrunken table keeps its directory, so nearly all draws would miss.
     long places = (long) directory.length * MemberSegment.MAX_SLOTS;
     if (places > (long) size * (SLOW_DRAWS + segments)) {
       return ranked(random.nextInt(size));
     }
     while (true) {
       MemberSegment segment = segmentOf(random.nextLong());
-      // A segment that covers more of the hash space is met more often, in proportion.
+      // A segment is drawn in proportion to its share of the hash space.
       int weightBits = 64 - shift - segment.depth;
       if (weightBits > 0 && random.nextLong() >>> 1 >>> 63 - weightBits != 0) {
         continue;
@@ -202,7 +199,7 @@ public final class MemberTable {
     }
   }
 
-  /** The entry that so many come before in the table's own order. */
+  /** Returns the entry at this index in iteration order. */
   private byte[] ranked(int rank) {
     MemberSegment segment = directory[0];
     int before = rank;
@@ -234,18 +231,18 @@ public final class MemberTable {
     }
   }
 
-  /** A walk over all entries; void once the table changes. */
+  /** Returns an iterator that is invalid once the table changes. */
   public MemberWalk walk() {
     return new MemberWalk(directory, shift);
   }
 
-  /** A walk over all entries as they are now, whatever becomes of the table. */
+  /** Returns an iterator over a point-in-time view. */
   public MemberWalk freeze() {
     epoch++;
     return walk();
   }
 
-  /** A table of the same entries; takes no longer if there are many. */
+  /** Returns a copy-on-write copy in constant time. */
   public MemberTable copy() {
     epoch++;
     return new MemberTable(this);

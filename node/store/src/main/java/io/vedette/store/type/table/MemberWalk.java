@@ -1,6 +1,6 @@
 package io.vedette.store.type.table;
 
-/** Goes through all entries of a {@link MemberTable}, or of what it was when it was frozen. */
+/** Iterates over a {@link MemberTable} or a frozen view of it. */
 public final class MemberWalk {
   private final MemberSegment[] directory;
   private final int shift;
@@ -15,7 +15,7 @@ public final class MemberWalk {
     this.nextSegment = MemberTable.span(segment, shift);
   }
 
-  /** The next entry, to be read only; null at the end. */
+  /** The next entry, read-only; null at the end. */
   public byte[] next() {
     for (; ; ) {
       byte[][] slots = segment.slots;

@@ -1,8 +1,8 @@
 package io.vedette.store.type.zset;
 
-/** What a command asks for by scores, by members or by ranks. */
+/** A range of a sorted set, specified by score, member or rank. */
 @FunctionalInterface
 interface ElementRange {
-  /** The ranks, counted from the lowest, of the elements of a set that belong to the range. */
+  /** Converts this range to ascending ranks in the given set. */
   RankRange in(ZSetValue set);
 }

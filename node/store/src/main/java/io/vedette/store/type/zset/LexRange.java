@@ -33,7 +33,7 @@ record LexRange(Limit min, Limit max) implements ElementRange {
       };
     }
 
-    /** How many members of a set come before this place, or up to the string at it. */
+    /** Counts the members below this limit, optionally including an equal one. */
     int membersBelow(ZSetValue set, boolean orEqual) {
       return switch (open) {
         case -1 -> 0;

@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /** Detects possible duplicates in a sequence of members by comparing their hashes. */
 final class MemberHashes {
-  /** So few are compared each with each. */
+  /** Up to this many hashes are compared pairwise instead of being sorted. */
   private static final int FEW = 16;
 
   private int[] hashes = new int[FEW];
@@ -23,7 +23,7 @@ final class MemberHashes {
     hashes[count++] = hash;
   }
 
-  /** The member is the number's text. */
+  /** Adds the member that is this number's decimal form. */
   void add(long number) {
     if (digits == null) {
       digits = new byte[Decimal.length(Long.MIN_VALUE)];

@@ -4,7 +4,7 @@ import io.vedette.store.type.packed.PackedList;
 import io.vedette.store.type.packed.PackedText;
 import java.util.Arrays;
 
-/** A listpack of members, each with its score behind it, in the order of score and member. */
+/** Operates on a listpack of alternating members and scores, ordered by score and member. */
 final class PackedScores {
   private PackedScores() {}
 
@@ -17,7 +17,7 @@ final class PackedScores {
         list, PackedList.stringOffset(list, place), PackedList.stringLength(list, place));
   }
 
-  /** Inserts a member, which must not be there, with its score where it belongs. */
+  /** Inserts a new member and its score in sort order. */
   static byte[] insert(byte[] list, int base, double score, byte[] member, int offset, int length) {
     int place = placeFor(list, base, score, member, offset, length);
     byte[] edited = PackedList.insert(list, base, place, member, offset, length);
@@ -29,7 +29,7 @@ final class PackedScores {
     return PackedList.insert(edited, base, behind, text, 0, text.length);
   }
 
-  /** The place of the first element that comes after a score and member. */
+  /** The position of the first element that comes after a score and member. */
   private static int placeFor(
       byte[] list, int base, double score, byte[] member, int offset, int length) {
     PackedText text = new PackedText();

@@ -16,7 +16,7 @@ record RankRange(int from, int until) {
     return first > last ? NOTHING : new RankRange((int) first, (int) last + 1);
   }
 
-  /** The same elements of a set of so many, counted from its other end. */
+  /** Returns this range as counted from the other end of a set of this size. */
   RankRange mirrored(int size) {
     return new RankRange(size - until, size - from);
   }
@@ -26,8 +26,8 @@ record RankRange(int from, int until) {
   }
 
   /**
-   * What LIMIT leaves: so many after an offset, counted from the end where that comes first. A
-   * negative offset leaves nothing, a negative count everything.
+   * Applies LIMIT, optionally from the end. A negative offset selects nothing, and a negative count
+   * selects all remaining elements.
    */
   RankRange limited(long offset, long count, boolean fromEnd) {
     if (offset < 0 || offset >= size()) {

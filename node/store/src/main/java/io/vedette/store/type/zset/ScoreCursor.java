@@ -13,10 +13,10 @@ final class ScoreCursor {
   private int slot;
 
   /**
-   * Stands before an element.
+   * Creates a cursor before an element.
    *
-   * @param rank of the element; at the end at once if there is none of this rank
-   * @param down whether to go from higher to lower ranks
+   * @param rank the element's rank; if it is out of range, the cursor is empty
+   * @param down whether to iterate in descending order
    */
   ScoreCursor(ScoreNode root, int size, int rank, boolean down) {
     this.root = root;
@@ -26,7 +26,7 @@ final class ScoreCursor {
     seek();
   }
 
-  /** The next element, to be read only; null at the end. */
+  /** The next element, read-only; null at the end. */
   byte[] next() {
     if (leaf == null) {
       return null;

@@ -10,7 +10,7 @@ enum ScoreMerge {
       return Double.isNaN(sum) ? 0 : sum;
     }
   },
-  /** Adds up as well, but every score is taken for 1. */
+  /** Like SUM, but every score counts as 1. */
   COUNT {
     @Override
     double of(double first, double second) {
@@ -32,7 +32,7 @@ enum ScoreMerge {
 
   abstract double of(double first, double second);
 
-  /** What a source's score is taken for, before it is weighted. */
+  /** Returns the score that a source contributes before weighting. */
   double counted(double score) {
     return this == COUNT ? 1 : score;
   }

@@ -18,13 +18,13 @@ final class ScoreNode {
   /** A node with fewer slots is merged with a neighbour where there is room. */
   private static final int MERGE_BELOW = MAX_SLOTS / 4;
 
-  /** What nodes have in common after a merge, far from the size that splits again. */
+  /** The maximum size of a merged node; well below the split threshold. */
   private static final int MERGED_SLOTS = MAX_SLOTS * 3 / 4;
 
   private static final int FIRST_SLOTS = 4;
   private static final int OBJECT_BYTES = 40;
 
-  /** A tree may change it only as long as this is the tree's own. */
+  /** A tree may modify this node only if their epochs are equal. */
   final int epoch;
 
   int slots;
@@ -66,7 +66,7 @@ final class ScoreNode {
         leaf ? null : new int[MAX_SLOTS]);
   }
 
-  /** A node above two others. */
+  /** Creates the parent of two nodes. */
   static ScoreNode above(int epoch, ScoreNode left, ScoreNode right) {
     ScoreNode node = empty(epoch, false);
     node.insert(0, left.scores[0], left.elements[0], left, left.total());
@@ -74,7 +74,7 @@ final class ScoreNode {
     return node;
   }
 
-  /** The same slots, for a younger epoch to change. */
+  /** Returns a writable copy for a newer epoch. */
   ScoreNode copy(int inEpoch) {
     return new ScoreNode(
         inEpoch,
@@ -102,7 +102,7 @@ final class ScoreNode {
     return slots + other.slots <= MERGED_SLOTS;
   }
 
-  /** How many elements are in it or below. */
+  /** Returns the number of elements in this subtree. */
   int total() {
     if (isLeaf()) {
       return slots;
@@ -128,7 +128,7 @@ final class ScoreNode {
     return isLeaf() ? 0 : 1;
   }
 
-  /** Index of the first slot that is not less than this score and member; the end if all are. */
+  /** Returns the first slot that is not less than this score and member, or the slot count. */
   int firstNotBelow(double score, byte[] member, int offset, int length) {
     // Unlike in a binary search, the cache misses of a scan overlap.
     int low = firstBound();
@@ -218,7 +218,7 @@ final class ScoreNode {
     }
   }
 
-  /** Moves the slots from an index on to a new node: all, some or none. */
+  /** Moves the slots from this index onward to a new node. Either node may end up empty. */
   ScoreNode splitAt(int from) {
     ScoreNode right = empty(epoch, isLeaf());
     right.take(this, from);
@@ -230,7 +230,7 @@ final class ScoreNode {
     return right;
   }
 
-  /** Adds the slots of the node behind this one; of its first child the bound is given. */
+  /** Appends the slots of the right sibling, using the given bound for its first child. */
   void append(ScoreNode next, double boundScore, byte[] boundElement) {
     int first = slots;
     reserve(slots + next.slots);

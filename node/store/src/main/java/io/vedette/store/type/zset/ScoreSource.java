@@ -25,7 +25,7 @@ interface ScoreSource {
         }
       };
 
-  /** Gets a member, a range of an array that is valid during the call; says whether to go on. */
+  /** Receives a member, which is valid only during the call, and returns whether to continue. */
   @FunctionalInterface
   interface Visitor {
     boolean element(double score, byte[] member, int offset, int length);
@@ -36,10 +36,10 @@ interface ScoreSource {
   /** The score of a member, or {@link ZSetValue#NONE}. */
   double score(byte[] member, int offset, int length);
 
-  /** Visits the elements, in their order where they have one, until the visitor has enough. */
+  /** Visits the elements, in order for a sorted set, until the visitor returns false. */
   void forEach(Visitor visitor);
 
-  /** The key of an argument: a sorted set, or a set. */
+  /** Looks up the sorted set or set at a key argument. */
   static ScoreSource find(Execution x, int argument) {
     Object entry = x.db().find(x.bytes(), x.offset(argument), x.length(argument));
     if (entry == null) {
@@ -52,7 +52,6 @@ interface ScoreSource {
     };
   }
 
-  /** The elements of a sorted set. */
   static ScoreSource of(ZSetValue set) {
     return new ScoreSource() {
       @Override

@@ -10,8 +10,8 @@ import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Scores as text: read like C's {@code strtod}. Written like all doubles, but for scans of large
- * sets and digests, where Redis keeps to 17 digits as C's {@code %.17g} has them.
+ * Parses scores like C's {@code strtod} and formats them like other doubles. As in Redis, digests
+ * and scans of large sets use {@code %.17g} instead.
  */
 public final class ScoreText {
   private static final int DIGITS = 17;
@@ -26,7 +26,7 @@ public final class ScoreText {
 
   private ScoreText() {}
 
-  /** A number that fills the range; NaN if it is none, out of range, or "nan". */
+  /** Parses the whole range; returns NaN if it is invalid, out of range or "nan". */
   public static double parse(byte[] text, int offset, int length) {
     if (Decimal.isLong(text, offset, length)) {
       return Decimal.parse(text, offset, length);
@@ -69,7 +69,7 @@ public final class ScoreText {
     return digits == 0 || digits > MAX_EXACT_DIGITS ? Double.NaN : (double) mantissa / divisor;
   }
 
-  /** A limit of a range: blanks before it, and nothing at all, are allowed; NaN if it is none. */
+  /** Parses a range limit, allowing leading spaces and empty text; NaN if it is invalid. */
   static double parseLimit(byte[] text, int offset, int length) {
     if (Decimal.isLong(text, offset, length)) {
       return Decimal.parse(text, offset, length);
@@ -79,7 +79,6 @@ public final class ScoreText {
     return whole ? read.value() : Double.NaN;
   }
 
-  /** Replies with a score. */
   public static void reply(ReplyBuffer reply, double score) {
     boolean isPlain = DoubleText.isWhole(score) && (score != 0 || 1 / score > 0);
     if (reply.protocol() == 2 && isPlain) {
@@ -97,7 +96,7 @@ public final class ScoreText {
     return DoubleText.isWhole(score);
   }
 
-  /** A score that is no {@linkplain #isInteger integer} as a listpack holds it. */
+  /** Returns the listpack text of a score that is not an {@linkplain #isInteger integer}. */
   static byte[] packed(double score) {
     return DoubleText.of(score).getBytes(StandardCharsets.US_ASCII);
   }

@@ -11,10 +11,10 @@ package io.vedette.store.type.zset;
 final class ScoreTree {
   private static final int OBJECT_BYTES = 40;
 
-  /** A place in the order, such that elements on either side of it can be told apart. */
+  /** A boundary in the sort order. */
   @FunctionalInterface
   interface Bound {
-    /** Whether an element comes before the place; of two elements the less comes before it too. */
+    /** Whether the bound is above this element. Must be monotonic in the sort order. */
     boolean isAbove(double score, byte[] element);
   }
 
@@ -39,7 +39,7 @@ final class ScoreTree {
     return size;
   }
 
-  /** Estimate of the heap that the nodes occupy; the elements are the table's. */
+  /** Estimates the heap usage of the nodes. The table accounts for the elements. */
   long memoryBytes() {
     return OBJECT_BYTES + nodeBytes;
   }
@@ -57,7 +57,7 @@ final class ScoreTree {
     size++;
   }
 
-  /** Adds below a node that may be changed; returns the node to stand behind it, or null. */
+  /** Inserts below a writable node; returns the new right sibling after a split, or null. */
   private ScoreNode add(ScoreNode node, double score, byte[] element) {
     int at = ScoredMember.MEMBER_AT;
     int length = element.length - at;
@@ -103,7 +103,7 @@ final class ScoreTree {
     return right;
   }
 
-  /** Splits a full node in halves; at an end when growing there, which leaves full nodes. */
+  /** Splits a full node in half, or at the end where it grows, so that nodes stay full. */
   private ScoreNode split(ScoreNode node, int growingAt) {
     boolean atEnd = growingAt == 0 || growingAt == node.slots;
     ScoreNode right = node.splitAt(atEnd ? growingAt : node.slots / 2);
@@ -111,7 +111,7 @@ final class ScoreTree {
     return right;
   }
 
-  /** Takes away an element, which must be there. */
+  /** Removes an element, which must be present. */
   void remove(byte[] element) {
     root = own(root);
     remove(root, ScoredMember.score(element), element);
@@ -158,7 +158,7 @@ final class ScoreTree {
     }
   }
 
-  /** Moves the slots of the child behind a child to this one. */
+  /** Merges a child's right sibling into it. */
   private void merge(ScoreNode node, int slot) {
     ScoreNode left = ownChild(node, slot);
     ScoreNode right = node.children[slot + 1];
@@ -184,7 +184,7 @@ final class ScoreTree {
 
   // ---- ranks
 
-  /** How many elements come before one of this score and member, be that there or not. */
+  /** Counts the elements before this score and member, which need not be present. */
   int rank(double score, byte[] member, int offset, int length) {
     int rank = 0;
     ScoreNode node = root;
@@ -212,25 +212,25 @@ final class ScoreTree {
     return count + node.firstNotBelow(bound);
   }
 
-  /** Goes up from the element of a rank; void once the tree changes. */
+  /** Returns an ascending cursor from a rank. It is invalid once the tree changes. */
   ScoreCursor ascending(int rank) {
     return new ScoreCursor(root, size, rank, false);
   }
 
-  /** Goes down from the element of a rank; void once the tree changes. */
+  /** Returns a descending cursor from a rank. It is invalid once the tree changes. */
   ScoreCursor descending(int rank) {
     return new ScoreCursor(root, size, rank, true);
   }
 
   // ---- sharing
 
-  /** Goes down from the last element over all that are there now, whatever becomes of the tree. */
+  /** Returns a descending cursor over a point-in-time view. */
   ScoreCursor freeze() {
     epoch++;
     return descending(size - 1);
   }
 
-  /** A tree of the same elements; takes no longer if there are many. */
+  /** Returns a copy-on-write copy in constant time. */
   ScoreTree copy() {
     epoch++;
     return new ScoreTree(this);

@@ -14,7 +14,7 @@ final class ScoredMember {
   /** Where the member starts. */
   static final int MEMBER_AT = 8;
 
-  /** By score, then by member; both zeros are one score. */
+  /** Orders by score, then by member. The scores -0 and +0 are equal. */
   static final Comparator<byte[]> ORDER =
       (a, b) -> {
         double left = score(a);
@@ -38,7 +38,7 @@ final class ScoredMember {
     return Double.longBitsToDouble(Bytes.getLong(element, 0));
   }
 
-  /** Compares an element's member with a range of bytes, byte by byte without signs. */
+  /** Compares an element's member with a range, as unsigned bytes. */
   static int compareMember(byte[] element, byte[] member, int offset, int length) {
     return Arrays.compareUnsigned(
         element, MEMBER_AT, element.length, member, offset, offset + length);

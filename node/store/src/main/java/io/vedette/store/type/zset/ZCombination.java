@@ -14,7 +14,7 @@ final class ZCombination {
   }
 
   private record Input(ScoreSource source, double weight) {
-    /** The score of a member as it counts here; infinity times nothing is nothing. */
+    /** Applies the weight. Infinity times zero is zero. */
     double weighted(double score) {
       double product = weight * score;
       return Double.isNaN(product) ? 0 : product;
@@ -26,7 +26,7 @@ final class ZCombination {
   private final ScoreMerge merge;
 
   /**
-   * @param weights of each source, what its scores are multiplied with
+   * @param weights the score multiplier of each source
    */
   ZCombination(Operation operation, ScoreSource[] sources, double[] weights, ScoreMerge merge) {
     this.operation = operation;
@@ -103,7 +103,7 @@ final class ZCombination {
             });
   }
 
-  /** Whether the others have so few members that it is quicker to take each of them away. */
+  /** Whether the other sources are so small that removing their members is faster. */
   private boolean subtractsLittle() {
     long members = 0;
     for (int i = 1; i < inputs.length; i++) {
@@ -139,7 +139,7 @@ final class ZCombination {
                   return true;
                 }
                 double merged = merge.of(ScoredMember.score(before), score);
-                // Not by ==: a zero may have got another sign.
+                // Unlike ==, this detects a change in the sign of zero.
                 if (Double.compare(merged, ScoredMember.score(before)) != 0) {
                   table.putLocated(ScoredMember.of(merged, member, offset, length));
                 }

@@ -8,7 +8,7 @@ import io.vedette.store.event.EventClass;
 import io.vedette.store.type.zset.ZCombination.Operation;
 import java.util.Locale;
 
-/** Unions, intersections and differences: answered, stored, or only counted. */
+/** Implements ZUNION, ZINTER, ZDIFF, their STORE variants, and ZINTERCARD. */
 final class ZCombineCommands {
   private static final int TARGET = 1;
 
@@ -41,7 +41,7 @@ final class ZCombineCommands {
     x.reply().integer(result.elements());
   }
 
-  /** For replicas that do not know how it came about. */
+  /** Replicates the result, for replicas that do not support the command's options. */
   private static void replicateResult(Execution x, ZSetValue result) {
     Effects effects = x.effects().together();
     effects.deletion(x, TARGET, false);
@@ -58,7 +58,7 @@ final class ZCombineCommands {
     x.reply().integer(request.combination().count(request.limit));
   }
 
-  /** The arguments from the one that counts the keys on. */
+  /** The parsed arguments, starting at {@code numkeys}. */
   private static final class Request {
     enum Kind {
       ANSWER,

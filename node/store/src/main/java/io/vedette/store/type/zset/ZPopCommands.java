@@ -10,7 +10,7 @@ import io.vedette.store.command.PopRequest;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.ValueType;
 
-/** Taking elements from an end. */
+/** Implements the commands that pop the lowest or highest elements of a sorted set. */
 final class ZPopCommands {
   private static final int KEY = 1;
   private static final int COUNT = 2;
@@ -49,7 +49,7 @@ final class ZPopCommands {
     take(x, KEY, set, highest, taken, pairs);
   }
 
-  /** Replies with elements from an end, without the head of an array, and takes them away. */
+  /** Pops elements and writes them to the reply, without an array header. */
   private static void take(
       Execution x, int key, ZSetValue set, boolean highest, int count, boolean pairs) {
     int size = (int) set.elements();

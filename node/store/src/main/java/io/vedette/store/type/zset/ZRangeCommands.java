@@ -6,13 +6,13 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 
-/** ZRANGE in all its forms: answered, or stored at another key. */
+/** Implements ZRANGE and its variants, including ZRANGESTORE. */
 final class ZRangeCommands {
   private static final int KEY = 1;
   private static final int TARGET = 1;
   private static final int SOURCE = 2;
 
-  /** What a range is told by; AUTO: by ranks, unless an option says otherwise. */
+  /** The kind of range. AUTO means by rank, unless an option overrides it. */
   private enum By {
     AUTO,
     RANK,
@@ -33,7 +33,7 @@ final class ZRangeCommands {
         .register("zrangestore", ZRangeCommands::store);
   }
 
-  /** The arguments behind the key. */
+  /** The parsed arguments after the key. */
   private static final class Request {
     private final Execution x;
     private final int min;
@@ -46,9 +46,9 @@ final class ZRangeCommands {
     private ElementRange range;
 
     /**
-     * @param key index of the key's argument
-     * @param by what the command's name says
-     * @param reverse what the command's name says
+     * @param key the argument index of the key
+     * @param by the kind of range that the command's name implies
+     * @param reverse whether the command's name implies reverse order
      */
     Request(Execution x, int key, boolean store, By by, boolean reverse) {
       this.x = x;
@@ -100,7 +100,7 @@ final class ZRangeCommands {
       };
     }
 
-    /** Ranks that are counted from the highest score if that comes first. */
+    /** Returns a range by rank, counted from the highest score in reverse order. */
     private ElementRange ranks(long start, long end) {
       return set -> {
         int size = (int) set.elements();
@@ -147,8 +147,8 @@ final class ZRangeCommands {
     ZSetValue result = new ZSetValue();
     if (source != null) {
       RankRange ranks = request.in(source);
-      // Scores and names are not counted in advance, in Redis either: what is packed until the set
-      // is large loses the sign of zero.
+      // As in Redis, only rank ranges are presized. Otherwise the result starts packed, which loses
+      // the sign of zero.
       if (request.by == By.RANK && ranks.size() > x.limits().zsetMaxListpackEntries) {
         result.unpack(ranks.size());
       }

@@ -3,7 +3,7 @@ package io.vedette.store.type.zset;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 
-/** Removing a range. */
+/** Implements ZREMRANGEBYRANK, ZREMRANGEBYSCORE and ZREMRANGEBYLEX. */
 final class ZRemoveRangeCommands {
   private static final int KEY = 1;
   private static final int MIN = 2;

@@ -5,7 +5,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 
-/** The commands on sorted sets and their handlers; here those that ask about members or counts. */
+/** Registers the sorted set commands, and implements those that query members or counts. */
 public final class ZSetCommands {
   private static final int KEY = 1;
   private static final int MEMBER = 2;

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 
 /**
- * Goes over a range of a sorted set, upwards or downwards. Member and score are those of the
- * element that {@link #next} came to, and valid until it is called again or the set changes.
+ * Iterates over a range of a sorted set in either direction. The current member and score are valid
+ * until the next call of {@link #next} or until the set changes.
  */
 abstract class ZSetCursor {
   private int left;
@@ -16,23 +16,23 @@ abstract class ZSetCursor {
     left = elements;
   }
 
-  /** Over a range of a listpack of members with scores. */
+  /** Returns a cursor over a range of a listpack. */
   static ZSetCursor packed(byte[] list, int base, RankRange range, boolean down) {
     return new Packed(list, base, range, down);
   }
 
-  /** Over a range of a tree. */
+  /** Returns a cursor over a range of a tree. */
   static ZSetCursor large(ScoreTree tree, RankRange range, boolean down) {
     ScoreCursor cursor = down ? tree.descending(range.until() - 1) : tree.ascending(range.from());
     return new Large(cursor::next, range.size());
   }
 
-  /** Over elements in their order. */
+  /** Returns a cursor over an array of elements. */
   static ZSetCursor over(byte[][] elements) {
     return new Large(Arrays.asList(elements).iterator()::next, elements.length);
   }
 
-  /** Goes to the next element; says whether there is one. */
+  /** Goes to the next element; returns whether there is one. */
   final boolean next() {
     if (left == 0) {
       return false;

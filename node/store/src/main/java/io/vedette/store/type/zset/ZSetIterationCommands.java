@@ -7,7 +7,7 @@ import io.vedette.store.command.RandomSample;
 import io.vedette.store.command.ScanOptions;
 import java.util.random.RandomGenerator;
 
-/** Going through all members, and picking random ones. */
+/** Implements ZSCAN and ZRANDMEMBER. */
 final class ZSetIterationCommands {
   private static final int CURSOR = 2;
   private static final int COUNT = 2;
@@ -118,7 +118,7 @@ final class ZSetIterationCommands {
       }
       return;
     }
-    // Goes through all once and takes each with the chance that leaves the right number.
+    // Pick distinct members in one pass (selection sampling).
     ZSetCursor all = set.all();
     for (int left = size, more = wanted; more > 0 && all.next(); left--) {
       if (random.nextInt(left) < more) {

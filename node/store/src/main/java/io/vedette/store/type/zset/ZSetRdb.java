@@ -23,7 +23,7 @@ public final class ZSetRdb {
   private static final int ZIPLIST = 12;
   static final int LISTPACK = 17;
 
-  /** Lengths of a text score that stand for values without text. */
+  /** Special lengths of a text score, which encode NaN and the infinities. */
   private static final int NOT_A_NUMBER = 253;
 
   private static final int POSITIVE_INFINITY = 254;
@@ -31,7 +31,7 @@ public final class ZSetRdb {
 
   private ZSetRdb() {}
 
-  /** How a sorted set of this type byte is read; null if it is none. */
+  /** Returns the decoder for an RDB type; null if it is not a sorted set type. */
   public static RdbDecoder decoder(int type, PackedLimits limits) {
     return switch (type) {
       case TEXT_SCORES -> new ElementsDecoder(limits, ZSetRdb::textScore);
@@ -44,8 +44,8 @@ public final class ZSetRdb {
   }
 
   /**
-   * A large sorted set as it is now: a count, members and scores, the highest first; so Redis, and
-   * older versions of it, append each at an end of their list.
+   * Returns a point-in-time view of a large sorted set. The highest score comes first, so that
+   * Redis can insert each element at the head of its skip list.
    */
   static FrozenValue freeze(int size, ScoreCursor highestFirst) {
     return new FrozenEntries(BINARY_SCORES, size, highestFirst::next, ZSetRdb::write);
@@ -57,7 +57,7 @@ public final class ZSetRdb {
     out.writeRaw(element, 0, at);
   }
 
-  /** Reads the score behind a member. */
+  /** Reads the score after a member. */
   @FunctionalInterface
   private interface ScoreReader {
     double read(RdbInput in) throws RdbException, RdbInput.Underflow;
@@ -77,7 +77,7 @@ public final class ZSetRdb {
     };
   }
 
-  /** Reads a count, members and scores; goes on behind the last one when bytes were missing. */
+  /** Reads a count, members and scores. If input runs out, it resumes after the last pair. */
   private static final class ElementsDecoder implements RdbDecoder {
     private final PackedLimits limits;
     private final ScoreReader scores;
@@ -99,7 +99,7 @@ public final class ZSetRdb {
         left = in.length();
         set = new ZSetValue();
         if (left > limits.zsetMaxListpackEntries) {
-          // A count that was only announced must not decide how much memory is taken at once.
+          // The count is untrusted, so limit the preallocation.
           set.unpack(Math.min(left, MAX_EXPECTED));
         }
         in.mark();
@@ -140,13 +140,13 @@ public final class ZSetRdb {
     }
   }
 
-  /** A walk over members and scores in turn. */
+  /** Iterates over an encoding with alternating members and scores. */
   @FunctionalInterface
   private interface FlatForm {
     int read(byte[] bytes, int offset, int length, PackedVisitor visitor) throws RdbException;
   }
 
-  /** The common case takes the bytes as they are. */
+  /** In the common case, the listpack is used unchanged. */
   private static Object listpack(RdbInput in, PackedLimits limits)
       throws RdbException, RdbInput.Underflow {
     byte[] bytes = in.string();
@@ -178,7 +178,7 @@ public final class ZSetRdb {
     return collector.set;
   }
 
-  /** Looks whether scores are numbers that do not fall, and no member is there twice. */
+  /** Checks that scores are valid and non-decreasing, and that members are unique. */
   private static final class OrderCheck implements PackedVisitor {
     private final MemberHashes members = new MemberHashes();
     private boolean inOrder = true;
@@ -212,14 +212,14 @@ public final class ZSetRdb {
   }
 
   /**
-   * Puts members and scores, which come in turn, into a set; so a form that is not in order, or
-   * that has scores which are no numbers, does no harm.
+   * Builds a set from alternating members and scores, so that unordered input or invalid scores
+   * cannot corrupt it.
    */
   private static final class Collector implements PackedVisitor {
     private final PackedLimits limits;
     private final ZSetValue set = new ZSetValue();
 
-    /** Waits for its score; null while a member is next. */
+    /** The member whose score comes next; null if a member comes next. */
     private byte[] member;
 
     Collector(PackedLimits limits) {

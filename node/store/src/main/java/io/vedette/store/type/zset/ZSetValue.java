@@ -26,7 +26,6 @@ import java.util.random.RandomGenerator;
  * exist.
  */
 public final class ZSetValue extends PackableValue {
-  /** How entries become sorted sets. */
   public static final ValueKind<ZSetValue> KIND =
       new ValueKind<>(
           ValueType.ZSET,
@@ -34,17 +33,17 @@ public final class ZSetValue extends PackableValue {
           (form, entry, from) -> new ZSetValue(entry, from),
           ZSetValue::new);
 
-  /** Score of what is no member. */
+  /** The score returned for a missing member. */
   static final double NONE = Double.NaN;
 
   private static final int OBJECT_BYTES = 40;
 
-  /** Where the large form is; both null while packed. */
+  /** The table and the tree are null while the set is packed. */
   private MemberTable table;
 
   private ScoreTree tree;
 
-  /** What {@link #locate} found: a place in the listpack, or the element. */
+  /** What {@link #locate} found: a position in the listpack, or the element. */
   private int locatedPlace;
 
   private byte[] locatedElement;
@@ -65,7 +64,7 @@ public final class ZSetValue extends PackableValue {
     this.tree = tree;
   }
 
-  /** A sorted set of the elements of a table, which is its own then; packed if that fits. */
+  /** Creates a sorted set that takes ownership of the table. It is packed if it fits. */
   static ZSetValue of(MemberTable table, PackedLimits limits) {
     byte[][] elements = ScoredMember.sorted(table);
     int size = elements.length;
@@ -109,7 +108,7 @@ public final class ZSetValue extends PackableValue {
     return PackedScores.at(bytes(), PackedList.next(bytes(), place));
   }
 
-  /** As {@link #score}; then {@link #putLocated} of the same member may follow at once. */
+  /** Like {@link #score}, but remembers the position for {@link #putLocated}. */
   public double locate(byte[] member, int offset, int length) {
     if (isPacked()) {
       locatedPlace = findPacked(member, offset, length);
@@ -119,7 +118,7 @@ public final class ZSetValue extends PackableValue {
     return locatedElement == null ? NONE : ScoredMember.score(locatedElement);
   }
 
-  /** Gives the member that was located last a score, be it there already or not. */
+  /** Sets the score of the last located member, adding it if necessary. */
   public void putLocated(PackedLimits limits, double score, byte[] member, int offset, int length) {
     if (isPacked()) {
       boolean isNew = locatedPlace == PackedList.NONE;
@@ -145,14 +144,14 @@ public final class ZSetValue extends PackableValue {
         && (long) bytes().length + length < PackedList.MAX_BYTES;
   }
 
-  /** Gives a member a score; says whether it is new. */
+  /** Sets a member's score; returns whether the member is new. */
   public boolean put(PackedLimits limits, double score, byte[] member, int offset, int length) {
     boolean isNew = Double.isNaN(locate(member, offset, length));
     putLocated(limits, score, member, offset, length);
     return isNew;
   }
 
-  /** Makes it large, with room for so many. */
+  /** Converts to the large encoding, presized for the expected number of members. */
   void unpack(long expected) {
     MemberTable madeTable = new MemberTable(MemberLayout.AFTER_8_BYTES, expected);
     ScoreTree madeTree = new ScoreTree();
@@ -170,7 +169,7 @@ public final class ZSetValue extends PackableValue {
     unpacked();
   }
 
-  /** Takes a member away; says whether there was one. */
+  /** Removes a member; returns whether it existed. */
   boolean remove(byte[] member, int offset, int length) {
     if (isPacked()) {
       int at = findPacked(member, offset, length);
@@ -186,7 +185,6 @@ public final class ZSetValue extends PackableValue {
     return element != null;
   }
 
-  /** Takes away a range. */
   void remove(RankRange range) {
     if (range.size() == 0) {
       return;
@@ -238,7 +236,7 @@ public final class ZSetValue extends PackableValue {
     return count;
   }
 
-  /** How many members come before a string, or up to it; right where all scores are equal. */
+  /** Counts the members below, or up to, a string. Valid only if all scores are equal. */
   int countBelow(byte[] limit, int offset, int length, boolean orEqual) {
     int maximum = orEqual ? 0 : -1;
     if (!isPacked()) {
@@ -259,7 +257,7 @@ public final class ZSetValue extends PackableValue {
     return Arrays.compareUnsigned(at.bytes(), at.offset(), end, limit, offset, offset + length);
   }
 
-  /** Goes over a range; void once the set changes. */
+  /** Returns a cursor over a range. It is invalid once the set changes. */
   ZSetCursor cursor(RankRange range, boolean down) {
     return isPacked()
         ? ZSetCursor.packed(bytes(), from(), range, down)
@@ -269,11 +267,11 @@ public final class ZSetValue extends PackableValue {
   /** Gets an element; the member is a range of an array, valid during the call. */
   @FunctionalInterface
   public interface ElementTest {
-    /** Whether to go on. */
+    /** Returns whether to continue. */
     boolean test(double score, byte[] member, int offset, int length);
   }
 
-  /** Visits the elements from a score on up to below another, until the test is false. */
+  /** Visits the elements with scores in {@code [from, below)} until the test returns false. */
   public void whileTrue(double from, double below, ElementTest test) {
     int first = countBelow(from, false);
     ZSetCursor cursor = cursor(new RankRange(first, (int) elements()), false);
@@ -284,10 +282,10 @@ public final class ZSetValue extends PackableValue {
   }
 
   /**
-   * Copies of members.
+   * Returns copies of a range of members, counted from the lowest or the highest score.
    *
-   * @param from the first's rank, counted from the lowest score, or else from the highest
-   * @param until behind the last's rank, counted so as well
+   * @param from the first rank, inclusive
+   * @param until the last rank, exclusive
    */
   public byte[][] members(int from, int until, boolean fromHighest) {
     RankRange range = new RankRange(from, Math.max(from, until));
@@ -299,12 +297,12 @@ public final class ZSetValue extends PackableValue {
     return members;
   }
 
-  /** Goes over everything from the lowest score up. */
+  /** Returns an ascending cursor over all elements. */
   ZSetCursor all() {
     return cursor(new RankRange(0, (int) elements()), false);
   }
 
-  /** Goes to one element, each equally likely; there must be one. */
+  /** Returns a cursor at a uniformly random element. The set must not be empty. */
   ZSetCursor random(RandomGenerator random) {
     int rank = random.nextInt((int) elements());
     ZSetCursor cursor = cursor(new RankRange(rank, rank + 1), false);
@@ -312,13 +310,13 @@ public final class ZSetValue extends PackableValue {
     return cursor;
   }
 
-  /** Gets members with the text of their scores; ranges of arrays, valid during the call. */
+  /** Receives members and formatted scores. The ranges are valid only during the call. */
   @FunctionalInterface
   interface TextVisitor {
     void element(byte[] member, int offset, int length, byte[] score);
   }
 
-  /** Visits some elements after a cursor, as {@link MemberTable#scan}; a packed set at once. */
+  /** Like {@link MemberTable#scan}. A packed set is visited in one call. */
   long scan(long cursor, long count, TextVisitor visitor) {
     if (!isPacked()) {
       return table.scan(

@@ -5,7 +5,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 
-/** Adding, changing and removing members. */
+/** Implements the commands that add, update and remove sorted set members. */
 final class ZSetWriteCommands {
   private static final int KEY = 1;
   private static final int FIRST = 2;
@@ -20,9 +20,9 @@ final class ZSetWriteCommands {
   }
 
   /**
-   * What ZADD's words say.
+   * The options of ZADD.
    *
-   * @param pairs index of the first score
+   * @param pairs the argument index of the first score
    */
   private record Options(
       boolean isNew,
@@ -79,7 +79,7 @@ final class ZSetWriteCommands {
       }
     }
 
-    /** Whether a member that has a score shall have another one. */
+    /** Whether the options allow updating an existing member's score. */
     boolean allows(double before, double after) {
       return !(isNew || less && after >= before || greater && after <= before);
     }
@@ -132,7 +132,7 @@ final class ZSetWriteCommands {
     }
   }
 
-  /** One ZADD under way. */
+  /** The state of a running ZADD. */
   private static final class Addition {
     private final Execution x;
     private final Options options;
@@ -140,7 +140,7 @@ final class ZSetWriteCommands {
     private int added;
     private int updated;
 
-    /** Whether the options let the last member through, and the score that it has then. */
+    /** Whether the last member passed the conditions, and its resulting score. */
     private boolean processed;
 
     private double score;
@@ -195,7 +195,7 @@ final class ZSetWriteCommands {
     x.reply().integer(removed);
   }
 
-  /** Keeps the first key's set after members were taken away, and tells so. */
+  /** Stores the first key's set after members were removed, and emits the event. */
   static void removed(Execution x, ZSetValue set, String event, int members) {
     x.putBackLess(KEY, set, EventClass.ZSET, event);
     x.markChanged(members);

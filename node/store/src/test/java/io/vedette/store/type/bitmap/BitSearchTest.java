@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 
-/** Counting and finding, compared with looking at each bit. */
+/** Compares bit counting and searching with a naive implementation. */
 class BitSearchTest {
   private final long seed = Long.getLong("vedette.seed", System.nanoTime());
   private final Random random = new Random(seed);

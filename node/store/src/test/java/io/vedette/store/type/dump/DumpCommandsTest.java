@@ -61,7 +61,7 @@ class DumpCommandsTest {
     assertThat(redis.run("EXISTS t")).isEqualTo(":0");
   }
 
-  /** Payloads of no elements, with a right checksum. */
+  /** The payloads have no elements but a valid checksum. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5})
   void collectionsWithoutElementsAreRefused(int type) {

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random commands and a clock that jumps: a master has what a plain map has, and whoever executes
- * its effects has the same.
+ * Runs random commands with clock jumps. The master, and a replica that applies its effects, must
+ * match a plain map.
  */
 class ExpiringFieldsModelTest {
   private static final int FIELDS = 40;
@@ -41,7 +41,7 @@ class ExpiringFieldsModelTest {
     String effects = master.effects();
     tellExpired();
     if (!effects.isEmpty()) {
-      // Two commands at most, of which the second is this.
+      // There are at most two effects, and the second is HPEXPIREAT.
       int second = effects.indexOf(" HPEXPIREAT ");
       if (second > 0) {
         replica.run(effects.substring(0, second));
@@ -52,7 +52,7 @@ class ExpiringFieldsModelTest {
     return reply;
   }
 
-  /** What ran out is said before the command that met it. */
+  /** Expired fields are replicated before the command that found them. */
   private void tellExpired() {
     for (; told < master.expired().size(); told++) {
       replica.run("HDEL h " + master.expired().get(told).substring("0:h.".length()));

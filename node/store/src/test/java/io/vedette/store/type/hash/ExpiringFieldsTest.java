@@ -266,7 +266,7 @@ class ExpiringFieldsTest {
     assertThat(redis.keyspace().memoryBytes()).isEqualTo(before);
   }
 
-  /** The same number is a type of Redis's release candidates, and Valkey's. */
+  /** Redis release candidates and Valkey use this type number for different formats. */
   @ParameterizedTest
   @CsvSource({
     "12, 1601810000018bcfe568000161 0162, *1 :-2",

@@ -77,7 +77,7 @@ class SetRdbTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "02 00 00 00 02 00 00 00 07 00 07 00", // twice the same
+        "02 00 00 00 02 00 00 00 07 00 07 00", // duplicate
         "02 00 00 00 02 00 00 00 07 00 fe ff", // not in order
         "03 00 00 00 01 00 00 00 07 00 00", // no such width
         "02 00 00 00 03 00 00 00 07 00 08 00", // a number is missing

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Replies are those of Redis 8.8; effects are in words that Redis 7.0 knows. */
+/** Expects the replies of Redis 8.8, and effects that Redis 7.0 supports. */
 class EntryRemovalTest {
   private final CommandRunner redis = new CommandRunner(StreamCommands::register);
 

@@ -24,7 +24,7 @@ class PendingTreeTest {
 
   private record View(PendingCursor at, NavigableMap<StreamId, Delivery> content) {}
 
-  /** Few different ids, so that they meet; some at the limits of unsigned numbers. */
+  /** Draws from few IDs to force collisions, including some at the unsigned limits. */
   private StreamId draw() {
     return switch (random.nextInt(20)) {
       case 0 -> new StreamId(-1, -1 - random.nextInt(3));

@@ -190,7 +190,7 @@ class StreamCommandsTest {
         .startsWith("-ERR The + ID is meaningless");
   }
 
-  // ---- what is known of a stream
+  // ---- metadata
 
   private String radixTreeNodes(String stream) {
     return runner.run("XINFO STREAM " + stream).replaceAll(".*radix-tree-nodes (:\\d+).*", "$1");

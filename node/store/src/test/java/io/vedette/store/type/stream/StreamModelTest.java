@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Random changes of a stream, compared with a sorted map from ids to words. */
+/** Compares a stream with a sorted map under random changes. */
 class StreamModelTest {
   private static final int STEPS = 1500;
 
@@ -27,7 +27,7 @@ class StreamModelTest {
   private StreamValue stream = new StreamValue();
   private Random random;
 
-  /** A stream that shares with the one that changes on, and what it must still hold later. */
+  /** A copy-on-write copy of the stream, and the content that it must keep. */
   private record View(StreamValue copy, NavigableMap<StreamId, List<String>> content) {}
 
   @ParameterizedTest
@@ -108,7 +108,7 @@ class StreamModelTest {
     assertThat(stream.delete(id)).isEqualTo(model.remove(id) != null);
   }
 
-  /** Exactly to a length or an id, or leaving a part of one node. */
+  /** Trims by length or ID, either exactly or approximately. */
   private void trim() {
     boolean approximate = random.nextBoolean();
     StreamId minId = random.nextBoolean() ? someId() : null;
@@ -168,7 +168,9 @@ class StreamModelTest {
     assertThat(some != null && checked.find(some) != null).isEqualTo(some != null);
   }
 
-  /** Each node is a sound listpack whose counts are true; trimming may leave one empty. */
+  /**
+   * Checks that each node is a valid listpack with correct counts. Trimming may leave one empty.
+   */
   private static void checkNodes(StreamValue checked) {
     for (int i = 0; i < checked.nodes().size(); i++) {
       StreamNode node = checked.nodes().get(i);

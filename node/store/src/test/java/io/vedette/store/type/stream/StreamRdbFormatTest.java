@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Streams as the versions of Redis write them, sound and unsound. */
+/** Tests valid and corrupt streams in the RDB formats of several Redis versions. */
 class StreamRdbFormatTest {
   /** Entries 1-1 and 2-5, both of field a. */
   private static final String NODE =
@@ -55,7 +55,7 @@ class StreamRdbFormatTest {
     out.writeLittleEndian(Long.reverseBytes(seq), 8);
   }
 
-  /** A stream of one group with one consumer, as the versions of Redis have it. */
+  /** Writes a stream with one group and one consumer in the given RDB type. */
   private static Consumer<RdbWriter> versioned(int type) {
     return out -> {
       out.length(1);
@@ -222,7 +222,7 @@ class StreamRdbFormatTest {
         .hasMessageContaining("Stream length is 3, but the number of entries is 2");
   }
 
-  /** Flags of an entry, which are 2, in each form that a number can have. */
+  /** The entry flags 2 in every integer encoding. */
   @ParameterizedTest
   @ValueSource(
       strings = {

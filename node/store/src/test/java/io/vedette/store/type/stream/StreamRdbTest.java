@@ -30,7 +30,7 @@ class StreamRdbTest {
     return text.getBytes(ISO_8859_1);
   }
 
-  /** Entries, fields and values in turn, and the groups with everything that is known of them. */
+  /** Returns all entries and the full state of the groups as text. */
   static String content(StreamValue stream) {
     ReplyBuffer reply = new ReplyBuffer();
     StreamCursor entries = stream.range(StreamId.MIN, StreamId.MAX);
@@ -142,7 +142,7 @@ class StreamRdbTest {
     assertThat(content(stream)).isEqualTo(now);
   }
 
-  /** Whatever a client restores is refused, or a stream that can be looked at and changed. */
+  /** RESTORE must either reject a corrupt payload or produce a usable stream. */
   @Test
   void brokenBytesAreRefusedOrMakeAStream() {
     long seed = Long.getLong("vedette.seed", System.nanoTime());
@@ -189,7 +189,7 @@ class StreamRdbTest {
     assertThat(content(stream.copy())).isEqualTo(content(stream));
   }
 
-  /** As Redis 8.8 writes it: entry 1-1 was given back by its consumer; a producer named one. */
+  /** A Redis 8.8 payload with entry 1-1 released by XNACK, and one idempotent producer ID. */
   @ParameterizedTest
   @ValueSource(ints = {1, 1000})
   void whatWasGivenBackIsSomebodysToClaim(int step) throws RdbException {

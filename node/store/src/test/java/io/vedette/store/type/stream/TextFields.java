@@ -2,7 +2,7 @@ package io.vedette.store.type.stream;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/** Fields and values of an entry, given as words. */
+/** The fields and values of an entry, given as strings. */
 final class TextFields implements EntryFields {
   private final String[] words;
   private final byte[] bytes;

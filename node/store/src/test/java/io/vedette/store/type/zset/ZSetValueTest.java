@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ZSetValueTest {
-  /** What redis-server 7.0.15 takes for an element of the set below. */
+  /** The memory that redis-server 7.0.15 uses per element of the set below. */
   private static final int REDIS_BYTES = 104;
 
   private final long seed = Long.getLong("vedette.seed", System.nanoTime());
