@@ -3,6 +3,7 @@ package io.vedette.node.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.ProxySocket;
 import org.junit.jupiter.api.Test;
 
 class HeldCommandsTest {
@@ -74,7 +75,7 @@ class HeldCommandsTest {
     assertThat(rig.keyspace.size()).isZero();
   }
 
-  /** Waits to move an element of src to dst, whose time has passed but which is still there. */
+  /** Returns a client blocked in BLMOVE whose destination has expired but is not deleted yet. */
   private ShardRig.Connection waitingForAnExpiredTarget() {
     ShardRig.Connection waiting = rig.connect();
     client.send("RPUSH dst old");
@@ -102,7 +103,7 @@ class HeldCommandsTest {
   void whoWaitedDeletesWhatHasExpiredAsAnyWriteDoes() {
     ShardRig.Connection waiting = waitingForAnExpiredTarget();
     long offset = rig.replication.offset();
-    // The lease ran out once the write had been let in.
+    // The lease expires after the write was admitted.
     rig.state.publishRefusal = "READONLY The lease of this master has expired.";
     client.send("RPUSH src a");
     assertThat(waiting.take()).isEqualTo("$1 a");
@@ -131,5 +132,13 @@ class HeldCommandsTest {
   private String eval(String script) {
     return client.sendRaw(
         "*3\r\n$4\r\nEVAL\r\n$" + script.length() + "\r\n" + script + "\r\n$1\r\n0\r\n");
+  }
+
+  @Test
+  void aProxyRetriesPfcountAtTheMasterThatCanCacheTheEstimate() {
+    client.send("PFADD h a");
+    client.client.session().proxy(new ProxySocket("proxy"));
+    rig.state.writeRefusal = "READONLY This master is handing over.";
+    assertThat(client.send("PFCOUNT h")).startsWith("-READONLY");
   }
 }
