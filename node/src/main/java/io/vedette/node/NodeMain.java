@@ -31,7 +31,7 @@ public final class NodeMain {
     ParentProcess.onExit(() -> Runtime.getRuntime().halt(1));
     String role = args.length == 0 ? "" : args[0];
     List<String> rest = Arrays.asList(args).subList(Math.min(1, args.length), args.length);
-    Optional<String> answer = new Usage(role, NodeMain.class, help(role)).answer(rest);
+    Optional<String> answer = new Usage(role, help(role)).answer(rest);
     if (answer.isPresent()) {
       System.out.println(answer.get());
       return;

@@ -85,7 +85,6 @@ public final class SentinelMain {
   private static Usage usage() {
     return new Usage(
         "sentinel",
-        SentinelMain.class,
         """
         usage: vedette sentinel --config FILE [--DIRECTIVE VALUE]...
 

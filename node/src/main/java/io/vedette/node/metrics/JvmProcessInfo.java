@@ -2,6 +2,7 @@ package io.vedette.node.metrics;
 
 import io.vedette.node.machine.OsName;
 import io.vedette.node.stats.ProcessInfo;
+import io.vedette.runtime.Release;
 import io.vedette.runtime.process.CpuTimes;
 import io.vedette.runtime.service.Supervision;
 import java.io.IOException;
@@ -24,11 +25,11 @@ public final class JvmProcessInfo implements ProcessInfo {
    * @param supervision the service manager that supervises the process
    */
   public JvmProcessInfo(String transport, String configFile, Supervision supervision) {
-    String version = JvmProcessInfo.class.getPackage().getImplementationVersion();
+
     ProcessHandle process = ProcessHandle.current();
     identity =
         new Identity(
-            version == null ? "development" : version,
+            Release.VERSION,
             System.getProperty("java.version"),
             OsName.text(),
             transport,

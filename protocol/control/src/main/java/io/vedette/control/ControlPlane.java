@@ -3,6 +3,7 @@ package io.vedette.control;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.Release;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,13 +57,8 @@ public final class ControlPlane {
     own.put("akka.remote.artery.bind.hostname", listenOn.getHostString());
     own.put("akka.remote.artery.bind.port", listenOn.getPort());
     own.put("akka.cluster.roles", self.toClusterRoles());
-    own.put("akka.cluster.app-version", release());
+    own.put("akka.cluster.app-version", Release.VERSION);
     return config(ConfigFactory.parseMap(own).withFallback(resource(MEMBERSHIP)));
-  }
-
-  private static String release() {
-    String release = ControlPlane.class.getPackage().getImplementationVersion();
-    return release == null ? "development" : release;
   }
 
   /** The address of the actor system at a control address, as Akka writes it. */

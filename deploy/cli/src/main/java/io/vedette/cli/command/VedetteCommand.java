@@ -66,7 +66,7 @@ public final class VedetteCommand implements Runnable {
           }
           throw e;
         });
-    setVersion(line, "Vedette " + Usage.version(VedetteCommand.class));
+    setVersion(line, "Vedette " + Usage.version());
     return line;
   }
 

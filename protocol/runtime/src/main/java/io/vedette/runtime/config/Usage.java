@@ -1,6 +1,7 @@
 package io.vedette.runtime.config;
 
 import io.vedette.runtime.RedisVersion;
+import io.vedette.runtime.Release;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,10 +10,9 @@ import java.util.Set;
  * The version and help text that a process prints on request instead of starting.
  *
  * @param role {@code server}, {@code node}, {@code proxy} or {@code sentinel}
- * @param program the program whose version is printed
  * @param help the usage text
  */
-public record Usage(String role, Class<?> program, String help) {
+public record Usage(String role, String help) {
   private static final Set<String> VERSION = Set.of("--version", "-v");
   private static final Set<String> HELP = Set.of("--help", "-h");
 
@@ -22,7 +22,7 @@ public record Usage(String role, Class<?> program, String help) {
       return Optional.empty();
     }
     if (VERSION.contains(arguments.getFirst())) {
-      return Optional.of("Vedette " + role + " " + version(program));
+      return Optional.of("Vedette " + role + " " + version());
     }
     return HELP.contains(arguments.getFirst()) ? Optional.of(help) : Optional.empty();
   }
@@ -30,11 +30,11 @@ public record Usage(String role, Class<?> program, String help) {
   /**
    * Returns the version fields. The Redis version is first, because tools parse the first number.
    */
-  public static String version(Class<?> program) {
-    String own = program.getPackage().getImplementationVersion();
+  public static String version() {
+
     return "v="
         + RedisVersion.REPORTED
         + " sha=00000000:0 malloc=jvm bits=64 build="
-        + (own == null ? "development" : own);
+        + Release.VERSION;
   }
 }
