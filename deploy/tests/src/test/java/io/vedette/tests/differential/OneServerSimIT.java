@@ -49,6 +49,7 @@ class OneServerSimIT {
           "SELECT 5 | MSET a:@ # b:@ # c:@ # | KEYS * | SELECT 6 | KEYS *",
           "SELECT 5 | FLUSHDB | SET after:@ #",
           "SWAPDB 5 6",
+          "SELECT 5 | SET counted:# # | MULTI | DBSIZE | EXEC",
           "XADD feed:a #-1 job # | XADD feed:b #-1 job #",
           "FUNCTION LOAD REPLACE %lua~name=lib\nredis.register_function('f',function()return~#~end)",
           "FCALL f 1 k# | FCALL f 1 j#");
@@ -83,7 +84,8 @@ class OneServerSimIT {
   }
 
   private static SimApplication newCluster(Scheduler scheduler, String directives) {
-    String policy = scheduler.pick(SimSeeds.choices("sim.policies", List.of("no", "majority")));
+    String policy =
+        scheduler.pick(SimSeeds.choices("sim.policies", List.of("no", "in-sync", "majority")));
     return new SimApplication(
         scheduler, scheduler.random().nextInt(1, 4), directives + " confirm-writes " + policy);
   }

@@ -182,10 +182,10 @@ public final class DataFileGuard {
     if (others.isEmpty()) {
       return 0;
     }
-    keyspace.moving(new MigratingKeys(others, MigratingKeys.Fate.MISPLACED));
-    keyspace.countMoving(() -> 0, Long.MAX_VALUE);
-    long keys = keyspace.movingKeys();
-    keyspace.moving(null);
+    keyspace.migration().set(new MigratingKeys(others, MigratingKeys.Fate.MISPLACED));
+    keyspace.migration().continueCount(() -> 0, Long.MAX_VALUE);
+    long keys = keyspace.migration().keyCount();
+    keyspace.migration().set(null);
     return keys;
   }
 

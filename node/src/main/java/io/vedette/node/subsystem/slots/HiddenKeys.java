@@ -81,7 +81,7 @@ final class HiddenKeys {
   /** Called when the topology or the copy's role changes. */
   void onTopology() {
     checkForStaleData();
-    copy.keyspace().moving(present());
+    copy.keyspace().migration().set(present());
     List<SlotMove> toClean = replication.isMaster() ? moving.toClean() : List.of();
     List<TopologyVersion> names = toClean.stream().map(SlotMove::since).toList();
     long epoch = moving.shard().map(Shard::epoch).orElse(0L);
@@ -175,11 +175,11 @@ final class HiddenKeys {
     }
     checkForStaleData();
     if ((mayHaveStaleKeys || mayHaveMisplacedKeys) && moving.shard().isPresent()) {
-      copy.keyspace().moving(present());
+      copy.keyspace().migration().set(present());
       count();
       if (!counting) {
-        onForeignKeysCounted(copy.keyspace().movingKeys());
-        copy.keyspace().moving(present());
+        onForeignKeysCounted(copy.keyspace().migration().keyCount());
+        copy.keyspace().migration().set(present());
       }
     }
     if (!moving.hidden().isEmpty() || !moving.leaving().isEmpty()) {
@@ -214,7 +214,9 @@ final class HiddenKeys {
 
   private void continueCount() {
     counting =
-        !copy.keyspace().countMoving(copy.clock()::monotonicNs, BackgroundScheduler.SLICE_NS);
+        !copy.keyspace()
+            .migration()
+            .continueCount(copy.clock()::monotonicNs, BackgroundScheduler.SLICE_NS);
     if (counting) {
       countJob.request();
     }
@@ -229,7 +231,7 @@ final class HiddenKeys {
                 new SlotMoveProgress(
                     move,
                     isClean ? Stage.CLEAN : Stage.DELETING,
-                    copy.keyspace().movingKeys(),
+                    copy.keyspace().migration().keyCount(),
                     0,
                     -1,
                     deletion == null ? "" : deletion.trouble()))
@@ -261,7 +263,7 @@ final class HiddenKeys {
     if (!moving.hidden().isEmpty() || !moving.leaving().isEmpty()) {
       out.count("moving_slots_hidden", moving.hidden().size())
           .count("moving_slots_leaving", moving.leaving().size())
-          .count("moving_keys", copy.keyspace().movingKeys())
+          .count("moving_keys", copy.keyspace().migration().keyCount())
           .count("moving_keys_deleted", cleaner.keysDeleted());
     }
   }

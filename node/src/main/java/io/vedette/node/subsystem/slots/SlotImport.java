@@ -2,31 +2,21 @@ package io.vedette.node.subsystem.slots;
 
 import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.node.engine.BackgroundScheduler;
-import io.vedette.node.engine.SlotStreamFilter;
 import io.vedette.node.subsystem.replication.LinkEvent;
 import io.vedette.node.subsystem.replication.MasterView;
 import io.vedette.node.subsystem.replication.PsyncDecision;
 import io.vedette.node.subsystem.replication.SourcePersistence;
-import io.vedette.offheap.PagedBytes;
-import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.command.KeySpec;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.Decimal;
-import io.vedette.protocol.resp.ReplyVisitor;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.store.command.Commands;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.DroppedData;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.script.ScriptReplication;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 
 /**
  * State machine for the target of a slot migration. It copies the slots' keys from the source
@@ -93,10 +83,6 @@ final class SlotImport {
     void logInfo(String text);
   }
 
-  private static final String SELECT = "select";
-  private static final String REPLCONF = "replconf";
-  private static final String FUNCTION = "function";
-
   private static final int KEYS_AT_ONCE = 64;
   private static final long RETRY_MS = 100;
   private static final long MEMORY_RETRY_MS = 10_000;
@@ -107,8 +93,7 @@ final class SlotImport {
   private final Surroundings surroundings;
   private final UnownedKeyCleaner cleaner;
   private final ImportedKeys keys;
-  private final SlotStreamFilter stream;
-  private final Commands commands;
+  private final ImportStream stream;
   private final LongSupplier clockNs;
 
   private Endpoint master;
@@ -118,8 +103,6 @@ final class SlotImport {
   private long aliveAtMs;
   private String historyId = PsyncDecision.NO_HISTORY;
   private long reachedOffset = -1;
-  private int database;
-  private SourcePersistence sourcePersistence = SourcePersistence.UNKNOWN;
 
   /**
    * The source's keys that are not in this shard's keyspace yet; null before the snapshot. The
@@ -161,8 +144,7 @@ final class SlotImport {
     this.surroundings = surroundings;
     this.cleaner = cleaner;
     this.keys = keys;
-    this.stream = new SlotStreamFilter(move.slots());
-    this.commands = commands;
+    this.stream = new ImportStream(this, surroundings, keys, commands);
     this.clockNs = clockNs;
     cleaner.begin(move.slots());
   }
@@ -201,7 +183,11 @@ final class SlotImport {
     return isProtected;
   }
 
-  private boolean tryStage(int... databases) {
+  Keyspace staged() {
+    return staged;
+  }
+
+  boolean tryStage(int... databases) {
     if (!keys.tryPutBack(move.slots(), databases, staged)) {
       return false;
     }
@@ -237,7 +223,7 @@ final class SlotImport {
 
   void tick(long nowMs) {
     if (stage == Stage.CLEANING) {
-      if (cleaner.isDone()) {
+      if (cleaner.isReadyForImport()) {
         stage = Stage.LOADING;
         connect();
       }
@@ -348,7 +334,7 @@ final class SlotImport {
     staged.expiryPolicy(ExpiryPolicy.KEEP);
     historyId = snapshot.identity().replicationId();
     reachedOffset = snapshot.identity().offsetBytes();
-    database = snapshot.identity().database();
+    stream.select(snapshot.identity().database());
     expected = staged.size();
     hasReportedCopy = false;
     takingDatabase = 0;
@@ -404,7 +390,7 @@ final class SlotImport {
     }
   }
 
-  private void take(Database from, byte[] key) {
+  void take(Database from, byte[] key) {
     if (keys.take(from, key)) {
       taken++;
     }
@@ -412,10 +398,10 @@ final class SlotImport {
 
   private void onStream(LinkEvent.Stream piece) {
     CommandBatch batch = piece.batch();
-    long bytes = length(batch);
+    long bytes = ImportStream.length(batch);
     String obstacle = null;
     for (int i = 0; i < batch.size() && obstacle == null; i++) {
-      obstacle = apply(batch, i);
+      obstacle = stream.apply(batch, i);
     }
     surroundings.recycle(batch);
     if (obstacle == null) {
@@ -424,103 +410,6 @@ final class SlotImport {
       surroundings.logInfo("Restarting the copy of slots " + move.slots() + ": " + obstacle);
       startOver();
     }
-  }
-
-  /** Applies a command to the imported slots; returns null, or why the copy must restart. */
-  private String apply(CommandBatch batch, int command) {
-    CommandSpec spec = commands.resolve(batch, command);
-    if (spec == null) {
-      return "unsupported command " + DroppedData.quote(batch.copy(command, 0, Integer.MAX_VALUE));
-    }
-    if (spec.name().equals(SELECT)) {
-      database = number(batch, command, 1);
-      return null;
-    }
-    if (spec.name().equals(REPLCONF)) {
-      sourcePersistence = sourcePersistence.after(batch, command);
-      // SCRIPT FLUSH is not followed: the proxy sends it to this shard as well.
-      ScriptReplication.scriptOf(batch, command).ifPresent(keys::takeScript);
-      return null;
-    }
-    if (SlotStreamFilter.isWhole(spec)) {
-      return applyWithoutKeys(batch, command, spec);
-    }
-    CommandBatch ours = stream.filter(batch, command, spec);
-    if (ours != null) {
-      if (!keys.hasDatabase(database)) {
-        return "the source wrote to database " + database + ", which exceeds 'databases' here";
-      }
-      int its = ours == batch ? command : 0;
-      if (stage == Stage.TAKING) {
-        takeKeysOf(ours, its, spec);
-      }
-      keys.execute(ours, its, database);
-    }
-    return null;
-  }
-
-  private String applyWithoutKeys(CommandBatch batch, int command, CommandSpec spec) {
-    if (spec.name().startsWith(FUNCTION)) {
-      if (!surroundings.ownsSlots()) {
-        keys.execute(batch, command, 0);
-      }
-      return null;
-    }
-    int[] databases =
-        switch (spec.name()) {
-          case "flushdb" -> new int[] {database};
-          case "swapdb" -> new int[] {number(batch, command, 1), number(batch, command, 2)};
-          default -> IntStream.range(0, staged.databases()).toArray();
-        };
-    if (!Arrays.stream(databases).allMatch(keys::hasDatabase) || !tryStage(databases)) {
-      return "the source has flushed or swapped a database that is large or missing here";
-    }
-    if (spec.name().equals("swapdb")) {
-      staged.swap(databases[0], databases[1]);
-    } else {
-      Arrays.stream(databases).forEach(index -> staged.database(index).clear());
-    }
-    surroundings.requestSlice();
-    return null;
-  }
-
-  private static int number(CommandBatch batch, int command, int argument) {
-    return (int)
-        Decimal.parse(
-            batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
-  }
-
-  /** Imports a command's keys from all databases, since COPY and MOVE can target any. */
-  private void takeKeysOf(CommandBatch batch, int command, CommandSpec spec) {
-    for (KeySpec names : spec.keySpecs()) {
-      for (int name : names.place().in(batch, command, 0)) {
-        byte[] key = batch.copy(command, name, Integer.MAX_VALUE);
-        for (int i = 0; i < staged.databases(); i++) {
-          take(staged.database(i), key);
-        }
-      }
-    }
-  }
-
-  private static long length(CommandBatch batch) {
-    long[] sum = new long[1];
-    if (batch.size() > 0) {
-      batch.visit(
-          batch.rawStart(0),
-          batch.rawEnd(batch.size() - 1),
-          new ReplyVisitor() {
-            @Override
-            public void bytes(byte[] bytes, int offset, int length) {
-              sum[0] += length;
-            }
-
-            @Override
-            public void pages(PagedBytes pages, int from, int length) {
-              sum[0] += length;
-            }
-          });
-    }
-    return sum[0];
   }
 
   // ---- state
@@ -547,7 +436,7 @@ final class SlotImport {
   }
 
   SourcePersistence sourcePersistence() {
-    return sourcePersistence;
+    return stream.sourcePersistence();
   }
 
   long reachedOffset() {

@@ -335,7 +335,8 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   @Override
   public boolean mayHandOver(boolean withSlots) {
-    return commandPath.drainTransactions(withSlots ? migrationState.leaving() : SlotSet.NONE);
+    return (!withSlots || copy.keyspace().migration().isCounted())
+        && commandPath.drainTransactions(withSlots ? migrationState.leaving() : SlotSet.NONE);
   }
 
   @Override

@@ -52,7 +52,12 @@ public final class UnownedKeyCleaner {
     return sweep != null && sweep.isDone();
   }
 
-  /** How many keys it has deleted since it began. */
+  /** Returns whether {@link #isDone}, and keys that arrive from now on are left out of DBSIZE. */
+  boolean isReadyForImport() {
+    return isDone() && copy.keyspace().migration().isCounted();
+  }
+
+  /** Returns the number of keys deleted since {@link #begin}. */
   public long keysDeleted() {
     return sweep == null ? 0 : sweep.deleted();
   }

@@ -134,7 +134,7 @@ final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
         context.speculation.undo().shippedKeys().stream()
             .filter(key -> key.database() == database)
             .map(DatabaseKey::bytes)
-            .filter(key -> keyspace.hides(key, 0, key.length))
+            .filter(key -> keyspace.migration().hides(key, 0, key.length))
             .filter(key -> keyspace.database(database).peek(key, 0, key.length) != null)
             .count();
     return hidden + (flushed.get(database) ? 0 : remote.unshippedCount(database));

@@ -60,7 +60,7 @@ record KeyListing(Map<Integer, Long> sizes, List<KeyValue> keys) {
           int length = Entry.keyLength(entry);
           if ((matchesAll || Glob.matches(pattern, 0, pattern.length, key, offset, length, false))
               && !database.isExpired(entry)
-              && !keyspace.hides(entry)) {
+              && !keyspace.migration().hides(entry)) {
             found.add(entry);
             if (keys.size() + found.size() > MAX_KEYS) {
               throw new CommandError(TOO_MANY_KEYS);

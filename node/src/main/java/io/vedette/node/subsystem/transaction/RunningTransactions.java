@@ -4,7 +4,10 @@ import io.vedette.node.engine.WriteConfirmation;
 import io.vedette.node.subsystem.transaction.PeerMessage.Acknowledged;
 import io.vedette.node.subsystem.transaction.PeerMessage.Inquire;
 import io.vedette.node.subsystem.transaction.TransactionBatch.Member;
-import io.vedette.node.subsystem.transaction.TransactionCoordinator.Event;
+import io.vedette.node.subsystem.transaction.TransactionEvent.CutEnded;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Received;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Start;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Tick;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.TransactionRequest;
 import io.vedette.store.command.CommandError;
@@ -103,7 +106,7 @@ final class RunningTransactions {
     TransactionCoordinator transaction =
         new TransactionCoordinator(
             this, new TransactionBatch(context, results, members), lockingEnded);
-    context.post(() -> transaction.on(new Event.Start()));
+    context.post(() -> transaction.on(new Start()));
   }
 
   /** Starts a refused transaction again as a read. It fails with the refusal if a script writes. */
@@ -152,7 +155,7 @@ final class RunningTransactions {
   void resumeCommit() {
     TransactionCoordinator transaction = running.get(blockedByCut.remove());
     if (transaction != null) {
-      transaction.on(new Event.CutEnded());
+      transaction.on(new CutEnded());
     }
   }
 
@@ -167,7 +170,7 @@ final class RunningTransactions {
       delivery.onAcknowledged(participant, message.id());
     }
     if (transaction != null) {
-      transaction.on(new Event.Received(participant, message));
+      transaction.on(new Received(participant, message));
     } else if (message instanceof PeerMessage.Committed result) {
       delivery.onCommitted(participant, result);
     } else if (message instanceof Inquire) {
@@ -176,12 +179,12 @@ final class RunningTransactions {
   }
 
   void tick() {
-    broadcast(new Event.Tick());
+    broadcast(new Tick());
     batcher.tick();
   }
 
   /** Passes an event to every running transaction. */
-  void broadcast(Event event) {
+  void broadcast(TransactionEvent event) {
     List.copyOf(running.values()).forEach(transaction -> transaction.on(event));
   }
 }

@@ -9,6 +9,16 @@ import io.vedette.node.subsystem.transaction.PeerMessage.Committed;
 import io.vedette.node.subsystem.transaction.PeerMessage.Prepared;
 import io.vedette.node.subsystem.transaction.PeerMessage.Refused;
 import io.vedette.node.subsystem.transaction.TransactionBatch.Outcome;
+import io.vedette.node.subsystem.transaction.TransactionEvent.CutEnded;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Demoted;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Drain;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Durable;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Executed;
+import io.vedette.node.subsystem.transaction.TransactionEvent.OwnLockGranted;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Received;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Start;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Tick;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Unreachable;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ProxyCommands;
@@ -19,7 +29,6 @@ import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.Operation;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -47,20 +56,9 @@ import java.util.Set;
  * record and can still be retried. Confined to the shard's thread.
  */
 final class TransactionCoordinator {
-  /** How often scripts may turn out to need more keys. */
-  private static final int MAX_ROUNDS = 100;
-
-  private static final int MAX_UNDECLARED_KEYS = 200_000;
 
   /** The memory that a key takes in plans, locks and messages, beside its name and value. */
   private static final int KEY_OVERHEAD_BYTES = 100;
-
-  private static final String TOO_MANY_VALUES =
-      "ERR This script needs the values of more than "
-          + MAX_UNDECLARED_KEYS
-          + " keys on other shards, or more than "
-          + MAX_ROUNDS
-          + " attempts to find its keys, and was not executed. Run SCAN outside the script.";
 
   /** How long whole shards stay locked while one shard does not answer. There is no retry. */
   private static final long WHOLE_SHARD_TIMEOUT_MS = 1_000;
@@ -77,49 +75,14 @@ final class TransactionCoordinator {
     DONE
   }
 
-  /** An input to the state machine. */
-  sealed interface Event {
-    record Start() implements Event {}
-
-    /** The coordinator holds its own lock for this attempt. */
-    record OwnLockGranted(String id) implements Event {}
-
-    record Received(String shard, PeerMessage message) implements Event {}
-
-    /** No backup blocks commits any longer. */
-    record CutEnded() implements Event {}
-
-    /** The local steps have run, and the commit record is logged if there is one. */
-    record Executed() implements Event {}
-
-    /** What the coordinator has logged or read is durable enough. */
-    record Durable() implements Event {}
-
-    /** Messages to or from a shard may have been lost. */
-    record Unreachable(String shard) implements Event {}
-
-    /** A handover waits for running transactions. */
-    record Drain() implements Event {}
-
-    /** This copy is no longer the master. */
-    record Demoted() implements Event {}
-
-    record Tick() implements Event {}
-  }
-
   private final RunningTransactions coordinator;
   private final TransactionContext context;
   private final TransactionBatch batch;
   private final Runnable lockingEnded;
   private final ClientCall call;
   private final TransactionSteps steps;
-  private final Set<DatabaseKey> undeclared = new LinkedHashSet<>();
+  private final KeyDiscovery undeclared;
   private final List<String> writtenShards = new ArrayList<>();
-
-  /**
-   * Listed keys whose values are shipped in case a script needs them. They count toward no limit.
-   */
-  private final Set<DatabaseKey> prefetched = new LinkedHashSet<>();
 
   /** The participants whose reply is outstanding. */
   private final Set<String> awaited = new LinkedHashSet<>();
@@ -139,8 +102,6 @@ final class TransactionCoordinator {
 
   private CommitRecord.Current record;
 
-  private int rounds;
-  private boolean mayPrefetch = true;
   private long deadlineMs;
 
   TransactionCoordinator(
@@ -152,19 +113,17 @@ final class TransactionCoordinator {
     this.call = batch.call();
     this.memory = new MemoryReservation(context.memory);
     this.steps = batch.steps();
-    call.request()
-        .undeclaredKeys()
-        .forEach(key -> undeclared.add(new DatabaseKey(call.database(), key)));
+    this.undeclared = new KeyDiscovery(call);
   }
 
   /** The only way in which the state changes. */
-  void on(Event event) {
+  void on(TransactionEvent event) {
     try {
       switch (state) {
         case NEW -> beginAttempt();
         case LOCKING -> whileLocking(event);
         case EXECUTING -> {
-          if (event instanceof Event.Executed) {
+          if (event instanceof Executed) {
             onExecuted();
           }
         }
@@ -179,11 +138,9 @@ final class TransactionCoordinator {
   private void onRefused(String error) {
     boolean isTooLarge =
         error.equals(TransactionErrors.TOO_LARGE) || error.equals(MemoryReservation.REFUSAL);
-    if (!prefetched.isEmpty() && isTooLarge) {
-      prefetched.clear();
-      mayPrefetch = false;
+    if (isTooLarge && undeclared.tryDropPrefetched()) {
       state = State.NEW;
-      on(new Event.Start());
+      on(new Start());
     } else if (!isTooLarge
         && steps.isWriteOnlyByScripts()
         && TransactionErrors.mayAdmitRead(error)) {
@@ -206,8 +163,6 @@ final class TransactionCoordinator {
     }
   }
 
-  // ---- locking
-
   private void beginAttempt() {
     attemptStartedAtMs = context.copy.clock().wallMs();
     if (locks != null) {
@@ -220,8 +175,7 @@ final class TransactionCoordinator {
   }
 
   private void beginRound() {
-    List<DatabaseKey> keys = new ArrayList<>(undeclared);
-    keys.addAll(prefetched);
+    List<DatabaseKey> keys = undeclared.keys();
     plan = new TransactionPlan(steps, context.shard(), keys, call.request().watchedKeys());
     checkAdmission();
     // A shard that gave a watched key away has broken the watch, but may not be asked any more.
@@ -253,7 +207,7 @@ final class TransactionCoordinator {
 
   private void lockNext() {
     enter(State.LOCKING);
-    Event granted = new Event.OwnLockGranted(id);
+    TransactionEvent granted = new OwnLockGranted(id);
     if (locks.requestNext(steps.topology().handovers(), () -> on(granted))) {
       return;
     }
@@ -264,37 +218,37 @@ final class TransactionCoordinator {
     }
   }
 
-  private void whileLocking(Event event) {
+  private void whileLocking(TransactionEvent event) {
     switch (event) {
-      case Event.OwnLockGranted granted when granted.id().equals(id) -> {
+      case OwnLockGranted granted when granted.id().equals(id) -> {
         if (plan.shareOf(context.shard()).isWatched()
             && !context.watches.isIntact(call.request().watchToken())) {
           throw new CommandError(TransactionErrors.WATCH_BROKEN);
         }
         lockNext();
       }
-      case Event.CutEnded _ -> execute();
-      case Event.Received(String shard, Prepared vote) when locks.awaits(shard) -> {
+      case CutEnded _ -> execute();
+      case Received(String shard, Prepared vote) when locks.awaits(shard) -> {
         locks.onPrepared(shard, vote);
         lockNext();
       }
-      case Event.Received(String _, Refused refused)
+      case Received(String _, Refused refused)
           when refused.error().equals(TransactionErrors.CONFLICT) ->
           beginAttempt();
-      case Event.Received(String _, Refused refused) -> onRefused(refused.error());
-      case Event.Unreachable(String shard) when locks.awaits(shard) ->
+      case Received(String _, Refused refused) -> onRefused(refused.error());
+      case Unreachable(String shard) when locks.awaits(shard) ->
           fail(TransactionErrors.retry(shard + " is unreachable or runs an earlier release"));
-      case Event.Drain _, Event.Demoted _ ->
+      case Drain _, Demoted _ ->
           fail(TransactionErrors.retry(context.shard() + " is handing over"));
-      case Event.Tick _ when locks.awaited() == null -> {
+      case Tick _ when locks.awaited() == null -> {
         // A cut has its own time limit.
       }
-      case Event.Tick _ when context.nowMs() >= deadlineMs && steps.needsAllShards() ->
+      case Tick _ when context.nowMs() >= deadlineMs && steps.needsAllShards() ->
           fail(
               "MASTERDOWN "
                   + locks.awaited()
                   + " could not be locked in time: the transaction was not executed.");
-      case Event.Tick _ when context.nowMs() >= deadlineMs ->
+      case Tick _ when context.nowMs() >= deadlineMs ->
           fail(
               TransactionErrors.retry(
                   "keys on "
@@ -303,8 +257,6 @@ final class TransactionCoordinator {
       default -> {}
     }
   }
-
-  // ---- executing
 
   private void execute() {
     long shippedBytes = ValueShipping.payloadBytes(locks.remote().values());
@@ -339,7 +291,7 @@ final class TransactionCoordinator {
           if (execution.result().isComplete() && stream.offset() != offsetBefore) {
             writtenShards.add(context.shard());
           }
-          on(new Event.Executed());
+          on(new Executed());
           context.wake();
         });
   }
@@ -399,7 +351,7 @@ final class TransactionCoordinator {
   }
 
   private void repeatWithMemory() {
-    if (++rounds > MAX_ROUNDS) {
+    if (!undeclared.tryAddRound()) {
       fail(MemoryReservation.REFUSAL);
     } else {
       beginRound();
@@ -412,18 +364,14 @@ final class TransactionCoordinator {
       return;
     }
     boolean hasNewQuery = query != null && steps.addQuery(query);
-    boolean hasNewKeys = undeclared.addAll(missing);
-    // A script that reads one listed key probably reads all, and may fail at each placeholder.
-    Set<DatabaseKey> listed = locks.remote().listedOnly();
-    if (mayPrefetch
-        && undeclared.size() + prefetched.size() + listed.size() <= MAX_UNDECLARED_KEYS
-        && !Collections.disjoint(listed, missing)) {
-      prefetched.addAll(listed);
-    }
+    boolean hasNewKeys = undeclared.add(missing, locks.remote().listedOnly());
     if (!hasNewKeys && !hasNewQuery) {
       fail(TransactionErrors.retry("slots are moving"));
-    } else if (++rounds > MAX_ROUNDS || undeclared.size() > MAX_UNDECLARED_KEYS) {
-      fail(steps.queries().isEmpty() ? "ERR " + ProxyCommands.FOREIGN_KEY : TOO_MANY_VALUES);
+    } else if (!undeclared.tryAddRound()) {
+      fail(
+          steps.queries().isEmpty()
+              ? "ERR " + ProxyCommands.FOREIGN_KEY
+              : KeyDiscovery.TOO_MANY_VALUES);
     } else if (missing.stream().anyMatch(key -> steps.ownerOf(key.name()).equals(context.shard()))
         || hasNewQuery && !locks.tryLockOwnShard(steps.isWrite())) {
       // Another transaction holds a key here, which can only be waited for in shard order.
@@ -433,8 +381,6 @@ final class TransactionCoordinator {
     }
   }
 
-  // ---- committing
-
   private void commit() {
     enter(State.COMMITTING);
     lockingEnded.run();
@@ -443,7 +389,7 @@ final class TransactionCoordinator {
     locks.releaseExcept(awaited);
     Runnable durable =
         context.durability.afterPolicy(
-            call.policy(), !writtenShards.isEmpty(), deadlineMs, () -> on(new Event.Durable()));
+            call.policy(), !writtenShards.isEmpty(), deadlineMs, () -> on(new Durable()));
     if (record != null) {
       writtenShards.addAll(awaited);
       long finished = batch.isRecorded() ? coordinator.finishedNumber() : Commit.NO_RECORD;
@@ -455,16 +401,16 @@ final class TransactionCoordinator {
     }
   }
 
-  private void whileCommitting(Event event) {
+  private void whileCommitting(TransactionEvent event) {
     switch (event) {
-      case Event.Durable _ -> {
+      case Durable _ -> {
         enter(State.COLLECTING);
         if (!steps.isWrite()) {
           awaited.forEach(this::finishRead);
         }
         answerIfComplete();
       }
-      case Event.Received(String shard, Committed result) when awaited.remove(shard) -> {
+      case Received(String shard, Committed result) when awaited.remove(shard) -> {
         Iterator<byte[]> replies = result.replies().iterator();
         for (int i = 0; i < execution.replies().length && replies.hasNext(); i++) {
           if (!plan.isOnCoordinator(i) && shard.equals(steps.all().get(i).shard())) {
@@ -474,13 +420,12 @@ final class TransactionCoordinator {
         answerIfComplete();
       }
       // The participant has committed, but its replies were lost with a connection or a master.
-      case Event.Received(String shard, Acknowledged _) when awaited.remove(shard) ->
-          answerIfComplete();
-      case Event.Received(String _, Refused refused) when !steps.isWrite() -> fail(refused.error());
-      case Event.Unreachable(String shard) when !steps.isWrite() && awaited.contains(shard) ->
+      case Received(String shard, Acknowledged _) when awaited.remove(shard) -> answerIfComplete();
+      case Received(String _, Refused refused) when !steps.isWrite() -> fail(refused.error());
+      case Unreachable(String shard) when !steps.isWrite() && awaited.contains(shard) ->
           giveUp(shard + " is unreachable");
-      case Event.Demoted _ -> giveUp(context.shard() + " has a new master");
-      case Event.Tick _ when context.nowMs() >= deadlineMs -> {
+      case Demoted _ -> giveUp(context.shard() + " has a new master");
+      case Tick _ when context.nowMs() >= deadlineMs -> {
         if (state == State.COLLECTING && steps.isWrite()) {
           answer();
         } else {

@@ -14,7 +14,9 @@ import io.vedette.node.subsystem.cut.CutHolds;
 import io.vedette.node.subsystem.replication.MasterLink;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationDirectives;
-import io.vedette.node.subsystem.transaction.TransactionCoordinator.Event;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Demoted;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Drain;
+import io.vedette.node.subsystem.transaction.TransactionEvent.Unreachable;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Endpoint;
@@ -181,7 +183,7 @@ public final class TransactionSubsystem implements Subsystem {
   private void onUnreachable(String shard) {
     context.post(
         () -> {
-          coordinator.broadcast(new Event.Unreachable(shard));
+          coordinator.broadcast(new Unreachable(shard));
           participant.onUnreachable(shard);
           delivery.onUnreachable(shard);
         });
@@ -209,7 +211,7 @@ public final class TransactionSubsystem implements Subsystem {
   }
 
   private void reset() {
-    coordinator.broadcast(new Event.Demoted());
+    coordinator.broadcast(new Demoted());
     participant.reset();
     delivery.reset();
     context.durability.clear();
@@ -280,7 +282,7 @@ public final class TransactionSubsystem implements Subsystem {
       isDraining = true;
       drainSinceMs = nowMs;
       context.draining(true);
-      coordinator.broadcast(new Event.Drain());
+      coordinator.broadcast(new Drain());
       participant.refuseQueued(
           _ -> true, TransactionErrors.retry(context.shard() + " is handing over"));
     }

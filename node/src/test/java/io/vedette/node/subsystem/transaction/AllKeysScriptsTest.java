@@ -186,14 +186,14 @@ class AllKeysScriptsTest {
     fill(2, "{a}", 5);
     fill(importer, "{a}", 3);
     Keyspace keyspace = rig.shards.get(importer).keyspace;
-    keyspace.moving(new MigratingKeys(SlotSet.even(2, 3), MigratingKeys.Fate.ARRIVING));
+    keyspace.migration().set(new MigratingKeys(SlotSet.even(2, 3), MigratingKeys.Fate.ARRIVING));
     String script =
         "local n=redis.call('dbsize') redis.call('set','{a}new',1)"
             + " return {n,#redis.call('keys','*'),redis.call('dbsize')}";
 
     client.send(eval(script));
     rig.settle();
-    keyspace.countMoving(() -> 0, 1);
+    keyspace.migration().continueCount(() -> 0, 1);
     rig.runUntil(() -> !client.session.hasUnanswered());
 
     assertThat(client.replies()).isEqualTo("*3|:5|:6|:6");

@@ -430,7 +430,7 @@ public final class Execution {
   /** Emits a keyspace notification for any database and a key given as a range of an array. */
   public void notify(
       EventClass ofClass, String event, int database, byte[] bytes, int offset, int length) {
-    if (!keyspace.hides(bytes, offset, length)) {
+    if (!keyspace.migration().hides(bytes, offset, length)) {
       events.emit(ofClass, event, database, bytes, offset, length);
     }
   }

@@ -20,7 +20,9 @@ public final class IterationCommands {
     List<Object> found = new ArrayList<>();
     db.forEach(
         entry -> {
-          if (wanted.test(entry) && !db.isExpired(entry) && !x.keyspace().hides(entry)) {
+          if (wanted.test(entry)
+              && !db.isExpired(entry)
+              && !x.keyspace().migration().hides(entry)) {
             found.add(entry);
           }
         });
@@ -52,7 +54,7 @@ public final class IterationCommands {
       // Looking an entry up deletes it if it has expired, as any access does, whatever its type.
       if (matches(options, entry)
           && wanted.test(entry)
-          && !x.keyspace().hides(entry)
+          && !x.keyspace().migration().hides(entry)
           && (Entry.expiresAtMs(entry) < 0 || isLiving(db, entry))
           && (options.type() == null || Entry.type(entry).wireName().equals(options.type()))) {
         found.add(entry);

@@ -143,7 +143,7 @@ public final class ActiveExpiry {
     for (int i = 0; i < dueCount; i++) {
       long hash = Entry.hash(current.table().seed, due[i]);
       Segment home = current.table().segmentOf(hash);
-      current.expire(home, home.indexOf(hash, due[i]));
+      current.expiration.expire(home, home.indexOf(hash, due[i]));
     }
     boolean more = false;
     for (Object entry : partlyDue) {

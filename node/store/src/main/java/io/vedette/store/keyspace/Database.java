@@ -22,11 +22,13 @@ public final class Database {
   private final Keyspace keyspace;
   private final int index;
   private final WatchIndex watched = new WatchIndex(this);
+  final KeyExpiry expiration;
   private EntryTable table;
 
   Database(Keyspace keyspace, int index, EntryTable table) {
     this.keyspace = keyspace;
     this.index = index;
+    this.expiration = new KeyExpiry(keyspace, this);
     this.table = table;
   }
 
@@ -41,12 +43,12 @@ public final class Database {
 
   /** Returns {@link #size} minus the keys that belong to another shard. */
   public long visibleSize() {
-    return table.size() - (keyspace.hidesKeys() ? table.moving().keys() : 0);
+    return table.size() - (keyspace.migration().hidesKeys() ? table.moving().keys() : 0);
   }
 
   /** Whether {@link #visibleSize} is exact. It is too high until migrating keys are counted. */
   public boolean isVisibleSizeExact() {
-    return !keyspace.hidesKeys() || table.moving().isComplete();
+    return !keyspace.migration().hidesKeys() || table.moving().isComplete();
   }
 
   /** Returns the table's current capacity, in keys. */
@@ -66,15 +68,11 @@ public final class Database {
     return table.expiring();
   }
 
-  /**
-   * Returns the mean time to live of the keys that have an expiry, in milliseconds; 0 if there are
-   * none.
-   */
+  /** Returns the mean TTL of the keys that have one; 0 if there are none. */
   public long averageTtlMs() {
     return table.averageTtlMs(keyspace.nowMs());
   }
 
-  /** Estimates the heap in use. */
   public long memoryBytes() {
     return table.memoryBytes();
   }
@@ -139,7 +137,7 @@ public final class Database {
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
-    if (slot < 0 || isGone(segment, slot)) {
+    if (slot < 0 || expiration.isGone(segment, slot)) {
       return null;
     }
     return segment.slots[slot];
@@ -151,7 +149,7 @@ public final class Database {
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
-    if (slot < 0 || isGone(segment, slot)) {
+    if (slot < 0 || expiration.isGone(segment, slot)) {
       return null;
     }
     Object entry = segment.slots[slot];
@@ -167,8 +165,7 @@ public final class Database {
       table.reaccount(object);
     }
     if (!watched.isDeaf()) {
-      int offset = Entry.keyOffset(entry);
-      watched.touch(Entry.keyBytes(entry), offset, Entry.keyLength(entry), false);
+      watched.touch(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry), false);
     }
   }
 
@@ -182,52 +179,6 @@ public final class Database {
     if (isReported) {
       keyspace.onFieldsExpired(index, key, fields, false);
     }
-  }
-
-  private boolean isGone(Segment segment, int slot) {
-    if (segment.expiring == 0 || !isExpired(segment.slots[slot])) {
-      return segment.partlyExpiring > 0 && FieldExpiryPolicy.isGone(keyspace, this, segment, slot);
-    }
-    if (mayExpire(segment.slots[slot])) {
-      expire(segment, slot);
-    }
-    return true;
-  }
-
-  /**
-   * Removes a key if it has exactly this expiry, regardless of the policy, and reports it as
-   * expired.
-   */
-  void expireIf(byte[] key, long expiresAtMs) {
-    long hash = table.hash(key, 0, key.length);
-    Segment segment = table.segmentOf(hash);
-    int slot = segment.find(hash, key, 0, key.length);
-    if (slot >= 0 && Entry.expiresAtMs(segment.slots[slot]) == expiresAtMs) {
-      expire(segment, slot);
-    }
-  }
-
-  /** Reports the expiry of an entry that is about to be overwritten; returns its slot, or -1. */
-  private int expireIfDue(Segment segment, int slot) {
-    if (slot >= 0
-        && segment.expiring > 0
-        && isExpired(segment.slots[slot])
-        && mayExpire(segment.slots[slot])) {
-      expire(segment, slot);
-      return -1;
-    }
-    return slot;
-  }
-
-  private boolean mayExpire(Object entry) {
-    return keyspace.expiryPolicy() == ExpiryPolicy.DELETE && !keyspace.isPinned(entry);
-  }
-
-  /** Removes an expired entry and reports it. */
-  void expire(Segment segment, int slot) {
-    byte[] key = Entry.copyKey(segment.slots[slot]);
-    keyspace.arrays().recycle(drop(segment, slot));
-    keyspace.onKeyExpired(index, key);
   }
 
   /** Removes an entry that no command asked to delete, and returns it. */
@@ -257,7 +208,7 @@ public final class Database {
     keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
-    int slot = expireIfDue(segment, segment.find(hash, key, offset, length));
+    int slot = expiration.expireIfDue(segment, segment.find(hash, key, offset, length));
     if (slot < 0) {
       long expiry = absolute(expiresAtMs, null);
       byte[] entry =
@@ -286,20 +237,17 @@ public final class Database {
     keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
-    int slot = expireIfDue(segment, segment.find(hash, key, offset, length));
-    if (slot < 0) {
-      long expiry = absolute(expiresAtMs, null);
-      put(hash, segment, slot, PackedEntry.ofInteger(key, offset, length, value, expiry));
-    } else {
-      Object old = segment.slots[slot];
-      long expiry = absolute(expiresAtMs, old);
-      long oldExpiry = Entry.expiresAtMs(old);
+    int slot = expiration.expireIfDue(segment, segment.find(hash, key, offset, length));
+    Object old = slot < 0 ? null : segment.slots[slot];
+    long expiry = absolute(expiresAtMs, old);
+    long oldExpiry = old == null ? NO_EXPIRY : Entry.expiresAtMs(old);
+    if (old != null) {
       table.beforeChange(segment, slot);
-      if (old instanceof byte[] packed && PackedEntry.overwriteInteger(packed, value, expiry)) {
-        overwritten(segment, packed, oldExpiry, expiry);
-      } else {
-        put(hash, segment, slot, PackedEntry.ofInteger(key, offset, length, value, expiry));
-      }
+    }
+    if (old instanceof byte[] packed && PackedEntry.overwriteInteger(packed, value, expiry)) {
+      overwritten(segment, packed, oldExpiry, expiry);
+    } else {
+      put(hash, segment, slot, PackedEntry.ofInteger(key, offset, length, value, expiry));
     }
     touch(key, offset, length, false);
   }
@@ -318,7 +266,7 @@ public final class Database {
     keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
-    int slot = expireIfDue(segment, segment.find(hash, key, offset, length));
+    int slot = expiration.expireIfDue(segment, segment.find(hash, key, offset, length));
     long expiry = absolute(expiresAtMs, slot < 0 ? null : segment.slots[slot]);
     Object entry = Entry.of(key, offset, length, value, expiry);
     put(hash, segment, slot, entry);
@@ -426,7 +374,7 @@ public final class Database {
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
-    if (slot < 0 || isGone(segment, slot)) {
+    if (slot < 0 || expiration.isGone(segment, slot)) {
       return null;
     }
     Object entry = segment.slots[slot];
@@ -538,7 +486,6 @@ public final class Database {
     }
   }
 
-  /** Returns the registry of watchers of this database's keys. */
   public WatchIndex watchedKeys() {
     return watched;
   }

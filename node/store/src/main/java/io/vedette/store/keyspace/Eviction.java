@@ -185,7 +185,7 @@ public final class Eviction {
   /** Returns the eviction rank. Lower ranks are evicted first. */
   private long rank(Object entry) {
     if (keyspace.isPinned(entry)) {
-      return keyspace.isOfNoUse(entry) ? Long.MIN_VALUE : SPARED;
+      return keyspace.migration().isLeftOver(entry) ? Long.MIN_VALUE : SPARED;
     }
     return switch (policy.order) {
       case IDLE -> keyspace.nowMs() / 1000 - keyspace.accessClock().idleSeconds(entry);

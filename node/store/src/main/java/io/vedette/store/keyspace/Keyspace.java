@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -22,6 +21,7 @@ public final class Keyspace {
   private final Database[] databases;
   private final RandomGenerator random;
   private final long hashSeed;
+  private final KeyspaceMigration migration;
   private final AccessClock accessClock;
   private final LazyFree lazyFree = new LazyFree();
   private long maxStringBytes = RespLimits.AUTHENTICATED.maxBulkBytes();
@@ -49,12 +49,6 @@ public final class Keyspace {
   /** One more than the highest database number that was ever used. */
   private int usedDatabases;
 
-  /** The keys in migrating slots; null if no slots are migrating. */
-  private MigratingKeys moving;
-
-  /** The migrating keys while they belong to another shard; otherwise null. */
-  private MigratingKeys hidden;
-
   private long exchanges;
   private Consumer<int[]> replacementListener = _ -> {};
   private boolean notesAccess = true;
@@ -73,6 +67,7 @@ public final class Keyspace {
       throw new IllegalArgumentException("at least one database is required, got " + databases);
     }
     this.databases = new Database[databases];
+    this.migration = new KeyspaceMigration(this, this.databases);
     this.random = random;
     this.accessClock = new AccessClock(random);
     this.hashSeed = random.nextLong();
@@ -113,106 +108,32 @@ public final class Keyspace {
   }
 
   EntryTable newTable() {
-    return counting(new EntryTable(hashSeed));
+    return migration.counting(new EntryTable(hashSeed));
   }
 
   EntryTable newTable(long expectedEntries) {
-    return counting(EntryTable.withCapacity(expectedEntries, hashSeed));
+    return migration.counting(EntryTable.withCapacity(expectedEntries, hashSeed));
   }
 
-  // ---- slot migration
-
-  private EntryTable counting(EntryTable table) {
-    table.moving(moving == null ? null : new SlotCount(moving, table.size() == 0));
-    return table;
+  public KeyspaceMigration migration() {
+    return migration;
   }
 
-  /** Sets the keys that are migrating between shards; null for none, which has no overhead. */
-  public void moving(MigratingKeys now) {
-    boolean areCounted =
-        now == null ? moving == null : moving != null && moving.slots().equals(now.slots());
-    moving = now;
-    hidden = now != null && now.areHidden() ? now : null;
-    if (!areCounted) {
-      recount();
-    }
-  }
-
-  private void recount() {
-    for (Database database : databases) {
-      if (database != null) {
-        counting(database.table());
-      }
-    }
-  }
-
-  /**
-   * Continues to count the migrating keys. It may exceed the time budget by one segment.
-   *
-   * @param nanoTime a monotonic clock
-   * @return whether the count is complete
-   */
-  public boolean countMoving(LongSupplier nanoTime, long budgetNs) {
-    long deadline = nanoTime.getAsLong() + budgetNs;
-    for (int i = 0; i < usedDatabases; i++) {
-      EntryTable table = databases[i] == null ? null : databases[i].table();
-      while (table != null && table.moving() != null && !table.moving().isComplete()) {
-        if (nanoTime.getAsLong() - deadline >= 0) {
-          return false;
-        }
-        table.moving().step(table);
-      }
-    }
-    return true;
-  }
-
-  /** Returns the number of migrating keys counted so far. */
-  public long movingKeys() {
-    long keys = 0;
-    for (int i = 0; i < usedDatabases; i++) {
-      SlotCount count = databases[i] == null ? null : databases[i].table().moving();
-      keys += count == null ? 0 : count.keys();
-    }
-    return keys;
-  }
-
-  /** Whether this keyspace may hold keys that belong to another shard. */
-  boolean hidesKeys() {
-    return hidden != null;
-  }
-
-  /** Whether a key belongs to another shard and is therefore invisible here. */
-  public boolean hides(byte[] key, int offset, int length) {
-    return hidden != null
-        && hidden.has(key, offset, length)
-        && (guard == null || !guard.isShipped(key, offset, length));
-  }
-
-  /** Whether an entry's key belongs to another shard and is therefore invisible here. */
-  public boolean hides(Object entry) {
-    return hidden != null
-        && hides(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
+  boolean isShipped(byte[] key, int offset, int length) {
+    return guard != null && guard.isShipped(key, offset, length);
   }
 
   /**
    * Whether expiry and eviction must skip an entry, because it is locked or another shard owns it.
    */
   boolean isPinned(Object entry) {
-    return hides(entry) || isLocked(entry);
+    return migration.hides(entry) || isLocked(entry);
   }
 
   boolean isLocked(Object entry) {
     return !locks.isEmpty()
         && locks.isLocked(
             Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry), true);
-  }
-
-  /**
-   * Whether an entry is left over from a slot that has moved away, so that deleting it has no
-   * effect.
-   */
-  boolean isOfNoUse(Object entry) {
-    return hides(entry) && hidden.fate() == MigratingKeys.Fate.LEFT;
   }
 
   /**
@@ -234,8 +155,6 @@ public final class Keyspace {
   public long exchanges() {
     return exchanges;
   }
-
-  // ---- time
 
   /** Sets the time used for expiry, in Unix milliseconds. It is constant during a command. */
   public void advanceTo(long nowMs) {
@@ -280,7 +199,6 @@ public final class Keyspace {
     maxStringBytes = now;
   }
 
-  /** Returns the lazy-free settings. */
   public LazyFree lazyFree() {
     return lazyFree;
   }
@@ -445,7 +363,7 @@ public final class Keyspace {
   }
 
   void onKeyCreated(int database, Object entry) {
-    if (keyListener != null && !hides(entry)) {
+    if (keyListener != null && !migration.hides(entry)) {
       byte[] bytes = Entry.keyBytes(entry);
       keyListener.onNew(database, bytes, Entry.keyOffset(entry), Entry.keyLength(entry));
     }
@@ -540,9 +458,7 @@ public final class Keyspace {
         databases[i].empty();
       }
     }
-    if (moving != null) {
-      recount();
-    }
+    migration.recount();
     onDatabasesReplaced();
   }
 

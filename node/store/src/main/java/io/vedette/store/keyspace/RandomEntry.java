@@ -22,7 +22,7 @@ final class RandomEntry {
     Object hidden = null;
     for (int i = 0; i < EXPIRED_TRIES && database.visibleSize() > 0; i++) {
       Object entry = any(database.table(), keyspace.random());
-      if (keyspace.hides(entry)) {
+      if (keyspace.migration().hides(entry)) {
         continue;
       }
       Object living = living(database, entry);
@@ -75,7 +75,7 @@ final class RandomEntry {
     EntryTable table = database.table();
     for (Segment segment = table.first(); segment != null; segment = table.after(segment)) {
       for (Object entry : segment.slots) {
-        if (entry != null && !database.isExpired(entry) && !keyspace.hides(entry)) {
+        if (entry != null && !database.isExpired(entry) && !keyspace.migration().hides(entry)) {
           return entry;
         }
       }

@@ -70,7 +70,7 @@ public final class ReplicaExpiry {
       forget(due);
       HashedBytes key = due.place.key;
       // A different expiry means that the master or a client has rewritten the key.
-      keyspace.database(due.place.database).expireIf(key.bytes(), due.atMs);
+      keyspace.database(due.place.database).expiration.expireIf(key.bytes(), due.atMs);
       if (i % KEYS_PER_CHECK == 0 && nanoTime.getAsLong() - deadline >= 0) {
         return false;
       }

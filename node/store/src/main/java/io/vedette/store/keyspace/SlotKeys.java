@@ -61,7 +61,7 @@ public final class SlotKeys {
 
   private void see(Database database, Segment segment) {
     for (Object entry : segment.slots) {
-      if (entry != null && !keyspace.hides(entry) && !database.isExpired(entry)) {
+      if (entry != null && !keyspace.migration().hides(entry) && !database.isExpired(entry)) {
         int of =
             Slots.slotOf(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
         counts[of]++;

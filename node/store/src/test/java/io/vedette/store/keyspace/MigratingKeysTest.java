@@ -44,7 +44,7 @@ class MigratingKeysTest {
     for (int i = 0; i < 20_000; i++) {
       set(database, "k" + i, "v");
     }
-    keyspace.moving(new MigratingKeys(SOME, Fate.LEAVING));
+    keyspace.migration().set(new MigratingKeys(SOME, Fate.LEAVING));
     boolean complete = false;
     int range = random.nextBoolean() ? 40_000 : 20_000;
     for (int i = 0; i < 60_000; i++) {
@@ -55,7 +55,7 @@ class MigratingKeysTest {
         set(database, key, "v", random.nextInt(3) == 0 ? START_MS + 1 + i : Database.NO_EXPIRY);
       }
       if (i % 1000 == 0) {
-        complete = keyspace.countMoving(hasty, 1);
+        complete = keyspace.migration().continueCount(hasty, 1);
       }
       if (i % 7000 == 0) {
         keyspace.advanceTo(START_MS + i);
@@ -66,27 +66,27 @@ class MigratingKeysTest {
       }
     }
     while (!complete) {
-      complete = keyspace.countMoving(hasty, 25);
+      complete = keyspace.migration().continueCount(hasty, 25);
     }
-    assertThat(keyspace.movingKeys()).isPositive().isEqualTo(counted(0) + counted(1));
+    assertThat(keyspace.migration().keyCount()).isPositive().isEqualTo(counted(0) + counted(1));
     assertThat(database.visibleSize()).isEqualTo(database.size());
-    keyspace.moving(new MigratingKeys(SOME, Fate.LEFT));
+    keyspace.migration().set(new MigratingKeys(SOME, Fate.LEFT));
     assertThat(database.visibleSize()).isEqualTo(database.size() - counted(0));
-    keyspace.moving(null);
+    keyspace.migration().set(null);
     assertThat(database.visibleSize()).isEqualTo(database.size());
-    assertThat(keyspace.movingKeys()).isZero();
+    assertThat(keyspace.migration().keyCount()).isZero();
   }
 
   @Test
   void dataThatWereAdoptedAreCountedAnew() {
-    keyspace.moving(new MigratingKeys(SOME, Fate.ARRIVING));
+    keyspace.migration().set(new MigratingKeys(SOME, Fate.ARRIVING));
     Keyspace loaded = Keys.keyspace();
     for (int i = 0; i < 1000; i++) {
       set(loaded.database(3), "k" + i, "v");
     }
     keyspace.adopt(loaded);
-    assertThat(keyspace.countMoving(() -> 0, 1)).isTrue();
-    assertThat(keyspace.movingKeys()).isPositive().isEqualTo(counted(3));
+    assertThat(keyspace.migration().continueCount(() -> 0, 1)).isTrue();
+    assertThat(keyspace.migration().keyCount()).isPositive().isEqualTo(counted(3));
   }
 
   @Test
@@ -96,14 +96,14 @@ class MigratingKeysTest {
       in = "in" + i;
     }
     set(database, in, "v", START_MS + 10);
-    keyspace.moving(new MigratingKeys(SOME, Fate.ARRIVING));
-    keyspace.countMoving(() -> 0, 1);
+    keyspace.migration().set(new MigratingKeys(SOME, Fate.ARRIVING));
+    keyspace.migration().continueCount(() -> 0, 1);
     keyspace.advanceTo(START_MS + 20);
     assertThat(database.randomEntry()).isNull();
     assertThat(peek(database, in)).isNull();
     new ActiveExpiry(keyspace).run(() -> 0, 1);
     assertThat(database.size()).isOne();
-    keyspace.moving(null);
+    keyspace.migration().set(null);
     new ActiveExpiry(keyspace).run(() -> 0, 1);
     assertThat(database.size()).isZero();
   }
@@ -115,7 +115,7 @@ class MigratingKeysTest {
     for (EvictionPolicy policy :
         List.of(EvictionPolicy.ALLKEYS_LRU, EvictionPolicy.ALLKEYS_RANDOM)) {
       eviction.policy(policy);
-      keyspace.moving(new MigratingKeys(SOME, Fate.ARRIVING));
+      keyspace.migration().set(new MigratingKeys(SOME, Fate.ARRIVING));
       for (int i = 0; i < 500; i++) {
         eviction.evictOne();
       }
@@ -123,7 +123,7 @@ class MigratingKeysTest {
       evicted.clear();
     }
     eviction.policy(EvictionPolicy.ALLKEYS_LRU);
-    keyspace.moving(new MigratingKeys(SOME, Fate.LEFT));
+    keyspace.migration().set(new MigratingKeys(SOME, Fate.LEFT));
     for (int i = 0; i < 50; i++) {
       eviction.evictOne();
     }
@@ -143,7 +143,7 @@ class MigratingKeysTest {
     List<String> evicted = new ArrayList<>();
     Eviction eviction = fillForEviction(200, evicted);
     eviction.policy(EvictionPolicy.ALLKEYS_LRU);
-    keyspace.moving(new MigratingKeys(SOME, Fate.ARRIVING));
+    keyspace.migration().set(new MigratingKeys(SOME, Fate.ARRIVING));
 
     assertThat(eviction.run(() -> 1, 0, () -> 0, 1)).isEqualTo(Eviction.Outcome.DEFERRED);
     assertThat(evicted).isNotEmpty().noneMatch(MigratingKeysTest::isIn);

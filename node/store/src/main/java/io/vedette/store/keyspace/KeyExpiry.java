@@ -1,0 +1,60 @@
+package io.vedette.store.keyspace;
+
+
+/** Deletes and reports the expired keys of one database, as far as the expiry policy allows. */
+final class KeyExpiry {
+  private final Keyspace keyspace;
+  private final Database database;
+
+  KeyExpiry(Keyspace keyspace, Database database) {
+    this.keyspace = keyspace;
+    this.database = database;
+  }
+
+  boolean isGone(Segment segment, int slot) {
+    if (segment.expiring == 0 || !database.isExpired(segment.slots[slot])) {
+      return segment.partlyExpiring > 0
+          && FieldExpiryPolicy.isGone(keyspace, database, segment, slot);
+    }
+    if (mayExpire(segment.slots[slot])) {
+      expire(segment, slot);
+    }
+    return true;
+  }
+
+  /**
+   * Removes a key if it has exactly this expiry, regardless of the policy, and reports it as
+   * expired.
+   */
+  void expireIf(byte[] key, long expiresAtMs) {
+    long hash = database.table().hash(key, 0, key.length);
+    Segment segment = database.table().segmentOf(hash);
+    int slot = segment.find(hash, key, 0, key.length);
+    if (slot >= 0 && Entry.expiresAtMs(segment.slots[slot]) == expiresAtMs) {
+      expire(segment, slot);
+    }
+  }
+
+  /** Reports the expiry of an entry that is about to be overwritten; returns its slot, or -1. */
+  int expireIfDue(Segment segment, int slot) {
+    if (slot >= 0
+        && segment.expiring > 0
+        && database.isExpired(segment.slots[slot])
+        && mayExpire(segment.slots[slot])) {
+      expire(segment, slot);
+      return -1;
+    }
+    return slot;
+  }
+
+  private boolean mayExpire(Object entry) {
+    return keyspace.expiryPolicy() == ExpiryPolicy.DELETE && !keyspace.isPinned(entry);
+  }
+
+  /** Removes an expired entry and reports it. */
+  void expire(Segment segment, int slot) {
+    byte[] key = Entry.copyKey(segment.slots[slot]);
+    keyspace.arrays().recycle(database.drop(segment, slot));
+    keyspace.onKeyExpired(database.index(), key);
+  }
+}
