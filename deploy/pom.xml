@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.vedette</groupId>
     <artifactId>vedette</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.5.0</version>
   </parent>
   <artifactId>vedette-deploy</artifactId>
   <name>Vedette: distribution</name>
@@ -88,6 +88,15 @@
               <filesets>
                 <fileset>
                   <directory>${project.build.directory}/lib</directory>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>vedette-deploy-*.jar</include>
+                  </includes>
+                  <excludes>
+                    <exclude>${project.build.finalName}.jar</exclude>
+                  </excludes>
                 </fileset>
               </filesets>
             </configuration>

@@ -14,4 +14,4 @@ resources:
 images:
   # Point this at the image built from share/image/Containerfile.
   - name: vedette
-    newTag: 0.1.0-SNAPSHOT
+    newTag: 0.5.0
