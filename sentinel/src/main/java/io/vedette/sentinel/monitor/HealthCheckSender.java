@@ -142,7 +142,7 @@ final class HealthCheckSender {
     SentinelGroup group = ledger.committed().sentinels();
     HealthReport report = copy.report().get();
     boolean isVoter = group.isNone() || group.contains(config.control());
-    boolean isOldRelease = copy.revision() == HealthReport.NO_REVISION;
+    boolean isOldRelease = report.condition().isEmpty();
     if ((!isVoter && (isOldRelease || !group.isKnownAt(report.known())))
         || (isOldRelease && group.changes() > 0)) {
       return false;

@@ -109,6 +109,17 @@ class GroupChangeSimTest {
   }
 
   @Test
+  void aMasterThatIgnoresTheGroupGetsNoLeaseAfterAChange() {
+    start(1, 3);
+    add("sentinel-4", 2);
+    runWithoutWritePause(4_000);
+    SimNode master = cluster.masterNode("shard-0");
+    master.ignoresGroup = true;
+    cluster.world.runFor(3_000);
+    assertThat(master.copies.get("shard-0").mayWrite()).isFalse();
+  }
+
+  @Test
   void fiveSentinelsSurviveTwoFailures() {
     start(1, 3);
     add("sentinel-4", 2);

@@ -40,6 +40,10 @@ final class SimNode extends Process {
   final String name;
   final int portBase;
   final Map<String, SimCopy> copies = new LinkedHashMap<>();
+
+  /** Whether the node reports like release 0.4, which does not know the sentinel group. */
+  boolean ignoresGroup;
+
   final Map<String, SimCopy.Files> disk = new HashMap<>();
   Topology known = Topology.none();
   long incarnation;
@@ -173,6 +177,14 @@ final class SimNode extends Process {
   }
 
   void toSentinel(Endpoint to, ToSentinel message) {
+    if (message instanceof HealthReport report && ignoresGroup) {
+      send(
+          to,
+          report.with(
+              new HealthReport.More(
+                  true, report.moves(), report.weight(), report.revision(), Optional.empty())));
+      return;
+    }
     send(
         to,
         message instanceof HealthReport report && isPreviousRelease()
@@ -202,7 +214,7 @@ final class SimNode extends Process {
       }
       case Heartbeat heartbeat -> {
         heartbeats++;
-        if (!isPreviousRelease()) {
+        if (!isPreviousRelease() && !ignoresGroup) {
           heartbeat
               .reply(check -> responder(check.shard()).onHeartbeat(check, leaseMs()))
               .ifPresent(reply -> send(heartbeat.from(), reply));
