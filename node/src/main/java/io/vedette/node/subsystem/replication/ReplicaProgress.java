@@ -54,7 +54,6 @@ public final class ReplicaProgress {
   private boolean understandsMark;
   private boolean understandsPsync2;
   private boolean acksEachBatch;
-  private boolean keepsTransactions;
   private boolean readsValkey9;
   private SlotSet slots = SlotSet.NONE;
   private boolean wantsSnapshotOnly;
@@ -93,7 +92,6 @@ public final class ReplicaProgress {
         understandsPsync2 |= c.name().equals("psync2");
         acksEachBatch |= c.name().equals(Replconf.TELLS_EACH);
         isArchiver |= c.name().equals(Replconf.ARCHIVER);
-        keepsTransactions |= c.name().equals(Replconf.TRANSACTIONS);
       }
       case Replconf.ValkeyVersion v -> readsValkey9 = v.major() >= 9;
       case Replconf.RdbOnly r -> wantsSnapshotOnly = r.enabled();
@@ -265,11 +263,6 @@ public final class ReplicaProgress {
   /** Whether it tells of each piece that it applied, for a while after it was asked to. */
   boolean acksEachBatch() {
     return acksEachBatch;
-  }
-
-  /** Whether it keeps locks and commit records, which earlier releases drop. */
-  public boolean keepsTransactions() {
-    return keepsTransactions;
   }
 
   /** Whether it wants a snapshot and then nothing. */

@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.replication;
 
-
 /**
  * Decides whether the replication settings forbid a client's reads or writes. Confined to the
  * shard's thread.

@@ -157,23 +157,13 @@ final class DurabilityWaits {
 
   // ---- admission
 
-  /** Returns why a record written now might not survive a failover; null if it would. */
-  String whyUnsafe() {
-    for (ReplicaProgress replica : replication.replicas().attached()) {
-      // Only the replicas that sentinels could promote know an epoch.
-      if (replica.knownEpoch() > 0 && !replica.keepsTransactions()) {
-        return "has a replica that runs an earlier release";
-      }
-    }
-    return whyNoMajority();
-  }
-
   /** Whether a record written now can be expected to become durable. */
   boolean hasMajority() {
     return whyNoMajority() == null;
   }
 
-  private String whyNoMajority() {
+  /** Returns why a record written now might not become durable; null if it would. */
+  String whyNoMajority() {
     if (!quorum.isMajority(DurabilityWaits::isOnline)) {
       return "has too few connected replicas for a majority";
     }

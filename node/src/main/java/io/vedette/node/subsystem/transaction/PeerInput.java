@@ -50,7 +50,7 @@ final class PeerInput {
 
   void handle(Execution x) {
     x.requireUnlimitedUser();
-    if (!context.isMaster()) {
+    if (context.stream.isReplica()) {
       throw new CommandError("ERR this copy of " + context.shard() + " is not its master");
     }
     if (x.is(TYPE, PeerLinks.HELLO)) {

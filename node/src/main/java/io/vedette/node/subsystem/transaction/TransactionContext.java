@@ -111,10 +111,6 @@ final class TransactionContext {
     return nowMs() + stepTimeoutMs;
   }
 
-  boolean isMaster() {
-    return !stream.isReplica();
-  }
-
   boolean owns(String key) {
     return copy.state().owns(Slots.slotOf(RespArrayBuilder.bytes(key)));
   }
@@ -180,7 +176,7 @@ final class TransactionContext {
           ? TransactionErrors.retry(shard + " has no master")
           : refusal;
     }
-    String unsafe = isCrossShard ? durability.whyUnsafe() : null;
+    String unsafe = isCrossShard ? durability.whyNoMajority() : null;
     return unsafe == null ? null : TransactionErrors.retry(shard + " " + unsafe);
   }
 

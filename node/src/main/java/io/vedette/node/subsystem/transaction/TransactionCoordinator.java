@@ -237,7 +237,7 @@ final class TransactionCoordinator {
           beginAttempt();
       case Received(String _, Refused refused) -> onRefused(refused.error());
       case Unreachable(String shard) when locks.awaits(shard) ->
-          fail(TransactionErrors.retry(shard + " is unreachable or runs an earlier release"));
+          fail(TransactionErrors.retry(shard + " is unreachable"));
       case Drain _, Demoted _ ->
           fail(TransactionErrors.retry(context.shard() + " is handing over"));
       case Tick _ when locks.awaited() == null -> {

@@ -169,7 +169,7 @@ public final class TransactionSubsystem implements Subsystem {
     }
     context.post(
         () -> {
-          if (!context.isMaster()) {
+          if (context.stream.isReplica()) {
             return;
           }
           switch (message) {
@@ -235,7 +235,7 @@ public final class TransactionSubsystem implements Subsystem {
   private boolean isAtRest() {
     return context.queue.isEmpty()
         && reservations.isEmpty()
-        && (!context.isMaster()
+        && (context.stream.isReplica()
             || context.locks.isEmpty()
                 && coordinator.isIdle()
                 && context.durability.isEmpty()
@@ -246,7 +246,7 @@ public final class TransactionSubsystem implements Subsystem {
     isTickPosted = false;
     context.queue.tick();
     reservations.tick();
-    if (context.isMaster()) {
+    if (!context.stream.isReplica()) {
       context.locks.tick();
       context.durability.tick();
       coordinator.tick();
@@ -273,7 +273,7 @@ public final class TransactionSubsystem implements Subsystem {
    * @param leaving the slots that may be about to move
    */
   public boolean drain(SlotSet leaving) {
-    if (!context.isMaster()) {
+    if (context.stream.isReplica()) {
       return true;
     }
     long nowMs = context.nowMs();

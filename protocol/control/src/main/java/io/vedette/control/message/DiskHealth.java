@@ -1,6 +1,5 @@
 package io.vedette.control.message;
 
-
 /** The state of a shard copy's disk. */
 public enum DiskHealth {
   OK,
