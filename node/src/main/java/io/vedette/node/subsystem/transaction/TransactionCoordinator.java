@@ -60,8 +60,11 @@ final class TransactionCoordinator {
   /** The memory that a key takes in plans, locks and messages, beside its name and value. */
   private static final int KEY_OVERHEAD_BYTES = 100;
 
-  /** How long whole shards stay locked while one shard does not answer. There is no retry. */
+  /** How long whole shards stay locked while one shard does not answer. */
   private static final long WHOLE_SHARD_TIMEOUT_MS = 1_000;
+
+  /** Outlasts a failover or a replica stall. Waiting commands run between the attempts. */
+  private static final int MAX_WHOLE_SHARD_ATTEMPTS = 3;
 
   /** How long the members of a batch wait for a lock that only some of them may need. */
   private static final long BATCH_TIMEOUT_MS = 300;
@@ -103,6 +106,7 @@ final class TransactionCoordinator {
   private CommitRecord.Current record;
 
   private long deadlineMs;
+  private int timeouts;
 
   TransactionCoordinator(
       RunningTransactions coordinator, TransactionBatch batch, Runnable lockingEnded) {
@@ -243,18 +247,18 @@ final class TransactionCoordinator {
       case Tick _ when locks.awaited() == null -> {
         // A cut has its own time limit.
       }
-      case Tick _ when context.nowMs() >= deadlineMs && steps.needsAllShards() ->
-          fail(
-              "MASTERDOWN "
-                  + locks.awaited()
-                  + " could not be locked in time: the transaction was not executed.");
-      case Tick _ when context.nowMs() >= deadlineMs ->
-          fail(
-              TransactionErrors.retry(
-                  "keys on "
-                      + locks.awaited()
-                      + " stayed locked, or that shard's replicas did not answer"));
+      case Tick _ when context.nowMs() >= deadlineMs -> onLockTimeout(locks.awaited());
       default -> {}
+    }
+  }
+
+  private void onLockTimeout(String shard) {
+    if (!steps.needsAllShards()) {
+      fail(TransactionErrors.lockTimeout(shard));
+    } else if (++timeouts < MAX_WHOLE_SHARD_ATTEMPTS) {
+      beginAttempt();
+    } else {
+      fail(TransactionErrors.shardLockTimeout(shard));
     }
   }
 
@@ -461,7 +465,6 @@ final class TransactionCoordinator {
         !undeclared.isEmpty() || !steps.queries().isEmpty());
   }
 
-  /** Ends a transaction that has run, without its reply. */
   private void giveUp(String reason) {
     fail(errorAfterExecution(reason));
   }

@@ -37,6 +37,17 @@ final class TransactionErrors {
         || error.startsWith(ProxyCommands.AGAIN + " ");
   }
 
+  static String lockTimeout(String shard) {
+    return retry("keys on " + shard + " stayed locked, or that shard's replicas did not answer");
+  }
+
+  /** The proxy does not retry this error, because each attempt blocks all shards. */
+  static String shardLockTimeout(String shard) {
+    return "MASTERDOWN "
+        + shard
+        + " could not be locked in time: the transaction was not executed.";
+  }
+
   static String redirect(String shard) {
     return ProxyCommands.REDIRECT + " " + shard;
   }
