@@ -47,7 +47,7 @@ final class LedgerActor extends EventSourcedBehavior<LedgerActor.Write, LedgerEv
   private final ActorRef<? super Notice> sentinel;
 
   /**
-   * @param name under which the journal knows the sentinel
+   * @param name the sentinel's persistence id
    */
   LedgerActor(String name, ActorRef<? super Notice> sentinel) {
     super(PersistenceId.ofUniqueId(name));

@@ -25,7 +25,7 @@ final class LivenessConnection {
   private final ReconnectingConnection connection;
 
   /**
-   * @param greeting commands that say who is there; their replies are thrown away
+   * @param greeting the handshake commands, whose replies are discarded
    */
   LivenessConnection(
       EventLoop loop, Transport transport, Endpoint endpoint, byte[] greeting, Listener listener) {
@@ -40,7 +40,7 @@ final class LivenessConnection {
     connection.openWithBackoff();
   }
 
-  /** Closes the connection; the listener hears no more. */
+  /** Closes the connection. The listener receives no further events. */
   void disconnect() {
     connection.close();
   }

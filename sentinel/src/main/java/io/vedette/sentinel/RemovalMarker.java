@@ -23,7 +23,7 @@ record RemovalMarker(Path dir) {
     }
   }
 
-  /** Blocks. */
+  /** Creates the marker file, and blocks until it is durable. */
   void write() {
     try {
       DurableDirectory.open(dir).replace(file(), ByteBuffer.allocate(0));

@@ -46,8 +46,8 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   private final BackupSupervisor backups;
 
   /**
-   * @param loop for connections to copies; of the given transport
-   * @param copiesPassword where members prove nothing; empty: none
+   * @param loop the event loop for connections to shard copies; must belong to the transport
+   * @param copiesPassword the password for copies if the cluster has no secret; empty for none
    */
   SentinelControlAdapter(
       ActorRef<SentinelActor.Command> sentinel,

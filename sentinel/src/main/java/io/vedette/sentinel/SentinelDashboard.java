@@ -70,7 +70,7 @@ final class SentinelDashboard implements DashboardSource {
         queries, () -> SentinelRoutes.look(control, SentinelDashboard::processes));
   }
 
-  /** Nodes that have copies are among them, however long they have been gone. */
+  /** Includes every node that hosts a shard copy, however long it has been down. */
   private static List<ProcessDescriptor> processes(SentinelViews views) {
     Map<String, ProcessDescriptor> all = new LinkedHashMap<>();
     for (ProcessView process : views.processes()) {
@@ -102,7 +102,7 @@ final class SentinelDashboard implements DashboardSource {
                     .thenApply(known -> Json.write(complete(viewer, seen.stats(), known))));
   }
 
-  /** Control addresses of those that answer. */
+  /** Returns the control addresses of the live nodes, by name. */
   private static Map<String, Endpoint> nodes(SentinelViews views) {
     return views.processes().stream()
         .filter(process -> process.role() == Role.NODE && process.alive())

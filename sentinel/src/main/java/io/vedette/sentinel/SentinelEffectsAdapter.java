@@ -72,7 +72,7 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
     this.recovery = recovery;
   }
 
-  /** AUTH where a password is given, and a name by which operators know the connection. */
+  /** Encodes the handshake: AUTH if there is a password, and the connection's client name. */
   static byte[] greeting(String password, String id) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     if (!password.isEmpty()) {

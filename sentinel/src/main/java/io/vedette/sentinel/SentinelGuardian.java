@@ -105,7 +105,7 @@ final class SentinelGuardian {
                       SentinelGuardian::monotonicMs,
                       self -> guardian.world(system, self)),
                   ControlPlane.SENTINEL_ACTOR,
-                  // On the wire's thread: checks and reports wake no other one.
+                  // Runs on the control transport's thread, so health checks need no thread hop.
                   DispatcherSelector.fromConfig(LoopDispatchers.name(0)));
           context.watch(sentinel);
           system.getWhenTerminated().thenRun(wire::close);
@@ -213,7 +213,7 @@ final class SentinelGuardian {
         settings.visible());
   }
 
-  /** Clients may come once the state is there. */
+  /** Opens the client port once the state has been recovered. */
   private void open(
       ActorSystem<?> system, SentinelPort port, LedgerState state, Throwable failure) {
     if (failure != null) {

@@ -58,11 +58,9 @@ public final class SentinelMain {
 
   private SentinelMain() {}
 
-  /**
-   * Runs until SIGTERM or SHUTDOWN; ends with status 1 and a line on standard error if it cannot.
-   */
+  /** Runs until SIGTERM or SHUTDOWN. On failure, prints an error and exits with status 1. */
   public static void main(String[] args) {
-    // Libraries format and change case as well: they too shall not follow the machine's locale.
+    // Keep formatting and case conversion in libraries independent of the system locale.
     Locale.setDefault(Locale.ROOT);
     NegativeDnsCache.applyCommandLine();
     ProcessSignals.installServerHandlers();
@@ -78,7 +76,7 @@ public final class SentinelMain {
       StartupFailure.exit("sentinel", e);
     }
     system.getWhenTerminated().toCompletableFuture().join();
-    // Also reached on the way out after SIGTERM, where the status is the signal's.
+    // Also reached after SIGTERM, in which case the signal determines the exit status.
     System.exit(wasAsked(system) ? 0 : 1);
   }
 
@@ -94,7 +92,7 @@ public final class SentinelMain {
         listed in it.""");
   }
 
-  /** Whether SHUTDOWN or a signal ended the process, and not a failure. */
+  /** Whether SHUTDOWN or a signal stopped the process, rather than a failure. */
   private static boolean wasAsked(ActorSystem<?> system) {
     return CoordinatedShutdown.get(system)
         .getShutdownReason()
@@ -204,7 +202,7 @@ public final class SentinelMain {
             .and(dispatchers));
   }
 
-  /** The sentinel's id: made at its first start, kept in its directory. */
+  /** Reads the sentinel's id from its directory, or creates it on the first start. */
   private static String id(Path dir) throws IOException {
     Path file = dir.resolve(ID_FILE);
     if (Files.exists(file)) {

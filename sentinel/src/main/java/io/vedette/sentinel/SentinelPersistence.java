@@ -20,7 +20,7 @@ public final class SentinelPersistence {
 
   private SentinelPersistence() {}
 
-  /** Settings that name our journal and snapshot store, with a thread of their own. */
+  /** Returns the Akka settings for the journal, the snapshot store and their dedicated thread. */
   public static Config config(Path dir) {
     Map<String, Object> settings = new HashMap<>();
     settings.put("akka.persistence.journal.plugin", JOURNAL);
@@ -28,10 +28,10 @@ public final class SentinelPersistence {
     settings.put(JOURNAL + ".class", FileJournal.class.getName());
     settings.put(JOURNAL + ".plugin-dispatcher", DISPATCHER);
     settings.put(JOURNAL + ".replay-dispatcher", DISPATCHER);
-    // Two incarnations never write at once (the directory is locked): if they did, stop.
+    // The directory lock rules out concurrent writers, so fail if replay finds any.
     settings.put(JOURNAL + ".replay-filter.mode", "fail");
     settings.put(JOURNAL + ".dir", dir.toString());
-    // A slow or full disk is waited for. To Akka a write that takes longer has failed for good.
+    // Wait for a slow or full disk, because Akka treats a write timeout as a permanent failure.
     settings.put(JOURNAL + ".circuit-breaker.call-timeout", "100d");
     settings.put(SNAPSHOTS + ".class", FileSnapshotStore.class.getName());
     settings.put(SNAPSHOTS + ".plugin-dispatcher", DISPATCHER);

@@ -94,7 +94,7 @@ public final class SentinelSettings {
           WebDirectives.OPEN,
           Watchdog.EXIT);
 
-  /** What SENTINEL CONFIG GET never shows. */
+  /** The directives that SENTINEL CONFIG GET hides. */
   private static final Set<String> SECRET =
       Set.of(
           LoginDirectives.REQUIREPASS.name(),
@@ -144,18 +144,17 @@ public final class SentinelSettings {
     return new Endpoint(host(), get(PORT) == 0 ? get(TlsDirectives.PORT) : get(PORT));
   }
 
-  /** Encrypts the process's connections as the directives say. */
   void configureTls() throws ConfigException {
     Tls.ofProcess().configure(values, () -> TlsDirectives.listedPortEntry(values));
   }
 
-  /** Opens the HTTP port if there shall be one. */
+  /** Opens the HTTP port if one is configured. */
   void openHttpPort(WebUsers users, WebRoutes routes) throws IOException {
     Tls.Entry entry = get(PORT) == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER;
     WebPort.open(values, get(BIND), entry, users, routes);
   }
 
-  /** Who else may take part in the control plane. */
+  /** Returns the authentication settings for control plane peers. */
   PeerAuthentication peerAuthentication() throws ConfigException {
     return PeerAuthentication.of(
             get(ControlDirectives.SECRET_FILE),
@@ -173,12 +172,12 @@ public final class SentinelSettings {
     return Path.of(get(DIR));
   }
 
-  /** One line that says whose directory it is. */
+  /** Returns the line that identifies the owner of the data directory. */
   String owner() {
     return "sentinel " + get(NAME) + " of database " + get(DATABASE);
   }
 
-  /** All directives that are no secrets, as text. */
+  /** Returns the values of all non-secret directives. */
   Map<String, String> visible() {
     Map<String, String> visible = new TreeMap<>(values.matching(List.of("*")));
     visible.keySet().removeAll(SECRET);
@@ -192,9 +191,9 @@ public final class SentinelSettings {
   }
 
   /**
-   * What the core needs to know.
+   * Builds the configuration of {@link SentinelCore}.
    *
-   * @throws ConfigException if the values do not fit together
+   * @throws ConfigException if the values conflict
    */
   SentinelConfig core(String id, long incarnation, long pid) throws ConfigException {
     try {

@@ -129,7 +129,7 @@ class LivenessConnectionTest {
       assertThat(next()).isEqualTo("opened");
       livenessConnection.disconnect();
       while (peer.getInputStream().read() >= 0) {
-        // The greeting, then the end of the stream.
+        // Discard the handshake and wait for the end of the stream.
       }
     }
     assertThat(all).containsExactly("opened");

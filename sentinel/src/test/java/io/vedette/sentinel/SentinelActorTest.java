@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One sentinel alone, which is its own majority, over the real journal. */
+/** Tests a single sentinel, which is its own majority, with the real journal. */
 class SentinelActorTest {
   private static final Endpoint CONTROL = new Endpoint("127.0.0.1", 9100);
   private static final Endpoint PEER = new Endpoint("127.0.0.1", 9101);
@@ -66,7 +66,7 @@ class SentinelActorTest {
   private RecordingWorld world;
   private ActorRef<ToSentinel> sentinel;
 
-  /** Notes effects, and at each of them how long the journal was on the disk at that time. */
+  /** Records each effect and the size of the journal on disk at that moment. */
   private final class RecordingWorld implements SentinelActor.World {
     final List<Effect> effects = new CopyOnWriteArrayList<>();
     final List<Long> journalBytes = new CopyOnWriteArrayList<>();
@@ -178,7 +178,7 @@ class SentinelActorTest {
     }
   }
 
-  /** None of these needs the disk, but the first does, and the others come while it writes. */
+  /** The first message starts a disk write, and the others arrive during it. */
   @Test
   void thousandsOfMessagesDuringAWriteAreSurvived() throws Exception {
     stop();

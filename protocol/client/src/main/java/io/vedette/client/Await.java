@@ -11,7 +11,7 @@ public final class Await {
 
   private Await() {}
 
-  /** Whether the condition held before the time was over. */
+  /** Waits for the condition; returns false on a timeout. */
   public static boolean until(Duration bound, BooleanSupplier condition) {
     long deadline = System.nanoTime() + bound.toNanos();
     while (!condition.getAsBoolean()) {

@@ -11,13 +11,13 @@ import javax.net.ssl.SSLSocketFactory;
  * @param encryption the TLS socket factory; empty for plaintext
  */
 public record ClientAccess(List<Login> logins, Optional<SSLSocketFactory> encryption) {
-  /** For servers that ask for nothing. */
+  /** No authentication and no TLS. */
   public static final ClientAccess OPEN = new ClientAccess(List.of(), Optional.empty());
 
   /**
-   * A user.
+   * A user's credentials.
    *
-   * @param user empty: the one that is called {@code default}
+   * @param user empty for {@code default}
    */
   public record Login(String user, String password) {}
 

@@ -25,9 +25,9 @@ public final class ConnectionFailure {
   }
 
   /**
-   * The same failure with such a message.
+   * Returns the failure with a message for the operator.
    *
-   * @param inTls whether the connection stood, and TLS had begun there
+   * @param inTls whether TCP had connected and the TLS handshake had begun
    */
   static IOException explained(IOException failure, boolean inTls) {
     String said = String.valueOf(failure.getMessage());
@@ -45,7 +45,7 @@ public final class ConnectionFailure {
     };
   }
 
-  /** The same of one that ends a connection once TLS has begun, and nothing was answered yet. */
+  /** Explains a failure between the TLS handshake and the first reply. */
   static IOException beforeFirstAnswer(IOException failure) {
     return failure instanceof SocketException
         ? new IOException(

@@ -101,7 +101,7 @@ public final class ReplicaConnection implements Closeable {
     return Long.parseLong(reply.substring(Replconf.SHARED_REPLY.length()));
   }
 
-  /** Asks for the stream after what came of a history. */
+  /** Requests a partial resync from the given replication ID and offset. */
   public PsyncReply askToGoOn(String replicationId, long reachedBytes) throws IOException {
     introduce();
     return ask(replicationId, reachedBytes + 1);
@@ -119,29 +119,29 @@ public final class ReplicaConnection implements Closeable {
     return PsyncReply.parse(line());
   }
 
-  /** How the snapshot that is coming ends. */
+  /** Reads the snapshot's header, which gives its length or end marker. */
   public PayloadHeader header() throws IOException {
     return PayloadHeader.parse(line());
   }
 
-  /** Tells the master up to where its stream was taken. */
+  /** Acknowledges a replication offset. */
   public synchronized void acknowledge(long offset) throws IOException {
     client.send(Replconf.acknowledgement(offset, -1));
     client.flush();
   }
 
-  /** Tells the master that its snapshot is still being read. */
+  /** Sends a keepalive while the snapshot is being read. */
   public synchronized void sayAlive() throws IOException {
     client.send(EMPTY_LINE);
     client.flush();
   }
 
-  /** Snapshot and stream. */
+  /** Returns the input with the snapshot and the replication stream. */
   public InputStream input() {
     return in;
   }
 
-  /** The next line that is not empty, without its end. */
+  /** Reads the next non-empty line, without its line break. */
   private String line() throws IOException {
     StringBuilder line = new StringBuilder();
     while (true) {
@@ -162,7 +162,7 @@ public final class ReplicaConnection implements Closeable {
     }
   }
 
-  /** Why an answer is neither a snapshot nor the stream. */
+  /** Returns why the master refused to sync. */
   public static String reasonOf(PsyncReply reply) {
     return switch (reply) {
       case PsyncReply.NotNow r -> r.reason();

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a server answered, in RESP2. */
+/** A RESP2 reply. */
 public sealed interface Reply {
 
   /** A simple or bulk string, read as UTF-8. */
@@ -15,7 +15,7 @@ public sealed interface Reply {
 
   /** An error; the message begins with its code, as in {@code READONLY You can't ...}. */
   record Failure(String message) implements Reply {
-    /** The word that clients tell errors apart by. */
+    /** Returns the error prefix. */
     public String code() {
       int space = message.indexOf(' ');
       return space < 0 ? message : message.substring(0, space);

@@ -26,7 +26,7 @@ import javax.net.ssl.SSLSocketFactory;
 public final class RespClient implements Closeable {
   private static final int BUFFER_BYTES = 16 * 1024;
 
-  /** What a server that wants no password answers to one. */
+  /** Part of the AUTH error from a server that has no password. */
   private static final String NO_PASSWORD = "without any password configured";
 
   private final Socket socket;
@@ -35,7 +35,7 @@ public final class RespClient implements Closeable {
   private boolean hasAnswered;
   private Charset charset = StandardCharsets.UTF_8;
 
-  /** Takes no lock for a byte that is there already, since one thread reads. */
+  /** Reads buffered bytes without locking, because only one thread reads. */
   private static final class Input extends BufferedInputStream {
     Input(InputStream from) {
       super(from, BUFFER_BYTES);
@@ -83,7 +83,7 @@ public final class RespClient implements Closeable {
     }
   }
 
-  /** The same as the user {@code default}; an empty password sends no {@code AUTH}. */
+  /** Connects as the user {@code default}. An empty password sends no {@code AUTH}. */
   public static RespClient connect(Address at, int timeoutMs, String password) throws IOException {
     return connect(at, timeoutMs, ClientAccess.password(password));
   }
@@ -122,7 +122,7 @@ public final class RespClient implements Closeable {
     }
   }
 
-  /** From now on words and answers have one char a byte, whatever the bytes are. */
+  /** Switches arguments and replies to one char per byte, which is binary-safe. */
   public RespClient withBytes() {
     charset = StandardCharsets.ISO_8859_1;
     return this;
@@ -168,7 +168,7 @@ public final class RespClient implements Closeable {
     return replies;
   }
 
-  /** The same for a command that must succeed: an error is thrown. */
+  /** Like {@link #call}, but throws on an error reply. */
   public Reply require(String... arguments) throws IOException {
     Reply reply = call(arguments);
     if (reply instanceof Reply.Failure(String message)) {
@@ -185,7 +185,7 @@ public final class RespClient implements Closeable {
             : CommandText.of(arguments));
   }
 
-  /** The same of a command that is {@linkplain CommandText text} already. */
+  /** Buffers a command that is already {@linkplain CommandText encoded}. */
   public void send(byte[] command) throws IOException {
     out.write(command);
   }
@@ -198,7 +198,7 @@ public final class RespClient implements Closeable {
     }
   }
 
-  /** What comes in next, for replies that are more than RESP, such as a snapshot. */
+  /** Returns the raw input, for data that is not RESP, such as a snapshot. */
   public InputStream input() {
     return in;
   }
@@ -254,7 +254,7 @@ public final class RespClient implements Closeable {
     }
   }
 
-  /** A server that wants a certificate says so, or hangs up, only once the first reply is due. */
+  /** A missing client certificate is detected only when the first reply is read. */
   private IOException explained(IOException failure) {
     return socket instanceof SSLSocket && (!hasAnswered || failure instanceof SSLException)
         ? ConnectionFailure.beforeFirstAnswer(failure)

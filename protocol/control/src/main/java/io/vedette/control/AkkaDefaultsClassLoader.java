@@ -22,14 +22,14 @@ import java.util.jar.JarFile;
 final class AkkaDefaultsClassLoader extends ClassLoader {
   private static final String DEFAULTS = "reference.conf";
 
-  /** Nobody looks for actors by the receptionist, which in a cluster gossips all the time. */
+  /** Disables the unused receptionist, which would gossip constantly. */
   private static final String NO_RECEPTIONIST = "akka.actor.typed.library-extensions = []";
 
   /** The URL of each library's {@code reference.conf}. */
   private final List<String> selectedFiles;
 
   /**
-   * @param libraries a class of each
+   * @param libraries one class from each library
    */
   AkkaDefaultsClassLoader(List<Class<?>> libraries) {
     super(AkkaDefaultsClassLoader.class.getClassLoader());
@@ -54,7 +54,7 @@ final class AkkaDefaultsClassLoader extends ClassLoader {
   @Override
   public Enumeration<URL> getResources(String name) throws IOException {
     if (name.equals(JarFile.MANIFEST_NAME)) {
-      // Akka would read those of all jars, to compare versions that our build has fixed.
+      // Akka would read every jar's manifest, to compare versions that the build already pins.
       return Collections.emptyEnumeration();
     }
     Enumeration<URL> all = super.getResources(name);
@@ -72,7 +72,7 @@ final class AkkaDefaultsClassLoader extends ClassLoader {
         List.of(URL.of(URI.create("vedette:/" + DEFAULTS), new InMemory(bytes))));
   }
 
-  /** Most of these files is comments, which the parser would take its time for, and keep. */
+  /** Strips comments, which make up most of these files and cost parsing time and memory. */
   private static void appendSettings(URL file, StringBuilder to) throws IOException {
     try (InputStream in = file.openStream()) {
       for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Builds actor system setups that load only the Akka modules they need. */
 public final class BootstrapAdapter {
-  /** Defaults are read once for a class loader, and tests start server after server. */
+  /** Defaults are parsed once per class loader, so reuse speeds up repeated starts in tests. */
   private static final Map<List<Class<?>>, ClassLoader> CHOICES = new ConcurrentHashMap<>();
 
   private static final Config TIMERS =
@@ -25,10 +25,10 @@ public final class BootstrapAdapter {
   private BootstrapAdapter() {}
 
   /**
-   * What an actor system is created with.
+   * Returns the setup for an actor system.
    *
-   * @param settings over the defaults
-   * @param libraries a class of each that is needed beside actors
+   * @param settings override the defaults
+   * @param libraries one class from each additional Akka module
    */
   public static ActorSystemSetup setup(Config settings, Class<?>... libraries) {
     List<Class<?>> all = new ArrayList<>(List.of(libraries));

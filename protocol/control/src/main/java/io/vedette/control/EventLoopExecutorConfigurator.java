@@ -45,7 +45,7 @@ public final class EventLoopExecutorConfigurator extends ExecutorServiceConfigur
     };
   }
 
-  /** The loop without its life: Akka may end the dispatcher, the sockets stay. */
+  /** Wraps an event loop so that Akka can shut down the dispatcher without closing the sockets. */
   private static final class LoopExecutor extends AbstractExecutorService {
     private final Executor loop;
     private volatile boolean shutDown;

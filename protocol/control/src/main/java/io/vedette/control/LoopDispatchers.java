@@ -30,7 +30,7 @@ public final class LoopDispatchers extends Setup {
 
   private static final String PREFIX = "vedette.loop-";
 
-  /** Messages that an actor may handle before the loop looks at its sockets again. */
+  /** The number of messages that an actor may handle before the loop polls its sockets. */
   private static final int THROUGHPUT = 256;
 
   private final List<? extends Executor> loops;
@@ -48,7 +48,7 @@ public final class LoopDispatchers extends Setup {
     return PREFIX + index;
   }
 
-  /** The configuration of all dispatchers, the disk's too; an addition to the actor system's. */
+  /** Returns the Akka configuration of all dispatchers, including the disk dispatcher. */
   public Config config() {
     Map<String, Object> all = new HashMap<>();
     for (int i = 0; i < loops.size(); i++) {

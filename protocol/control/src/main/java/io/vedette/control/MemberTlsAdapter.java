@@ -36,7 +36,7 @@ final class MemberTlsAdapter implements SSLEngineProvider {
     return engine(true);
   }
 
-  /** The handshake has said all. */
+  /** The handshake has already verified the peer. */
   @Override
   public Option<Throwable> verifyClientSession(String host, SSLSession session) {
     return Option.empty();

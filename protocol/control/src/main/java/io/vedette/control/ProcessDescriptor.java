@@ -16,12 +16,12 @@ import java.util.stream.Collectors;
  */
 public record ProcessDescriptor(
     String role, String name, Endpoint control, Endpoint endpoint, boolean isAlive) {
-  /** What sentinels are asked for. */
+  /** The subject of the query to a sentinel. */
   public static final String SUBJECT = "processes";
 
   private static final int FIELDS = 5;
 
-  /** Tells sentinels' guests, who know the secret. */
+  /** Registers the handler for joining hosts, which must know the cluster secret. */
   public static void registerQuery(
       PeerQueries queries, Supplier<CompletionStage<List<ProcessDescriptor>>> processes) {
     queries.registerGuestHandler(
@@ -40,7 +40,7 @@ public record ProcessDescriptor(
     return String.format(Locale.ROOT, "%s %s %s %s %b", role, name, control, endpoint, isAlive);
   }
 
-  /** Reads the answer. */
+  /** Parses the reply to the query. */
   public static List<ProcessDescriptor> parse(String answer) {
     return answer.lines().map(line -> line.split(" ", FIELDS)).map(ProcessDescriptor::of).toList();
   }

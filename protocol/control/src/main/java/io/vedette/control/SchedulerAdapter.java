@@ -33,14 +33,14 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
   private final long tickNs;
   private final ScheduledThreadPoolExecutor clock;
 
-  /** Akka ends idle dispatchers by timers, which have to ring when the system ends. */
+  /** Akka stops idle dispatchers with timers, which must also fire at shutdown. */
   private final Set<Timer> ringOnClose = ConcurrentHashMap.newKeySet();
 
   public SchedulerAdapter(Config config, LoggingAdapter unused, ThreadFactory threads) {
     tickNs = config.getDuration("akka.scheduler.tick-duration", TimeUnit.NANOSECONDS);
     clock = new ScheduledThreadPoolExecutor(1, threads);
     clock.setRemoveOnCancelPolicy(true);
-    // It is this thread that keeps a process alive.
+    // This thread keeps the JVM alive.
     clock.prestartCoreThread();
   }
 
@@ -49,7 +49,7 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
     return start(new Timer(task, executor, 0), delay);
   }
 
-  /** Deprecated for Akka's users, and what its {@code scheduleAtFixedRate} calls. */
+  /** Deprecated in Akka's API, but still called by {@code scheduleAtFixedRate}. */
   @Override
   @SuppressWarnings("deprecation")
   public Cancellable schedule(
@@ -66,7 +66,7 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
       return timer;
     } catch (RejectedExecutionException e) {
       timer.cancel();
-      // By this cause Akka knows that nothing is wrong.
+      // Akka treats this cause as a normal shutdown.
       throw new IllegalStateException(
           "the scheduler has been shut down", new SchedulerException(e.toString()));
     }
@@ -87,7 +87,7 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
     private final Runnable task;
     private final ExecutionContext executor;
 
-    /** 0: it rings once. */
+    /** 0 for a one-shot timer. */
     private final long intervalNs;
 
     private final AtomicReference<State> state = new AtomicReference<>(State.SET);
@@ -123,7 +123,7 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
           set(dueNs + intervalNs);
         }
       } catch (SchedulerException | RejectedExecutionException _) {
-        // Whom it is for has ended, or the system has.
+        // The target actor or the actor system has terminated.
       }
     }
 

@@ -35,13 +35,13 @@ import org.slf4j.LoggerFactory;
  * while that member is down. Blocking.
  */
 public final class SentinelDiscovery {
-  /** What members are asked for: the control addresses of all sentinels, in their order. */
+  /** The subject of the query for the ordered control addresses of all sentinels. */
   static final String SUBJECT = "sentinels";
 
   private static final Logger LOG = LoggerFactory.getLogger("Membership");
   private static final String FILE = "sentinels";
 
-  /** Members may be about to start, too. */
+  /** Allows for members that are still starting. */
   private static final long WAIT_TIMEOUT_MS = 20_000;
 
   private static final long PAUSE_MS = 500;
@@ -51,7 +51,7 @@ public final class SentinelDiscovery {
   private final LwwStore voters;
 
   /**
-   * @param directory where the process keeps what it has to remember; empty: it has none
+   * @param directory the data directory; empty if the process has none
    */
   public SentinelDiscovery(JoinQuery query, Optional<Path> directory) {
     this.query = query;
@@ -61,9 +61,9 @@ public final class SentinelDiscovery {
   }
 
   /**
-   * Refuses a configuration that leads to no sentinel.
+   * Rejects a configuration with neither sentinels nor {@code join}.
    *
-   * @param sentinels the directive that names them all
+   * @param sentinels the directive that lists the sentinels
    */
   public static void check(ConfigSet config, Directive<List<String>> sentinels)
       throws ConfigException {
@@ -79,7 +79,7 @@ public final class SentinelDiscovery {
   /**
    * Returns the sentinels, starting from the configured ones or those that a member reports.
    *
-   * @throws IOException if nobody tells; the message names the cause for the operator
+   * @throws IOException if no member answers; the message names the cause for the operator
    */
   public SentinelDirectory sentinels(ConfigSet config, Directive<List<String>> sentinels)
       throws ConfigException, IOException {
@@ -100,9 +100,9 @@ public final class SentinelDiscovery {
   }
 
   /**
-   * Where members may listen that are named by the directive {@code join}.
+   * Returns the candidate control addresses for the {@code join} directive.
    *
-   * @param members HOST:PORT, or HOST for the ports that are usual
+   * @param members HOST:PORT, or HOST for the default ports
    */
   public static List<Endpoint> members(List<String> members) throws ConfigException {
     List<String> addresses = new ArrayList<>();
@@ -157,7 +157,7 @@ public final class SentinelDiscovery {
     }
   }
 
-  /** All at once: one that is gone costs nothing while another answers. */
+  /** Queries all members in parallel, so that a dead one causes no delay. */
   private List<Endpoint> ask(List<Endpoint> members) throws IOException {
     Set<String> failures = new TreeSet<>();
     IOException refusal = null;

@@ -17,10 +17,10 @@ import java.util.concurrent.CompletableFuture;
  * @param lines the lines of the file, unchanged
  */
 public record SharedConfiguration(String host, Path directory, List<String> lines) {
-  /** What members are asked for. */
+  /** The subject of the query. */
   public static final String SUBJECT = "configuration";
 
-  /** Tells members' guests, who know the secret, what the file holds when they ask. */
+  /** Serves the file's current content to joining hosts, which must know the cluster secret. */
   public static void registerQuery(PeerQueries queries, String host, Optional<Path> file) {
     queries.registerGuestHandler(
         SUBJECT,
@@ -39,7 +39,7 @@ public record SharedConfiguration(String host, Path directory, List<String> line
         });
   }
 
-  /** Reads the answer. */
+  /** Parses the reply to the query. */
   public static SharedConfiguration parse(String answer) {
     List<String> lines = answer.lines().toList();
     return new SharedConfiguration(

@@ -33,7 +33,7 @@ class SchedulerAdapterTest {
     timers.close();
   }
 
-  /** Returns when a timer has rung that was set now. */
+  /** Schedules a timer and waits until it fires. */
   private Cancellable pass(Duration time) throws Exception {
     CompletableFuture<Void> rung = new CompletableFuture<>();
     Cancellable timer = timers.scheduleOnce(time, () -> rung.complete(null), HERE);

@@ -26,7 +26,7 @@ class SentinelDiscoveryTest {
   private static final List<Endpoint> SENTINELS =
       List.of(new Endpoint("10.0.0.1", 36_379), new Endpoint("::1", 36_379));
 
-  /** Nobody dials it. */
+  /** No test connects to this address. */
   private static final Endpoint SELF = new Endpoint("127.0.0.1", 1);
 
   @TempDir private Path directory;

@@ -40,7 +40,7 @@ record WebAuthenticator(boolean open, WebUsers users) {
     if (given == null) {
       return new Visitor(near || open, near ? users.withoutLogin() : Optional.empty(), false);
     }
-    // From elsewhere a user that needs no password proves nothing.
+    // Remote clients cannot log in as a user without a password.
     Optional<User> user = login(given).filter(found -> near || !found.needsNoPassword());
     return new Visitor(user.isPresent(), user, user.isEmpty());
   }
@@ -51,7 +51,7 @@ record WebAuthenticator(boolean open, WebUsers users) {
     }
     try {
       byte[] pair = Base64.getDecoder().decode(given.substring(BASIC.length()).strip());
-      // One char a byte: names and passwords are bytes, whatever they mean.
+      // Names and passwords are binary, so decode one char per byte.
       String text = new String(pair, StandardCharsets.ISO_8859_1);
       int colon = text.indexOf(':');
       String name = text.substring(0, Math.max(0, colon));

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** Manages the connections of an HTTP port. Confined to the port's thread. */
 final class WebClients {
-  /** Of more the one that has asked nothing for longest is closed. */
+  /** Beyond this limit, the connection that has been idle longest is closed. */
   static final int MAX_CONNECTIONS = 64;
 
   static final int MAX_LINE_BYTES = 4 * 1024;
@@ -19,7 +19,7 @@ final class WebClients {
   private final WebRoutes routes;
   private final WebAuthenticator guard;
 
-  /** In the order in which they last asked something. */
+  /** Ordered by the time of the last request. */
   private final Map<WebConnection, Channel> channels = new LinkedHashMap<>();
 
   WebClients(WebRoutes routes, WebAuthenticator guard) {
@@ -27,7 +27,7 @@ final class WebClients {
     this.guard = guard;
   }
 
-  /** Has a new connection speak HTTP. */
+  /** Sets up the HTTP pipeline of a new connection. */
   void accept(Channel client) {
     client
         .pipeline()

@@ -26,13 +26,13 @@ import org.slf4j.LoggerFactory;
 
 /** Serves one HTTP connection, one request at a time, with a timeout for each step. */
 final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
-  /** For a request to come, and for its answer to be taken. */
+  /** The timeout for reading a request, and for writing its response. */
   static final long STEP_MS = 30_000;
 
-  /** For an answer to be found. */
+  /** The timeout for a handler to produce the response. */
   static final long ANSWER_MS = 5_000;
 
-  /** A wrong password is answered late, so that few can be tried. */
+  /** The delay after a wrong password, which slows down brute-force attacks. */
   static final long REFUSAL_MS = 1_000;
 
   private static final Logger LOG = LoggerFactory.getLogger("Http");
@@ -46,7 +46,7 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
     this.clients = clients;
   }
 
-  /** Whether it may be closed for the sake of others. */
+  /** Whether the connection is idle, and may be closed to make room for another. */
   boolean isWaiting() {
     return !answering;
   }
@@ -75,7 +75,7 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
   @Override
   protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
     if (answering) {
-      // It did not wait for the answer; it will ask again on another connection.
+      // Pipelining is not supported. The client retries on a new connection.
       last = true;
       return;
     }

@@ -15,18 +15,20 @@ import java.util.function.Supplier;
  * balancers.
  */
 public final class WebHealth {
-  /** Where every process answers. */
+  /** The liveness endpoint. */
   public static final String PATH = "/health";
 
-  /** Where it says whether clients should be sent to it. */
+  /** The readiness endpoint. */
   public static final String READY_PATH = "/ready";
 
-  /** For threads to answer; Kubernetes, as the manifests have it, waits for twice as long. */
+  /** The time for threads to respond: half the probe timeout in the Kubernetes manifests. */
   private static final int WAIT_TIMEOUT_MS = 2_000;
 
   private WebHealth() {}
 
-  /** Answers once each of these threads has, which serve the clients, or is at long work. */
+  /**
+   * Returns the liveness route. It succeeds if all threads respond or are busy with a long task.
+   */
   public static WebRoute of(List<? extends Executor> threads) {
     return _ -> {
       CompletableFuture<WebResponse> answer =
@@ -43,10 +45,11 @@ public final class WebHealth {
   }
 
   /**
-   * Answers whether clients should be sent to the process.
+   * Returns the readiness route.
    *
-   * @param isEnding whether it is about to end, and has no troubles to tell any more
-   * @param troubles why they should not; empty if they should
+   * @param isEnding whether the process is shutting down, in which case {@code troubles} is not
+   *     called
+   * @param troubles the reasons why the process is not ready; empty if it is ready
    */
   public static WebRoute ready(
       BooleanSupplier isEnding, Supplier<? extends CompletionStage<List<String>>> troubles) {

@@ -29,11 +29,11 @@ public final class WebPort implements AutoCloseable {
   private WebPort() {}
 
   /**
-   * Opens the port if the process's directives ask for one.
+   * Opens the port if {@code http-port} is set.
    *
-   * @param bind where the process listens
-   * @param entry how connections begin where the process has a certificate
-   * @throws IOException if it cannot be had; the message is for the operator
+   * @param bind the local addresses to listen on
+   * @param entry the TLS setup for connections, if the process has a certificate
+   * @throws IOException if the port cannot be bound; the message is for the operator
    */
   public static Optional<WebPort> open(
       ConfigSet config, List<String> bind, Tls.Entry entry, WebUsers users, WebRoutes routes)
@@ -42,9 +42,10 @@ public final class WebPort implements AutoCloseable {
   }
 
   /**
-   * The same.
+   * Opens the port if {@code http-port} is set.
    *
-   * @param beside whether another process may listen there that {@linkplain #share allows} it
+   * @param beside whether to bind alongside another process that {@linkplain #share shares} the
+   *     port
    */
   public static Optional<WebPort> open(
       ConfigSet config,
@@ -112,12 +113,12 @@ public final class WebPort implements AutoCloseable {
     listening.add(bound.channel());
   }
 
-  /** Lets another process of the same user listen where this one does. */
+  /** Lets another process of the same OS user bind this port. */
   public void share() {
     listening.forEach(SharedPort::allow);
   }
 
-  /** Where it listens. */
+  /** Returns the bound port number. */
   public int number() {
     return ((InetSocketAddress) listening.getFirst().localAddress()).getPort();
   }

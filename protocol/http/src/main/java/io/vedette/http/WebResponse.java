@@ -12,22 +12,22 @@ import java.util.Map;
 public record WebResponse(int status, String type, byte[] body, Map<String, String> headers) {
   private static final String TEXT = "text/plain; charset=utf-8";
 
-  /** An answer without further headers. */
+  /** Creates a response without additional headers. */
   public WebResponse(int status, String type, byte[] body) {
     this(status, type, body, Map.of());
   }
 
-  /** A line for people and scripts. */
+  /** Returns a plain text response of one line. */
   public static WebResponse text(int status, String line) {
     return new WebResponse(status, TEXT, (line + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Has the browser ask for a name and a password. */
+  /** Returns a 401 response that makes the browser prompt for credentials. */
   public static WebResponse unauthorized(String line) {
     return text(401, line).with("WWW-Authenticate", "Basic realm=\"vedette\", charset=\"UTF-8\"");
   }
 
-  /** The same with this header alone beyond those that every answer has. */
+  /** Returns a copy with this header as its only additional header. */
   public WebResponse with(String name, String value) {
     return new WebResponse(status, type, body, Map.of(name, value));
   }

@@ -7,24 +7,24 @@ import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Maps HTTP paths to handlers. Routes may be added at any time, from any thread. */
 public final class WebRoutes {
-  /** Whom a subject is for. */
+  /** The clients that may access a route. */
   public enum Audience {
     /** Clients with read access: local clients, users, and anyone with {@code http-open yes}. */
     READERS,
-    /** Everybody who reaches the port. */
+    /** All clients, without authentication. */
     ALL
   }
 
   /**
-   * One subject.
+   * A registered route.
    *
-   * @param post whether something is posted there, not read
+   * @param post whether it handles POST instead of GET and HEAD
    */
   record Subject(Audience audience, boolean post, WebRoute route) {}
 
   private final Map<String, Subject> byPath = new ConcurrentSkipListMap<>();
 
-  /** Answers GET and HEAD. */
+  /** Adds a route for GET and HEAD. */
   public WebRoutes get(String path, Audience audience, WebRoute route) {
     byPath.put(path, new Subject(audience, false, route));
     return this;

@@ -13,27 +13,27 @@ public final class WebUsers {
   private final Users users;
   private final UserReplication shared;
 
-  /** Begins with these, which nobody else may change from now on. */
+  /** Takes ownership of the users. The caller must not modify them afterwards. */
   public WebUsers(Users users) {
     this.users = users;
     this.shared = new UserReplication(users, (name, rules) -> {});
   }
 
   /**
-   * Begins with the user {@code default} alone.
+   * Creates an instance with only the user {@code default}.
    *
-   * @param latin1 its password, one byte a char; empty if it needs none
+   * @param latin1 its password, one char per byte; empty for none
    */
   public static WebUsers withPassword(String latin1) {
     return new WebUsers(Users.withPassword(latin1));
   }
 
-  /** Takes over what was changed: the rules of users, or word that they are deleted. */
+  /** Applies replicated changes and deletions of users. */
   public synchronized void applyRemoteChanges(Map<String, String> rules) {
     shared.applyRemoteChanges(rules);
   }
 
-  /** The user of this name if that is its password. */
+  /** Returns the user if the password is correct. */
   synchronized Optional<User> login(String name, byte[] password) {
     Account account = users.find(name);
     PasswordHash hash = PasswordHash.of(password, 0, password.length);

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Who gets which answer at the HTTP port. */
+/** Tests the responses and access control of the HTTP port. */
 class WebClientsTest {
   private static final String HERE = "127.0.0.1";
   private static final String THERE = "192.0.2.7";

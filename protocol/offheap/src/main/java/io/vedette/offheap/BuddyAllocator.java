@@ -16,13 +16,13 @@ import java.util.function.IntFunction;
 final class BuddyAllocator {
   static final int PAGE_BYTES = 8 * 1024;
 
-  /** 2^9 pages, 4 MiB: the most that is handed out at once. */
+  /** The largest single allocation: 2^9 pages, or 4 MiB. */
   static final int MAX_ORDER = 9;
 
-  /** Smaller free blocks are not worth a part of their own of what was asked for. */
+  /** The minimum order of a block that is used for part of a larger request. */
   private static final int MIN_PART_ORDER = 3;
 
-  /** Nor is less than an eighth of it. */
+  /** A partial allocation must cover at least an eighth of the request. */
   private static final int MAX_PART_ORDERS = 3;
 
   private final IntFunction<ByteBuffer> system;
@@ -34,15 +34,15 @@ final class BuddyAllocator {
   private int uncheckedPages;
   private long touchedFreePages;
 
-  /** The least of {@link #touchedFreePages} since {@link #takeUnused} was asked. */
+  /** The minimum of {@link #touchedFreePages} since {@link #takeUnused} last returned null. */
   private long leastTouchedFreePages;
 
-  /** So many used and touched pages are to be told. */
+  /** The number of resident pages at which the growth callback runs. */
   private long reportedAtPages;
 
   /**
-   * @param system gives memory
-   * @param grown to be run when {@link #memoryBytes} grows by what was said there
+   * @param system allocates memory from the operating system
+   * @param grown runs when memory has grown by the amount passed to {@link #memoryBytes}
    * @param mayGrow checked after every 4 MiB of allocations, which fail while it returns false
    */
   BuddyAllocator(IntFunction<ByteBuffer> system, Runnable grown, BooleanSupplier mayGrow) {
@@ -52,7 +52,7 @@ final class BuddyAllocator {
     Arrays.fill(heads, Slab.NONE);
   }
 
-  /** Some pages in a row, but perhaps fewer than wanted: then more are to be asked for. */
+  /** Allocates contiguous pages. If it returns fewer than requested, call it again for the rest. */
   synchronized Extent allocate(int wantedPages) {
     int wanted = Math.min(wantedPages, 1 << MAX_ORDER);
     checkGrowth(wanted);
@@ -88,7 +88,7 @@ final class BuddyAllocator {
     }
   }
 
-  /** The smallest free block of this order or more; else the largest that is worth it. */
+  /** Returns the smallest free block that fits, or else the largest usable partial block. */
   private int find(int order) {
     for (int o = order; o <= MAX_ORDER; o++) {
       if (heads[o] != Slab.NONE) {
@@ -117,14 +117,13 @@ final class BuddyAllocator {
     return slabs[page / Slab.PAGES];
   }
 
-  /** Takes pages back. */
   synchronized void deallocate(Extent extent) {
     Slab slab = slab(extent.firstPage());
     free(slab, extent.firstPage() - slab.firstPage, extent.pages(), true);
     usedPages -= extent.pages();
   }
 
-  /** Frees a row of pages as the largest blocks that fit. */
+  /** Frees a range of pages as the largest blocks that fit. */
   private void free(Slab slab, int from, int pages, boolean touched) {
     int page = from;
     int left = pages;
@@ -189,12 +188,12 @@ final class BuddyAllocator {
     return usedPages * PAGE_BYTES;
   }
 
-  /** Bytes that belong to nobody, but for which the process has memory all the same. */
+  /** Returns the size of the pages that are free but still resident. */
   synchronized long unusedBytes() {
     return touchedFreePages * PAGE_BYTES;
   }
 
-  /** Bytes behind which there is memory; says so once more when they have grown by so many. */
+  /** Returns the resident size, and arms the growth callback for the given increase. */
   synchronized long memoryBytes(long untoldBytes) {
     long pages = usedPages + touchedFreePages;
     reportedAtPages = pages + untoldBytes / PAGE_BYTES;
@@ -202,9 +201,9 @@ final class BuddyAllocator {
   }
 
   /**
-   * The largest free block behind which there is memory, if more than so many bytes of such were
-   * free ever since this was asked with an answer of null; else null. Belongs to the caller until
-   * {@link #onDiscarded}.
+   * Removes and returns the largest resident free block, if more than {@code keptBytes} have stayed
+   * free since this method last returned null; otherwise returns null. The caller owns the block
+   * until {@link #onDiscarded}.
    */
   synchronized Extent takeUnused(long keptBytes) {
     if (leastTouchedFreePages * PAGE_BYTES > keptBytes) {
@@ -224,7 +223,7 @@ final class BuddyAllocator {
     return null;
   }
 
-  /** The memory behind a block was given back to the system. */
+  /** Takes back a block whose memory was returned to the operating system. */
   synchronized void onDiscarded(Extent extent) {
     Slab slab = slab(extent.firstPage());
     free(slab, extent.firstPage() - slab.firstPage, extent.pages(), false);

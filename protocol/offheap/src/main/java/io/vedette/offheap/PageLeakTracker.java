@@ -38,7 +38,7 @@ final class PageLeakTracker {
       return count;
     }
 
-    /** Takes about so many more pages; one extent of them, which may be smaller. */
+    /** Allocates one more extent, which may be smaller than requested. */
     Extent grow(int pages) {
       if (count == extents.length) {
         extents = Arrays.copyOf(extents, Math.max(1, 2 * count));
@@ -48,7 +48,7 @@ final class PageLeakTracker {
       return taken;
     }
 
-    /** Gives all pages back, once. */
+    /** Frees all pages. Idempotent. */
     void release() {
       synchronized (PageLeakTracker.this) {
         if (previous == this) {
@@ -85,7 +85,7 @@ final class PageLeakTracker {
     return claim;
   }
 
-  /** Takes back what belongs to values that the garbage collector has found. */
+  /** Frees the pages of values that were garbage collected without being released. */
   @SuppressWarnings("unchecked")
   void releaseLeaked() {
     for (Object found = forgotten.poll(); found != null; found = forgotten.poll()) {

@@ -11,13 +11,13 @@ import java.util.function.BooleanSupplier;
  * operating system after it has been unused for a while.
  */
 public final class PageMemory {
-  /** Kept for what comes next: taking memory from the system costs more than using it. */
+  /** The free memory that is retained for reuse, which is cheaper than new system memory. */
   private static final long KEPT_BYTES = 8L << 20;
 
-  /** So much more is kept as a part of what is in use. */
+  /** The used size divided by this is retained in addition. */
   private static final int KEPT_PART = 16;
 
-  /** Growth by less does not concern the heap. */
+  /** Growth below this size is not reported for heap sizing. */
   private static final long UNTOLD_BYTES = 4L << 20;
 
   private static final long LOOK_EVERY_NS = 1_000_000_000;
@@ -34,7 +34,7 @@ public final class PageMemory {
 
   private PageMemory() {}
 
-  /** Begins when the first long value comes. */
+  /** Holds the pool, which is created on first use. */
   private static final class Process {
     static final PageMemory MEMORY = begin();
 
@@ -62,7 +62,7 @@ public final class PageMemory {
     return leakTracker;
   }
 
-  /** Has a lot of values let go by another thread than the caller's, within a second. */
+  /** Runs a bulk release on the background thread, within a second. */
   public static void releaseLater(Runnable release) {
     ofProcess().tasks.add(release);
   }

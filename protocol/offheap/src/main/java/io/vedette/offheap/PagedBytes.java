@@ -20,13 +20,13 @@ public final class PagedBytes {
   /** Shorter values are better off on the heap. */
   public static final int MIN_BYTES = 64 * 1024;
 
-  /** Room behind the content, for what a socket holds behind a value. */
+  /** Extra capacity for the bytes that a socket read returns after the value. */
   static final int SPARE_BYTES = 512;
 
-  /** The least that is taken while it is not certain that the announced bytes will come. */
+  /** The initial allocation limit, because the announced bytes may never arrive. */
   private static final int FIRST_BYTES = 256 * 1024;
 
-  /** Room that one which grows takes at most. */
+  /** The maximum spare capacity of a growing value. */
   private static final int MAX_SPARE_BYTES = 1024 * 1024;
 
   private static final byte[] ZEROS = new byte[16 * 1024];
@@ -43,16 +43,16 @@ public final class PagedBytes {
   private final PageLeakTracker.Claim claim;
   private int length;
 
-  /** Room to be taken behind the content with it. */
+  /** The spare capacity to allocate after the content. */
   private int spareBytes = SPARE_BYTES;
 
   /** Bytes of all extents. */
   private long capacity;
 
-  /** How many bytes are there, those behind the content included. */
+  /** The number of bytes written, including the {@link #surplus}. */
   private long filled;
 
-  @SuppressWarnings("unused") // Through the handle.
+  @SuppressWarnings("unused") // Accessed through the VarHandle.
   private volatile int references = 1;
 
   PagedBytes(int length, PageLeakTracker claims) {
@@ -60,12 +60,11 @@ public final class PagedBytes {
     this.claim = claims.track(this);
   }
 
-  /** One that is to be filled with so many bytes; takes memory only as they come. */
+  /** Creates a value to be filled with this many bytes. Memory is allocated as they arrive. */
   public static PagedBytes expecting(int length) {
     return new PagedBytes(length, PageMemory.ofProcess().leakTracker());
   }
 
-  /** A copy of bytes of an array. */
   public static PagedBytes copyOf(byte[] source, int offset, int length) {
     PagedBytes made = expecting(length);
     made.fill(source, offset, length);
@@ -77,7 +76,7 @@ public final class PagedBytes {
     return length;
   }
 
-  /** Memory that is taken for it. */
+  /** Returns the allocated capacity. */
   public long memoryBytes() {
     return capacity;
   }
@@ -94,8 +93,8 @@ public final class PagedBytes {
   }
 
   /**
-   * Where the next bytes are to be put. There may be room for more than are missing: who reads from
-   * a socket finds what follows the value there.
+   * Returns the buffer for the next bytes. It may extend beyond the value, so a socket read can
+   * also put the following input there.
    */
   public ByteBuffer writeBuffer() {
     if (filled == capacity) {
@@ -112,7 +111,7 @@ public final class PagedBytes {
     return last.slice(at, last.capacity() - at);
   }
 
-  /** Says that so many bytes were put into the {@link #writeBuffer}. */
+  /** Records that this many bytes were written to the {@link #writeBuffer}. */
   public void filled(int bytes) {
     filled += bytes;
   }
@@ -140,14 +139,14 @@ public final class PagedBytes {
     }
   }
 
-  /** Whether only its owner keeps it, who may change it then. */
+  /** Whether there is only one reference, so that its holder may modify the value. */
   public boolean isUnshared() {
     return references == 1;
   }
 
   /**
-   * Puts bytes at a place, which may lie beyond the end: the gap is filled with zero bytes. For an
-   * owner with whom nobody {@linkplain #isUnshared shares} it.
+   * Writes bytes at an offset, padding with zeros if it is beyond the end. The value must be
+   * {@linkplain #isUnshared unshared}.
    */
   public void write(int at, byte[] source, int offset, int count) {
     int end = Math.addExact(at, count);
@@ -171,14 +170,14 @@ public final class PagedBytes {
     }
   }
 
-  /** How many bytes came behind the content: they are no part of it. */
+  /** Returns the number of bytes received beyond the end of the value. */
   public int surplus() {
     return (int) Math.max(0, filled - length);
   }
 
   // ---- reading
 
-  /** Copies bytes; those of the {@link #surplus} stand behind the content. */
+  /** Copies a range, which may extend into the {@link #surplus}. */
   public void copyTo(int from, byte[] target, int at, int count) {
     int[] put = {at};
     visit(
@@ -190,14 +189,13 @@ public final class PagedBytes {
         });
   }
 
-  /** The whole content as an array. */
   public byte[] toByteArray() {
     byte[] all = new byte[length];
     copyTo(0, all, 0, length);
     return all;
   }
 
-  /** Shows a range in its pieces, which are not to be written to. */
+  /** Visits the buffers that make up a range. The visitor must not modify them. */
   public void visit(int from, int count, Consumer<ByteBuffer> visitor) {
     long start = 0;
     long end = (long) from + count;
@@ -214,13 +212,13 @@ public final class PagedBytes {
       }
       start += memory.capacity();
     }
-    // Or the collector could think it unused while its memory is being read.
+    // Prevents garbage collection from freeing the memory during the read.
     Reference.reachabilityFence(this);
   }
 
   // ---- sharing
 
-  /** Keeps it until one more {@link #release}; returns it. */
+  /** Increments the reference count and returns this value. */
   public PagedBytes retain() {
     if ((int) REFERENCES.getAndAdd(this, 1) <= 0) {
       REFERENCES.getAndAdd(this, -1);
@@ -229,7 +227,7 @@ public final class PagedBytes {
     return this;
   }
 
-  /** Is done with it. */
+  /** Decrements the reference count, and frees the memory when it reaches zero. */
   public void release() {
     int before = (int) REFERENCES.getAndAdd(this, -1);
     if (before == 1) {

@@ -20,10 +20,10 @@ final class Slab {
   final int[] next = new int[PAGES];
   final int[] previous = new int[PAGES];
 
-  /** Of the first page of a free block one more than its order; else 0. */
+  /** The block's order plus one for the first page of a free block; otherwise 0. */
   private final byte[] free = new byte[PAGES];
 
-  /** Whether the machine's memory behind the first page's block may be in use. */
+  /** For the first page of a block, whether the block may be resident. */
   private final byte[] touched = new byte[PAGES];
 
   Slab(int firstPage, ByteBuffer memory) {

@@ -57,7 +57,7 @@ final class SystemMemory {
         .orElse(null);
   }
 
-  /** New memory, all zero. */
+  /** Maps zero-filled memory. */
   static ByteBuffer map(int bytes) {
     if (MAP == null || ADVISE == null) {
       return ByteBuffer.allocateDirect(bytes);
@@ -78,7 +78,7 @@ final class SystemMemory {
     }
   }
 
-  /** Gives the memory back whose content is of no use; it is zero when it is used again. */
+  /** Returns the memory to the operating system. It reads as zero when it is used again. */
   static void discard(ByteBuffer memory) {
     if (ADVISE == null || MAP == null) {
       return;

@@ -69,7 +69,7 @@ class BuddyAllocatorTest {
     assertThat(slabs).isEqualTo(1);
   }
 
-  /** Nothing is handed out twice, and nothing is lost. */
+  /** No page is allocated twice or leaked. */
   @Property(tries = 100)
   void pagesBelongToOne(@ForAll long seed) {
     slabs = 0;

@@ -2,25 +2,25 @@ package io.vedette.protocol.aof;
 
 /** Finds the end of an AOF annotation line before it is parsed. */
 final class AnnotationLine {
-  /** Its end is not there yet. */
+  /** The end of the line has not arrived yet. */
   static final int INCOMPLETE = 0;
 
-  /** It is longer than any annotation can be. */
+  /** The line exceeds the maximum length of an annotation. */
   static final int ENDLESS = -1;
 
-  /** Bytes that tell what kind of annotation it is. */
+  /** The length of the prefix that identifies the annotation type. */
   static final int WORD_BYTES = 4;
 
   private static final int MAX_TIMESTAMP_BYTES = 32;
 
   private AnnotationLine() {}
 
-  /** Whether it is a history or a checksum. */
+  /** Whether the line is a history or checksum annotation. */
   static boolean isOurs(byte[] bytes, int at) {
     return begins(bytes, at, "#VH:") || begins(bytes, at, "#VC:");
   }
 
-  /** Whether these bytes stand there, which must be as many. */
+  /** Whether the prefix occurs at {@code at}. The caller must check the bounds. */
   static boolean begins(byte[] bytes, int at, String word) {
     for (int i = 0; i < word.length(); i++) {
       if (bytes[at + i] != word.charAt(i)) {
@@ -31,10 +31,9 @@ final class AnnotationLine {
   }
 
   /**
-   * The length of the line with its end, if it is there, or {@link #INCOMPLETE} or {@link
-   * #ENDLESS}.
+   * Returns the line's length including its terminator, {@link #INCOMPLETE} or {@link #ENDLESS}.
    *
-   * @param inOurs whether the file is one of ours, where nothing but timestamps varies in length
+   * @param inOurs whether Vedette wrote the file, so that only timestamps vary in length
    */
   static int length(byte[] bytes, int at, int limit, boolean inOurs) {
     if (limit - at < WORD_BYTES) {

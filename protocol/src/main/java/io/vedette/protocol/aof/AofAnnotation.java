@@ -11,34 +11,32 @@ import java.util.Arrays;
  * recognized by its length. Their numbers are lowercase hexadecimal with leading zeros.
  */
 public sealed interface AofAnnotation {
-  /** Bytes of a {@link History} line. */
+  /** The length of a {@link History} line. */
   int HISTORY_BYTES = 4 + 40 + 1 + 16 + 1 + 40 + 1 + 16 + 1 + 16 + 1 + 4 + 2;
 
-  /** Bytes of a {@link Checksum} line. */
+  /** The length of a {@link Checksum} line. */
   int CHECKSUM_BYTES = 4 + 16 + 1 + 16 + 2;
 
-  /** Longest annotation that Redis reads; a longer one it takes for damage. */
+  /** Redis treats a longer annotation as corruption. */
   int MAX_BYTES = 1023;
 
-  /** The second replication id where there is none. */
+  /** The placeholder for an absent secondary replication id. */
   String NO_ID = "0".repeat(40);
 
-  /** The second history's end where there is none. */
+  /** The placeholder for the end offset of an absent secondary replication id. */
   long NO_OFFSET = -1;
 
   /**
-   * {@code #VH:}: the replication history from here on; head of every increment of ours, and
-   * wherever the history changes.
+   * {@code #VH:} gives the replication history of the following commands. It starts each
+   * incremental file that Vedette writes, and is repeated when the history changes.
    *
-   * <p>Where the stream does not say its database at the head of an increment, the writer puts a
-   * SELECT there, which is not the stream's: it is counted as the last bytes before what follows
-   * it, so that everything after it keeps its offset, and the head names an offset as many bytes
-   * lower.
+   * <p>If the stream has no SELECT at the start of a file, the writer inserts one. It lowers the
+   * header's offset by the length of that SELECT, so later commands keep their offsets.
    *
    * @param replicationId 40 characters
-   * @param streamOffset replication offset of the stream byte that comes next
-   * @param previousId the second replication id, or {@link #NO_ID}
-   * @param previousEndOffset up to where the second id is valid, or {@link #NO_OFFSET}
+   * @param streamOffset the replication offset of the next stream byte
+   * @param previousId the secondary replication id, or {@link #NO_ID}
+   * @param previousEndOffset the offset up to which that id is valid, or {@link #NO_OFFSET}
    * @param epoch the configuration epoch
    * @param database the database that the stream has selected, 0 to 65535
    */
@@ -50,7 +48,7 @@ public sealed interface AofAnnotation {
       long epoch,
       int database)
       implements AofAnnotation {
-    /** The longest SELECT that a head may be followed by: that of database 65535. */
+    /** The length of the longest inserted SELECT, which is for database 65535. */
     public static final int MAX_SELECT_BYTES = 27;
 
     private static final int MIN_SELECT_BYTES = 23;
@@ -67,10 +65,7 @@ public sealed interface AofAnnotation {
       }
     }
 
-    /**
-     * Whether an increment with this head goes on where a stream ends, with or without a SELECT of
-     * its own before what comes next.
-     */
+    /** Whether a file with this header continues at the offset, allowing for an inserted SELECT. */
     public boolean follows(long endOffset) {
       long select = endOffset - streamOffset;
       return select == 0 || select >= MIN_SELECT_BYTES && select <= MAX_SELECT_BYTES;
@@ -124,23 +119,23 @@ public sealed interface AofAnnotation {
   }
 
   /**
-   * Writes the line with its end.
+   * Writes the line, including CRLF.
    *
-   * @return its bytes, at most {@link #HISTORY_BYTES}
+   * @return the number of bytes written, at most {@link #HISTORY_BYTES}
    */
   int format(byte[] out, int at);
 
-  /** The line with its end as a new array. */
+  /** Returns the line, including CRLF. */
   default byte[] toBytes() {
     byte[] room = new byte[HISTORY_BYTES];
     return Arrays.copyOf(room, format(room, 0));
   }
 
   /**
-   * Reads a line.
+   * Parses a line.
    *
-   * @param length bytes of the line, its {@code \r\n} included
-   * @return null if it is none of these three, or not exactly as they are written
+   * @param length the line's length, including CRLF
+   * @return null if the annotation is unknown or malformed
    */
   static AofAnnotation parse(byte[] line, int offset, int length) {
     if (length < 6 || line[offset + length - 2] != '\r' || line[offset + length - 1] != '\n') {

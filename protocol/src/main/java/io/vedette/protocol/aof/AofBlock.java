@@ -11,7 +11,7 @@ import io.vedette.protocol.rdb.Crc64;
  * that the file is checksummed. Confined to one thread at a time.
  */
 public final class AofBlock {
-  /** Most bytes of a block, unless one command or transaction alone is longer. */
+  /** The maximum block size, unless a single command or transaction is larger. */
   public static final int MAX_BYTES = 1024 * 1024;
 
   private long streamOffset;
@@ -19,26 +19,26 @@ public final class AofBlock {
   private long crc;
 
   /**
-   * A fresh file.
+   * Starts a new file.
    *
-   * @param streamOffset replication offset of the first stream byte that will be written
+   * @param streamOffset the replication offset of its first stream byte
    */
   public AofBlock(long streamOffset) {
     this(streamOffset, 0);
   }
 
   /**
-   * A file that ends in a closed block, or is empty.
+   * Continues a file that is empty or ends with a closed block.
    *
-   * @param streamOffset replication offset of the next stream byte
-   * @param fileBytes its size
+   * @param streamOffset the replication offset of the next stream byte
+   * @param fileBytes the file's size
    */
   public AofBlock(long streamOffset, long fileBytes) {
     this.streamOffset = streamOffset;
     this.fileBytes = fileBytes;
   }
 
-  /** Bytes of the stream are written next. */
+  /** Accounts for replication stream bytes that are written next. */
   public void stream(byte[] bytes, int offset, int length) {
     crc = Crc64.update(crc, bytes, offset, length);
     streamOffset += length;
@@ -46,9 +46,9 @@ public final class AofBlock {
   }
 
   /**
-   * Writes an annotation's line, which counts for the file and not for the stream.
+   * Writes an annotation, which adds to the file size but not to the replication offset.
    *
-   * @return its bytes
+   * @return the number of bytes written
    */
   public int annotation(AofAnnotation line, byte[] out, int at) {
     int length = line.format(out, at);
@@ -58,9 +58,9 @@ public final class AofBlock {
   }
 
   /**
-   * Writes the line that ends the block, {@link AofAnnotation#CHECKSUM_BYTES} long.
+   * Writes the checksum line that ends the block.
    *
-   * @return its bytes
+   * @return its length, {@link AofAnnotation#CHECKSUM_BYTES}
    */
   public int close(byte[] out, int at) {
     int length = new AofAnnotation.Checksum(streamOffset, crc).format(out, at);

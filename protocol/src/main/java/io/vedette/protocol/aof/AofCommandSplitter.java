@@ -15,19 +15,19 @@ public final class AofCommandSplitter implements AofVisitor {
   private static final int KEPT_BYTES = 1024 * 1024;
   private static final int MAX_WORD_BYTES = 16;
 
-  /** Gets the commands in their order. */
+  /** Receives the commands in order. */
   public interface Listener {
     /**
-     * A command, which may also be one that only orders the stream.
+     * Receives a command, which may be a control command such as SELECT or MULTI.
      *
-     * @param batch has it until this returns, together with the bytes that it was read from
-     * @param database that it works on
-     * @param streamOffset of its first byte
+     * @param batch holds the command and its raw bytes; valid only during the call
+     * @param database the selected database
+     * @param streamOffset the offset of the command's first byte
      */
     void command(CommandBatch batch, int command, int database, long streamOffset)
         throws AofException;
 
-    /** What follows was written at this time or later. */
+    /** Reports that the following commands were written at or after this time. */
     default void timestamp(long unixSeconds) {}
   }
 
@@ -37,7 +37,7 @@ public final class AofCommandSplitter implements AofVisitor {
   private int database;
 
   /**
-   * @param database that is selected before the first command
+   * @param database the initially selected database
    */
   public AofCommandSplitter(Listener listener, int database) {
     this.listener = listener;

@@ -7,9 +7,9 @@ package io.vedette.protocol.aof;
  * @param sequence the sequence number, which increases with each file of the same type
  */
 public record AofFile(String name, long sequence, Kind kind) {
-  /** What a file is for; the letter is the manifest's. */
+  /** The file type, with its letter in the manifest. */
   public enum Kind {
-    /** What the increments start from, an RDB. */
+    /** The RDB snapshot on which the incremental files are replayed. */
     BASE('b'),
     /** Part of the replication stream. */
     INCREMENT('i'),
@@ -22,13 +22,12 @@ public record AofFile(String name, long sequence, Kind kind) {
       this.letter = letter;
     }
 
-    /** The manifest's letter. */
     public char letter() {
       return letter;
     }
   }
 
-  /** The same file, which nothing is loaded from any more. */
+  /** Returns this file marked as replaced, so that it is no longer loaded. */
   AofFile asHistory() {
     return new AofFile(name, sequence, Kind.HISTORY);
   }

@@ -32,31 +32,30 @@ public record AofManifest(
     increments = List.copyOf(increments);
   }
 
-  /** Before anything was written. */
   public static AofManifest empty() {
     return new AofManifest(Optional.empty(), List.of(), List.of(), 0, 0);
   }
 
   /**
-   * Reads the text.
+   * Parses a manifest.
    *
-   * @throws AofException if it is damaged, or no manifest
+   * @throws AofException if the text is corrupt or not a manifest
    */
   public static AofManifest parse(byte[] text) throws AofException {
     return new AofManifestText(text).read();
   }
 
-  /** The text, with its checksum. */
+  /** Serializes the manifest, including its checksum. */
   public byte[] toBytes() {
     return AofManifestText.write(this);
   }
 
-  /** Name of the manifest of an AOF that is called {@code name}, {@code appendfilename}. */
+  /** Returns the manifest's file name for a value of {@code appendfilename}. */
   public static String fileName(String name) {
     return name + ".manifest";
   }
 
-  /** Every file that the data set is loaded from, in this order. */
+  /** Returns the files to load, in order. */
   public List<AofFile> toLoad() {
     List<AofFile> files = new ArrayList<>();
     base.ifPresent(files::add);
@@ -64,7 +63,7 @@ public record AofManifest(
     return files;
   }
 
-  /** The increment that is appended to. */
+  /** Returns the incremental file to which new commands are appended. */
   public Optional<AofFile> lastIncrement() {
     return increments.isEmpty() ? Optional.empty() : Optional.of(increments.getLast());
   }
@@ -75,7 +74,7 @@ public record AofManifest(
     return new AofFile(name + "." + sequence + BASE_SUFFIX, sequence, AofFile.Kind.BASE);
   }
 
-  /** With one more increment, which is appended to from now on; a rewrite starts with it. */
+  /** Returns a copy with a new last incremental file, as at the start of a rewrite. */
   public AofManifest withNextIncrement(String name) {
     long sequence = lastIncrementSequence + 1;
     List<AofFile> more = new ArrayList<>(increments);
@@ -85,10 +84,10 @@ public record AofManifest(
   }
 
   /**
-   * With a new base, which stands for everything before the increments that stay; a rewrite ends
-   * with it. What it replaces becomes history.
+   * Returns a copy with a new base file, as at the end of a rewrite. The replaced files move to the
+   * history.
    *
-   * @param incrementsThatStay how many of the newest increments come after the base
+   * @param incrementsThatStay how many of the newest incremental files follow the new base
    */
   public AofManifest withBase(AofFile newBase, int incrementsThatStay) {
     if (newBase.kind() != AofFile.Kind.BASE || newBase.sequence() <= lastBaseSequence) {
@@ -106,15 +105,15 @@ public record AofManifest(
         lastIncrementSequence);
   }
 
-  /** When the files that were replaced are deleted, or will never be found again. */
+  /** Returns a copy that no longer lists the replaced files. */
   public AofManifest withoutHistory() {
     return new AofManifest(base, List.of(), increments, lastBaseSequence, lastIncrementSequence);
   }
 
   /**
-   * An AOF of before Redis 7, one file of any content: it becomes the base.
+   * Returns a manifest whose base is a single-file AOF from before Redis 7.
    *
-   * @param name of the file, which keeps it
+   * @param name the file's name, which does not change
    */
   public static AofManifest ofSingleFile(String name) {
     AofFile base = new AofFile(name, 1, AofFile.Kind.BASE);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The text of a manifest: {@code file <name> seq <number> type <b|h|i>} a line. */
+/** Parses and formats manifest lines: {@code file <name> seq <number> type <b|h|i>}. */
 final class AofManifestText {
   /** Longest line that Redis reads. */
   private static final int MAX_LINE_BYTES = 1022;
@@ -100,7 +100,7 @@ final class AofManifestText {
         case "seq" -> sequence = sequence(value, number);
         case "type" -> kind = kind(value);
         default -> {
-          // A later version may say more about a file; Redis passes over it too.
+          // Like Redis, ignore unknown attributes, which a later version may add.
         }
       }
     }

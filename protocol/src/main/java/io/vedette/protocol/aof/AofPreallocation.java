@@ -17,15 +17,15 @@ import java.util.Arrays;
  * </ul>
  */
 public final class AofPreallocation {
-  /** Longest block that is written over a reserve. */
+  /** The largest block that is written into preallocated space. */
   public static final int MAX_BLOCK_BYTES = 32 * 1024;
 
-  /** Room that is filled at a time. */
+  /** The amount that is preallocated at a time. */
   public static final int BYTES = 256 * 1024;
 
   private AofPreallocation() {}
 
-  /** What a reserve consists of, {@link #BYTES} of it; read-only. */
+  /** Returns a read-only buffer with {@link #BYTES} bytes of padding. */
   public static ByteBuffer bytes() {
     byte[] fill = new byte[BYTES];
     Arrays.fill(fill, AofTail.FILL);

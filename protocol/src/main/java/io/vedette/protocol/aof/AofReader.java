@@ -11,12 +11,12 @@ public final class AofReader {
   private AofReader() {}
 
   /**
-   * Reads all of a file.
+   * Reads a file to its end.
    *
-   * @param scanner a fresh one, for the position {@code from}
-   * @param from where commands begin, after an RDB preamble
-   * @param progress gets the file position that was reached, after every piece
-   * @throws AofException what the scanner's visitor threw
+   * @param scanner a new scanner that starts at {@code from}
+   * @param from the position of the first command, after any RDB preamble
+   * @param progress receives the file position after each chunk
+   * @throws AofException if the scanner's visitor throws it
    */
   public static AofScanResult read(
       AofSource source, AofScanner scanner, long from, LongConsumer progress)

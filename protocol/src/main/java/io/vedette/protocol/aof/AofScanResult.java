@@ -3,36 +3,36 @@ package io.vedette.protocol.aof;
 /** The result of scanning an incremental AOF file: complete, torn by a crash, or corrupt. */
 public sealed interface AofScanResult {
   /**
-   * All of it was handed out.
+   * The file is intact, and all of its commands were delivered.
    *
-   * @param fileBytes its size, without what a writer has filled in advance behind it
-   * @param streamOffset offset of the stream's byte that comes after it
+   * @param fileBytes the file size without preallocated space
+   * @param streamOffset the replication offset at the end of the file
    */
   record Complete(long fileBytes, long streamOffset) implements AofScanResult {}
 
   /**
-   * The writer died in the middle of a write: everything before is whole and was handed out, what
-   * comes after was never reported durable.
+   * The writer crashed during a write. The intact prefix was delivered, and the rest was never
+   * reported as durable.
    *
-   * <p>To repair the file: write {@code closingLine} at {@code keepBytes}, sync, then cut the file
-   * after it. In that order a crash on the way loses nothing.
+   * <p>To repair the file, write {@code closingLine} at {@code keepBytes}, sync, and truncate after
+   * it. This order is crash-safe.
    *
-   * @param keepBytes size of the part to keep
-   * @param closingLine the checksum line that ends the part to keep; mostly empty, since it has one
-   * @param streamOffset offset of the stream's byte that comes after the part to keep
-   * @param reason why it is torn, as a clause
+   * @param keepBytes the size of the intact prefix
+   * @param closingLine the checksum line that must end the prefix; empty if none is needed
+   * @param streamOffset the replication offset at the end of the prefix
+   * @param reason a clause that explains why the file is torn
    */
   record Torn(long keepBytes, byte[] closingLine, long streamOffset, String reason)
       implements AofScanResult {}
 
   /**
-   * Bytes that no crash explains: the file must not be used as it is.
+   * The file has corruption that a crash cannot explain, and must not be used unrepaired.
    *
-   * @param position where it was noticed
-   * @param intactBytes size of the part before it that is whole, and was handed out
-   * @param closingLine the checksum line that this part needs; mostly empty, since it has one
-   * @param streamOffset offset of the stream's byte that comes after this part
-   * @param reason what is wrong, as a clause
+   * @param position where the corruption was detected
+   * @param intactBytes the size of the intact prefix, which was delivered
+   * @param closingLine the checksum line that must end the prefix; empty if none is needed
+   * @param streamOffset the replication offset at the end of the prefix
+   * @param reason a clause that describes the corruption
    */
   record Damaged(
       long position, long intactBytes, byte[] closingLine, long streamOffset, String reason)

@@ -21,13 +21,12 @@ import java.util.Locale;
  * command. Confined to one thread at a time.
  */
 public final class AofScanner {
-  /** Longest argument of a command. */
   public static final int MAX_ARGUMENT_BYTES = 512 * 1024 * 1024;
 
   /** Longest command or transaction. */
   public static final int MAX_HELD_BYTES = 1 << 30;
 
-  /** So much without a checksum in a file of ours is nothing that a crash could have left. */
+  /** In a checksummed file, a crash cannot explain this much data without a checksum. */
   static final int MAX_OPEN_BLOCK_BYTES = 16 * 1024 * 1024;
 
   private static final int FIRST_BUFFER_BYTES = 256 * 1024;
@@ -44,7 +43,7 @@ public final class AofScanner {
   private final ScannedRuns parts = new ScannedRuns();
   private Form form;
 
-  /** {@code buffer[0]} stands at file position {@code base}; scanned up to {@code at}. */
+  /** {@code buffer[0]} is at file position {@code base}; scanning has reached {@code at}. */
   private byte[] buffer = new byte[FIRST_BUFFER_BYTES];
 
   private long base;
@@ -52,16 +51,16 @@ public final class AofScanner {
   private int limit;
   private long streamOffset;
 
-  /** End of the last block with a right checksum. */
+  /** The end of the last block with a valid checksum. */
   private long closedAt;
 
   private long closedOffset;
   private long unitsSinceClosed;
 
-  /** Start of the transaction that is open, or of what is later than wanted. */
+  /** The start of the open transaction, or of the commands after the time limit. */
   private OpenTransactionStart hold;
 
-  /** The same, as it was when the last block ended: what is scanned since may be forgotten. */
+  /** The value of {@link #hold} at the end of the last block, in case the rest is discarded. */
   private OpenTransactionStart closedHold;
 
   private boolean inTransaction;
@@ -72,19 +71,19 @@ public final class AofScanner {
   private boolean stopped;
 
   /**
-   * A file from its start.
+   * Scans a file from its start.
    *
-   * @param streamOffset offset of its first stream byte, where the file itself does not tell
+   * @param streamOffset the initial replication offset, unless the file records one
    */
   public AofScanner(AofVisitor visitor, long streamOffset) {
     this(visitor, streamOffset, 0, Long.MAX_VALUE);
   }
 
   /**
-   * A file from some position on.
+   * Scans a file from a position.
    *
-   * @param filePosition where the first byte that is fed stands; after an RDB preamble
-   * @param untilUnixSeconds commands that were written later are left out
+   * @param filePosition the position of the first byte that is fed, after any RDB preamble
+   * @param untilUnixSeconds commands that were written later are skipped
    */
   public AofScanner(
       AofVisitor visitor, long streamOffset, long filePosition, long untilUnixSeconds) {
@@ -102,10 +101,10 @@ public final class AofScanner {
   }
 
   /**
-   * Takes the next bytes of the file.
+   * Scans the next bytes of the file.
    *
-   * @return false when further bytes make no difference: {@link #finish} can be called
-   * @throws AofException what the visitor threw
+   * @return false if no more input is needed, and {@link #finish} can be called
+   * @throws AofException if the visitor throws it
    */
   public boolean feed(byte[] bytes, int offset, int length) throws AofException {
     if (stopped || damage != null) {
@@ -163,7 +162,7 @@ public final class AofScanner {
     }
   }
 
-  /** False while it takes more bytes to tell. */
+  /** Detects whether the file is checksummed; returns false if more bytes are needed. */
   private boolean decideForm() {
     if (buffer[0] == '#' && limit < AnnotationLine.WORD_BYTES) {
       return false;
@@ -172,7 +171,7 @@ public final class AofScanner {
     return true;
   }
 
-  /** False when it is not complete. */
+  /** Scans a command; returns false if it is incomplete. */
   private boolean command() {
     return switch (skipper.skip(buffer, at, limit)) {
       case MORE -> false;
@@ -213,7 +212,7 @@ public final class AofScanner {
     unitsSinceClosed += inTransaction ? 0 : 1;
   }
 
-  /** False when it is not complete, or wrong. */
+  /** Scans an annotation; returns false if it is incomplete or invalid. */
   private boolean annotation() throws AofException {
     int length = AnnotationLine.length(buffer, at, limit, form == Form.CHECKSUMMED);
     if (limit - at >= AnnotationLine.WORD_BYTES
@@ -325,9 +324,9 @@ public final class AofScanner {
   }
 
   /**
-   * A flipped bit in a length makes the skipper take whole blocks for one argument. Blocks that
-   * were finished after the last good one prove that this is no torn tail. Asked at the end only: a
-   * value that has come whole may hold any bytes.
+   * A bit flip in a length can make whole blocks look like one incomplete argument. A checksum line
+   * after the last valid block then indicates corruption, not a torn write. This is checked only at
+   * the end, because a complete value may contain any bytes.
    */
   private void refuseSwallowedBlocks() {
     if (form == Form.CHECKSUMMED && damage == null && !stopped) {
@@ -339,7 +338,7 @@ public final class AofScanner {
     }
   }
 
-  /** A crash leaves one block at most without its checksum, and that is seldom this long. */
+  /** A crash leaves at most one block without a checksum, and blocks are rarely this large. */
   private void refuseForeignTail() {
     boolean isLong = base + at - closedAt > MAX_OPEN_BLOCK_BYTES;
     if (form == Form.CHECKSUMMED && damage == null && unitsSinceClosed > 1 && isLong) {
@@ -347,7 +346,7 @@ public final class AofScanner {
     }
   }
 
-  /** What the file is, when all of it was fed or {@link #feed} returned false. */
+  /** Returns the result. Call it at the end of the file, or when {@link #feed} returns false. */
   public AofScanResult finish() {
     refuseSwallowedBlocks();
     refuseForeignTail();

@@ -11,14 +11,14 @@ import java.nio.ByteBuffer;
  */
 public record AofSource(Bytes bytes, long sizeBytes) {
 
-  /** Reads anywhere; a file channel's positional read is one. */
+  /** A positional read, like that of a file channel. */
   @FunctionalInterface
   public interface Bytes {
     /**
-     * Fills the target as far as it can at once. Blocks.
+     * Performs one blocking read.
      *
-     * @param position where to read, from the file's beginning
-     * @return how many bytes came, -1 at the end
+     * @param position the offset in the file
+     * @return the number of bytes read, or -1 at the end of the file
      */
     int read(ByteBuffer target, long position) throws IOException;
   }

@@ -11,9 +11,9 @@ import java.nio.ByteBuffer;
  * @param kind what the padding consists of
  */
 record AofTail(long contentBytes, Kind kind) {
-  /** What a tail consists of. */
+  /** The type of padding. */
   enum Kind {
-    /** There is none. */
+    /** No padding. */
     NONE,
     /** {@link #FILL} only. */
     RESERVE,
@@ -22,17 +22,17 @@ record AofTail(long contentBytes, Kind kind) {
   }
 
   /**
-   * What a writer fills the file with ahead of its end. Wherever it is cut off by content, Redis
-   * takes the rest for an annotation without end, and skips it.
+   * The byte that fills preallocated space. Redis skips any run of it at the end of a file as an
+   * unterminated annotation.
    */
   static final byte FILL = '#';
 
-  /** Unit in which a disk may have lost what was written. */
+  /** The granularity at which a disk can lose writes. */
   static final int SECTOR_BYTES = 512;
 
   private static final int PIECE_BYTES = 64 * 1024;
 
-  /** Looks at a file's end; reads the tail and no more than a piece before it. */
+  /** Finds the padding. Reads at most one chunk of the content before it. */
   static AofTail of(AofSource source) throws IOException {
     long size = source.sizeBytes();
     boolean zeros = false;
@@ -68,16 +68,15 @@ record AofTail(long contentBytes, Kind kind) {
   }
 
   /**
-   * Whether a power cut explains that the bytes from a position to the content's end are no block:
-   * one block was being written over the reserve, and some of its sectors came to the disk while
-   * others still hold what the reserve was filled with. A writer syncs each block before it begins
-   * the next, so that no two can be lost in part.
+   * Whether a power loss explains an invalid last block: some of its sectors reached the disk,
+   * while others still hold preallocation padding. Only one block can be torn, because the writer
+   * syncs each block before it starts the next.
    *
-   * @param from where the last good block ends
-   * @param streamOffset stream offset there
+   * @param from the end of the last valid block
+   * @param streamOffset the replication offset at that position
    */
   boolean isHalfWritten(AofSource source, long from, long streamOffset) throws IOException {
-    // Zeros may be content: the last bytes of a sector that came to the disk.
+    // Zeros may be real data at the end of a sector that reached the disk.
     if (kind == Kind.NONE || contentBytes - from > AofPreallocation.MAX_BLOCK_BYTES) {
       return false;
     }

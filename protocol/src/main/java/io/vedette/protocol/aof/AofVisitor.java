@@ -6,24 +6,23 @@ package io.vedette.protocol.aof;
  */
 public interface AofVisitor {
   /**
-   * Complete commands, one after the other without annotations between them. Never the beginning of
-   * a transaction without its end: commands between MULTI and EXEC are all in this call, or in this
-   * and those that follow at once.
+   * Receives consecutive complete commands without annotations. A transaction is delivered only if
+   * it is complete, but it may span consecutive calls.
    *
-   * @param filePosition where the first byte stands in the file
-   * @param streamOffset offset of the first byte in the replication stream
-   * @throws AofException if they cannot be executed here; scanning ends
+   * @param filePosition the file position of the first byte
+   * @param streamOffset the replication offset of the first byte
+   * @throws AofException if the commands cannot be executed; this stops the scan
    */
   void onCommands(byte[] bytes, int offset, int length, long filePosition, long streamOffset)
       throws AofException;
 
-  /** The history that the stream belongs to from here on. */
+  /** Receives the replication history of the following commands. */
   void onHistory(AofAnnotation.History onHistory) throws AofException;
 
   /**
-   * What follows was written at this time or later; Redis's own annotation.
+   * Receives a Redis timestamp annotation. Later commands were written at or after this time.
    *
-   * @param filePosition where the annotation stands
+   * @param filePosition the position of the annotation
    */
   default void onTimestamp(long unixSeconds, long filePosition) throws AofException {}
 }

@@ -5,12 +5,12 @@ final class BlockSearch {
   private BlockSearch() {}
 
   /**
-   * Finds a checksum line that fits where it stands: its stream offset is at most as far from the
-   * last good one as the file positions are.
+   * Finds a plausible checksum line: since the last valid one, its replication offset has advanced
+   * no more than the file position.
    *
-   * @param from index of the byte at file position {@code closedAt}, where the last good line ended
-   * @param closedOffset the stream offset there
-   * @return the file position of its end, or -1
+   * @param from the array index of file position {@code closedAt}, the end of the last valid line
+   * @param closedOffset the replication offset at that position
+   * @return the file position after the line, or -1 if there is none
    */
   static long find(byte[] bytes, int from, int limit, long closedAt, long closedOffset) {
     for (int i = from; i + AofAnnotation.CHECKSUM_BYTES <= limit; i++) {

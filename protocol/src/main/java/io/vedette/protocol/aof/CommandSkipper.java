@@ -1,18 +1,18 @@
 package io.vedette.protocol.aof;
 
 /**
- * Finds the end of one RESP command without looking at its arguments, except for MULTI and EXEC.
- * Goes on where it stopped when more bytes are there.
+ * Finds the end of a RESP command incrementally. It ignores the content, except to recognize MULTI
+ * and EXEC.
  */
 final class CommandSkipper {
-  /** How far it got. */
+  /** The result of a call to {@link CommandSkipper#skip}. */
   enum Step {
     COMPLETE,
     MORE,
     MALFORMED
   }
 
-  /** What a command does to transactions. */
+  /** Whether a command starts or ends a transaction. */
   enum Kind {
     OTHER,
     MULTI,
@@ -27,12 +27,12 @@ final class CommandSkipper {
   private Kind kind = Kind.OTHER;
   private String problem;
 
-  /** Number that the last header announced, and where it ended; -1: not all there yet. */
+  /** The count or length in the last parsed header. */
   private int announced;
 
   private int headerEnd;
 
-  /** Bytes of the command that were skipped; after {@code MALFORMED} where it is wrong. */
+  /** Returns the bytes skipped so far; after {@code MALFORMED}, the offset of the error. */
   int done() {
     return done;
   }
@@ -45,14 +45,13 @@ final class CommandSkipper {
     return problem;
   }
 
-  /** Ready for the next command. */
   void reset() {
     done = 0;
     argumentsLeft = -1;
     kind = Kind.OTHER;
   }
 
-  /** Skips what is there of the command that begins at {@code start}. */
+  /** Skips the available bytes of the command that begins at {@code start}. */
   Step skip(byte[] bytes, int start, int limit) {
     if (argumentsLeft < 0) {
       Step step = header(bytes, start, start, limit, '*', MAX_ARGUMENTS);

@@ -22,7 +22,7 @@ final class HexField {
     return at + width;
   }
 
-  /** Whether there are nothing but lower-case digits. */
+  /** Whether the field contains only lowercase hexadecimal digits. */
   static boolean is(byte[] bytes, int at, int width) {
     for (int i = at; i < at + width; i++) {
       if (digit(bytes[i]) < 0) {
@@ -32,7 +32,7 @@ final class HexField {
     return true;
   }
 
-  /** The number of {@code width} digits that {@link #is} has seen. */
+  /** Parses a field that {@link #is} has validated. */
   static long get(byte[] bytes, int at, int width) {
     long number = 0;
     for (int i = at; i < at + width; i++) {

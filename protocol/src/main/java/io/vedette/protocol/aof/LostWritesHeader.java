@@ -31,22 +31,21 @@ public record LostWritesHeader(
     long reachedBytes,
     long writes,
     long missingBytes) {
-  /** What the files are called behind their time. */
+  /** Follows the timestamp in the name of a lost-writes file. */
   public static final String SUFFIX = ".aof";
 
-  /** Behind a file's name: which of its writes have been played back, for who does that. */
+  /** The suffix of the companion file that records which writes have been replayed. */
   public static final String PLAYED_SUFFIX = ".played";
 
   /** The subdirectory of a shard copy's directory that holds the lost-writes files. */
   public static final String DIRECTORY = "lost-writes";
 
-  /** More than a head has. */
+  /** An upper bound on the size of a header. */
   public static final int MAX_BYTES = 4096;
 
   private static final String FORMAT = "#vedette-lost-writes ";
   private static final String VERSION = "1";
 
-  /** The lines, each with its end. */
   public byte[] toBytes() {
     return String.format(
             Locale.ROOT,
@@ -64,17 +63,17 @@ public record LostWritesHeader(
         .getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** The same with what is known at the end. */
+  /** Returns a copy with the final counts. */
   public LostWritesHeader with(long writesInFile, long bytesNotInFile) {
     return new LostWritesHeader(
         at, master, history, sharedBytes, reachedBytes, writesInFile, bytesNotInFile);
   }
 
   /**
-   * Reads the lines, and passes over those that a later release may have added.
+   * Parses a header, ignoring unknown lines from later releases.
    *
-   * @param file its first {@link #MAX_BYTES}, or all
-   * @throws AofException if it is no such file, or of another version
+   * @param file the first {@link #MAX_BYTES} bytes of the file, or all of it
+   * @throws AofException if it is not a lost-writes file, or its version is unsupported
    */
   public static LostWritesHeader parse(byte[] file) throws AofException {
     Map<String, String> values = new HashMap<>();

@@ -12,8 +12,8 @@ final class OpenTransactionStart {
   private long crcBefore;
 
   /**
-   * @param position in the file
-   * @param part how many scanned parts come before
+   * @param position the file position
+   * @param part the number of scanned parts before the transaction
    */
   OpenTransactionStart(long position, long streamOffset, int part) {
     this.position = position;
@@ -37,13 +37,13 @@ final class OpenTransactionStart {
     part -= count;
   }
 
-  /** The block that it stands in turned out right; the checksum is that of the bytes before. */
+  /** Records that the enclosing block is valid. {@code crc} covers its bytes up to this point. */
   void sawBlock(long blockStart, long crc) {
     inBlock = position > blockStart;
     crcBefore = crc;
   }
 
-  /** What must be written here to end the block; empty where none has begun. */
+  /** Returns the checksum line needed to truncate here; empty at a block boundary. */
   byte[] closingLine() {
     return inBlock ? new AofAnnotation.Checksum(streamOffset, crcBefore).toBytes() : new byte[0];
   }

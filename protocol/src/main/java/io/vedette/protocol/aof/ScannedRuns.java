@@ -21,7 +21,7 @@ final class ScannedRuns {
     return starts[part];
   }
 
-  /** A command; joins the run that it continues unless {@code apart}. */
+  /** Queues a command, and merges it into an adjacent run unless {@code apart} is set. */
   void command(long start, long end, long streamOffset, boolean apart) {
     int last = size - 1;
     if (!apart && last >= 0 && isCommands[last] && ends[last] == start) {
@@ -31,7 +31,7 @@ final class ScannedRuns {
     add(start, end, streamOffset, true);
   }
 
-  /** An annotation that the visitor wants. */
+  /** Queues an annotation for the visitor. */
   void annotation(long start, long end, long streamOffset) {
     add(start, end, streamOffset, false);
   }
@@ -49,7 +49,7 @@ final class ScannedRuns {
     isCommands[size++] = commands;
   }
 
-  /** Hands out the first parts and forgets them; {@code buffer[0]} stands at {@code base}. */
+  /** Delivers and removes the first parts. {@code buffer[0]} is at file position {@code base}. */
   void handOut(int count, byte[] buffer, long base, AofVisitor visitor) throws AofException {
     for (int i = 0; i < count; i++) {
       int at = (int) (starts[i] - base);

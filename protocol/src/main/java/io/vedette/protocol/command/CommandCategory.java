@@ -28,7 +28,7 @@ public enum CommandCategory {
 
   private final String text = name().toLowerCase(Locale.ROOT);
 
-  /** Without the leading {@code @}. */
+  /** Returns the name without the leading {@code @}. */
   public String text() {
     return text;
   }
@@ -43,7 +43,7 @@ public enum CommandCategory {
     if (has(flags, CommandFlag.WRITE)) {
       bits |= WRITE.bit();
     }
-    // What calls a script is in its category alone, so that @read does not allow scripts.
+    // Script commands are not in @read, so that granting @read does not allow scripts.
     if (has(flags, CommandFlag.READONLY) && !has(flags, CommandFlag.RUNS_SCRIPT)) {
       bits |= READ.bit();
     }

@@ -2,7 +2,7 @@ package io.vedette.protocol.command;
 
 import java.util.Locale;
 
-/** What a command is or does, in the order in which {@code COMMAND} lists it. */
+/** Command flags, in the order in which {@code COMMAND} lists them. */
 public enum CommandFlag {
   WRITE,
   READONLY,
@@ -28,34 +28,30 @@ public enum CommandFlag {
   /** Runs only where {@code enable-debug-command} allows it; {@code COMMAND} does not show this. */
   PROTECTED,
 
-  /** Spoken between our own processes; {@code COMMAND} does not list such a command. */
+  /** Used only between Vedette processes; {@code COMMAND} does not list the command. */
   INTERNAL,
 
-  /** Neither copies nor proxies have it; {@code COMMAND} of theirs does not list it. */
+  /** Available only on sentinels; shard copies and proxies do not list the command. */
   OF_SENTINELS,
 
-  /** A read that may change data on its way; {@code COMMAND} does not show this. */
+  /** A read that may modify data as a side effect; {@code COMMAND} does not show this. */
   MAY_REPLICATE,
 
-  /**
-   * Hands a message to subscribers, at the replicas as well; {@code COMMAND} does not show this.
-   */
+  /** Publishes a message, also on the replicas; {@code COMMAND} does not show this. */
   PUBLISHES,
 
-  /**
-   * Executes other commands by a script, which may take long; {@code COMMAND} does not show this.
-   */
+  /** Runs a script, which may take a long time; {@code COMMAND} does not show this. */
   RUNS_SCRIPT,
 
-  /** Has rights like any other, and an answer that says why it does nothing here. */
+  /** Unsupported. ACL rules apply as usual, and the error reply gives the reason. */
   ABSENT,
 
-  /** Redis has no such command: lists that clients compare with theirs do not have it. */
+  /** Specific to Vedette, and omitted from the lists that clients compare with Redis's. */
   OURS;
 
   private final String text = name().toLowerCase(Locale.ROOT);
 
-  /** As {@code COMMAND} writes it. */
+  /** Returns the name in {@code COMMAND} replies. */
   public String text() {
     return text;
   }

@@ -7,13 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Finds a command by the bytes of its name, in any case of letters, without allocating.
+ * Looks up a command by name, ignoring case and without allocating.
  *
- * <p>An open-addressing table. A name's first and last eight bytes (they overlap below 16, and are
- * padded with zeros below 8), with the bit that tells small letters from capitals cleared, are two
- * words that serve as hash and as comparison. Clearing that bit also maps some pairs of other
- * characters together, and two words do not cover a long name; for names with such characters and
- * for long ones the bytes are compared as well.
+ * <p>The table uses open addressing. The first and last eight bytes of a name, zero-padded and with
+ * the ASCII case bit cleared, form two longs that are hashed and compared. The bytes are also
+ * compared if the name is longer than that, or has characters that are ambiguous without the case
+ * bit.
  */
 final class CommandIndex {
   private static final VarHandle LONGS =

@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One command or subcommand as data. Immutable after the table is loaded; safe for any thread.
+ * The metadata of a command or subcommand. Immutable and thread-safe once the table is loaded.
  *
- * <p>A <em>container</em> (CLIENT, CONFIG, OBJECT ...) has subcommands, which are specs of their
- * own with their own flags, arity and keys.
+ * <p>A <em>container</em>, such as CLIENT or CONFIG, has subcommands. Each has its own spec with
+ * flags, arity and keys.
  */
 public final class CommandSpec {
   private static final CommandSpec[] NONE = {};
@@ -79,7 +79,7 @@ public final class CommandSpec {
     return id;
   }
 
-  /** Lower case; a subcommand's is {@code container|subcommand}. */
+  /** Returns the lowercase name; {@code container|subcommand} for a subcommand. */
   public String name() {
     return name;
   }
@@ -103,17 +103,17 @@ public final class CommandSpec {
     return List.of(subcommands);
   }
 
-  /** The subcommand that these bytes name, in any case of letters; null if there is none. */
+  /** Looks up a subcommand, ignoring case; null if there is none. */
   public CommandSpec subcommand(byte[] data, int offset, int length) {
     return subcommandIndex == null ? null : subcommandIndex.find(data, offset, length);
   }
 
-  /** Number of arguments with the name; negative: at least as many. */
+  /** Returns the argument count, including the name; {@code -n} means at least {@code n}. */
   public int arity() {
     return arity;
   }
 
-  /** Whether a call with so many arguments, the name included, fits the arity. */
+  /** Whether this argument count, including the name, matches the arity. */
   public boolean accepts(int argumentCount) {
     return arity >= 0 ? argumentCount == arity : argumentCount >= -arity;
   }
@@ -126,22 +126,22 @@ public final class CommandSpec {
     return has(CommandFlag.WRITE);
   }
 
-  /** Whether it reads data, may change them, or publishes. */
+  /** Whether the command reads data, may write data, or publishes. */
   public boolean touchesData() {
     return (flags & TOUCHES_DATA) != 0;
   }
 
-  /** Whether its client may be another user behind it, or one whose replies wait for others. */
+  /** Whether the command may change the client's user or write confirmation policy. */
   public boolean changesClient() {
     return (flags & CHANGES_CLIENT) != 0;
   }
 
-  /** Whether it may add to the replication log: then it waits where writes wait. */
+  /** Whether the command may add to the replication log, and so must pause when writes do. */
   public boolean mayReplicate() {
     return isWrite() || has(CommandFlag.MAY_REPLICATE) || has(CommandFlag.PUBLISHES);
   }
 
-  /** Whether it calls a script, which may be paused and go on later. */
+  /** Whether the command runs a script, which may be suspended and resumed. */
   public boolean runsScript() {
     return has(CommandFlag.RUNS_SCRIPT);
   }
@@ -158,12 +158,12 @@ public final class CommandSpec {
     return keySpecs.isEmpty() && touchesData() && has(CommandCategory.KEYSPACE);
   }
 
-  /** Whether clients of copies and proxies have no such command. */
+  /** Whether the command is unavailable to clients of shard copies and proxies. */
   public boolean isInternal() {
     return has(CommandFlag.INTERNAL) || has(CommandFlag.OF_SENTINELS);
   }
 
-  /** Whether {@code COMMAND} and {@code ACL CAT} have it. */
+  /** Whether {@code COMMAND} and {@code ACL CAT} list the command. */
   public boolean isListed() {
     return !isInternal() && !has(CommandFlag.OURS);
   }
@@ -181,12 +181,12 @@ public final class CommandSpec {
     return tips;
   }
 
-  /** Which shards a proxy is to ask, in Redis's words; empty: the one of the keys, or any. */
+  /** Returns Redis's {@code request_policy} tip; empty to route by key, or to any shard. */
   public String requestPolicy() {
     return requestPolicy;
   }
 
-  /** How a proxy is to make one reply of several, in Redis's words; empty where none says. */
+  /** Returns Redis's {@code response_policy} tip for merging replies; empty if there is none. */
   public String responsePolicy() {
     return responsePolicy;
   }
@@ -201,10 +201,11 @@ public final class CommandSpec {
   }
 
   /**
-   * The indexes of all keys in a command.
+   * Returns the argument indexes of all keys.
    *
-   * @param base index of the command's name, more than 0 where it stands within another command
-   * @return relative to the base; empty if it has none or is malformed
+   * @param base the index of the command name; above 0 if another command wraps it
+   * @return indexes relative to {@code base}; empty if there are no keys or the command is
+   *     malformed
    */
   public int[] keysIn(CommandBatch batch, int command, int base) {
     int[] keys = KeyPosition.NONE;
@@ -217,17 +218,17 @@ public final class CommandSpec {
     return keys;
   }
 
-  /** Index of the first key at a fixed place, 0 for a command without such. */
+  /** Returns the index of the first fixed-position key; 0 if there is none. */
   public int firstKey() {
     return firstKey;
   }
 
-  /** Index of the last key; negative: counted from the end; 0 for a command without such. */
+  /** Returns the index of the last key, counted from the end if negative; 0 if there is none. */
   public int lastKey() {
     return lastKey;
   }
 
-  /** Index of the last key in a command of so many arguments; below {@link #firstKey} if none. */
+  /** Resolves {@link #lastKey} for an argument count; below {@link #firstKey} without keys. */
   public int lastKeyIn(int argumentCount) {
     return lastKey >= 0 ? lastKey : argumentCount + lastKey;
   }

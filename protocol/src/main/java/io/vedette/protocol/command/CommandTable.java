@@ -33,21 +33,21 @@ public final class CommandTable {
     this.index = new CommandIndex(commands);
   }
 
-  /** The table of this product, loaded when it is first asked for. */
+  /** Returns the built-in table, which is loaded on first use. */
   public static CommandTable standard() {
     return Standard.TABLE;
   }
 
   /**
-   * Reads a table from the text that {@code commands.table} explains.
+   * Parses text in the format of {@code commands.table}.
    *
-   * @throws IllegalArgumentException if a line is malformed; it says which
+   * @throws IllegalArgumentException identifying the malformed line
    */
   public static CommandTable parse(String text) {
     return new CommandTable(new CommandTableParser(text).parse());
   }
 
-  /** The command that these bytes name, in any case of letters; null if there is none. */
+  /** Looks up a command, ignoring case; null if there is none. */
   public CommandSpec find(byte[] data, int offset, int length) {
     return index.find(data, offset, length);
   }
@@ -71,7 +71,6 @@ public final class CommandTable {
     return commands;
   }
 
-  /** The command or subcommand with this {@linkplain CommandSpec#id number}. */
   public CommandSpec byId(int id) {
     return all[id];
   }

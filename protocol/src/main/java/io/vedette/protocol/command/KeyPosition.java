@@ -7,23 +7,24 @@ import java.util.Locale;
 
 /** Locates keys among the arguments of a command. The command name has index 0. */
 public sealed interface KeyPosition {
-  /** No keys: the arguments do not say where. */
+  /** The result when no keys can be located. */
   int[] NONE = {};
 
   /**
-   * The indexes of the keys in a command.
+   * Returns the argument indexes of the keys.
    *
-   * @param base index of the command's name, more than 0 where it stands within another command
-   * @return relative to the base; empty if the arguments are malformed
+   * @param base the index of the command name; above 0 if another command wraps it
+   * @return indexes relative to {@code base}; empty if the arguments are malformed
    */
   int[] in(CommandBatch batch, int command, int base);
 
   /**
-   * At fixed places.
+   * Keys at fixed positions.
    *
-   * @param first index of the first key
-   * @param last index of the last key; negative: counted from the end, -1 being the last argument
-   * @param step distance between two keys
+   * @param first the index of the first key
+   * @param last the index of the last key; negative values count from the end, where -1 is the last
+   *     argument
+   * @param step the distance between two keys
    */
   record Range(int first, int last, int step) implements KeyPosition {
     public Range {
@@ -46,10 +47,10 @@ public sealed interface KeyPosition {
   }
 
   /**
-   * Behind their number.
+   * Keys that follow a key count.
    *
-   * @param countAt index of the argument that says how many keys follow it
-   * @param step distance between two keys
+   * @param countAt the index of the count
+   * @param step the distance between two keys
    */
   record Counted(int countAt, int step) implements KeyPosition {
     @Override
@@ -71,11 +72,12 @@ public sealed interface KeyPosition {
   }
 
   /**
-   * Behind a word.
+   * Keys that follow a keyword.
    *
-   * @param word the upper-case word, met in any case of letters
-   * @param from index from which on it is looked for
-   * @param share the keys are the first of so many equal parts of what follows; 0: one key follows
+   * @param word the keyword in uppercase; matched ignoring case
+   * @param from the index at which the search starts
+   * @param share the keys are the first {@code 1/share} of the remaining arguments; 0 for a single
+   *     key
    */
   record AfterWord(String word, int from, int share) implements KeyPosition {
     @Override
@@ -104,8 +106,8 @@ public sealed interface KeyPosition {
   }
 
   /**
-   * Where SORT stores: behind the last STORE that is no value of another option. {@code COMMAND}
-   * calls it unknown.
+   * The destination of SORT, which follows the last STORE option. {@code COMMAND} reports its
+   * position as unknown.
    */
   record SortStore() implements KeyPosition {
     private static final int FIRST_OPTION = 2;

@@ -3,10 +3,10 @@ package io.vedette.protocol.command;
 import java.util.List;
 
 /**
- * Some of a command's keys, and what the command does to them.
+ * A key specification: the position of a group of keys, and how the command accesses them.
  *
- * @param flags the access flags in Redis's words: RO RW OW RM, access update insert delete ...
- * @param note a remark for readers of {@code COMMAND}, or null
+ * @param flags Redis's access flags, such as RO, RW, OW, RM, access and update
+ * @param note a remark for the {@code COMMAND} reply, or null
  */
 public record KeySpec(KeyPosition place, List<String> flags, String note) {
   public KeySpec {

@@ -11,10 +11,10 @@ import java.util.Set;
  * CommandFlag#ABSENT} in the {@link CommandTable}.
  */
 public final class UnsupportedCommands {
-  /** Redis's own words where it is no member of a cluster. */
+  /** Redis's error message when cluster mode is off. */
   private static final String NO_CLUSTER = "ERR This instance has cluster support disabled";
 
-  /** Why streams do not recognize an entry that is added a second time. */
+  /** The reason given for rejecting stream deduplication. */
   public static final String NO_PRODUCERS = "idempotent stream producers are not implemented";
 
   private static final Set<String> OF_PRODUCERS = Set.of("xcfgset", "xidmprecord");
@@ -28,7 +28,7 @@ public final class UnsupportedCommands {
 
   private UnsupportedCommands() {}
 
-  /** The error, code word first, that such a command answers. */
+  /** Returns the error for an unsupported command, including the error prefix. */
   public static String errorMessage(CommandSpec spec) {
     String family = spec.container() == null ? spec.name() : spec.container().name();
     String reason = REASONS.get(family);
@@ -37,9 +37,7 @@ public final class UnsupportedCommands {
         : "ERR " + family.toUpperCase(Locale.ROOT) + " is not supported: " + reason;
   }
 
-  /**
-   * Whether it changes nothing that is kept here, so that a master's stream is whole without it.
-   */
+  /** Whether a replica can skip the command, because it changes no state that Vedette keeps. */
   public static boolean isPassedOver(String name) {
     return OF_PRODUCERS.contains(name);
   }

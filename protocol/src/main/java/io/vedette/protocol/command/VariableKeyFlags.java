@@ -22,20 +22,20 @@ public enum VariableKeyFlags {
     this.flags = List.of(flags);
   }
 
-  /** As key specifications write it. */
+  /** Returns the flags in the notation of key specifications. */
   public List<String> flags() {
     return flags;
   }
 
-  /** Whether this is such a specification. */
+  /** Whether the key specification has {@code variable_flags}. */
   public static boolean appliesTo(KeySpec keys) {
     return keys.flags().contains(FLAG);
   }
 
   /**
-   * What a command does.
+   * Determines how a command accesses its key.
    *
-   * @param base index of the command's name, more than 0 where it stands within another command
+   * @param base the index of the command name; above 0 if another command wraps it
    */
   public static VariableKeyFlags of(CommandSpec spec, CommandBatch batch, int command, int base) {
     if (spec.name().equals("bitfield")) {
@@ -49,7 +49,7 @@ public enum VariableKeyFlags {
     return WRITE;
   }
 
-  /** Whether no operation of a BITFIELD writes; one that is not whole might. */
+  /** Whether a BITFIELD only reads. An incomplete operation counts as a write. */
   private static boolean onlyGets(CommandBatch batch, int command, int from) {
     int count = batch.argumentCount(command);
     int i = from;

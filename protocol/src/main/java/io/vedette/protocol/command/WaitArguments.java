@@ -7,12 +7,12 @@ public final class WaitArguments {
   private WaitArguments() {}
 
   /**
-   * The error of an argument, or null if there is none.
+   * Returns the error for an argument, or null if it is valid.
    *
-   * @param index of the argument, from 0
-   * @param arguments how many the command has: 2 for WAIT, 3 for WAITAOF
-   * @param isNumber whether it is a 64-bit integer
-   * @param nowMs the clock within whose range a timeout must end
+   * @param index the zero-based index of the argument
+   * @param arguments the argument count: 2 for WAIT, 3 for WAITAOF
+   * @param isNumber whether the argument is a 64-bit integer
+   * @param nowMs the current time, to detect a deadline that overflows
    */
   public static String error(int index, int arguments, boolean isNumber, long number, long nowMs) {
     boolean durable = arguments == OF_WAITAOF;

@@ -10,30 +10,30 @@ import java.util.stream.Collectors;
  * client receives the reply.
  */
 public enum ConfirmPolicy {
-  /** Nothing but this process. */
+  /** Only the master's memory. */
   NO,
   /** One replica. */
   REPLICA,
-  /** More than half of the shard's copies, this one counted. */
+  /** A majority of the shard's copies, including the master. */
   MAJORITY,
-  /** The disk of this copy. */
+  /** The master's disk. */
   DISK,
-  /** The disks of more than half of the shard's copies, that of this one among them. */
+  /** The disks of a majority of the shard's copies, including the master's. */
   MAJORITY_DISK,
   /** More than half of the voters, from which the sentinels exclude copies that do not answer. */
   IN_SYNC;
 
-  /** The one of this name, in any case of letters; empty if there is none. */
+  /** Returns the policy with this name, ignoring case; empty if there is none. */
   public static Optional<ConfirmPolicy> of(String word) {
     return Arrays.stream(values()).filter(each -> each.word().equalsIgnoreCase(word)).findAny();
   }
 
-  /** All names, for those who gave another. */
+  /** Returns all policy names, for error messages. */
   public static String words() {
     return Arrays.stream(values()).map(ConfirmPolicy::word).collect(Collectors.joining(", "));
   }
 
-  /** Whether it counts the shard's copies, which only a cluster knows. */
+  /** Whether the policy needs the number of shard copies, which is known only in a cluster. */
   public boolean countsCopies() {
     return this == IN_SYNC || countsAllMembers();
   }
@@ -47,7 +47,7 @@ public enum ConfirmPolicy {
     return this == DISK || this == MAJORITY_DISK;
   }
 
-  /** Whether what has all that this one asks for has all that the other one does. */
+  /** Whether a write that satisfies this policy also satisfies the other. */
   public boolean covers(ConfirmPolicy other) {
     return other == this
         || other == NO
@@ -56,9 +56,9 @@ public enum ConfirmPolicy {
   }
 
   /**
-   * How many replicas must have it.
+   * Returns how many replicas must acknowledge a write.
    *
-   * @param copies of the shard, the master's among them
+   * @param copies the number of shard copies, including the master
    */
   public int replicas(int copies) {
     return switch (this) {
@@ -68,7 +68,7 @@ public enum ConfirmPolicy {
     };
   }
 
-  /** As operators write it. */
+  /** Returns the name that configuration files and commands use. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

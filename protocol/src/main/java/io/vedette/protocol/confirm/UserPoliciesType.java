@@ -34,7 +34,7 @@ public final class UserPoliciesType<P> implements DirectiveType<Map<String, P>> 
       throws InvalidValueException {
     Map<String, P> policies = new LinkedHashMap<>();
     for (String argument : arguments.equals(List.of("")) ? List.<String>of() : arguments) {
-      // A user's name may have an equals sign, a policy's has none.
+      // A user name may contain an equals sign, but a policy name cannot.
       int equals = argument.lastIndexOf('=');
       if (equals <= 0) {
         throw new InvalidValueException("'" + argument + "' is not of the form USER=POLICY");

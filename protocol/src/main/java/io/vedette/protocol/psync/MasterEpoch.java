@@ -15,15 +15,15 @@ import java.util.Optional;
  * @param reachedBytes the master's replication offset at the time of the reply
  */
 public record MasterEpoch(long epoch, long sinceBytes, long reachedBytes) {
-  /** Of a master that was not asked: whatever it sends is as good as anything. */
+  /** The placeholder for a master that was not asked for its epoch. */
   public static final MasterEpoch NONE = new MasterEpoch(0, 0, 0);
 
-  /** Begins the answer of every master that knows epochs. */
+  /** The reply prefix of a master that supports epochs. */
   public static final String PREFIX = "+EPOCH ";
 
   private static final int NUMBERS = 3;
 
-  /** The answer's line, without its end. */
+  /** Returns the reply without CRLF. */
   public String line() {
     return PREFIX + epoch + ' ' + sinceBytes + ' ' + reachedBytes;
   }

@@ -2,7 +2,7 @@ package io.vedette.protocol.psync;
 
 import java.nio.charset.StandardCharsets;
 
-/** How the end of a snapshot payload is announced. */
+/** The header of a snapshot payload, which gives its length or its end marker. */
 public sealed interface PayloadHeader {
   /** Length of the mark after a payload of unknown length. */
   int MARK_LENGTH = 40;
@@ -13,7 +13,7 @@ public sealed interface PayloadHeader {
   /** {@code $EOF:<mark>}: the payload ends with these 40 characters. */
   record Mark(String mark) implements PayloadHeader {}
 
-  /** A line that announces no payload. */
+  /** A line that is not a valid header. */
   record Malformed(String reason) implements PayloadHeader {}
 
   /** Reads the line before a payload. */
@@ -37,7 +37,6 @@ public sealed interface PayloadHeader {
     return new Malformed("Bad protocol from MASTER, no payload announced: " + line);
   }
 
-  /** The header as it goes over the wire. */
   default byte[] toBytes() {
     String text =
         switch (this) {

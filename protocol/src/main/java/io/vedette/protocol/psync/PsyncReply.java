@@ -1,31 +1,28 @@
 package io.vedette.protocol.psync;
 
-/** A master's answer to {@code PSYNC}, without its type's CRLF. */
+/** A master's reply to {@code PSYNC}. */
 public sealed interface PsyncReply {
-  /** Length of a replication id. */
   int REPLICATION_ID_LENGTH = 40;
 
   /** A snapshot follows that ends at {@code offsetBytes} of the history {@code replicationId}. */
   record FullResync(String replicationId, long offsetBytes) implements PsyncReply {}
 
   /**
-   * The stream goes on where the replica asked.
+   * A partial resync from the requested offset.
    *
-   * @param replicationId the history's new id, or null where the master did not tell (before
-   *     PSYNC2)
+   * @param replicationId the new replication id; null if the master predates PSYNC2
    */
   record Continue(String replicationId) implements PsyncReply {}
 
-  /** The master cannot serve replicas now, but asking again makes sense. */
+  /** The master is temporarily unavailable, and the replica should retry. */
   record NotNow(String reason) implements PsyncReply {}
 
-  /** The master does not know PSYNC: only {@code SYNC} is left. */
+  /** The master does not support PSYNC, so the replica must use {@code SYNC}. */
   record NotSupported(String reason) implements PsyncReply {}
 
-  /** An answer outside of the protocol. */
+  /** A reply that violates the protocol. */
   record Malformed(String reason) implements PsyncReply {}
 
-  /** Reads a reply line. */
   static PsyncReply parse(String line) {
     String[] words = line.split(" ");
     return switch (words[0]) {
@@ -59,12 +56,11 @@ public sealed interface PsyncReply {
     return new Malformed("Unexpected reply to PSYNC from master: " + line);
   }
 
-  /** The reply as it goes over the wire. */
   static String fullResyncLine(String replicationId, long offsetBytes) {
     return "+FULLRESYNC " + replicationId + " " + offsetBytes + "\r\n";
   }
 
-  /** The reply as it goes over the wire; the id is left out for replicas without PSYNC2. */
+  /** Encodes {@code +CONTINUE}. The id is null for replicas without PSYNC2. */
   static String continueLine(String replicationIdOrNull) {
     return replicationIdOrNull == null
         ? "+CONTINUE\r\n"

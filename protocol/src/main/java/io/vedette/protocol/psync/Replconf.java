@@ -10,51 +10,51 @@ import java.util.Locale;
 
 /** One option of a {@code REPLCONF} command. */
 public sealed interface Replconf {
-  /** {@code listening-port}: where the replica's own port is. */
+  /** {@code listening-port}: the port on which the replica listens. */
   record ListeningPort(int port) implements Replconf {}
 
-  /** {@code ip-address}: the address under which the replica wants to be known. */
+  /** {@code ip-address}: the address that the replica announces. */
   record IpAddress(String address) implements Replconf {}
 
   /** {@code version}: the release of Valkey whose snapshots the replica reads. */
   record ValkeyVersion(int major) implements Replconf {}
 
-  /** {@code capa}: something the replica can do, in lower case; unknown ones are ignored. */
+  /** {@code capa}: a capability of the replica, in lowercase. Unknown ones are ignored. */
   record Capability(String name) implements Replconf {}
 
-  /** {@code ack}, with {@code fack}: bytes applied, bytes fsynced or -1. Never answered. */
+  /**
+   * {@code ack} and {@code fack}: the applied offset, and the fsynced offset or -1. Has no reply.
+   */
   record Acknowledge(long appliedBytes, long fsyncedBytes) implements Replconf {}
 
-  /** {@code getack}: the master wants to know at once. */
+  /** {@code getack}: the master requests an immediate acknowledgment. */
   record GetAck() implements Replconf {}
 
   /** {@code rdb-only}: the peer wants a snapshot and no stream. */
   record RdbOnly(boolean enabled) implements Replconf {}
 
-  /**
-   * {@code rdb-filter-only}: the snapshot is to hold no keys, but the functions if they are named.
-   */
+  /** {@code rdb-filter-only}: requests a snapshot without keys, optionally with functions. */
   record RdbFilter(boolean functions) implements Replconf {}
 
   /** {@code vedette-epoch}: the newest epoch that the replica knows. */
   record KnownEpoch(long epoch) implements Replconf {}
 
-  /** {@code vedette-copy}: the run id of the replica, so that a loop is noticed. */
+  /** {@code vedette-copy}: the replica's run id, used to detect replication loops. */
   record CopyId(String runId) implements Replconf {}
 
   /** {@code capa vedette-node:NAME}: the node that hosts the replica. */
   record NodeName(String node) implements Replconf {}
 
-  /** {@code vedette-slots}: the peer wants keys of these slots only, and is no replica. */
+  /** {@code vedette-slots}: the peer is not a replica, and requests only these slots. */
   record Slots(SlotSet slots) implements Replconf {}
 
   /** {@code vedette-cut}: the snapshot is for the cut at this Unix time, and cannot wait. */
   record AtCut(long timeMs) implements Replconf {}
 
-  /** {@code vedette-history}: the histories that the replica's data come from, with their ends. */
+  /** {@code vedette-history}: the replica's replication histories and their end offsets. */
   record KnownHistory(String path) implements Replconf {}
 
-  /** Something that is refused with this error text (after {@code -}). */
+  /** An invalid option, with the error message without its leading {@code -}. */
   record Refused(String error) implements Replconf {}
 
   /**
@@ -75,7 +75,7 @@ public sealed interface Replconf {
   /** Precedes the node's name in a capability, which earlier releases ignore. */
   String NODE_PREFIX = "vedette-node:";
 
-  /** Name of the option by which Vedette copies tell who they are. */
+  /** Name of the option that carries a shard copy's run id. */
   String COPY_OPTION = "vedette-copy";
 
   /** Name of the option by which a master asks another one for some of its slots. */
@@ -84,22 +84,25 @@ public sealed interface Replconf {
   /** Name of the option that requests a snapshot for a consistent backup. */
   String CUT_OPTION = "vedette-cut";
 
-  /** The answer to {@link #COPY_OPTION}, before the run ids of the master and those above it. */
+  /**
+   * Starts the reply to {@link #COPY_OPTION}. The run ids of the master and its upstream masters
+   * follow.
+   */
   String UPSTREAM_REPLY = "+UPSTREAM ";
 
   /** Name of the option by which a copy asks how much of its history the master shares. */
   String HISTORY_OPTION = "vedette-history";
 
   /**
-   * The answer to {@link #HISTORY_OPTION}, before the replication offset up to which both have the
-   * same; -1: the master knows none of these histories.
+   * Starts the reply to {@link #HISTORY_OPTION}. The last shared replication offset follows, or -1
+   * if the master knows none of the histories.
    */
   String SHARED_REPLY = "+SHARED ";
 
   /**
-   * The command by which a replica tells its offsets.
+   * Encodes {@code REPLCONF ACK}.
    *
-   * @param fsyncedBytes negative to say nothing about it
+   * @param fsyncedBytes negative to omit the fsynced offset
    */
   static byte[] acknowledgement(long appliedBytes, long fsyncedBytes) {
     String applied = Long.toString(appliedBytes);
@@ -109,8 +112,8 @@ public sealed interface Replconf {
   }
 
   /**
-   * The command by which a replica tells Valkey that it reads its newest snapshots: without that,
-   * one whose fields expire sends none. Redis answers an error.
+   * Encodes the command that announces support for Valkey 9 snapshots. Without it, a Valkey master
+   * with expiring hash fields sends no snapshot. Redis replies with an error.
    */
   static byte[] valkeyVersion() {
     return CommandText.of("REPLCONF", "version", "9.0.0");

@@ -5,13 +5,12 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * The checksum at the end of an RDB and of every block of an AOF: CRC-64 with the Jones polynomial,
- * reflected, starting from 0.
+ * The checksum of RDB files and AOF blocks: CRC-64 with the Jones polynomial, reflected, with
+ * initial value 0. The check value for {@code 123456789} is {@code e9c6d914c4b8d9ca}.
  *
- * <p>Check value: the checksum of {@code 123456789} is {@code e9c6d914c4b8d9ca}. Every byte that is
- * written, loaded or sent to a new replica passes through it, so it is computed by table as four
- * interleaved sums over every fourth word, which the processor works on at the same time; a single
- * one would wait for its own last lookup eight bytes at a time.
+ * <p>All persistence and full syncs depend on its speed. It therefore computes four interleaved
+ * table-driven sums, which the CPU can run in parallel. With a single sum, each eight-byte step
+ * would wait for the previous one.
  */
 public final class Crc64 {
   private static final long REFLECTED_POLYNOMIAL = 0x95ac9329ac4bc9b5L;
@@ -21,10 +20,10 @@ public final class Crc64 {
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-  /** At {@code j * 256 + b}: byte j of a word, with what follows it in the word passed over. */
+  /** Entry {@code j * 256 + b} is the CRC of value b at byte j, advanced to the end of the word. */
   private static final long[] WORD = table(0);
 
-  /** The same, with the words of the three other sums passed over too. */
+  /** Like {@link #WORD}, but also advanced over the words of the other three sums. */
   private static final long[] INTERLEAVED = table((SUMS - 1) * WORD_BYTES);
 
   private Crc64() {}
@@ -52,7 +51,7 @@ public final class Crc64 {
     return sum;
   }
 
-  /** The checksum of what {@code crc} already covers, followed by the given bytes. */
+  /** Extends {@code crc} with the given bytes. */
   public static long update(long crc, byte[] bytes, int offset, int length) {
     long sum = crc;
     int i = offset;

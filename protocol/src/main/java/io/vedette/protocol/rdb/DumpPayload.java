@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /**
- * One value as DUMP writes it and RESTORE reads it: its type byte and RDB encoding, the RDB version
- * in two bytes and the CRC64 of all that in eight, both lowest byte first.
+ * Encodes and decodes the payload of DUMP and RESTORE: a type byte, the RDB value, a two-byte RDB
+ * version and an eight-byte CRC-64. Both numbers are little-endian.
  */
 public final class DumpPayload {
   private static final int VERSION_BYTES = 2;
@@ -25,7 +25,7 @@ public final class DumpPayload {
     return of(type, true, value);
   }
 
-  /** The same, with long strings compressed or not. */
+  /** Writes a payload, optionally compressing long strings. */
   public static byte[] of(int type, boolean compresses, Consumer<RdbWriter> value) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbWriter out = new RdbWriter(SynchronousDraftSink.ofValue(bytes::write), compresses);

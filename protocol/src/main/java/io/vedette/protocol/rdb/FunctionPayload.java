@@ -6,11 +6,11 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 
-/** Libraries of functions as FUNCTION DUMP writes them and FUNCTION RESTORE reads them. */
+/** Encodes and decodes the payload of FUNCTION DUMP and FUNCTION RESTORE. */
 public final class FunctionPayload {
   private FunctionPayload() {}
 
-  /** The payload of these sources. */
+  /** Encodes the source code of function libraries. */
   public static byte[] of(Collection<byte[]> sources) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbWriter out = new RdbWriter(SynchronousDraftSink.ofValue(bytes::write), true);

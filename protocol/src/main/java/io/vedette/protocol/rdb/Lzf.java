@@ -10,7 +10,7 @@ import java.util.Arrays;
  * byte the distance back minus one. Not thread safe: the table of seen triples is reused.
  */
 final class Lzf {
-  /** A long string gets this many bits of hash; a short one fewer, since clearing takes time. */
+  /** Short strings use fewer hash bits, because clearing the table takes time. */
   private static final int MAX_HASH_BITS = 14;
 
   private static final int MIN_HASH_BITS = 7;

@@ -1,6 +1,6 @@
 package io.vedette.protocol.rdb;
 
-/** Values that modules write: a sequence of typed items, so that they can be passed over. */
+/** Skips module values in an RDB, which are self-describing sequences of typed items. */
 public final class ModuleValue {
   static final int END = 0;
   static final int SIGNED = 1;
@@ -14,7 +14,7 @@ public final class ModuleValue {
   private static final int NAME_LENGTH = 9;
   private static final int VERSION_BITS = 10;
 
-  /** What a module adds to keys is known by this: four characters, a version, and flags. */
+  /** The size of a key metadata id, which encodes four characters, a version and flags. */
   static final int METADATA_ID_BYTES = 4;
 
   private static final int METADATA_NAME_LENGTH = 4;
@@ -28,12 +28,12 @@ public final class ModuleValue {
     return name(moduleId >>> VERSION_BITS, NAME_LENGTH);
   }
 
-  /** The name of what a module adds to keys. */
+  /** Decodes the name in a key metadata id. */
   static String metadataName(long id) {
     return name(id >>> METADATA_VERSION_BITS, METADATA_NAME_LENGTH);
   }
 
-  /** Whether a key may be read without what a module has added to it. */
+  /** Whether a key may be loaded without this module metadata. */
   static boolean mayBeIgnored(long id) {
     return (id & MAY_BE_IGNORED) != 0;
   }
@@ -46,7 +46,7 @@ public final class ModuleValue {
     return name.toString();
   }
 
-  /** Passes over the items and the mark that ends them; {@code scratch} is used for strings. */
+  /** Skips the items and their end marker. {@code scratch} is used for strings. */
   public static void skip(RdbInput in, Slice scratch) throws RdbException, RdbInput.Underflow {
     while (true) {
       long opcode = in.unsigned64();

@@ -11,7 +11,7 @@ public enum RdbDialect {
   REDIS,
   VALKEY;
 
-  /** Valkey's type 22, a hash of which fields expire, apart from Redis's. */
+  /** Valkey's type 22, a hash with field expiration, offset to distinguish it from Redis's. */
   public static final int VALKEY_HASH = 0x116;
 
   private static final int VALKEY_TYPE = 0x100;
@@ -27,7 +27,7 @@ public enum RdbDialect {
     return version >= RdbFormat.VALKEY_VERSION ? VALKEY : REDIS;
   }
 
-  /** How many bytes stand before the version of a file. */
+  /** Returns the length of the magic string that precedes the version. */
   int magicBytes() {
     return this == VALKEY ? RdbFormat.VALKEY_MAGIC.length : RdbFormat.MAGIC.length;
   }
@@ -52,17 +52,17 @@ public enum RdbDialect {
     return (this == VALKEY ? "Valkey" : "Redis") + " RDB version " + version;
   }
 
-  /** The type that a type byte means; those that only Valkey has are {@code 0x100} higher. */
+  /** Maps a type byte to a type. Valkey-specific types are offset by {@code 0x100}. */
   public int type(int typeByte) {
     return this == VALKEY && typeByte >= FIRST_TYPE_APART ? VALKEY_TYPE | typeByte : typeByte;
   }
 
-  /** The type byte of a value that Redis would write with this one. */
+  /** Translates a Redis type to the type byte of this dialect. */
   int writtenByte(int type) {
     return this == VALKEY && RdbFormat.hasExpiringFields(type) ? VALKEY_HASH - VALKEY_TYPE : type;
   }
 
-  /** How a file of this version begins. */
+  /** Returns the file header: the magic string and the version. */
   String header(int version) {
     return String.format(Locale.ROOT, this == VALKEY ? "VALKEY%03d" : "REDIS%04d", version);
   }

@@ -3,34 +3,34 @@ package io.vedette.protocol.rdb;
 import java.util.Arrays;
 
 /**
- * A piece of an RDB in which long strings are not compressed yet, with the places where they stand;
- * made by {@link RdbWriter}, completed by {@link RdbFinisher}.
+ * An uncompressed chunk of an RDB, with the positions of the strings to compress. {@link RdbWriter}
+ * fills it, and {@link RdbFinisher} completes it.
  *
- * <p>Compression and checksum cost more than all the rest; drafts let another thread do them. A
- * draft belongs to one thread at a time, and can be used again after {@link #clear}.
+ * <p>Compression and the checksum dominate the cost, and drafts move them to another thread.
+ * Confined to one thread at a time; reusable after {@link #clear}.
  */
 public final class RdbDraft {
   final byte[] bytes;
   int length;
 
-  /** Pairs: where the length in front of a string starts, and the string's own length. */
+  /** For each compressible string, the offset of its length prefix and then its length. */
   private int[] strings = new int[128];
 
   private int stringCount;
 
   /**
-   * @param capacity most bytes it takes
+   * @param capacity the maximum size in bytes
    */
   public RdbDraft(int capacity) {
     bytes = new byte[capacity];
   }
 
-  /** Bytes it can hold. */
+  /** Returns the capacity in bytes. */
   public int capacity() {
     return bytes.length;
   }
 
-  /** Bytes it holds. */
+  /** Returns the number of bytes written. */
   public int length() {
     return length;
   }
@@ -57,7 +57,6 @@ public final class RdbDraft {
     return strings[2 * string + 1];
   }
 
-  /** Empties it. */
   public void clear() {
     length = 0;
     stringCount = 0;

@@ -1,13 +1,13 @@
 package io.vedette.protocol.rdb;
 
-/** Where the drafts of an RDB come from and go to. */
+/** Supplies empty {@linkplain RdbDraft drafts} to a writer and receives the filled ones. */
 public interface RdbDraftSink {
   /** An empty draft to fill. */
   RdbDraft take();
 
-  /** The next draft, in order; the sink's from now on. */
+  /** Takes ownership of the next filled draft. */
   void submit(RdbDraft draft);
 
-  /** That was the last one: the RDB is complete but for its checksum. */
+  /** Called after the last draft, when only the checksum is missing. */
   void finish();
 }

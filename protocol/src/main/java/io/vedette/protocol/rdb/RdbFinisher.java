@@ -3,14 +3,14 @@ package io.vedette.protocol.rdb;
 import java.util.Arrays;
 
 /**
- * Makes an RDB out of {@linkplain RdbDraft drafts}: compresses the strings that they point out and
- * sums up the checksum. Confined to one thread.
+ * Turns {@linkplain RdbDraft drafts} into an RDB by compressing the marked strings and computing
+ * the checksum. Confined to one thread.
  */
 public final class RdbFinisher {
-  /** The sink gets chunks of at most about this size, single long strings excepted. */
+  /** The approximate maximum chunk size. A single long string may exceed it. */
   private static final int CHUNK_BYTES = 256 * 1024;
 
-  /** This part of a chunk at once need not be copied into it first. */
+  /** Writes larger than the chunk size divided by this number bypass the buffer. */
   private static final int DIRECT_PART = 16;
 
   private final RdbSink sink;
@@ -23,8 +23,7 @@ public final class RdbFinisher {
   private long checksum;
 
   /**
-   * @param sums whether the RDB ends with its checksum, {@code rdbchecksum}; else with 0, which
-   *     readers take for none
+   * @param sums the value of {@code rdbchecksum}; if false, the checksum is written as 0
    */
   public RdbFinisher(RdbSink sink, boolean sums) {
     this(sink, sums, CHUNK_BYTES);
@@ -37,7 +36,7 @@ public final class RdbFinisher {
     this.directBytes = chunkBytes / DIRECT_PART;
   }
 
-  /** The next draft; it is used up when this returns. */
+  /** Consumes the next draft. */
   public void draft(RdbDraft draft) {
     int done = 0;
     for (int i = 0; i < draft.strings(); i++) {
@@ -72,7 +71,7 @@ public final class RdbFinisher {
     copy(compressed, 0, size);
   }
 
-  /** Bytes of the shortest form of a length. */
+  /** Returns the size of the shortest encoding of a length. */
   static int lengthBytes(int length) {
     return length < 64 ? 1 : length < 1 << 14 ? 2 : 5;
   }
@@ -105,7 +104,6 @@ public final class RdbFinisher {
     position += length;
   }
 
-  /** Hands what is complete so far to the sink. */
   public void flush() {
     if (position > 0) {
       give(buffer, 0, position);
@@ -120,7 +118,7 @@ public final class RdbFinisher {
     sink.chunk(bytes, offset, length);
   }
 
-  /** Ends the RDB, whose last draft has been given, with its checksum. */
+  /** Writes the checksum. Call it after the last draft. */
   public void finish() {
     flush();
     byte[] sum = new byte[RdbFormat.CHECKSUM_BYTES];

@@ -7,7 +7,7 @@ public final class RdbFormat {
   /** The version that we write: the newest that Redis 7.0 loads. */
   public static final int WRITTEN_VERSION = 10;
 
-  /** The version that we write when fields of hashes expire: Redis 7.4 brought them. */
+  /** The version written for hashes with field expiration, which Redis 7.4 introduced. */
   public static final int WRITTEN_VERSION_FIELD_EXPIRY = 12;
 
   /** The newest Redis version whose encodings are known (Redis 8.8). Newer ones are read too. */
@@ -16,7 +16,7 @@ public final class RdbFormat {
   /** The version of Valkey 9.0, and the first in which types from 22 on differ from Redis's. */
   static final int VALKEY_VERSION = 80;
 
-  /** Value type of what a module keeps. */
+  /** The type of module values. */
   public static final int TYPE_MODULE = 7;
 
   /** Value type of strings, the only one whose value has no structure of its own. */
@@ -28,7 +28,7 @@ public final class RdbFormat {
   /** Absent expiry. */
   public static final long NO_EXPIRY = -1;
 
-  /** Bytes by which an RDB is known. */
+  /** The number of bytes needed to recognize an RDB. */
   public static final int MAGIC_BYTES = 5;
 
   /** Name of the auxiliary fields that hold scripts. */
@@ -45,7 +45,7 @@ public final class RdbFormat {
   /** The first version that ends with a checksum. */
   static final int FIRST_VERSION_WITH_CHECKSUM = 5;
 
-  /** In Redis what modules add to a key; in Valkey slots that were on their way to the server. */
+  /** In Redis, a module's key metadata. In Valkey, the state of a slot import. */
   static final int OPCODE_KEY_METADATA = 0xF3;
 
   static final int OPCODE_SLOT = 0xF4;
@@ -84,14 +84,14 @@ public final class RdbFormat {
 
   private RdbFormat() {}
 
-  /** Whether a file is an RDB that begins with these bytes, {@link #MAGIC_BYTES} or more. */
+  /** Whether the bytes start with an RDB magic string. Needs at least {@link #MAGIC_BYTES}. */
   public static boolean begins(byte[] bytes, int length) {
     return length >= MAGIC_BYTES
         && (Arrays.equals(bytes, 0, MAGIC_BYTES, MAGIC, 0, MAGIC_BYTES)
             || Arrays.equals(bytes, 0, MAGIC_BYTES, VALKEY_MAGIC, 0, MAGIC_BYTES));
   }
 
-  /** The version of a file or payload that has a value of this type; the least that says so. */
+  /** Returns the RDB version to write for a file or payload that contains this type. */
   public static int writtenVersion(int type) {
     return hasExpiringFields(type) ? WRITTEN_VERSION_FIELD_EXPIRY : WRITTEN_VERSION;
   }
@@ -101,7 +101,7 @@ public final class RdbFormat {
     return (typeByte >= FIRST_OPCODE ? "RDB opcode " : "RDB type ") + typeByte;
   }
 
-  /** Whether a type is that of a hash of which fields expire. */
+  /** Whether the type is a hash with field expiration. */
   public static boolean hasExpiringFields(int type) {
     return type >= FIRST_EXPIRING_HASH && type <= LAST_EXPIRING_HASH
         || type == RdbDialect.VALKEY_HASH;

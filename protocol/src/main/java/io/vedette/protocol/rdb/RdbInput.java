@@ -7,14 +7,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The bytes of an RDB that have arrived, with a place to read from. Every read either takes a whole
- * item or ends in {@link Underflow}, which says how many bytes must be there before another
- * attempt.
+ * Buffers RDB input for incremental parsing. Each read returns a complete item, or records how many
+ * bytes it needs and throws {@link Underflow}.
  *
- * <p>Memory grows with the bytes that arrive, never with a length that was only announced.
+ * <p>The buffer grows only with the bytes received, never with a declared length.
  */
 public final class RdbInput {
-  /** More bytes are needed; carries no stack trace, since it is part of the normal course. */
+  /** Signals that more bytes are needed. It is routine, so it has no stack trace. */
   public static final class Underflow extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -23,7 +22,7 @@ public final class RdbInput {
     }
   }
 
-  /** Size at first; an item that is longer makes it grow. */
+  /** The initial buffer size. The buffer grows for larger items. */
   private static final int FIRST_BYTES = 64 * 1024;
 
   private static final Underflow UNDERFLOW = new Underflow();
@@ -41,7 +40,7 @@ public final class RdbInput {
     buffer = new byte[FIRST_BYTES];
   }
 
-  /** Bytes that are all there and stay as they are. */
+  /** Wraps complete input, which must not change. */
   RdbInput(byte[] bytes, int offset, int length) {
     buffer = bytes;
     position = offset;
@@ -70,21 +69,18 @@ public final class RdbInput {
     itemStart = 0;
   }
 
-  /** Whether another attempt at the item that did not fit may succeed. */
+  /** Whether enough bytes have arrived to retry the incomplete item. */
   boolean worthTrying() {
     return limit - itemStart >= neededBytes;
   }
 
-  /** The item read last is complete. */
+  /** Marks the current item as consumed. */
   void commit() {
     itemStart = position;
     neededBytes = 1;
   }
 
-  /**
-   * What was read of a value so far is done with: should bytes be missing after this, then the
-   * decoder is called again to go on from here, not from the start of the value.
-   */
+  /** Sets a checkpoint within a value. After an underflow, the decoder resumes here. */
   public void mark() {
     commit();
   }
@@ -132,20 +128,20 @@ public final class RdbInput {
     }
   }
 
-  /** One byte, 0 to 255. */
+  /** Reads an unsigned byte. */
   public int byte1() throws Underflow {
     need(1);
     return buffer[position++] & 0xFF;
   }
 
-  /** So many bytes as they are; a copy. */
+  /** Reads raw bytes into a new array. */
   byte[] bytes(int count) throws Underflow {
     need(count);
     position += count;
     return Arrays.copyOfRange(buffer, position - count, position);
   }
 
-  /** {@code width} bytes, lowest first, zero-extended. */
+  /** Reads an unsigned integer of {@code width} bytes. */
   public long littleEndian(int width) throws Underflow {
     need(width);
     long value = 0;
@@ -164,7 +160,7 @@ public final class RdbInput {
     return value;
   }
 
-  /** A length or count, at least 0. */
+  /** Reads a non-negative length or count. */
   public long length() throws RdbException, Underflow {
     int first = byte1();
     if (first >>> 6 == RdbFormat.LENGTH_ENCODED) {
@@ -173,7 +169,7 @@ public final class RdbInput {
     return length(first);
   }
 
-  /** A number of 64 bits in the form of a length, of which all values count. */
+  /** Reads a length-encoded number that may use all 64 bits. */
   public long unsigned64() throws RdbException, Underflow {
     int first = byte1();
     if (first == RdbFormat.LENGTH_64_BITS_MARK) {
@@ -204,7 +200,7 @@ public final class RdbInput {
     return length;
   }
 
-  /** A string into {@code out}, which refers to these bytes or to a new array. */
+  /** Reads a string. {@code out} then points into the input buffer or to a new array. */
   public void string(Slice out) throws RdbException, Underflow {
     int first = byte1();
     if (first >>> 6 != RdbFormat.LENGTH_ENCODED) {
@@ -223,7 +219,7 @@ public final class RdbInput {
     }
   }
 
-  /** {@code width} bytes as they are, into {@code out}, which refers to them. */
+  /** Points {@code out} to the next {@code width} bytes, without copying them. */
   public void raw(int width, Slice out) throws Underflow {
     need(width);
     out.set(buffer, position, width);
@@ -242,7 +238,7 @@ public final class RdbInput {
   private void compressed(Slice out) throws RdbException, Underflow {
     int size = checkedSize(length());
     int expandedSize = checkedSize(length());
-    // LZF makes at most 264 bytes out of 3: a longer claim would only allocate.
+    // LZF expands 3 bytes to at most 264, so reject impossible sizes before allocating.
     if (expandedSize > size * 100L) {
       throw new RdbException("Invalid LZF compressed string");
     }
@@ -260,7 +256,7 @@ public final class RdbInput {
     return (int) bytes;
   }
 
-  /** A string as a new array. */
+  /** Reads a string into a new array. */
   public byte[] string() throws RdbException, Underflow {
     Slice slice = new Slice();
     string(slice);

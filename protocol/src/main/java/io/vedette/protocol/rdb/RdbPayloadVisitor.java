@@ -5,7 +5,7 @@ package io.vedette.protocol.rdb;
  * {@linkplain #decoder decoders} only validate the values.
  */
 public interface RdbPayloadVisitor extends RdbVisitor {
-  /** An entry that is no string, in place of {@link #value}. */
+  /** Called instead of {@link #value} for entries that are not strings. */
   void payload(Slice key, byte[] payload, long expireAtMs) throws RdbException;
 
   @Override

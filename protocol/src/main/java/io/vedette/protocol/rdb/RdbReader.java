@@ -35,13 +35,13 @@ public final class RdbReader {
   /** Expiry that applies to the next entry. */
   private long expireAtMs = RdbFormat.NO_EXPIRY;
 
-  /** The module that added something to the next entry; null if none did. */
+  /** The module that attached metadata to the next entry; null if there is none. */
   private String metadataOf;
 
   /** Decoder of the value that is being read. */
   private RdbDecoder decoding;
 
-  /** The same, when a part of its value is done with: it goes on when more bytes are there. */
+  /** The decoder of a partly read value, which resumes when more bytes arrive. */
   private RdbDecoder unfinished;
 
   public RdbReader(RdbVisitor visitor) {
@@ -50,10 +50,11 @@ public final class RdbReader {
   }
 
   /**
-   * Takes the next bytes.
+   * Parses the next bytes.
    *
-   * @return how many of them belong to the RDB: all, until it is {@linkplain #isComplete complete}
-   * @throws RdbException if this is no RDB that we can load; the reader is of no use afterwards
+   * @return the number of bytes consumed: all, unless the RDB is now {@linkplain #isComplete
+   *     complete}
+   * @throws RdbException if the RDB cannot be loaded; the reader is then unusable
    */
   public int feed(byte[] bytes, int offset, int length) throws RdbException {
     if (complete) {
@@ -85,7 +86,7 @@ public final class RdbReader {
     consumedBytes += to - from;
   }
 
-  /** The bytes ran out: a value whose decoder has set marks goes on from the last one. */
+  /** After an underflow, keeps the decoder so that it can resume from its last mark, if any. */
   private void keepMarked(int start) {
     if (in.itemStart() == start) {
       return;
@@ -100,7 +101,7 @@ public final class RdbReader {
     }
   }
 
-  /** Whether the end of the RDB has been read and its checksum was right. */
+  /** Whether the whole RDB has been read without a checksum error. */
   public boolean isComplete() {
     return complete;
   }
@@ -115,7 +116,7 @@ public final class RdbReader {
     return consumedBytes;
   }
 
-  /** The same, with the item that is being read: where an error was met. */
+  /** Returns the read position, including the current item, for error messages. */
   public long position() {
     return consumedBytes + Math.max(0, in.position() - itemFrom);
   }
@@ -155,7 +156,7 @@ public final class RdbReader {
       case RdbFormat.OPCODE_EXPIRE_MS -> expireAtMs = in.littleEndian(8);
       case RdbFormat.OPCODE_EXPIRE_SECONDS -> expireAtMs = (int) in.littleEndian(4) * 1000L;
       case RdbFormat.OPCODE_SLOT -> {
-        // Which slot follows, how many keys it has and how many of them expire: a hint as well.
+        // Skips hints: the slot number, its key count and its expiring key count.
         in.length();
         in.length();
         in.length();

@@ -1,6 +1,6 @@
 package io.vedette.protocol.rdb;
 
-/** Where the bytes of an RDB go. */
+/** Receives the bytes of an RDB. */
 @FunctionalInterface
 public interface RdbSink {
   /** The next bytes, in order; they are valid only during the call. */

@@ -5,7 +5,7 @@ package io.vedette.protocol.rdb;
  * call only.
  */
 public interface RdbVisitor {
-  /** An auxiliary field, its value one char a byte; unknown ones are to be ignored. */
+  /** Receives an auxiliary field, with one char per byte. Unknown fields must be ignored. */
   void aux(String name, String value);
 
   /**
@@ -26,14 +26,13 @@ public interface RdbVisitor {
   void string(Slice key, Slice value, long expireAtMs) throws RdbException;
 
   /**
-   * How values of another type are read; null if they cannot be, and then the RDB is refused.
+   * Returns the decoder for a type, or null to reject the RDB.
    *
-   * @param type the type byte, never {@link RdbFormat#TYPE_STRING}; of Valkey's own types see
-   *     {@link RdbDialect#type}
+   * @param type as returned by {@link RdbDialect#type}; never {@link RdbFormat#TYPE_STRING}
    */
   RdbDecoder decoder(int type);
 
-  /** All entries have come; the checksum is still to be read. */
+  /** Called after the last entry, before the checksum is verified. */
   default void end() {}
 
   /** An entry whose value the {@link #decoder} has read. */
@@ -43,23 +42,21 @@ public interface RdbVisitor {
   default void skipped(Slice key, String what) {}
 
   /**
-   * A library of functions, as its source. Refused unless overridden.
+   * Receives the source code of a function library. The default rejects the RDB.
    *
-   * @param code valid during the call only
+   * @param code valid only during the call
    */
   default void function(Slice code) throws RdbException {
     throw new RdbException("The RDB file contains function libraries, which are not supported");
   }
 
-  /**
-   * What a module has added to the key of the next value; it is skipped. Refused unless overridden.
-   */
+  /** Reports skipped module metadata of the next key. The default rejects the RDB. */
   default void keyMetadata(Slice key, String module) throws RdbException {
     throw new RdbException(
         "Key '" + key + "' has data of module '" + module + "', which is not supported");
   }
 
-  /** Data of a module that belong to no key; they are skipped. Refused unless overridden. */
+  /** Reports skipped module data that belongs to no key. The default rejects the RDB. */
   default void moduleAux(String module) throws RdbException {
     throw new RdbException(
         "The RDB file contains data of module '" + module + "', which is not supported");

@@ -12,10 +12,10 @@ import java.nio.charset.StandardCharsets;
  * the call. Confined to one thread at a time.
  */
 public final class RdbWriter {
-  /** Shorter strings cannot win anything by compression. */
+  /** Shorter strings do not benefit from compression. */
   private static final int SHORTEST_COMPRESSED_BYTES = 21;
 
-  /** Longer ones would need as much memory again, and their thread for too long. */
+  /** Compressing longer strings would double their memory and block the thread for too long. */
   static final int LONGEST_COMPRESSED_BYTES = 16 << 20;
 
   /** The longest text of a 32-bit integer. */
@@ -29,16 +29,16 @@ public final class RdbWriter {
   private int position;
 
   /**
-   * A writer whose RDB is completed at once, on its own thread.
+   * Creates a writer that compresses and checksums on the calling thread.
    *
-   * @param compress whether long strings are compressed, {@code rdbcompression}
+   * @param compress the value of {@code rdbcompression}
    */
   public RdbWriter(RdbSink sink, boolean compress) {
     this(new SynchronousDraftSink(sink), compress);
   }
 
   /**
-   * @param compress whether long strings shall be compressed when the drafts are completed
+   * @param compress whether to mark long strings in the drafts for compression
    */
   public RdbWriter(RdbDraftSink drafts, boolean compress) {
     this.drafts = drafts;
@@ -51,12 +51,11 @@ public final class RdbWriter {
     buffer = draft.bytes;
   }
 
-  /** Starts the RDB. */
   public void writeHeader() {
     writeRaw(ascii(RdbDialect.REDIS.header(RdbFormat.WRITTEN_VERSION)), 0, RdbFormat.HEADER_BYTES);
   }
 
-  /** Starts an RDB in which fields of hashes may expire, which each dialect says in its own way. */
+  /** Starts an RDB that may have expiring hash fields, whose encoding depends on the dialect. */
   public void writeHeaderWithFieldExpiry(RdbDialect of) {
     dialect = of;
     int version =
@@ -64,7 +63,7 @@ public final class RdbWriter {
     writeRaw(ascii(of.header(version)), 0, RdbFormat.HEADER_BYTES);
   }
 
-  /** In whose form values are to be written. */
+  /** Returns the dialect in which values must be encoded. */
   public RdbDialect dialect() {
     return dialect;
   }
@@ -74,7 +73,7 @@ public final class RdbWriter {
     writeAux(name, ascii(value));
   }
 
-  /** The same of bytes. */
+  /** Writes an auxiliary field with a binary value. */
   public void writeAux(String name, byte[] value) {
     writeByte(RdbFormat.OPCODE_AUX);
     byte[] nameBytes = ascii(name);
@@ -82,12 +81,12 @@ public final class RdbWriter {
     writeString(value, 0, value.length);
   }
 
-  /** A script that EVALSHA finds, as Redis up to 6 wrote and read them; later ones skip it. */
+  /** Writes a cached script in the format of Redis 6 and earlier. Later versions skip it. */
   public void writeScript(byte[] source) {
     writeAux(RdbFormat.SCRIPT, source);
   }
 
-  /** A library of functions, as its source. */
+  /** Writes the source code of a function library. */
   public void writeFunction(byte[] source) {
     writeByte(RdbFormat.OPCODE_FUNCTION);
     writeString(source, 0, source.length);
@@ -103,7 +102,7 @@ public final class RdbWriter {
   }
 
   /**
-   * An entry with a string value.
+   * Writes an entry with a string value.
    *
    * @param expireAtMs Unix time in milliseconds, or {@link RdbFormat#NO_EXPIRY}
    */
@@ -119,15 +118,14 @@ public final class RdbWriter {
     writeString(value, valueOffset, valueLength);
   }
 
-  /** An entry whose value is a string with the text of an integer. */
+  /** Writes a string entry whose value is a decimal integer. */
   public void integer(byte[] key, int keyOffset, int keyLength, long value, long expireAtMs) {
     beginEntry(RdbFormat.TYPE_STRING, key, keyOffset, keyLength, expireAtMs);
     writeInteger(value);
   }
 
   /**
-   * Begins an entry of any type; its value follows through the primitives below, as many calls as
-   * it takes.
+   * Begins an entry of any type. The caller then writes the value with the methods below.
    *
    * @param type the type byte of the value's encoding
    */
@@ -140,14 +138,14 @@ public final class RdbWriter {
     writeString(key, offset, length);
   }
 
-  /** Ends the RDB; the checksum behind it is the finisher's. */
+  /** Ends the RDB. {@link RdbFinisher} appends the checksum. */
   public void finish() {
     writeByte(RdbFormat.OPCODE_EOF);
     flush();
     drafts.finish();
   }
 
-  /** Hands over what was written so far. */
+  /** Submits the current draft, even if it is not full. */
   public void flush() {
     if (position > 0) {
       draft.length = position;
@@ -157,7 +155,7 @@ public final class RdbWriter {
     }
   }
 
-  /** A length or count in the shortest form; {@code n} is unsigned. */
+  /** Writes an unsigned length or count in its shortest encoding. */
   public void length(long n) {
     if (n < 0) {
       writeByte(RdbFormat.LENGTH_64_BITS_MARK);
@@ -176,12 +174,12 @@ public final class RdbWriter {
     }
   }
 
-  /** Whether a string of this length is ever written in another form than it is. */
+  /** Whether a string is short enough to be compressed. */
   public static boolean mayCompress(int length) {
     return length <= LONGEST_COMPRESSED_BYTES;
   }
 
-  /** A string in its shortest form: as an integer, compressed, or as it is. */
+  /** Writes a string in its shortest encoding: integer, compressed or raw. */
   public void writeString(byte[] bytes, int offset, int length) {
     if (length <= LONGEST_INT_BYTES && integer(bytes, offset, length)) {
       return;
@@ -194,7 +192,7 @@ public final class RdbWriter {
     writeRaw(bytes, offset, length);
   }
 
-  /** The text of an integer as a string in its shortest form. */
+  /** Writes an integer as an RDB string, in its shortest encoding. */
   public void writeInteger(long n) {
     if (n == (int) n) {
       encoded(n);
@@ -205,7 +203,7 @@ public final class RdbWriter {
     writeRaw(text, 0, text.length);
   }
 
-  /** A string that stands in one draft together with its length, and is pointed out there. */
+  /** Writes a string and its length into a single draft, and marks it for compression. */
   private void compressible(byte[] bytes, int offset, int length) {
     int needed = RdbFinisher.lengthBytes(length) + length;
     if (needed > buffer.length) {
@@ -258,7 +256,7 @@ public final class RdbWriter {
     return true;
   }
 
-  /** An integer of 32 bits in as few as it needs. */
+  /** Writes a 32-bit integer in 1, 2 or 4 bytes. */
   private void encoded(long n) {
     if (n == (byte) n) {
       encoded(RdbFormat.ENCODED_INT8, n, 1);
@@ -274,7 +272,7 @@ public final class RdbWriter {
     writeLittleEndian(n, width);
   }
 
-  /** Bytes as they are, however many: over as many drafts as they need. */
+  /** Writes raw bytes, which may span several drafts. */
   public void writeRaw(byte[] bytes, int offset, int length) {
     int done = 0;
     while (done < length) {
@@ -286,13 +284,12 @@ public final class RdbWriter {
     }
   }
 
-  /** One byte. */
   public void writeByte(int value) {
     ensureCapacity(1);
     buffer[position++] = (byte) value;
   }
 
-  /** The low {@code width} bytes, lowest first. */
+  /** Writes the low {@code width} bytes of the value. */
   public void writeLittleEndian(long value, int width) {
     ensureCapacity(width);
     for (int i = 0; i < width; i++) {

@@ -2,13 +2,12 @@ package io.vedette.protocol.rdb;
 
 import java.nio.charset.StandardCharsets;
 
-/** A view of a string inside an array; reused, valid until the reader goes on. */
+/** A reusable view of a string in a byte array, valid until the next read. */
 public final class Slice {
   byte[] bytes = new byte[0];
   int offset;
   int length;
 
-  /** Aims at other bytes. */
   public void set(byte[] newBytes, int newOffset, int newLength) {
     bytes = newBytes;
     offset = newOffset;

@@ -1,14 +1,11 @@
 package io.vedette.protocol.rdb;
 
-/**
- * Completes each draft as soon as it is filled, on the thread that fills it; one draft is used
- * again and again.
- */
+/** Completes each draft immediately on the writer's thread, and reuses a single draft. */
 final class SynchronousDraftSink implements RdbDraftSink {
-  /** The sink gets chunks of at most about this size, single long strings excepted. */
+  /** The approximate maximum chunk size. A single long string may exceed it. */
   private static final int DRAFT_BYTES = 64 * 1024;
 
-  /** The same of a single value, which is short most of the time: memory costs its clearing. */
+  /** The draft size for a single value. Most values are short, and zeroing memory takes time. */
   private static final int VALUE_DRAFT_BYTES = 1024;
 
   private final RdbDraft draft;
@@ -24,7 +21,7 @@ final class SynchronousDraftSink implements RdbDraftSink {
     finisher = new RdbFinisher(sink, false, draftBytes);
   }
 
-  /** For a value alone, without checksum. */
+  /** Returns a sink for a single value, without a checksum. */
   static SynchronousDraftSink ofValue(RdbSink sink) {
     return new SynchronousDraftSink(sink, VALUE_DRAFT_BYTES);
   }

@@ -2,24 +2,24 @@ package io.vedette.protocol.rdb;
 
 import java.io.ByteArrayOutputStream;
 
-/** Keeps the bytes of one value as its decoder passes over them. */
+/** Captures the serialized bytes of a value while its decoder reads them. */
 final class ValueBytes {
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private int from;
 
-  /** A value of this type begins at this position of the input. */
+  /** Starts capturing a value at this input position. */
   void begin(int typeByte, int position) {
     bytes.reset();
     bytes.write(typeByte);
     from = position;
   }
 
-  /** The input has moved its bytes; the value goes on here. */
+  /** Updates the capture position after the input buffer was compacted. */
   void resumeAt(int position) {
     from = position;
   }
 
-  /** The value has been read up to this position. */
+  /** Captures the input up to this position. */
   void keep(RdbInput in, int until) {
     bytes.write(in.buffer(), from, until - from);
   }

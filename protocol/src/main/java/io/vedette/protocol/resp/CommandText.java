@@ -3,16 +3,15 @@ package io.vedette.protocol.resp;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
-/** Commands as a client sends them: an array of bulk strings. */
+/** Encodes commands as RESP arrays of bulk strings. */
 public final class CommandText {
   private CommandText() {}
 
-  /** A command of words that hold one char a byte, as the configuration keeps passwords. */
+  /** Encodes arguments that have one char per byte, such as configured passwords. */
   public static byte[] of(String... words) {
     return of(StandardCharsets.ISO_8859_1, words);
   }
 
-  /** A command of words that are sent as UTF-8. */
   public static byte[] ofUtf8(String... words) {
     return of(StandardCharsets.UTF_8, words);
   }
@@ -25,7 +24,7 @@ public final class CommandText {
     return ofBytes(bytes);
   }
 
-  /** How long the command of these words is. */
+  /** Returns the encoded length of a command with these arguments. */
   public static int length(byte[]... bytes) {
     int size = headerLength(bytes.length);
     for (byte[] word : bytes) {
@@ -34,7 +33,6 @@ public final class CommandText {
     return size;
   }
 
-  /** A command of words that are bytes already. */
   public static byte[] ofBytes(byte[]... bytes) {
     byte[] out = new byte[length(bytes)];
     int at = header('*', bytes.length, out, 0);

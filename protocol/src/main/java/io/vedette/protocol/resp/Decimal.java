@@ -1,6 +1,6 @@
 package io.vedette.protocol.resp;
 
-/** Whole numbers in decimal ASCII, without allocation. */
+/** Formats and parses decimal ASCII integers without allocating. */
 public final class Decimal {
   private Decimal() {}
 
@@ -16,7 +16,7 @@ public final class Decimal {
     return length;
   }
 
-  /** Writes {@code n} at {@code at} and answers the index after it. */
+  /** Writes {@code n} at {@code at} and returns the index after it. */
   public static int write(long n, byte[] target, int at) {
     int end = at + length(n);
     int i = end;
@@ -32,8 +32,8 @@ public final class Decimal {
   }
 
   /**
-   * Whether the bytes are the canonical decimal of a long: no leading zeros or plus sign, no
-   * blanks, within range. Then {@link #parse} gives it.
+   * Whether the bytes are a canonical decimal long: in range, with no leading zeros, plus sign or
+   * spaces.
    */
   public static boolean isLong(byte[] source, int offset, int length) {
     if (length == 0 || length > 20) {
@@ -62,7 +62,7 @@ public final class Decimal {
     return negative || n != Long.MIN_VALUE;
   }
 
-  /** The number that {@link #isLong} bytes stand for. */
+  /** Parses bytes that {@link #isLong} has accepted. */
   public static long parse(byte[] source, int offset, int length) {
     int i = offset;
     int end = offset + length;

@@ -1,8 +1,8 @@
 package io.vedette.protocol.resp;
 
 /**
- * An error reply as an exception, its code word first. Without a stack trace: it is an answer to a
- * client, not a fault of the program.
+ * An error reply as an exception. The message starts with the error prefix. It has no stack trace,
+ * because it does not indicate a bug.
  */
 public class ErrorReply extends RuntimeException {
   private static final long serialVersionUID = 1L;

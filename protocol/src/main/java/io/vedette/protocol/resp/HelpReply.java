@@ -2,7 +2,7 @@ package io.vedette.protocol.resp;
 
 import java.util.Locale;
 
-/** The answer of a HELP subcommand: status lines between Redis's usual first and last ones. */
+/** Writes the reply to a HELP subcommand, with Redis's standard header and footer. */
 public final class HelpReply {
   private static final String[] OBJECT = {
     "ENCODING <key>",
@@ -34,7 +34,7 @@ public final class HelpReply {
     out.simple("    Prints this help.");
   }
 
-  /** OBJECT HELP, which masters and proxies answer alike. */
+  /** Writes the reply to OBJECT HELP, which masters and proxies share. */
   public static void writeObject(ReplyBuffer out) {
     write(out, "object", OBJECT);
   }

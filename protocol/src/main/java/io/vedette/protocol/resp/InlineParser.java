@@ -3,8 +3,8 @@ package io.vedette.protocol.resp;
 import java.io.ByteArrayOutputStream;
 
 /**
- * Commands typed by hand: words separated by spaces, in double quotes with {@code \n \r \t \b \a \\
- * \" \xHH} escapes, or in single quotes with {@code \'} only.
+ * Parses inline commands, whose arguments are separated by spaces. Double quotes allow the escapes
+ * {@code \n \r \t \b \a \\ \" \xHH}; single quotes allow only {@code \'}.
  */
 final class InlineParser {
 
@@ -58,9 +58,7 @@ final class InlineParser {
     }
   }
 
-  /**
-   * Unescapes the word at {@code start} in place (it only gets shorter) and answers where it ended.
-   */
+  /** Unescapes the argument at {@code start} in place, and returns its end in the input. */
   private static int quoted(CommandBatch batch, int start, int end) throws ProtocolException {
     byte[] bytes = batch.bytes;
     var word = new ByteArrayOutputStream();
@@ -97,7 +95,7 @@ final class InlineParser {
     return i;
   }
 
-  /** Writes what the escape at {@code i} stands for; answers the index of its last byte. */
+  /** Decodes the escape sequence at {@code i}, and returns the index of its last byte. */
   private static int escape(byte[] bytes, int i, int end, byte quote, ByteArrayOutputStream word) {
     byte next = bytes[i + 1];
     if (quote == '\'') {

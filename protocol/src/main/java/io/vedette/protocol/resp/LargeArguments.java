@@ -7,7 +7,7 @@ package io.vedette.protocol.resp;
 final class LargeArguments {
   private static final int LONGEST_NAME = 6;
 
-  // Names as numbers: their letters from the highest byte down.
+  // Command names packed into longs, in big-endian order.
   private static final long SET = 0x53_45_54L;
   private static final long SETNX = 0x53_45_54_4e_58L;
   private static final long SETEX = 0x53_45_54_45_58L;
@@ -16,7 +16,7 @@ final class LargeArguments {
 
   private LargeArguments() {}
 
-  /** Whether an argument may, of the command whose name is given. */
+  /** Whether this argument of the named command may be received off-heap. */
   static boolean mayBeShared(byte[] bytes, int name, int length, int argument) {
     if (length < 3 || length > LONGEST_NAME || argument < 2 || argument > 3) {
       return false;
@@ -27,7 +27,7 @@ final class LargeArguments {
         : word == SETEX || word == PSETEX;
   }
 
-  /** The letters of a short name in upper case as one number. */
+  /** Packs a short name into a long, in uppercase. */
   private static long word(byte[] bytes, int from, int length) {
     long word = 0;
     for (int i = from; i < from + length; i++) {

@@ -14,7 +14,7 @@ final class LargeValueRefs {
   private int count;
   private long bytes;
 
-  /** Puts a part of a value behind so many bytes of the buffer. */
+  /** Inserts a reference to a range of a value at buffer offset {@code at}. */
   void add(int at, PagedBytes pages, int from, int length) {
     if (count == parts.length) {
       parts = Arrays.copyOf(parts, 2 * count);
@@ -23,12 +23,12 @@ final class LargeValueRefs {
     bytes += length;
   }
 
-  /** Bytes of all parts. */
+  /** Returns the total length of the referenced ranges. */
   long bytes() {
     return bytes;
   }
 
-  /** Removes what stands behind more than so many bytes. */
+  /** Releases the references at offsets greater than {@code toSize}. */
   void truncate(int toSize) {
     while (count > 0 && parts[count - 1].at > toSize) {
       Part last = parts[--count];
@@ -38,7 +38,7 @@ final class LargeValueRefs {
     }
   }
 
-  /** Bytes were inserted before what stands behind more than so many. */
+  /** Moves the references at offsets greater than {@code behind}, after an insertion. */
   void shift(int behind, int by) {
     for (int i = 0; i < count; i++) {
       Part part = parts[i];
@@ -48,7 +48,7 @@ final class LargeValueRefs {
     }
   }
 
-  /** The buffer's bytes with the values between, as one array. */
+  /** Copies the buffer and the referenced values into one array. */
   byte[] joined(byte[] buffer, int size) {
     byte[] all = new byte[Math.toIntExact(size + bytes)];
     visit(
@@ -72,7 +72,7 @@ final class LargeValueRefs {
     return all;
   }
 
-  /** Shows the buffer's bytes with the values between. */
+  /** Passes the buffer's bytes and the referenced values to the visitor, in order. */
   void visit(byte[] buffer, int size, ReplyVisitor visitor) {
     int shown = 0;
     for (int i = 0; i < count; i++) {

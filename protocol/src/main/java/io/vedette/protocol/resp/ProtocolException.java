@@ -18,7 +18,7 @@ public final class ProtocolException extends Exception {
     this.needsLogin = needsLogin;
   }
 
-  /** Whether the peer may send this once it has authenticated. */
+  /** Whether the input would be valid after authentication. */
   public boolean needsLogin() {
     return needsLogin;
   }

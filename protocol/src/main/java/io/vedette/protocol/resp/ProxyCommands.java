@@ -126,13 +126,12 @@ package io.vedette.protocol.resp;
  * loop. After any other reply, it remains a RESP connection.
  */
 public final class ProxyCommands {
-  /** The command's name. */
   public static final String VEDETTE = "VEDETTE";
 
   /** Subcommand of the handshake. */
   public static final String PROXY = "PROXY";
 
-  /** Subcommand that has a connection carry others. */
+  /** Subcommand that starts multiplexing on a connection. */
   public static final String TRUNK = "TRUNK";
 
   /** Subcommand that waits for replicas without blocking the connection. */
@@ -144,37 +143,37 @@ public final class ProxyCommands {
   /** Subcommand that lets the next command wait for keys without blocking the connection. */
   public static final String BLOCK = "BLOCK";
 
-  /** Subcommand that waits for keys and takes nothing. */
+  /** Subcommand that waits for keys without popping an element. */
   public static final String AWAIT = "AWAIT";
 
-  /** Subcommand that ends such waiting. */
+  /** Subcommand that cancels a {@link #BLOCK} or {@link #AWAIT}. */
   public static final String UNBLOCK = "UNBLOCK";
 
-  /** Subcommand that says whose the next command is. */
+  /** Subcommand that identifies the tracking client that sent the next command. */
   public static final String AS = "AS";
 
-  /** Subcommand that carries a command to be judged by its user's rights. */
+  /** Subcommand that wraps a command with its user's ACL permissions. */
   public static final String FOR = "FOR";
 
-  /** Subcommand that has a client hear of changes to keys with a prefix. */
+  /** Subcommand that starts tracking key prefixes for a client. */
   public static final String TRACK = "TRACK";
 
-  /** Subcommand that has a client hear of no more changes. */
+  /** Subcommand that stops tracking for a client. */
   public static final String UNTRACK = "UNTRACK";
 
-  /** First element of the push frame that tells a client of changes. */
+  /** First element of the push frame that carries cache invalidations. */
   public static final String CHANGED_PUSH = "changed";
 
-  /** Subcommand that says for how many clients a subscription stands. */
+  /** Subcommand that reports how many clients share a subscription. */
   public static final String HEARERS = "HEARERS";
 
-  /** Subcommand that tells of a script which EVAL brought to another shard. */
+  /** Subcommand that caches a script that EVAL has run on another shard. */
   public static final String SCRIPT = "SCRIPT";
 
-  /** Subcommand that asks for the policies of users. */
+  /** Subcommand that requests the per-user write confirmation policies. */
   public static final String CONFIRM = "CONFIRM";
 
-  /** First element of the push frame that tells of other ones. */
+  /** First element of the push frame that reports a change of these policies. */
   public static final String CONFIRM_PUSH = "confirm";
 
   /** Subcommand that asks a master for the settings of reads from replicas. */
@@ -259,7 +258,7 @@ public final class ProxyCommands {
   /** Error prefix of a transaction that the shard named after it should coordinate instead. */
   public static final String REDIRECT = "REDIRECT";
 
-  /** Error prefix of what is to be tried again from its beginning. */
+  /** Error prefix of a request that must be retried from the start. */
   public static final String AGAIN = "TRYAGAIN";
 
   /**
@@ -269,7 +268,7 @@ public final class ProxyCommands {
    */
   public static final String ELSEWHERE = "ELSEWHERE";
 
-  /** What a client hears of a script whose keys cannot be had. */
+  /** The error that a client receives if a script accesses an unavailable key of another shard. */
   public static final String FOREIGN_KEY =
       "Script attempted to access a non local key in a cluster node";
 

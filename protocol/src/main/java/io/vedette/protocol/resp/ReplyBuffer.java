@@ -14,21 +14,21 @@ import java.util.Arrays;
  * overfull} until it is cleared or {@linkplain #truncate truncated} to its earlier content.
  */
 public final class ReplyBuffer {
-  /** Most bytes of a {@linkplain #limited limited} buffer. */
+  /** The maximum size of a {@linkplain #limited limited} buffer. */
   public static final int MAX_REPLY_BYTES = 1024 * 1024 * 1024;
 
-  /** Of more elements no limited buffer has room for even the emptiest. */
+  /** The most elements that fit in a limited buffer, if all are empty strings. */
   public static final int MAX_ELEMENTS = MAX_REPLY_BYTES / "$0\r\n\r\n".length();
 
   private static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
 
-  /** The size of an overfull buffer: there is never room behind it. */
+  /** The size that marks an overfull buffer, chosen so that every capacity check fails. */
   private static final int OVERFULL = Integer.MAX_VALUE;
 
   private static final int INITIAL_BYTES = 16 * 1024;
   private static final int KEEP_BYTES = 256 * 1024;
 
-  /** A shard has few limited buffers, and fills them again and again. */
+  /** The capacity that a limited buffer keeps when cleared. There are few, and they are reused. */
   private static final int KEEP_LIMITED_BYTES = 4 * 1024 * 1024;
 
   private static final byte[] OK = ascii("+OK\r\n");
@@ -44,14 +44,14 @@ public final class ReplyBuffer {
 
   private final boolean isLimited;
 
-  /** Long values between the bytes; null where they are copied like all others. */
+  /** References to large values; null if this buffer copies them instead. */
   private LargeValueRefs largeValues;
 
   private byte[] bytes = new byte[INITIAL_BYTES];
   private int size;
   private int protocol = 2;
 
-  /** As large as an array can be: for what must not get lost. */
+  /** Creates a buffer bounded only by the maximum array size, for output that must not be lost. */
   public ReplyBuffer() {
     this(false);
   }
@@ -60,33 +60,30 @@ public final class ReplyBuffer {
     this.isLimited = isLimited;
   }
 
-  /** A buffer for the replies to clients: of {@link #MAX_REPLY_BYTES}, or less if memory ends. */
+  /** Creates a buffer for client replies, limited by {@link #MAX_REPLY_BYTES} and free memory. */
   public static ReplyBuffer limited() {
     return new ReplyBuffer(true);
   }
 
   /**
-   * Has long values shared from now on: then they stand between the {@link #bytes} and not in them,
-   * and {@link #visit} shows all.
+   * Makes the buffer reference large values instead of copying them. They are then missing from
+   * {@link #bytes}, but {@link #visit} includes them.
    */
   public ReplyBuffer sharing() {
     largeValues = new LargeValueRefs();
     return this;
   }
 
-  /** Whether long values stand between the bytes. */
   public boolean hasLargeValues() {
     return largeValues != null && largeValues.bytes() > 0;
   }
 
-  /** Bytes written so far, and those of the long values between them. */
+  /** Returns the number of bytes written, including referenced large values. */
   public long totalBytes() {
     return largeValues == null ? size : size + largeValues.bytes();
   }
 
-  /**
-   * Shows everything that was written, where there {@linkplain #hasLargeValues are} long values.
-   */
+  /** Passes all content to the visitor. Call it only if {@link #hasLargeValues} is true. */
   public void visit(ReplyVisitor visitor) {
     largeValues.visit(bytes, size, visitor);
   }
@@ -104,12 +101,11 @@ public final class ReplyBuffer {
     return size == 0;
   }
 
-  /** Whether something did not fit; what was written since the last reply is of no use then. */
+  /** Whether output was discarded, which makes the current reply invalid. */
   public boolean isOverfull() {
     return size == OVERFULL;
   }
 
-  /** Forgets what was written. */
   public void clear() {
     truncate(0);
     if (bytes.length > (isLimited ? KEEP_LIMITED_BYTES : KEEP_BYTES)) {
@@ -117,7 +113,7 @@ public final class ReplyBuffer {
     }
   }
 
-  /** Takes back what was written after the buffer had the given size. */
+  /** Discards everything written since the buffer had this size. */
   public void truncate(int toSize) {
     size = toSize;
     if (hasLargeValues()) {
@@ -125,7 +121,7 @@ public final class ReplyBuffer {
     }
   }
 
-  /** RESP version of what is written from now on: 2 or 3. */
+  /** Sets the RESP version (2 or 3) for later output. */
   public void protocol(int version) {
     protocol = version;
   }
@@ -134,7 +130,7 @@ public final class ReplyBuffer {
     return protocol;
   }
 
-  /** Everything that was written, long values included. */
+  /** Returns a copy of all content, including large values. */
   public byte[] toByteArray() {
     return hasLargeValues() ? largeValues.joined(bytes, size) : Arrays.copyOf(bytes, size);
   }
@@ -163,15 +159,12 @@ public final class ReplyBuffer {
     raw(QUEUED);
   }
 
-  /** A status such as {@code OK}; must hold no CR or LF. */
+  /** Writes a simple string such as {@code OK}, which must not contain CR or LF. */
   public void simple(String status) {
     line('+', status);
   }
 
-  /**
-   * An error with its code word first, such as {@code ERR syntax error}; line breaks are replaced
-   * by spaces.
-   */
+  /** Writes an error that includes its prefix, such as {@code ERR}. Line breaks become spaces. */
   public void error(String codeAndText) {
     line('-', codeAndText.replace('\r', ' ').replace('\n', ' '));
   }
@@ -193,7 +186,7 @@ public final class ReplyBuffer {
     bulk(value, 0, value.length);
   }
 
-  /** A bulk string that is a part of a long value. */
+  /** Writes a range of a large value as a bulk string. */
   public void bulk(PagedBytes pages, int from, int length) {
     number('$', length);
     if (isOverfull()) {
@@ -208,7 +201,7 @@ public final class ReplyBuffer {
     raw(CRLF);
   }
 
-  /** A bulk string that is an argument of a command. */
+  /** Writes a command argument as a bulk string. */
   public void bulk(CommandBatch batch, int command, int argument) {
     PagedBytes pages = batch.pages(command, argument);
     if (pages != null) {
@@ -218,12 +211,12 @@ public final class ReplyBuffer {
     }
   }
 
-  /** A bulk string of the text in UTF-8. */
+  /** Writes a bulk string in UTF-8. */
   public void bulk(String text) {
     bulk(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** A bulk string of the number in decimal. */
+  /** Writes a number as a decimal bulk string. */
   public void bulkLong(long n) {
     if (ensure(2 * LONGEST_NUMBER + 6)) {
       number('$', Decimal.length(n));
@@ -232,12 +225,11 @@ public final class ReplyBuffer {
     }
   }
 
-  /** The absence of a value. */
   public void nullBulk() {
     raw(protocol == 3 ? NULL_3 : NULL_BULK);
   }
 
-  /** The absence of an array, for example an aborted EXEC. */
+  /** Writes a null array, as for an aborted EXEC. */
   public void nullArray() {
     raw(protocol == 3 ? NULL_3 : NULL_ARRAY);
   }
@@ -248,9 +240,9 @@ public final class ReplyBuffer {
   }
 
   /**
-   * Starts an array whose number of elements shows only later.
+   * Starts an array whose length is not known yet.
    *
-   * @return what {@link #endArray} needs
+   * @return the position to pass to {@link #endArray}
    */
   public int beginArray() {
     int begun = size;
@@ -258,14 +250,14 @@ public final class ReplyBuffer {
     return begun;
   }
 
-  /** The same for a map in RESP3; in RESP2 an array with one element for each pair. */
+  /** Like {@link #beginArray}, for a RESP3 map or a RESP2 array with one element per pair. */
   public int beginMapOrPairs() {
     int begun = size;
     number(protocol == 3 ? '%' : '*', 0);
     return begun;
   }
 
-  /** Ends what was begun: says how many elements, or pairs of a map, followed. */
+  /** Fills in the deferred number of array elements or map pairs. */
   public void endArray(int begun, int elements) {
     int more = Decimal.length(elements) - 1;
     if (isOverfull() || !ensure(more)) {
@@ -301,7 +293,7 @@ public final class ReplyBuffer {
     number(protocol == 3 ? '>' : '*', elements);
   }
 
-  /** Starts an out-of-band message whatever the version; for links between our own processes. */
+  /** Starts a push frame even in RESP2, for connections between Vedette processes. */
   public void pushFrame(int elements) {
     number('>', elements);
   }
@@ -314,7 +306,7 @@ public final class ReplyBuffer {
     }
   }
 
-  /** A double, given in the decimal form that is to be shown; in RESP2 a bulk string. */
+  /** Writes a preformatted double; in RESP2 a bulk string. */
   public void doubleText(String decimal) {
     if (protocol == 3) {
       line(',', decimal);
@@ -323,7 +315,7 @@ public final class ReplyBuffer {
     }
   }
 
-  /** A human-readable text; in RESP2 a bulk string. */
+  /** Writes a verbatim string; in RESP2 a bulk string. */
   public void verbatim(String text) {
     if (protocol != 3) {
       bulk(text);
@@ -332,7 +324,7 @@ public final class ReplyBuffer {
     verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The same of a format that has a name of three letters. */
+  /** Writes a verbatim string with a three-letter format name. */
   public void verbatim(String format, byte[] text) {
     if (protocol != 3) {
       bulk(text);
@@ -380,7 +372,7 @@ public final class ReplyBuffer {
     size += 2;
   }
 
-  /** Makes room; says whether there is any. */
+  /** Ensures capacity for more bytes; returns false if they do not fit. */
   private boolean ensure(int more) {
     return bytes.length - size >= more || grow(more);
   }

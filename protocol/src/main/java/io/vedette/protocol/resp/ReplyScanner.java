@@ -1,15 +1,15 @@
 package io.vedette.protocol.resp;
 
 /**
- * Finds where replies end in a stream of RESP2 or RESP3, without looking at what they say. Sans-IO,
- * allocates nothing, reads no byte of a finished element twice.
+ * Finds reply boundaries in a RESP2 or RESP3 stream. It does no I/O, allocates nothing and never
+ * rescans a complete element.
  *
- * <p>Nested aggregates need no stack: an aggregate of {@code n} elements is an element that is
- * followed by {@code n} more, so one count of elements still to come is enough. One scanner serves
- * one stream; it remembers its place inside an incomplete reply.
+ * <p>Nested aggregates need no stack, because each header just adds to a single count of
+ * outstanding elements. Use one scanner per stream: it keeps its position within an incomplete
+ * reply.
  */
 public final class ReplyScanner {
-  /** What {@link #scan} answers while the reply is incomplete. */
+  /** The result of {@link #scan} while the reply is incomplete. */
   public static final int INCOMPLETE = -1;
 
   private static final int LONGEST_COUNT = 20;
@@ -23,11 +23,11 @@ public final class ReplyScanner {
   private long elementsMissing = 1;
 
   /**
-   * Looks at the reply that starts at {@code from}; what was received ends at {@code to}. While it
-   * is incomplete, the next call must be about the same reply, wherever its bytes lie by then.
+   * Scans the reply that starts at {@code from}, up to {@code to}. If it is incomplete, the next
+   * call must pass the same reply, whose bytes may have moved.
    *
-   * @return where the reply ends (exclusive), or {@link #INCOMPLETE}
-   * @throws ProtocolException if the bytes are no RESP
+   * @return the end of the reply (exclusive), or {@link #INCOMPLETE}
+   * @throws ProtocolException if the bytes are not valid RESP
    */
   public int scan(byte[] bytes, int from, int to) throws ProtocolException {
     int at = from + doneBytes;
@@ -44,8 +44,8 @@ public final class ReplyScanner {
   }
 
   /**
-   * Length of the whole reply that begins at {@code from} if it is a bulk string, as far as can be
-   * seen; else 0.
+   * Returns the total length of the bulk string reply at {@code from}; 0 if it is another type or
+   * its length is not known yet.
    */
   public static long bulkReplyBytes(byte[] bytes, int from, int to) {
     long length = 0;
@@ -63,7 +63,7 @@ public final class ReplyScanner {
     elementsMissing = 1;
   }
 
-  /** Passes one element, an aggregate's head being one; answers its end, or -1. */
+  /** Skips one element or aggregate header; returns its end, or -1 if it is incomplete. */
   private int element(byte[] bytes, int at, int to) throws ProtocolException {
     int lineEnd = lineEnd(bytes, at, to);
     if (lineEnd < 0) {

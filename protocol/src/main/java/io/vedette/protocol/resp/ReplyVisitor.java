@@ -6,6 +6,6 @@ import io.vedette.offheap.PagedBytes;
 public interface ReplyVisitor {
   void bytes(byte[] bytes, int offset, int length);
 
-  /** A part of a long value; to be retained by who keeps it. */
+  /** Receives a range of a large value. The visitor must retain the value to keep it. */
   void pages(PagedBytes pages, int from, int length);
 }

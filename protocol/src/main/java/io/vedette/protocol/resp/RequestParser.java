@@ -126,7 +126,7 @@ public final class RequestParser {
     byte[] bytes = batch.bytes;
     int limit = batch.limit;
     int at = batch.position;
-    // Nearly all lengths have one digit or two, for which a loop takes longer to begin than to run.
+    // Fast path: nearly all lengths have one or two digits, too few to be worth a loop.
     if (limit - at > 4 && bytes[at] != '\r' && bytes[at + 1] != '\r') {
       if (bytes[at + 2] == '\r') {
         return at + 2;
@@ -146,7 +146,7 @@ public final class RequestParser {
     return -1;
   }
 
-  /** The decimal in {@code [from, to)}; {@link Long#MIN_VALUE} if it is none. */
+  /** Parses the decimal in {@code [from, to)}; {@link Long#MIN_VALUE} if it is invalid. */
   private static long number(byte[] bytes, int from, int to) {
     int i = from;
     boolean negative = i < to && bytes[i] == '-';

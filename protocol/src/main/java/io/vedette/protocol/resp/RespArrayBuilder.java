@@ -70,7 +70,7 @@ public final class RespArrayBuilder {
       this.bytes = bytes;
     }
 
-    /** Starts at the first word of the first array. */
+    /** Returns a reader positioned at the first element of the first array. */
     public static Reader of(byte[] bytes) {
       Reader reader = new Reader(bytes);
       reader.nextArray();
@@ -89,7 +89,7 @@ public final class RespArrayBuilder {
       return true;
     }
 
-    /** Whether the current array has another word. */
+    /** Whether the current array has another element. */
     public boolean hasWord() {
       return remaining > 0;
     }

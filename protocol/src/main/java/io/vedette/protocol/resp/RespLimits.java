@@ -1,19 +1,19 @@
 package io.vedette.protocol.resp;
 
 /**
- * What a client may send before its connection is refused; Redis's values.
+ * Limits on client requests, with Redis's values. A violation closes the connection.
  *
- * @param maxBulkBytes longest argument, {@code proto-max-bulk-len}
- * @param maxArguments most arguments of one command
+ * @param maxBulkBytes the maximum argument length, {@code proto-max-bulk-len}
+ * @param maxArguments the maximum number of arguments per command
  */
 public record RespLimits(int maxBulkBytes, int maxArguments) {
   /** Longest inline command and longest unterminated length line, in bytes. */
   public static final int MAX_INLINE_BYTES = 64 * 1024;
 
-  /** {@code client-query-buffer-limit}: most bytes of unexecuted input kept for one connection. */
+  /** {@code client-query-buffer-limit}: the limit on a connection's unexecuted input. */
   public static final int MAX_QUERY_BUFFER_BYTES = 1024 * 1024 * 1024;
 
-  /** Most bytes of unexecuted input kept for a connection that has not authenticated. */
+  /** The limit on the unexecuted input of an unauthenticated connection. */
   public static final int MAX_UNAUTHENTICATED_QUERY_BYTES = 1024 * 1024;
 
   /** Limits of a client that may run commands. */

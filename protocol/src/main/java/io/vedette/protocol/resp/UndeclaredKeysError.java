@@ -19,14 +19,14 @@ public final class UndeclaredKeysError {
 
   private UndeclaredKeysError() {}
 
-  /** The error, code word first. */
+  /** Formats the error with {@code code} as its prefix. */
   public static String error(String code, Collection<byte[]> keys) {
     return keys.stream()
         .map(HEX::formatHex)
         .collect(Collectors.joining("" + BETWEEN, code + ' ', " " + ProxyCommands.FOREIGN_KEY));
   }
 
-  /** The keys in an error that begins with a code word. */
+  /** Parses the keys from an error, which must include its prefix. */
   public static List<byte[]> in(byte[] bytes, int from, int to) {
     String[] words =
         new String(Arrays.copyOfRange(bytes, from, to), StandardCharsets.ISO_8859_1).split(" ", 3);

@@ -14,10 +14,7 @@ public final class Slots {
 
   private Slots() {}
 
-  /**
-   * The slot of the key in these bytes. If it holds a {@code {} with a {@code }} after it and at
-   * least one byte between, only what is between the first of each counts.
-   */
+  /** Returns a key's slot. If the key has a non-empty hash tag, only the tag is hashed. */
   public static int slotOf(byte[] data, int offset, int length) {
     int end = offset + length;
     for (int open = offset; open < end; open++) {
@@ -36,7 +33,6 @@ public final class Slots {
     return crc16(data, offset, length) & (COUNT - 1);
   }
 
-  /** The slot of a key that is an array of its own. */
   public static int slotOf(byte[] key) {
     return slotOf(key, 0, key.length);
   }

@@ -8,23 +8,23 @@ import java.util.List;
  * requests to a sentinel.
  */
 public final class DatabaseSize {
-  /** How many replicas each shard shall have. */
+  /** The desired number of replicas per shard. */
   public static final String REPLICAS = "replicas";
 
   public static final int MAX_REPLICAS = 100;
 
   public static final String SHARDS = "shards";
 
-  /** How many nodes there are. */
+  /** The number of nodes. */
   public static final String NODES = "nodes";
 
-  /** In the order in which they are told. */
+  /** The setting names, in reply order. */
   public static final List<String> NAMES = List.of(NODES, REPLICAS, SHARDS);
 
-  /** Subject of the question for the present values: lines of name and value. */
+  /** The query for the current values. Each line of the reply has a name and a value. */
   public static final String TELL = "size";
 
-  /** Subject of the wish for another: name and value. It is answered OK, or an error's text. */
+  /** The query that changes a setting, given its name and value. The reply is OK or an error. */
   public static final String CHANGE = "size.change";
 
   private DatabaseSize() {}

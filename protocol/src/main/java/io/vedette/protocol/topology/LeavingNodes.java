@@ -16,7 +16,7 @@ public record LeavingNodes(Map<String, Long> incarnations) {
   public static final String SETTING = "leaving-nodes";
   public static final LeavingNodes NONE = new LeavingNodes(Map.of());
 
-  /** Whatever process has the name. */
+  /** Matches any incarnation of the node. */
   public static final long ANY = 0;
 
   private static final int HEX = 16;
@@ -25,7 +25,7 @@ public record LeavingNodes(Map<String, Long> incarnations) {
     incarnations = Map.copyOf(incarnations);
   }
 
-  /** Reads the setting; what cannot be read is passed over, since it came from a later release. */
+  /** Parses the setting. Skips unreadable entries, which may come from a later release. */
   public static LeavingNodes parse(String text) {
     Map<String, Long> found = new TreeMap<>();
     for (String word : text.split(" ")) {
@@ -42,27 +42,26 @@ public record LeavingNodes(Map<String, Long> incarnations) {
     return new LeavingNodes(found);
   }
 
-  /** Whether this process shall go. */
+  /** Whether this incarnation of the node has been asked to leave. */
   public boolean has(String name, long incarnation) {
     Long asked = incarnations.get(name);
     return asked != null && (asked == ANY || asked == incarnation);
   }
 
-  /** The same with this process, in place of an earlier one of its name. */
+  /** Returns a copy with this incarnation, replacing any earlier one of the same node. */
   public LeavingNodes with(String name, long incarnation) {
     Map<String, Long> now = new TreeMap<>(incarnations);
     now.put(name, incarnation);
     return new LeavingNodes(now);
   }
 
-  /** The same without any process of that name. */
   public LeavingNodes without(String name) {
     Map<String, Long> now = new TreeMap<>(incarnations);
     now.remove(name);
     return new LeavingNodes(now);
   }
 
-  /** As {@link #parse} reads it. */
+  /** Returns the format that {@link #parse} reads. */
   @Override
   public String toString() {
     return new TreeMap<>(incarnations)

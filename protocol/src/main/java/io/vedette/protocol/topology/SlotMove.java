@@ -18,14 +18,14 @@ import java.util.Objects;
  * @param to the name of the target shard
  */
 public record SlotMove(TopologyVersion since, SlotSet slots, String from, String to, Phase phase) {
-  /** How far it is. */
+  /** The phase of a migration. */
   public enum Phase {
     PLANNED,
-    /** The master of {@link SlotMove#to} copies the keys from the master of the other. */
+    /** The target master copies the keys from the source master. */
     COPYING,
-    /** The slots have changed hands; the former owner deletes its keys. */
+    /** Ownership has been transferred, and the source deletes its keys. */
     CLEANING,
-    /** It will not take place; what was copied is deleted. */
+    /** The migration was aborted, and the target deletes the copied keys. */
     DROPPING
   }
 
@@ -47,7 +47,7 @@ public record SlotMove(TopologyVersion since, SlotSet slots, String from, String
     return from.equals(shard) || to.equals(shard);
   }
 
-  /** Whether this shard may have keys of the slots that are not its own. */
+  /** Whether the shard may hold keys of these slots without owning the slots. */
   public boolean isHiddenAt(String shard) {
     return switch (phase) {
       case PLANNED -> false;

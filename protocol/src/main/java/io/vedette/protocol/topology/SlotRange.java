@@ -1,13 +1,13 @@
 package io.vedette.protocol.topology;
 
 /**
- * The slots of one shard, both ends included.
+ * An inclusive range of hash slots.
  *
  * @param first 0..16383
  * @param last first..16383
  */
 public record SlotRange(int first, int last) {
-  /** Slots of a database, as in Redis Cluster. */
+  /** The number of hash slots, as in Redis Cluster. */
   public static final int SLOTS = 16_384;
 
   public SlotRange {
@@ -24,7 +24,6 @@ public record SlotRange(int first, int last) {
     return new SlotRange(SLOTS * index / count, SLOTS * (index + 1) / count - 1);
   }
 
-  /** {@code first-last}. */
   @Override
   public String toString() {
     return first + "-" + last;

@@ -29,9 +29,9 @@ public final class SlotSet {
   }
 
   /**
-   * Reads what {@link #toString} writes.
+   * Parses the result of {@link #toString}.
    *
-   * @throws IllegalArgumentException if it is nothing of that kind
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static SlotSet parse(String text) {
     List<SlotRange> ranges = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class SlotSet {
     return slots.intersects(others.slots);
   }
 
-  /** Those of them from one number to another, both included. */
+  /** Returns the subset from {@code first} to {@code last}, inclusive. */
   public SlotSet between(int first, int last) {
     BitSet chosen = (BitSet) slots.clone();
     chosen.clear(0, first);
@@ -90,14 +90,14 @@ public final class SlotSet {
     return new SlotSet(chosen);
   }
 
-  /** Adds them to others; false if some were there already. */
+  /** Adds these slots to a bit set; returns false if it already contained any of them. */
   boolean addTo(BitSet others) {
     boolean isNew = !others.intersects(slots);
     others.or(slots);
     return isNew;
   }
 
-  /** The last so many of them, or all if there are fewer. */
+  /** Returns the highest {@code count} slots, or all if there are fewer. */
   public SlotSet last(int count) {
     BitSet chosen = new BitSet();
     int slot = slots.length();
@@ -115,7 +115,7 @@ public final class SlotSet {
     slots.stream().forEach(action);
   }
 
-  /** As few ranges as hold them all, in order. */
+  /** Returns the slots as maximal contiguous ranges, in ascending order. */
   public List<SlotRange> ranges() {
     List<SlotRange> ranges = new ArrayList<>();
     int first = slots.nextSetBit(0);

@@ -9,7 +9,7 @@ package io.vedette.protocol.topology;
  * @param revision at least 0
  */
 public record TopologyVersion(long epoch, long revision) implements Comparable<TopologyVersion> {
-  /** Of no topology at all; older than every other. */
+  /** The version of the empty topology, which is older than all others. */
   public static final TopologyVersion NONE = new TopologyVersion(0, 0);
 
   public TopologyVersion {
@@ -28,7 +28,6 @@ public record TopologyVersion(long epoch, long revision) implements Comparable<T
     return compareTo(other) > 0;
   }
 
-  /** {@code epoch.revision}. */
   @Override
   public String toString() {
     return epoch + "." + revision;

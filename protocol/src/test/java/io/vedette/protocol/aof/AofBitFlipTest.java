@@ -6,10 +6,7 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/**
- * A bit that flipped in a checksummed increment: it is refused. The one thing that may still load
- * is exactly what was written.
- */
+/** Checks that a checksummed AOF with a flipped bit is rejected or yields the original data. */
 class AofBitFlipTest {
   private static final int FLIPS = 10_000;
 

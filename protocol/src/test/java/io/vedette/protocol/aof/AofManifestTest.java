@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class AofManifestTest {
   private static final String NAME = "appendonly.aof";
 
-  /** As redis-server 7.0.15 leaves it when a rewrite ended and old files wait to be deleted. */
+  /** Written by redis-server 7.0.15 after a rewrite, before the old files were deleted. */
   private static final String BY_REDIS =
       """
       file appendonly.aof.2.base.rdb seq 2 type b

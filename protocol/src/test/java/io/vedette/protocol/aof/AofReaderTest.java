@@ -48,7 +48,7 @@ class AofReaderTest {
     int last = increment.blockEnds.lowerKey(file.length);
     for (int size = last + 1; size < file.length; size += 3) {
       Scan scan = scan(reserved(file, size, 5000));
-      // A cut behind a '#' cannot be told from the reserve.
+      // A block truncated after a '#' is indistinguishable from preallocation padding.
       boolean none = size == last + 1 && file[last] == '#';
       assertThat(scan.end)
           .as("cut at %d", size)
@@ -73,7 +73,7 @@ class AofReaderTest {
     }
   }
 
-  /** Whichever sectors of the last block came to the disk: everything before it is there. */
+  /** All earlier blocks survive, whichever sectors of the last block reached the disk. */
   @Test
   void aPowerCutTakesTheLastBlockOnly() throws IOException {
     long seed = Long.getLong("vedette.seed", System.nanoTime());
@@ -91,7 +91,7 @@ class AofReaderTest {
           System.arraycopy(file, from, disk, from, to - from);
         }
       }
-      // Where a sector ends behind a block's first byte, the reserve holds the same.
+      // A lost sector with only the block's first byte may be identical to the padding.
       boolean all = Arrays.equals(file, Arrays.copyOf(disk, file.length));
       Scan scan = scan(disk);
       String description = String.format(Locale.ROOT, "seed %d run %d: %s", seed, run, scan.end);
@@ -105,7 +105,7 @@ class AofReaderTest {
     assertThat(torn).isGreaterThan(300);
   }
 
-  /** The last byte that came to the disk looks like the zeros that a file system leaves. */
+  /** The last persisted byte is a zero, which looks like file system padding. */
   @Test
   void aZeroBeforeTheReserveHidesNoPowerCut() throws IOException {
     int zero = 3 * SECTOR - 1;
@@ -123,7 +123,7 @@ class AofReaderTest {
         .isEqualTo(increment.blockEnds.lowerKey(file.length).longValue());
   }
 
-  /** The second one's value begins in the file's second sector. */
+  /** The value in the second block starts in the file's second sector. */
   private static TestIncrAof twoBlocks(String value) {
     return TestIncrAof.checksummed(5)
         .command("SET", "a", "b")

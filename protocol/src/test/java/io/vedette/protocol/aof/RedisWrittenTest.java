@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** Increments without our annotations. */
+/** Tests incremental AOF files without Vedette's annotations. */
 class RedisWrittenTest {
 
   @Test

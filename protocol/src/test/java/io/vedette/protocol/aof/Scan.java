@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a scanner made of some bytes. */
+/** Records the output and result of an {@link AofScanner}. */
 final class Scan implements AofVisitor {
   final ByteArrayOutputStream stream = new ByteArrayOutputStream();
   final List<AofAnnotation> annotations = new ArrayList<>();
 
-  /** The first stream offset that was told, and the one after the last; -1: none. */
+  /** The start and end offsets of the delivered stream; -1 if nothing was delivered. */
   long firstOffset = -1;
 
   long nextOffset = -1;
@@ -24,7 +24,7 @@ final class Scan implements AofVisitor {
     return of(file, file.length, Integer.MAX_VALUE);
   }
 
-  /** Scans the first bytes of a file in pieces of some size. */
+  /** Scans the first {@code length} bytes in chunks of {@code piece} bytes. */
   static Scan of(byte[] file, int length, int piece) {
     return of(file, length, piece, Long.MAX_VALUE);
   }
@@ -45,7 +45,7 @@ final class Scan implements AofVisitor {
     return scan;
   }
 
-  /** What a reader makes of a file. */
+  /** Scans a file with {@link AofReader}. */
   static Scan of(Path path) throws IOException {
     Scan scan = new Scan();
     scan.file = Files.readAllBytes(path);

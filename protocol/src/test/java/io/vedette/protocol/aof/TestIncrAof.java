@@ -17,7 +17,7 @@ final class TestIncrAof {
   private final AofBlock block;
   private final byte[] line = new byte[AofAnnotation.HISTORY_BYTES];
 
-  /** Size of the file at the end of each block, and the bytes of the stream up to there. */
+  /** Maps the file position at the end of each block to the stream length there. */
   final TreeMap<Integer, Integer> blockEnds = new TreeMap<>();
 
   /** Where each command of the file begins. */
@@ -35,7 +35,7 @@ final class TestIncrAof {
     return increment;
   }
 
-  /** As Redis writes them. */
+  /** Starts a file in Redis's format, without checksums. */
   static TestIncrAof plain() {
     return new TestIncrAof(0);
   }
@@ -124,7 +124,7 @@ final class TestIncrAof {
     return startOffset;
   }
 
-  /** The stream that is in the blocks which end within the first {@code bytes} of the file. */
+  /** Returns the stream length of the complete blocks within a prefix of the file. */
   int streamBytesOfBlocks(int bytes) {
     return blockEnds.floorEntry(bytes) == null ? 0 : blockEnds.floorEntry(bytes).getValue();
   }

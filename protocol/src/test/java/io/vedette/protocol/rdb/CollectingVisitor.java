@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Keeps what a reader found, as text. */
+/** Collects the contents of an RDB as text. */
 final class CollectingVisitor implements RdbVisitor {
   final Map<String, String> aux = new TreeMap<>();
   final List<String> entries = new ArrayList<>();

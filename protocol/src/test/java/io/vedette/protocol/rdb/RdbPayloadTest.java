@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Values of a snapshot as RESTORE takes them. */
+/** Tests reading the values of a snapshot as RESTORE payloads. */
 class RdbPayloadTest {
   /** Keeps payloads in hexadecimal by key. */
   private static final class Payloads implements RdbPayloadVisitor {

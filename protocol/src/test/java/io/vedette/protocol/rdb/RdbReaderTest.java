@@ -155,7 +155,7 @@ class RdbReaderTest {
   @Test
   void noticesEveryFlippedBit() throws IOException {
     byte[] dump = resource("redis-7.0-strings.rdb");
-    // A checksum of 0 means "none", so only its own bytes could be turned off, and not by one bit.
+    // A zero checksum disables verification, but a single bit flip cannot zero this one.
     for (int bit = 0; bit < dump.length * 8; bit++) {
       byte[] broken = dump.clone();
       broken[bit / 8] ^= (byte) (1 << bit % 8);
@@ -193,7 +193,7 @@ class RdbReaderTest {
         .hasMessage("Invalid version number: not an RDB file");
   }
 
-  /** A whole file that begins like this and has these bytes, and no checksum. */
+  /** Builds an RDB file from a header and hex-encoded entries, without a checksum. */
   private static byte[] file(String header, String hex) {
     byte[] entries = HexFormat.of().parseHex(hex.replace(" ", ""));
     byte[] file = Arrays.copyOf(bytes(header), header.length() + entries.length + 9);

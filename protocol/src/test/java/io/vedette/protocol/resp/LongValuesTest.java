@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Long values that are received outside of the heap, whatever the pieces in which they come. */
+/** Tests receiving large values off-heap, however the input is split into reads. */
 class LongValuesTest {
   private static final List<List<byte[]>> COMMANDS =
       List.of(
@@ -56,7 +56,7 @@ class LongValuesTest {
     return out.toByteArray();
   }
 
-  /** Places of the stream at and around every change of its kind. */
+  /** Returns the stream offsets at and near command and value boundaries. */
   private static TreeSet<Integer> edges() {
     var edges = new TreeSet<Integer>();
     int end = 0;
@@ -112,8 +112,8 @@ class LongValuesTest {
   /**
    * Reads the stream as a connection does.
    *
-   * @param inPlace whether a read fills the value's own memory, and what is behind it
-   * @param ends where the pieces that the network brings end
+   * @param inPlace whether reads go directly into the value's memory, possibly past its end
+   * @param ends the end offset of each network read
    */
   private void read(boolean inPlace, int... ends) throws ProtocolException {
     seen.clear();

@@ -13,7 +13,7 @@ class SlotsTest {
     assertThat(Slots.crc16(bytes("123456789"), 0, 9)).isEqualTo(0x31C3);
   }
 
-  /** Answers of CLUSTER KEYSLOT of redis-server 7.0.15. */
+  /** The expected slots come from CLUSTER KEYSLOT of redis-server 7.0.15. */
   @ParameterizedTest
   @CsvSource({
     "foo, 12182",

@@ -27,7 +27,7 @@ public record BindAddress(String host, boolean optional) {
     };
   }
 
-  /** Reads all words of a directive. */
+  /** Parses all arguments of the {@code bind} directive. */
   public static List<BindAddress> parse(List<String> words) {
     return words.stream().map(BindAddress::parse).toList();
   }
@@ -44,9 +44,9 @@ public record BindAddress(String host, boolean optional) {
   }
 
   /**
-   * Opens a socket for each address that is wanted and there.
+   * Listens on each address, skipping optional ones that this machine does not have.
    *
-   * @throws IOException if an address cannot be had without which the process shall not be
+   * @throws IOException if any other address cannot be bound, or if none is available
    */
   public static void openAll(List<BindAddress> addresses, Opener opener) throws IOException {
     boolean all = false;
@@ -71,8 +71,8 @@ public record BindAddress(String host, boolean optional) {
   }
 
   /**
-   * Whether this machine has such an address, and only the port was refused. The JDK's exceptions
-   * are of one type for both, and their texts in the machine's language.
+   * Whether this machine has the address. The JDK reports a missing address and a busy port with
+   * the same exception type and a localized message, so this tries another port.
    */
   private static boolean isHere(String host) {
     try (ServerSocket _ = new ServerSocket(0, 1, InetAddress.getByName(host))) {
@@ -83,11 +83,11 @@ public record BindAddress(String host, boolean optional) {
   }
 
   /**
-   * The address under which others reach a process.
+   * Returns the address that this process announces to others.
    *
-   * @param announced what the process was told; empty: the first word of {@code bind}
-   * @param directive that tells it
-   * @throws ConfigException if the first word names no address
+   * @param announced the configured address; empty to use the first {@code bind} address
+   * @param directive the name of the directive that sets {@code announced}
+   * @throws ConfigException if the first {@code bind} argument is not a specific address
    */
   public static String reachable(List<String> bind, String announced, String directive)
       throws ConfigException {
@@ -103,10 +103,7 @@ public record BindAddress(String host, boolean optional) {
     return parse(bind.getFirst()).host;
   }
 
-  /**
-   * In the order in which to listen. All of IPv6 comes before all of IPv4: a socket for the one
-   * takes the other's connections too.
-   */
+  /** Sorts for binding. The IPv6 wildcard precedes the IPv4 one, because it accepts IPv4 too. */
   static List<BindAddress> inOrder(List<BindAddress> addresses) {
     if (addresses.size() < 2) {
       return addresses;

@@ -25,13 +25,13 @@ public final class CpuAffinity {
     calls.get(all);
   }
 
-  /** That of the calling thread, or null where the C library has no such calls. */
+  /** Returns null if the C library lacks the affinity functions. */
   public static CpuAffinity ofCurrentThread() {
     CpuCalls calls = CpuCalls.find();
     return calls == null ? null : new CpuAffinity(calls);
   }
 
-  /** Why the calling thread cannot be kept to these processors, or null if it can. */
+  /** Returns why the calling thread cannot be pinned to these CPUs; null if it can. */
   public static String rejectionReason(CpuList processors) {
     if (processors.isAny()) {
       return null;
@@ -48,7 +48,7 @@ public final class CpuAffinity {
         : "this process is not allowed to use any of these CPUs; allowed CPUs: " + usable;
   }
 
-  /** Keeps the calling thread to these processors; without effect where that is refused. */
+  /** Pins the calling thread to these CPUs. Does nothing if the kernel refuses. */
   static void pinTo(CpuList processors) {
     if (!processors.isAny() && CpuCalls.find() instanceof CpuCalls calls) {
       MemorySegment set = CpuCalls.newSet();
@@ -58,7 +58,7 @@ public final class CpuAffinity {
     }
   }
 
-  /** The thread is to run where the caller runs, and nowhere else. */
+  /** Pins the target thread to the caller's current CPU. */
   public void follow() {
     int here = calls.processor();
     if (here != at && here >= 0 && here < CpuList.MAX) {
@@ -69,7 +69,7 @@ public final class CpuAffinity {
     }
   }
 
-  /** The thread is to run where it could run at first. */
+  /** Restores the target thread's original affinity. */
   public void release() {
     if (at != ANYWHERE) {
       calls.set(thread, all);

@@ -7,9 +7,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
-/**
- * The C library's calls about threads and processors. A call that the kernel refuses does nothing.
- */
+/** Bindings for the C library's CPU affinity functions. Kernel errors are ignored. */
 @SuppressWarnings("restricted") // Calls into the C library.
 final class CpuCalls {
   /** Size of a {@code cpu_set_t}. */
@@ -32,7 +30,7 @@ final class CpuCalls {
     return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type);
   }
 
-  /** Holds the calls, or null where the C library lacks one. */
+  /** Lazily holds the bindings, which are null if the C library lacks a function. */
   private static final class Found {
     static final CpuCalls CALLS = look();
 
@@ -45,12 +43,12 @@ final class CpuCalls {
     }
   }
 
-  /** The calls, or null where the C library lacks one: macOS, and musl before 1.2. */
+  /** Returns null if the C library lacks a function, as on macOS and with musl before 1.2. */
   static CpuCalls find() {
     return Found.CALLS;
   }
 
-  /** An empty set of processors. */
+  /** Allocates an empty {@code cpu_set_t}. */
   static MemorySegment newSet() {
     return Arena.ofAuto().allocate(SET_BYTES, Long.BYTES);
   }
@@ -64,7 +62,7 @@ final class CpuCalls {
     }
   }
 
-  /** The calling thread's number. */
+  /** Returns the kernel's id of the calling thread. */
   int thread() {
     try {
       return (int) thread.invokeExact();
@@ -73,7 +71,7 @@ final class CpuCalls {
     }
   }
 
-  /** Where the calling thread may run. */
+  /** Reads the calling thread's affinity mask. */
   void get(MemorySegment set) {
     try {
       int _ = (int) getAffinity.invokeExact(0, SET_BYTES, set);
@@ -82,7 +80,7 @@ final class CpuCalls {
     }
   }
 
-  /** Where a thread may run from now on. */
+  /** Sets a thread's affinity mask. */
   void set(int thread, MemorySegment set) {
     try {
       int _ = (int) setAffinity.invokeExact(thread, SET_BYTES, set);

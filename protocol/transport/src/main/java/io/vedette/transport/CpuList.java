@@ -14,28 +14,22 @@ import java.util.List;
  * @param numbers the CPU numbers; must not be modified
  */
 public record CpuList(String text, BitSet numbers) {
-  /** More than that cannot be named, as with glibc's {@code cpu_set_t}. */
+  /** The maximum number of CPUs, as in glibc's {@code cpu_set_t}. */
   static final int MAX = 1024;
 
-  /** All that the process may use. */
+  /** No restriction on the CPUs. */
   public static final CpuList ANY = new CpuList("", new BitSet());
 
   static final DirectiveType<CpuList> TYPE = new Type();
 
-  /** Where a process keeps its event loops; refused if it may use none of these processors. */
+  /** The CPUs for the event loops. Rejected if the process may use none of them. */
   public static final Directive<CpuList> SERVER_CPULIST =
       Directive.of("server_cpulist", TYPE, ANY).immutable().unless(CpuAffinity::rejectionReason);
 
-  /** Whether nothing is asked for. */
   public boolean isAny() {
     return numbers.isEmpty();
   }
 
-  /**
-   * What a list means.
-   *
-   * @throws InvalidValueException if it is none
-   */
   public static CpuList parse(String text) throws InvalidValueException {
     if (text.isEmpty()) {
       return ANY;

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 final class DeadPeerDetector implements Runnable {
   private static final int LOOK_MS = 500;
 
-  /** As long as it takes the kernel to try four times. */
+  /** The acknowledgment timeout, which allows about four TCP transmission attempts. */
   private static final int CUT_MS = 2_000;
 
   private final Channel channel;
@@ -30,9 +30,7 @@ final class DeadPeerDetector implements Runnable {
     this.channel = channel;
   }
 
-  /**
-   * Guards a connection for as long as it is open; without effect where the kernel is not asked.
-   */
+  /** Monitors a connection until it closes. Has an effect only with epoll and io_uring. */
   static void monitor(Channel channel) {
     if (channel instanceof EpollSocketChannel || channel instanceof IoUringSocketChannel) {
       ScheduledFuture<?> looks =
@@ -54,7 +52,7 @@ final class DeadPeerDetector implements Runnable {
   @Override
   public void run() {
     if (channel.isActive() && silentMs() >= CUT_MS) {
-      // A reset, since nothing that is still to be sent could arrive.
+      // Reset the connection, because pending data cannot be delivered anyway.
       channel.config().setOption(ChannelOption.SO_LINGER, 0);
       channel.close();
     }

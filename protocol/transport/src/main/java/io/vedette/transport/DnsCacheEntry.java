@@ -10,16 +10,16 @@ import java.util.Optional;
  * other. Does no I/O; times are milliseconds on one monotonic clock.
  */
 final class DnsCacheEntry {
-  /** A host that comes back may have another address under its name. */
+  /** How long an address is cached. Short, because a restarted host may have a new one. */
   static final int FRESH_MS = 1_000;
 
-  /** A name that is missing may be there in a moment: that of a host that is just starting. */
+  /** How long a failed lookup is cached. Short, because the host may be starting. */
   static final int MISSING_MS = 200;
 
-  /** A name server that is well answers sooner. */
+  /** How long to wait for a refresh before using the cached address. */
   static final int GRACE_MS = 25;
 
-  /** As long as connecting may take. */
+  /** How long to wait for a lookup if no address is cached. */
   static final int LIMIT_MS = 1_000;
 
   private Optional<InetAddress> last = Optional.empty();
@@ -27,7 +27,7 @@ final class DnsCacheEntry {
   private long askedMs;
   private long askAgainMs = Long.MIN_VALUE;
 
-  /** The last one that was good. */
+  /** Returns the last successfully resolved address. */
   Optional<InetAddress> last() {
     return last;
   }
@@ -42,7 +42,7 @@ final class DnsCacheEntry {
     return true;
   }
 
-  /** How long to wait for the answer that is due before {@link #last} has to do. */
+  /** Returns how long to wait for the pending lookup before falling back to {@link #last}. */
   long timeoutMs(long nowMs) {
     if (!isAsked) {
       return 0;
@@ -56,7 +56,7 @@ final class DnsCacheEntry {
     askAgainMs = nowMs + FRESH_MS;
   }
 
-  /** There is no such name, or nobody who would know. */
+  /** Records a failed lookup: the name is unknown, or no name server responded. */
   void onMissing(long nowMs) {
     isAsked = false;
     askAgainMs = nowMs + MISSING_MS;

@@ -19,7 +19,7 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
   }
 
   private static ThreadFactory threads(String name, CpuList processors) {
-    // It is the actor system that keeps a process alive.
+    // Daemon threads, because the actor system keeps the process alive.
     return new DefaultThreadFactory(name, true) {
       @Override
       public Thread newThread(Runnable loop) {
@@ -37,18 +37,18 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     return new Loop(this, thread, handlers);
   }
 
-  /** That of one of these loops; of any other loop one that has no effect. */
+  /** Returns the loop's instance, or an inactive one for a loop of another class. */
   static RequestCoalescing coalescing(Executor loop) {
     return loop instanceof Loop own ? own.coalescing : new RequestCoalescing();
   }
 
-  /** What runs the tasks of one of these loops that are due, on its thread. */
+  /** Returns an action that runs the loop's pending tasks. Run it on the loop's thread. */
   static Runnable tasks(Executor loop) {
     return ((Loop) loop)::runTasks;
   }
 
   private static final class Loop extends SingleThreadIoEventLoop {
-    /** Tasks that bring forth others keep the sockets waiting for no longer. */
+    /** Limits how long a chain of tasks can delay socket I/O. */
     private static final long TASKS_NS = 100_000_000;
 
     private final LoopTimer timer = new LoopTimer(this);
@@ -65,8 +65,8 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     }
 
     /**
-     * Netty closes a loop's sockets between its input and its tasks. One that is told to end later
-     * in its turn needs another, or they would stay open.
+     * Netty closes the sockets between handling I/O and running tasks. A shutdown requested after
+     * that point needs one more iteration, or the sockets would stay open.
      */
     @Override
     protected boolean confirmShutdown() {

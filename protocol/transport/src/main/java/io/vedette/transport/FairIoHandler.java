@@ -15,7 +15,7 @@ import io.netty.channel.uring.IoUringIoHandle;
  * no commands and answers no health checks. Confined to the loop's thread.
  */
 final class FairIoHandler implements IoHandler {
-  /** IORING_CQE_F_BUFFER and IORING_CQE_F_MORE: a buffer was filled, and the receive goes on. */
+  /** IORING_CQE_F_BUFFER and IORING_CQE_F_MORE: a multishot receive has filled a buffer. */
   private static final int RECEIVES_ON = 0b11;
 
   private static final byte IORING_OP_RECV = 27;
@@ -27,8 +27,8 @@ final class FairIoHandler implements IoHandler {
   private int receivedBytes;
 
   /**
-   * @param turnBytes so much may be received before tasks have their turn
-   * @param tasks runs those of the loop
+   * @param turnBytes how much input to receive before running tasks
+   * @param tasks runs the loop's pending tasks
    */
   FairIoHandler(IoHandler sockets, int turnBytes, Runnable tasks) {
     this.sockets = sockets;
@@ -47,7 +47,7 @@ final class FairIoHandler implements IoHandler {
     return sockets.register(new Counted(socket));
   }
 
-  /** Behind such a completion Netty has nothing left to do for it, so anything may happen here. */
+  /** Netty has finished with the completion at this point, so it is safe to run any task. */
   private void received(int bytes) {
     receivedBytes += bytes;
     if (receivedBytes >= turnBytes) {

@@ -8,21 +8,20 @@ import io.netty.channel.ChannelFactory;
  * unless the process has enabled drills.
  */
 public final class FaultPoints {
-  /** What becomes of a process's connections. */
+  /** Wraps channel creation to inject network faults. */
   public interface Network {
-    /** Makes channels that connect. */
+    /** Wraps the factory for outgoing channels. */
     <C extends Channel> ChannelFactory<C> connecting(ChannelFactory<C> factory);
 
-    /** Makes channels that accept others. */
+    /** Wraps the factory for listening channels. */
     <C extends Channel> ChannelFactory<C> accepting(ChannelFactory<C> factory);
   }
 
-  /** What leases go by. */
+  /** The clocks that leases use. */
   public interface Clocks {
-    /** Milliseconds since some instant. */
     long monotonicMs();
 
-    /** Milliseconds since 1970. */
+    /** Returns the Unix time. */
     long wallMs();
   }
 
@@ -59,11 +58,11 @@ public final class FaultPoints {
   private FaultPoints() {}
 
   /**
-   * Makes this process ready for drills.
+   * Installs the hooks for drills.
    *
-   * @param connections makes all channels from now on
-   * @param diskTask runs before every task of the disk, on the disk's thread
-   * @param shown takes the place of the machine's clocks for leases
+   * @param connections wraps all channels that are created later
+   * @param diskTask runs on the disk thread before each disk task
+   * @param shown replaces the system clocks for leases
    */
   public static void open(Network connections, Runnable diskTask, Clocks shown) {
     network = connections;
@@ -71,17 +70,17 @@ public final class FaultPoints {
     clocks = shown;
   }
 
-  /** Asked for every channel. */
+  /** Called for each new channel. */
   public static Network network() {
     return network;
   }
 
-  /** Asked for the time whenever a lease is looked at. */
+  /** Called for each lease check. */
   public static Clocks clocks() {
     return clocks;
   }
 
-  /** Called before every task of the disk. */
+  /** Called before each disk task. */
   public static void diskTask() {
     disk.run();
   }

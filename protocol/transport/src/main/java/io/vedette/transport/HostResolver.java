@@ -33,7 +33,7 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
   private static final HostResolver OF_PROCESS =
       new HostResolver(InetAddress::getByName, newThreads());
 
-  /** The system's way to an address; blocks. */
+  /** A blocking lookup with the system resolver. */
   @FunctionalInterface
   interface LookUp {
     InetAddress addressOf(String host) throws UnknownHostException;
@@ -44,14 +44,14 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
   private final Map<String, Name> names = new ConcurrentHashMap<>();
 
   /**
-   * @param threads with one of its own for each name that is being looked up
+   * @param threads must provide a separate thread for each concurrent lookup
    */
   HostResolver(LookUp system, Executor threads) {
     this.system = system;
     this.threads = threads;
   }
 
-  /** Shared by all connections of this process, so that none has to ask what another knows. */
+  /** Returns the process-wide resolver, so that all connections share one cache. */
   static HostResolver ofProcess() {
     return OF_PROCESS;
   }
@@ -126,13 +126,13 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
       this.host = host;
     }
 
-    /** Begins a look-up where one is due; completes with the last that was begun. */
+    /** Starts a lookup if one is due, and returns the future of the latest lookup. */
     synchronized CompletableFuture<Void> ask() {
       if (known.tryBeginLookup(nowMs())) {
         try {
           answer = CompletableFuture.runAsync(this::lookUp, threads);
         } catch (OutOfMemoryError _) {
-          // There is no thread for it now.
+          // No thread is available for the lookup.
           known.onMissing(nowMs());
         }
       }
@@ -148,7 +148,7 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
       try {
         address = Optional.of(system.addressOf(host));
       } catch (UnknownHostException _) {
-        // Or no name server was there to ask: the JDK tells both alike.
+        // The JDK reports an unknown name and an unreachable name server in the same way.
       } finally {
         onAnswer(address);
       }
@@ -169,7 +169,7 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
       isMissingLogged = address.isEmpty();
     }
 
-    /** Tells what is known by now, unless something was told before. */
+    /** Completes the promise with the last known result, unless it is already done. */
     void complete(Promise<InetSocketAddress> found, int port) {
       lastAddress()
           .ifPresentOrElse(

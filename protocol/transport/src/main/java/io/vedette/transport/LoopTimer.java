@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
  * <p>Confined to the loop's thread. All instances share one timer thread that only wakes loops.
  */
 final class LoopTimer {
-  /** What is due sooner is left to the kernel's timer, which is more exact. */
+  /** Shorter delays use the kernel's timer, which is more precise. */
   private static final long SOON_NANOS = 2_000_000;
 
-  /** A loop that waits so seldom for one time is idle: the kernel's timer costs it less. */
+  /** With fewer waits per deadline, the loop is nearly idle and the kernel's timer is cheaper. */
   private static final int FEW_WAITS = 8;
 
-  /** Its thread goes when no loop has asked for so long. */
+  /** The timer thread exits after this idle time. */
   private static final long IDLE_SECONDS = 1;
 
   private static final ScheduledExecutorService CLOCK = clock();
@@ -31,7 +31,7 @@ final class LoopTimer {
   private long awaited;
   private int waits;
 
-  /** Null while none was set. */
+  /** The latest scheduled wake-up; null before the first. */
   private volatile Future<?> next;
 
   LoopTimer(Executor loop) {
@@ -48,7 +48,7 @@ final class LoopTimer {
     return clock;
   }
 
-  /** Wakes nobody any more; called on the loop's thread, or when that has gone. */
+  /** Cancels the pending wake-up. Call it on the loop's thread, or after that has exited. */
   void stop() {
     Future<?> set = next;
     if (set != null) {
@@ -57,11 +57,11 @@ final class LoopTimer {
   }
 
   /**
-   * Has the loop woken at a time, unless that is now or soon, or the loop has little to do.
+   * Schedules a wake-up, unless the deadline is near or the loop is nearly idle.
    *
-   * @param inNanos how long until then
-   * @param atNanos the time itself, by a clock that only serves to compare with other calls
-   * @return whether it will be
+   * @param inNanos the delay
+   * @param atNanos the deadline, used only for comparison with other calls
+   * @return whether this timer will wake the loop in time
    */
   boolean trySchedule(long inNanos, long atNanos) {
     waits = atNanos == awaited ? Math.min(waits + 1, FEW_WAITS) : 0;

@@ -11,10 +11,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>Thread-safe; each {@link Share} is confined to its connection's thread.
  */
 public final class OutputBackpressure {
-  /** The most that one client gets. */
+  /** The budget per client. */
   public static final long MAX_CLIENT_BYTES = 64L << 20;
 
-  /** The most that all get together; an eighth of the largest heap where that is less. */
+  /** The total budget, further capped at an eighth of the maximum heap size. */
   public static final long MAX_BYTES = 256L << 20;
 
   private static final long STEP_BYTES = 1L << 20;
@@ -28,21 +28,20 @@ public final class OutputBackpressure {
     this.maxBytes = maxBytes;
   }
 
-  /** The room of this process. */
   public static OutputBackpressure ofProcess() {
     return PROCESS;
   }
 
-  /** A new connection's part, empty as yet. */
+  /** Creates an empty share for a new connection. */
   public Share share() {
     return new Share();
   }
 
-  /** What one connection has of it. */
+  /** One connection's share of the budget. */
   public final class Share {
     private long bytes;
 
-    /** Whether so much output may stay untaken while the client's next commands run. */
+    /** Tries to reserve budget for this much unread output; false calls for backpressure. */
     public boolean covers(long outputBytes) {
       while (bytes < outputBytes) {
         if (bytes + STEP_BYTES > MAX_CLIENT_BYTES) {
@@ -57,7 +56,7 @@ public final class OutputBackpressure {
       return true;
     }
 
-    /** The client took its replies, or has gone. */
+    /** Returns the share to the budget when the client has read its replies or disconnected. */
     public void release() {
       if (bytes > 0) {
         granted.addAndGet(-bytes);

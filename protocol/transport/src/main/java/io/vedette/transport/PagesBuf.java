@@ -18,7 +18,7 @@ public final class PagesBuf extends UnpooledUnsafeDirectByteBuf {
     this.pages = pages.retain();
   }
 
-  /** Writes a part of a value to a channel, which keeps it until it has left. */
+  /** Writes a range of a value to a channel, and retains the value until it is sent. */
   public static void write(Channel channel, PagedBytes pages, int from, int length) {
     ByteBufAllocator allocator = channel.alloc();
     pages.visit(
@@ -27,7 +27,7 @@ public final class PagesBuf extends UnpooledUnsafeDirectByteBuf {
         part -> channel.write(new PagesBuf(allocator, pages, part), channel.voidPromise()));
   }
 
-  /** Where the next bytes of a value go. */
+  /** Returns a buffer over the memory for the value's next bytes. */
   static PagesBuf toFill(ByteBufAllocator allocator, PagedBytes pages) {
     PagesBuf room = new PagesBuf(allocator, pages, pages.writeBuffer());
     room.clear();

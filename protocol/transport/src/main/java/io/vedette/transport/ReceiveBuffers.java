@@ -16,8 +16,8 @@ import java.util.function.Supplier;
  */
 public final class ReceiveBuffers implements RecvByteBufAllocator {
   /**
-   * Read at once behind a long value, where another one is likely: what is read of it before it is
-   * known to be one must be copied.
+   * The size of the first read after a large value. It is small, because another large value is
+   * likely to follow, and the part that arrives with its header must be copied.
    */
   private static final int HEAD_BYTES = 4 * 1024;
 
@@ -36,7 +36,7 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
     this.incomplete = incomplete;
   }
 
-  /** Asks from now on for the value of which more bytes are to come, or null. */
+  /** Installs the allocator. {@code incomplete} supplies the partly received value, or null. */
   public static void install(Channel channel, Supplier<PagedBytes> incomplete) {
     RecvByteBufAllocator usual = channel.config().getRecvByteBufAllocator();
     // Compares the name, because an embedded server may lack the classes of io_uring.
@@ -53,9 +53,9 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
     }
   }
 
-  /** Whether more may have arrived than one read brought. */
+  /** Whether the read filled its buffer, so that more input may be waiting. */
   public static boolean isFull(ByteBuf bytes) {
-    // What the kernel put into a ring of buffers has no room left in any case.
+    // A buffer from the io_uring ring is never writable, so its size is checked too.
     return !bytes.isWritable() && bytes.readableBytes() >= HEAD_BYTES;
   }
 
@@ -73,8 +73,8 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
   }
 
   /**
-   * Appends what was read to a value. What comes behind that stays in the buffer, or is the value's
-   * {@linkplain PagedBytes#surplus surplus}.
+   * Appends input to a large value. Bytes past its end stay in the buffer or become its {@linkplain
+   * PagedBytes#surplus surplus}.
    */
   public static void fill(ByteBuf bytes, PagedBytes value) {
     int n = bytes.readableBytes();

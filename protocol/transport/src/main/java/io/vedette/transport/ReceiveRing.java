@@ -20,7 +20,7 @@ final class ReceiveRing {
   private static final short GROUP = 0;
   private static final int BUFFER_BYTES = 16 * 1024;
 
-  /** At first; more are added when so much arrives at once that they do not suffice. */
+  /** The initial number of buffers. The ring grows when they run out. */
   private static final int BUFFERS = 16;
 
   private static final short MAX_BUFFERS = 256;
@@ -31,7 +31,7 @@ final class ReceiveRing {
     return IoUring.isRegisterBufferRingSupported() && IoUring.isRecvMultishotEnabled();
   }
 
-  /** Event loops that have such buffers. */
+  /** Returns the handler factory for event loops with a buffer ring. */
   static IoHandlerFactory handlers() {
     IoUringIoHandlerConfig config = new IoUringIoHandlerConfig();
     if (isAvailable()) {
@@ -44,18 +44,18 @@ final class ReceiveRing {
               .build());
     }
     IoHandlerFactory sockets = IoUringIoHandler.newFactory(config);
-    // A turn takes at least all that can have been waiting in the ring when it began.
+    // Let each iteration consume at least one full ring before it runs tasks.
     return loop ->
         new FairIoHandler(
             sockets.newHandler(loop), MAX_BUFFERS * BUFFER_BYTES, EventLoopThreads.tasks(loop));
   }
 
-  /** What has a channel on such a loop use them. */
+  /** Returns the channel options that enable the ring. */
   static Map<ChannelOption<Short>, Short> options() {
     return isAvailable() ? Map.of(IoUringChannelOption.IO_URING_BUFFER_GROUP_ID, GROUP) : Map.of();
   }
 
-  /** The same for a channel that no bootstrap made. */
+  /** Enables the ring for a channel that was created without a bootstrap. */
   static void use(ChannelConfig config) {
     options().forEach(config::setOption);
   }

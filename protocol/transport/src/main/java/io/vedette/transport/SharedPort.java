@@ -23,12 +23,12 @@ public final class SharedPort {
   private static final int SOL_SOCKET = 1;
   private static final int SO_ATTACH_REUSEPORT_CBPF = 51;
 
-  /** A {@code struct sock_fprog}: the number of instructions, and where they are. */
+  /** The size of {@code struct sock_fprog}: an instruction count and a pointer. */
   private static final int PROGRAM_BYTES = 16;
 
   private static final int ADDRESS_AT = 8;
 
-  /** {@code BPF_RET | BPF_K}: the whole program is to return a number. */
+  /** {@code BPF_RET | BPF_K}, the instruction that returns a constant. */
   private static final short RETURN = 0x06;
 
   private static final int INSTRUCTION_BYTES = 8;
@@ -45,7 +45,7 @@ public final class SharedPort {
     listening.config().setOption(option(listening instanceof UnixChannel), true);
   }
 
-  /** Has a listener share its port with a process that allows it. */
+  /** Configures a listener to bind a port whose owner has allowed sharing. */
   public static void share(Transport transport, ServerBootstrap listener) {
     listener.option(option(transport != Transport.NIO), true);
   }
@@ -57,16 +57,14 @@ public final class SharedPort {
   }
 
   /**
-   * Has the kernel bring all new connections to the younger of two listeners, so that nobody waits
-   * at the older one when it closes. Where that is impossible both get some until then: with NIO,
-   * which does not tell its sockets' numbers.
+   * Directs all new connections to the newer of two listeners, so that the older one's accept queue
+   * is empty when it closes. Does nothing with NIO, which does not expose file descriptors.
    */
   public static void preferYounger(Channel listening) {
     if (!(listening instanceof UnixChannel)) {
       return;
     }
-    // Listeners are counted from 0 in the order in which they came. Where there is no second one,
-    // the kernel takes the first.
+    // Listeners are numbered from 0 in bind order. If number 1 does not exist, the kernel uses 0.
     ByteBuffer instruction = direct(INSTRUCTION_BYTES).putShort(0, RETURN).putInt(NUMBER_AT, 1);
     ByteBuffer program =
         direct(PROGRAM_BYTES)

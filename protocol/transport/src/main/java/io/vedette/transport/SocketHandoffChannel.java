@@ -22,10 +22,10 @@ import java.util.concurrent.locks.LockSupport;
  * </pre>
  */
 public final class SocketHandoffChannel implements AutoCloseable {
-  /** More than anybody has to tell of one socket. */
+  /** The maximum size of a socket's metadata. */
   private static final int MAX_BYTES = 64 * 1024;
 
-  /** Between two tries, since these sockets never block. */
+  /** The polling interval; the sockets are non-blocking. */
   private static final long PAUSE_NS = 200_000;
 
   private static final byte[] NO_ADDRESS = new byte[128];
@@ -39,9 +39,9 @@ public final class SocketHandoffChannel implements AutoCloseable {
   }
 
   /**
-   * A socket that has come.
+   * A received socket with its metadata.
    *
-   * @param descriptor its number in this process
+   * @param descriptor its file descriptor in this process
    */
   public record Arrival(int descriptor, byte[] about) {}
 
@@ -54,7 +54,7 @@ public final class SocketHandoffChannel implements AutoCloseable {
     private Listener() throws IOException {
       directory = Files.createTempDirectory("vedette");
       path = directory.resolve("clients");
-      // Where this process ends before anybody has come; the last one is deleted first.
+      // Cleans up if the process exits before a peer connects. Deletion runs in reverse order.
       directory.toFile().deleteOnExit();
       path.toFile().deleteOnExit();
       listening.bind(new DomainSocketAddress(path.toString()));
@@ -110,7 +110,7 @@ public final class SocketHandoffChannel implements AutoCloseable {
     }
   }
 
-  /** Gives a socket away; the caller's own number for it stays, and is to be closed. */
+  /** Sends a socket. The caller must still close its own file descriptor. */
   public void send(int descriptor, byte[] about) throws IOException {
     ByteBuffer out = ByteBuffer.allocateDirect(Integer.BYTES + about.length);
     out.putInt(about.length).put(about);
@@ -149,7 +149,7 @@ public final class SocketHandoffChannel implements AutoCloseable {
     return Optional.of(new Arrival(descriptor, about));
   }
 
-  /** Returns false at the end. */
+  /** Returns false at the end of the stream. */
   private boolean fill(ByteBuffer in) throws IOException {
     for (int at = 0; at < in.capacity(); ) {
       int read = pausing(socket.read(in, at, in.capacity()));

@@ -12,7 +12,6 @@ public final class SocketNames {
 
   private SocketNames() {}
 
-  /** A number that no other connection has. */
   public static long newId() {
     return IDS.incrementAndGet();
   }

@@ -14,11 +14,11 @@ final class TcpAckTimeout {
   }
 
   /**
-   * Looks once more.
+   * Records a sample.
    *
-   * @param segments sent and not acknowledged
-   * @param lastAckMs how long ago the last acknowledgement came
-   * @return for how long there has been none although one was due, as far as seen
+   * @param segments the number of unacknowledged segments
+   * @param lastAckMs the time since the last acknowledgment
+   * @return how long data has been observed to wait without any acknowledgment
    */
   long check(long segments, long lastAckMs, long nowMs) {
     long sinceMs = nowMs - lookedMs;

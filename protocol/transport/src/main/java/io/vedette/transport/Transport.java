@@ -79,12 +79,12 @@ public enum Transport {
 
   private static final int KEEP_ALIVE_PROBES = 3;
 
-  /** Netty's events for the JVM's recorder: the first buffer would wait until that is set up. */
+  /** Controls Netty's JFR events, whose initialization would delay the first buffer allocation. */
   private static final String RECORDED = "io.netty.jfr.enabled";
 
   /**
-   * Whether io_uring asks once for all further input. It then tells of changes alone: a reset that
-   * came while a read was under way would be told to nobody, and the connection would stay.
+   * Controls multishot polling in io_uring. It is edge-triggered, so a reset during a read would go
+   * unnoticed and the connection would stay open.
    */
   private static final String POLLS_ONCE_FOR_ALL = "io.netty.iouring.pollAddMultishotEnabled";
 
@@ -98,7 +98,7 @@ public enum Transport {
     }
   }
 
-  /** Asked for when they are used: not everybody has the classes of all transports. */
+  /** Resolved lazily, because some transports may be missing from the class path. */
   private final Supplier<Channels> channels;
 
   Transport(Supplier<Channels> channels) {
@@ -181,7 +181,7 @@ public enum Transport {
     return newEventLoops(count, name, CpuList.ANY);
   }
 
-  /** The same, kept to some processors. */
+  /** Creates event loops that are pinned to these CPUs. */
   public IoEventLoopGroup newEventLoops(int count, String name, CpuList processors) {
     IoHandlerFactory handlers =
         switch (this) {
@@ -193,8 +193,8 @@ public enum Transport {
   }
 
   /**
-   * Has the kernel probe an idle connection's peer after the given time and, without an answer, end
-   * the connection after as long again; 0: never.
+   * Enables TCP keepalive. Probes start after this idle time, and the connection closes if they go
+   * unanswered for the same time again. 0 disables keepalive.
    */
   public void keepAlive(Channel channel, int seconds) {
     ChannelConfig config = channel.config();
@@ -224,8 +224,8 @@ public enum Transport {
   }
 
   /**
-   * Closes a connection that this process made once its path is cut, so that a new one takes its
-   * place; TCP by itself tries ever more seldom. A peer that is only busy keeps its connection.
+   * Closes an outgoing connection when its network path fails, because reconnecting is faster than
+   * TCP's retransmission backoff. A peer that is only busy keeps its connection.
    */
   public void detectDeadPeer(Channel connected) {
     if (this != NIO) {
@@ -233,7 +233,7 @@ public enum Transport {
     }
   }
 
-  /** To listen with, on these loops; replies to connections leave at once, however short. */
+  /** Returns a bootstrap for a TCP listener whose connections use {@code TCP_NODELAY}. */
   public ServerBootstrap listener(EventLoopGroup loops) {
     ServerBootstrap listener =
         new ServerBootstrap()
@@ -249,12 +249,12 @@ public enum Transport {
     return listener;
   }
 
-  /** To listen with at a socket of the file system, on these loops. */
+  /** Returns a bootstrap for a Unix domain socket listener. */
   public ServerBootstrap unixListener(EventLoopGroup loops) {
     return new ServerBootstrap().group(loops).channel(channels.get().unixServer());
   }
 
-  /** What the kernel calls a socket of the file system on this transport. */
+  /** Returns a Unix domain socket address of the type that this transport needs. */
   public SocketAddress unixAddress(Path path) {
     return this == NIO
         ? UnixDomainSocketAddress.of(path)
@@ -262,10 +262,9 @@ public enum Transport {
   }
 
   /**
-   * A channel for a connection that another process {@linkplain SocketHandoffChannel gave} to this
-   * one.
+   * Wraps a socket that another process has {@linkplain SocketHandoffChannel handed off}.
    *
-   * @throws IOException if this transport cannot have it
+   * @throws IOException if this transport cannot adopt it
    */
   public Channel adopt(int descriptor) throws IOException {
     return switch (this) {
@@ -276,7 +275,7 @@ public enum Transport {
     };
   }
 
-  /** As its listening channel does it, whose way in is not open to others. */
+  /** Uses reflection, because Netty's constructor for accepted sockets is not public. */
   private static Channel adoptByIoUring(int descriptor) throws IOException {
     try {
       Class<?> socketType = Class.forName("io.netty.channel.uring.LinuxSocket");
@@ -294,7 +293,7 @@ public enum Transport {
     }
   }
 
-  /** To connect with, on these loops; what is written leaves at once, however short. */
+  /** Returns a bootstrap for outgoing connections with {@code TCP_NODELAY}. */
   public Bootstrap connector(EventLoopGroup loops) {
     Bootstrap connector =
         new Bootstrap()

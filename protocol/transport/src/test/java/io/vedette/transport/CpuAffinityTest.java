@@ -65,7 +65,7 @@ class CpuAffinityTest {
     assertThat(CpuAffinity.rejectionReason(new CpuList("all", allowed()))).isNull();
   }
 
-  /** Where the kernel says that the calling thread may run. */
+  /** Returns the calling thread's CPU affinity as the kernel reports it. */
   private static BitSet allowed() {
     try {
       String list =

@@ -98,7 +98,7 @@ class RequestCoalescingTest {
     return pauseNs;
   }
 
-  /** The pause behind many requests, which come so often, each from one of the connections. */
+  /** Returns the pause after many requests that arrive at this interval on these connections. */
   private long pauseUs(int everyUs, IntUnaryOperator connection) {
     long pauseNs = 0;
     for (int request = 0; request < 10 * RequestCoalescing.WINDOW; request++) {

@@ -48,7 +48,7 @@ class SharedPortTest {
         assertThat(countOf(process, address))
             .isGreaterThanOrEqualTo(transport == Transport.NIO ? 1 : CLIENTS);
         port.close().sync();
-        // With NIO the kernel hears of it when the loop has looked for events once more.
+        // NIO closes the socket only on the event loop's next select.
         loops.schedule(() -> {}, 20, TimeUnit.MILLISECONDS).sync();
         port = younger;
       }
@@ -66,7 +66,7 @@ class SharedPortTest {
     return transport.listener(loops).childHandler(new Greeter(process));
   }
 
-  /** How many of some clients that process serves. */
+  /** Connects several clients and counts those that this process serves. */
   private static int countOf(int process, SocketAddress address) throws IOException {
     int count = 0;
     for (int i = 0; i < CLIENTS; i++) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SocketHandoffChannelTest {
   private static final int NOBODY = 65534;
 
-  /** What the client writes while nobody has its connection is read by the one who gets it. */
+  /** The receiving process reads what the client sent during the handoff. */
   @ParameterizedTest
   @EnumSource(names = {"IO_URING", "EPOLL"})
   void aConnectionGoesOnInOtherHands(Transport transport) throws Exception {
@@ -93,7 +93,7 @@ class SocketHandoffChannelTest {
     }
   }
 
-  /** Says what it hears. */
+  /** Echoes its input. */
   private static final class Waiter extends ChannelInboundHandlerAdapter {
     private final BlockingQueue<Channel> channels;
 

@@ -85,7 +85,7 @@ class TransportTest {
     }
   }
 
-  /** Netty's io_uring may end before it has closed them; such loops end only with their process. */
+  /** Excludes io_uring, whose loops may exit with open sockets but stop only with the process. */
   @ParameterizedTest
   @EnumSource(names = {"EPOLL", "NIO"})
   void aLoopThatIsToldToEndAmidItsTasksClosesItsSockets(Transport transport) throws Exception {
@@ -105,7 +105,7 @@ class TransportTest {
     }
   }
 
-  /** Together they send several times what the ring of buffers holds, before anything is read. */
+  /** The clients send several times the buffer ring's capacity before the first read. */
   @Test
   void aRingThatRunsEmptyLosesAndMixesNothing() throws Exception {
     Transport transport = Transport.best();
@@ -140,7 +140,7 @@ class TransportTest {
     }
   }
 
-  /** The sender is always ahead: there is no moment at which nothing has arrived. */
+  /** The sender outpaces the reader, so input is always available. */
   @ParameterizedTest
   @EnumSource
   void aFloodOfInputHoldsUpNoTask(Transport transport) throws Exception {
@@ -166,7 +166,7 @@ class TransportTest {
     }
   }
 
-  /** Always has a task waiting, and finds out how many bytes come before it runs. */
+  /** Keeps a task queued, and measures how many bytes arrive before it runs. */
   private static final class SlowReader extends ChannelInboundHandlerAdapter {
     final CompletableFuture<Long> maxBeforeATask = new CompletableFuture<>();
     private long missing;

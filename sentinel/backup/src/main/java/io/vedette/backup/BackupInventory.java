@@ -140,7 +140,7 @@ public final class BackupInventory {
     return entries.reversed();
   }
 
-  /** Returns -1 for a name that the schedule does not give. */
+  /** Returns -1 if the name is not that of a scheduled backup. */
   private static long startOf(String name) {
     try {
       return name.endsWith("/")

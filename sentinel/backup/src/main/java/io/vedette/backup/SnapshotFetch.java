@@ -27,7 +27,7 @@ final class SnapshotFetch implements Closeable {
   private static final int PIECE_BYTES = 64 * 1024;
   private static final long PROGRESS_NS = 5_000_000_000L;
 
-  /** What was fetched. */
+  /** The metadata of a downloaded snapshot. */
   record Fetched(PsyncReply.FullResync position, long bytes, String sha256, long keys) {}
 
   private final Address from;

@@ -38,7 +38,7 @@ class BackupTest {
     return out.toByteArray();
   }
 
-  /** Answers one connection with these bytes, whatever it asks, and closes. */
+  /** Starts a server that sends these bytes to one connection and then closes it. */
   private static Address serverSaying(byte[] bytes) throws IOException {
     ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     Thread.ofVirtual()

@@ -12,19 +12,19 @@ import java.util.List;
  * @param handler null for a container
  */
 record ApiCommand(CommandSpec spec, List<ApiCommand> subcommands, Handler handler) {
-  /** What a command does. */
+  /** Executes a command. */
   @FunctionalInterface
   interface Handler {
     /**
-     * @param args the command with its name and subcommand as they were sent
+     * @param args all arguments as received, including the command and subcommand names
      */
     void execute(SentinelSession session, String[] args, ReplyBuffer out);
   }
 
   /**
-   * A command without subcommands, or a subcommand.
+   * Creates a simple command or a subcommand.
    *
-   * @param name as the command table has it: {@code sentinel|master}
+   * @param name the name in the command table, such as {@code sentinel|master}
    */
   static ApiCommand of(String name, Handler handler) {
     return new ApiCommand(CommandTable.standard().find(name), List.of(), handler);

@@ -19,7 +19,7 @@ record ApiContext(
     long startedMs,
     Traffic traffic) {
 
-  /** Closes the connections of clients that may not stay after a change of users. */
+  /** Disconnects the clients that have lost access through an ACL change. */
   void closeForbidden() {
     clients.all().stream()
         .filter(client -> client.isForbidden() && !client.closing)

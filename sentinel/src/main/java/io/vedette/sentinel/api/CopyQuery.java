@@ -27,7 +27,7 @@ public final class CopyQuery extends SimpleChannelInboundHandler<ByteBuf> {
   private static final int CONNECT_TIMEOUT_MS = 1_000;
   private static final int TIMEOUT_MS = 5_000;
 
-  /** All directives of a copy take a tenth of it. */
+  /** About ten times the size of a reply that lists all directives. */
   private static final int MAX_REPLY_BYTES = 256 * 1024;
 
   private final Endpoint copy;
@@ -38,8 +38,8 @@ public final class CopyQuery extends SimpleChannelInboundHandler<ByteBuf> {
   private byte[] received = new byte[0];
 
   /**
-   * @param commands what is asked is the last one
-   * @param repliesBefore how many come before
+   * @param commands the commands to send; the last one is the query
+   * @param repliesBefore the number of replies to skip
    * @param requester called once, on the event loop
    */
   public CopyQuery(Endpoint copy, byte[] commands, int repliesBefore, Consumer<byte[]> requester) {
@@ -49,7 +49,7 @@ public final class CopyQuery extends SimpleChannelInboundHandler<ByteBuf> {
     this.requester = requester;
   }
 
-  /** Connects and asks. */
+  /** Connects and sends the query. */
   public void ask(EventLoop loop, Transport transport) {
     transport
         .connector(loop)

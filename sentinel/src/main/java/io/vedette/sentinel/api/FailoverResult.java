@@ -2,7 +2,6 @@ package io.vedette.sentinel.api;
 
 /** The result of a request for a handover (planned failover). */
 public enum FailoverResult {
-  /** It begins now. */
   STARTED,
   /** A failover of this shard is under way already. */
   IN_PROGRESS,

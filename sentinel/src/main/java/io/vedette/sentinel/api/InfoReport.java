@@ -22,9 +22,9 @@ final class InfoReport {
   private final StringBuilder text = new StringBuilder(1024);
 
   /**
-   * What INFO shows of the port, taken on the port's own thread.
+   * The port's statistics for INFO, captured on its event loop.
    *
-   * @param unixTimeMs when it was taken
+   * @param unixTimeMs the time of the capture
    */
   record Facts(
       ApiIdentity identity,
@@ -52,14 +52,14 @@ final class InfoReport {
   }
 
   /**
-   * @param sentinel what the section of this name tells
+   * @param sentinel the fields of the Sentinel section
    */
   InfoReport(Facts facts, Map<String, Object> sentinel) {
     this.facts = facts;
     this.sentinel = sentinel;
   }
 
-  /** What the section tells of a database of Vedette. */
+  /** Returns the Sentinel section for a Vedette database. */
   static Map<String, Object> ofDatabase(SentinelViews views, BackupStatus backups) {
     Map<String, Object> more = new LinkedHashMap<>();
     more.put("vedette_topology", views.topology().version());
@@ -69,11 +69,11 @@ final class InfoReport {
   }
 
   /**
-   * What the section tells of masters.
+   * Builds the Sentinel section.
    *
-   * @param masters a line each
-   * @param tiltMs for how long the sentinel has held still; -1 if it does not
-   * @param more what stands before the masters
+   * @param masters one line per master
+   * @param tiltMs the time spent in tilt mode; -1 if it is not active
+   * @param more additional fields, which precede the masters
    */
   static Map<String, Object> ofMasters(
       List<String> masters, long tiltMs, int running, int queued, Map<String, Object> more) {
@@ -91,7 +91,7 @@ final class InfoReport {
     return lines;
   }
 
-  /** The named sections in Redis's order; all of them for none or {@code all}. */
+  /** Renders the requested sections in Redis's order. The default is all sections. */
   String render(Collection<String> asked) {
     boolean all = asked.isEmpty() || asked.stream().anyMatch(EVERYTHING::contains);
     for (String section : ALL) {

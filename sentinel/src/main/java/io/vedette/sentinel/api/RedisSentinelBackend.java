@@ -12,36 +12,35 @@ import java.util.function.Consumer;
  */
 public interface RedisSentinelBackend {
   /**
-   * Answers a subcommand of SENTINEL.
+   * Executes a SENTINEL subcommand.
    *
-   * @param args with both names
-   * @param protocol RESP version of the reply
+   * @param args all arguments, including the command and subcommand names
+   * @param protocol the RESP version of the reply
    */
   void executeSubcommand(List<String> args, int protocol, Consumer<byte[]> answer);
 
-  /** Tells the names of the masters. */
   void queryMasterNames(Consumer<List<String>> answer);
 
-  /** Tells what INFO has to say of it. */
+  /** Requests the statistics for INFO. */
   void queryStats(Consumer<Figures> answer);
 
-  /** Another sentinel says hello here. */
+  /** Handles a hello message that another sentinel has published on this port. */
   void onHello(String hello);
 
-  /** The users are now those of these lines of a configuration. */
+  /** Reports changed ACL users as configuration file lines. */
   void onUsersChanged(List<String> lines);
 
-  /** Ends the process in good order. */
+  /** Shuts down the process gracefully. */
   void shutdown();
 
   /**
-   * What INFO tells.
+   * The statistics for INFO.
    *
-   * @param masters a line each
-   * @param tiltMs for how long nothing was judged; -1 if all is
-   * @param running programs of the operator's
-   * @param queued those that wait
-   * @param crashFlags what SENTINEL SIMULATE-FAILURE has asked for
+   * @param masters one line per master
+   * @param tiltMs the time spent in tilt mode; -1 if it is not active
+   * @param running the number of running scripts
+   * @param queued the number of queued scripts
+   * @param crashFlags the flags set by SENTINEL SIMULATE-FAILURE
    */
   record Figures(List<String> masters, long tiltMs, int running, int queued, int crashFlags) {
     Map<String, Object> section() {

@@ -20,8 +20,8 @@ final class SentinelAclCommands {
   private final AclReplies answers;
 
   /**
-   * @param commands which of all the API has
-   * @param changed run after each change of the users
+   * @param commands selects the commands that the Sentinel API supports
+   * @param changed runs after each change of the users
    */
   SentinelAclCommands(ApiContext context, Predicate<CommandSpec> commands, Runnable changed) {
     this.context = context;
@@ -33,7 +33,9 @@ final class SentinelAclCommands {
     return AclReplies.NAMES.stream().map(name -> ApiCommand.of("acl|" + name, this::run)).toList();
   }
 
-  /** The same where all users are this sentinel's own, {@code default} too. */
+  /**
+   * Returns the ACL subcommands for a sentinel whose users, including {@code default}, are local.
+   */
   List<ApiCommand> ofOwnUsers() {
     return AclReplies.NAMES.stream()
         .map(name -> ApiCommand.of("acl|" + name, this::answer))
@@ -49,7 +51,7 @@ final class SentinelAclCommands {
 
   private void answer(SentinelSession session, String[] args, ReplyBuffer out) {
     answers.answer(session.asked, session);
-    // Who deletes its own user still gets the reply.
+    // A client that deletes its own user still gets the reply.
     session.closing |= session.isForbidden();
     context.closeForbidden();
   }

@@ -31,7 +31,7 @@ final class SentinelCommands {
           "get-primary-addr-by-name", "get-master-addr-by-name",
           "is-primary-down-by-addr", "is-master-down-by-addr");
 
-  /** Most argument bytes that an unknown command is quoted with. */
+  /** Limits the arguments that an unknown-command error quotes. */
   private static final int QUOTED_ARGUMENT_CHARS = 128;
 
   private final ApiContext context;
@@ -52,7 +52,7 @@ final class SentinelCommands {
     add(ApiCommand.container("sentinel", new SentinelSubcommands(context).all()));
   }
 
-  /** Those of a port that tells of plain Redis masters. */
+  /** Creates the commands for a sentinel that monitors plain Redis masters. */
   SentinelCommands(ApiContext context, RedisSentinelBackend watch) {
     this.context = context;
     new SentinelConnectionCommands(context).all().forEach(this::add);
@@ -76,9 +76,9 @@ final class SentinelCommands {
   }
 
   /**
-   * Runs one command; its whole reply is in the buffer unless the session waits for it.
+   * Runs one command and writes its reply, unless the reply is deferred.
    *
-   * @param batch has this command only
+   * @param batch contains only this command
    */
   void execute(SentinelSession session, CommandBatch batch, ReplyBuffer out) {
     String[] args = arguments(batch);

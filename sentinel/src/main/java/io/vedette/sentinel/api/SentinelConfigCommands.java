@@ -25,7 +25,7 @@ final class SentinelConfigCommands {
 
   private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
 
-  /** In {@code CONFIG SET directive value ...}. */
+  /** The index of the first value in {@code CONFIG SET directive value ...}. */
   private static final int FIRST_VALUE = 3;
 
   private final ApiContext context;
@@ -105,7 +105,7 @@ final class SentinelConfigCommands {
     }
   }
 
-  /** What a copy takes for all copies. */
+  /** Rewrites CONFIG SET as {@code VEDETTE CONFIG}, its database-wide form. */
   private static String[] toDatabase(String[] args) {
     String[] asked = args.clone();
     asked[0] = "VEDETTE";
@@ -113,7 +113,7 @@ final class SentinelConfigCommands {
     return asked;
   }
 
-  /** All others hear of what a master has taken. */
+  /** Broadcasts the settings that a master has accepted to all other processes. */
   private byte[] broadcastAccepted(String[] args, byte[] reply) {
     if (reply[0] == '-') {
       return reply;

@@ -31,7 +31,7 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter
   /** Longest command; the API needs no longer ones, and a sentinel has a small heap. */
   private static final int MAX_COMMAND_BYTES = 1024 * 1024;
 
-  /** Unsent replies and events at which a client that does not read is closed. */
+  /** The output buffer limit. A client that exceeds it is disconnected. */
   private static final long MAX_UNSENT_BYTES = 8L * 1024 * 1024;
 
   private static final int KEEP_BYTES = 16 * 1024;
@@ -113,7 +113,7 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** A command that outlasts the read that brought it. */
+  /** Copies a command into its own batch, so that it outlives the read buffer. */
   private CommandBatch alone(int command) {
     CommandBatch alone = new CommandBatch();
     for (int i = 0; i < batch.argumentCount(command); i++) {
@@ -142,7 +142,7 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter
     flush();
   }
 
-  /** A browser was made to speak to us; what follows are its headers, not commands. */
+  /** Detects an HTTP request, which indicates a cross-protocol attack through a browser. */
   private static boolean isCrossProtocol(CommandBatch command) {
     String name = new String(command.bytes(), 0, command.length(0, 0), StandardCharsets.ISO_8859_1);
     return name.equalsIgnoreCase("post") || name.equalsIgnoreCase("host:");

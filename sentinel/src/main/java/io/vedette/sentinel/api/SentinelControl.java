@@ -42,10 +42,10 @@ public interface SentinelControl {
   void failover(String shard, Consumer<FailoverResult> answer);
 
   /**
-   * Has the database get another number of shards.
+   * Requests resharding.
    *
-   * @param shards or {@link io.vedette.sentinel.placement.Resharding#SAME}
-   * @param answer gets why it can't, code word first; empty if it begins
+   * @param shards the new shard count, or {@link io.vedette.sentinel.placement.Resharding#SAME}
+   * @param answer receives the error reply; empty if the request is accepted
    */
   void reshard(int shards, Consumer<Optional<String>> answer);
 
@@ -56,24 +56,24 @@ public interface SentinelControl {
    */
   void recover(RecoveryRequest request, Consumer<Optional<String>> answer);
 
-  /** Has copies spread over nodes that have joined, at once. */
+  /** Rebalances shard copies onto new nodes immediately. */
   void spreadCopies();
 
-  /** Has slots stay where they are from now on. */
+  /** Cancels all slot migrations. */
   void cancelReshard();
 
-  /** Drops and remakes the connections by which the copies of these shards are watched. */
+  /** Reopens the liveness connections to the copies of these shards. */
   void reconnect(List<String> shards);
 
   /**
-   * Asks a copy one thing.
+   * Sends one command to a shard copy.
    *
-   * @param protocol RESP version of the reply
-   * @param answer gets the reply, or an error that says why there is none
+   * @param protocol the RESP version of the reply
+   * @param answer receives the reply, or an error that explains why there is none
    */
   void queryCopy(Endpoint copy, int protocol, byte[] command, Consumer<byte[]> answer);
 
-  /** Tells all processes of a setting that holds for the whole database. */
+  /** Sends a database-wide setting to all processes. */
   void broadcastSetting(String directive, String value);
 
   /** Returns the database-wide settings that a backup stores, by directive. */
@@ -83,9 +83,9 @@ public interface SentinelControl {
 
   BackupStatus backupStatus();
 
-  /** Control addresses that do not answer this sentinel, and for how many milliseconds. */
+  /** Returns how many milliseconds each unresponsive peer has been silent, by control address. */
   Map<Endpoint, Long> silentPeers();
 
-  /** Ends the process in good order. */
+  /** Shuts down the process gracefully. */
   void shutdown();
 }

@@ -3,7 +3,7 @@ package io.vedette.sentinel.api;
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.protocol.resp.ReplyBuffer;
 
-/** SENTINEL HELP. */
+/** The SENTINEL HELP text of a Vedette cluster's sentinel. */
 final class SentinelHelp {
   private SentinelHelp() {}
 

@@ -56,7 +56,7 @@ public final class SentinelPort implements AutoCloseable {
     this.commands = new SentinelCommands(context);
   }
 
-  /** A port that tells of plain Redis masters. */
+  /** Creates the port of a sentinel that monitors plain Redis masters. */
   public SentinelPort(
       EventLoop loop,
       Transport transport,
@@ -87,9 +87,9 @@ public final class SentinelPort implements AutoCloseable {
   }
 
   /**
-   * Makes a user as a configuration says; to be called before {@link #bind}.
+   * Adds a user from the configuration. Call it before {@link #bind}.
    *
-   * @throws AccessRuleException if one of the rules is wrong
+   * @throws AccessRuleException if a rule is invalid
    */
   public void addUser(String name, List<String> rules) throws AccessRuleException {
     List<String> all = new ArrayList<>(rules);
@@ -98,10 +98,10 @@ public final class SentinelPort implements AutoCloseable {
   }
 
   /**
-   * To be called before {@link #bind}.
+   * Call it before {@link #bind}.
    *
-   * @param protectedMode whether other machines are kept out as long as no password is asked for
-   * @param maxRefusals that ACL LOG keeps
+   * @param protectedMode whether to reject remote clients while no password is set
+   * @param maxRefusals the maximum number of ACL LOG entries
    */
   public void configureProtection(boolean protectedMode, long maxRefusals) {
     isProtected = protectedMode;
@@ -109,9 +109,9 @@ public final class SentinelPort implements AutoCloseable {
   }
 
   /**
-   * Starts to listen on the given local addresses.
+   * Listens on the given local addresses.
    *
-   * @throws IOException if one cannot be bound; none is then
+   * @throws IOException if any address cannot be bound; all are then closed
    */
   public void bind(List<String> hosts, int port) throws IOException {
     try {
@@ -168,7 +168,7 @@ public final class SentinelPort implements AutoCloseable {
     channel.pipeline().addLast(new SentinelConnection(nextSessionId++, context, commands));
   }
 
-  /** Has the clients be those users that all processes of the database know. */
+  /** Keeps this port's ACL users in sync with those of the database. */
   public void replicateUsers(SettingsReplication replication) {
     loop.execute(() -> context.users().setChangeListener(replication::publish));
     replication.subscribe(
@@ -198,12 +198,12 @@ public final class SentinelPort implements AutoCloseable {
         });
   }
 
-  /** Lets other processes of the cluster in, by passwords of their own. */
+  /** Lets other cluster processes authenticate with their member passwords. */
   public void admitMembers(Predicate<byte[]> members) {
     loop.execute(() -> context.users().authenticator().admitMembers(members));
   }
 
-  /** Tells an event to everybody who listens to its channel. */
+  /** Publishes an event to the channel's subscribers. */
   public void publish(String channel, String message) {
     loop.execute(() -> context.clients().publish(channel, message));
   }

@@ -9,22 +9,18 @@ import java.util.Set;
 
 /** State of one client of the Sentinel API. Confined to the port's event loop. */
 final class SentinelSession extends ClientState {
-  /** How the session reaches its socket. */
+  /** The session's interface to its socket. */
   interface Wire {
     String remoteAddress();
 
     String localAddress();
 
-    /** Sends bytes that answer nothing; closes the connection if too much is waiting already. */
+    /** Sends a push message. Closes the connection if its output buffer limit is exceeded. */
     void push(byte[] resp);
 
-    /**
-     * Gives the reply that the session was {@linkplain #waiting} for, and goes on with what the
-     * client sent since. Callable from any thread.
-     */
+    /** Sends a deferred reply and resumes the client's queued commands. Thread-safe. */
     void answer(byte[] resp);
 
-    /** Closes after what is waiting has been sent. */
     void closeAfterFlush();
   }
 
@@ -33,12 +29,10 @@ final class SentinelSession extends ClientState {
   final Set<String> patterns = new LinkedHashSet<>();
   String lastCommand = "NULL";
 
-  /** The command that is being executed, byte for byte; replies to it go elsewhere if it waits. */
+  /** The current request. A deferred reply does not use this request's reply buffer. */
   Request asked;
 
-  /**
-   * A reply is outstanding that another thread will give: nothing is executed until it is there.
-   */
+  /** Whether a deferred reply is pending. Later commands wait for it. */
   boolean waiting;
 
   boolean closing;
@@ -56,7 +50,7 @@ final class SentinelSession extends ClientState {
     return subscriptions() > 0;
   }
 
-  /** Promises that {@link Wire#answer} will give the reply of the command being executed. */
+  /** Defers the current command's reply, which {@link Wire#answer} must deliver. */
   void defer() {
     waiting = true;
   }

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /** SENTINEL and its subcommands. */
 final class SentinelSubcommands {
 
-  /** What Redis offers to configure masters by; here the topology is voted. */
+  /** Redis subcommands that do not apply, because the topology is decided by consensus. */
   private static final List<String> NOT_HERE =
       List.of("monitor", "remove", "set", "info-cache", "simulate-failure", "debug");
 
@@ -55,7 +55,7 @@ final class SentinelSubcommands {
                 sub(
                     "settings",
                     (s, args, out) -> ViewReply.state(context.control().databaseSettings(), out)),
-                // Nobody hears of a decision before it is on the disk, and no scripts are called.
+                // No-ops: decisions are persisted before they are announced, and no scripts run.
                 sub("flushconfig", (s, args, out) -> out.ok()),
                 sub("pending-scripts", (s, args, out) -> out.array(0)),
                 sub("topology", this::topology),
@@ -237,7 +237,7 @@ final class SentinelSubcommands {
             });
   }
 
-  /** A name that a node has too means the node. The sentinel's control address is unambiguous. */
+  /** If a node and a sentinel share a name, it means the node. A control address is unambiguous. */
   private static boolean isSentinel(String name, SentinelViews views) {
     List<Role> roles =
         views.processes().stream()
@@ -295,7 +295,7 @@ final class SentinelSubcommands {
     return out.toByteArray();
   }
 
-  /** A Redis sentinel also asks for votes this way; ours are cast on the control plane only. */
+  /** Unlike Redis Sentinel, never returns a vote, because elections use the control plane. */
   private void replyIsMasterDown(SentinelSession session, String[] args, ReplyBuffer out) {
     long port = number(args[3]);
     if (port < 0 || number(args[4]) < 0) {

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * such a password, {@link DefaultUserGuard} restricts it.
  */
 final class SentinelUsers {
-  /** Refusals that ACL LOG keeps. */
+  /** The default number of ACL LOG entries. */
   private static final int MAX_REFUSALS = 128;
 
   private final Users users = new Users();
@@ -30,17 +30,17 @@ final class SentinelUsers {
   private BiConsumer<String, String> outlet = (name, rules) -> {};
 
   /**
-   * Knows no other user yet.
+   * Starts with only the user {@code default}.
    *
-   * @param password of the user {@code default}; empty if it needs none
-   * @param clockMs monotonic clock
+   * @param password that user's password; empty for none
+   * @param clockMs a monotonic clock
    */
   SentinelUsers(String password, LongSupplier clockMs, LongSupplier unixClockMs) {
     denials.maxEntries(MAX_REFUSALS);
     access = new AccessGuard(denials, clockMs, unixClockMs);
     defaultUserGuard = new DefaultUserGuard(authenticator, access);
     authenticator.password(password);
-    // From now on, for the password is nobody else's business.
+    // Replication starts after the password is set, so that the password stays local.
     shared = new UserReplication(users, (name, rules) -> outlet.accept(name, rules));
   }
 
@@ -64,12 +64,12 @@ final class SentinelUsers {
     return defaultUserGuard;
   }
 
-  /** Tells of changes that are made here. */
+  /** Sets the listener for local changes of users. */
   void setChangeListener(BiConsumer<String, String> others) {
     outlet = others;
   }
 
-  /** Users were changed here. */
+  /** Passes local changes to the change listener. */
   void publishChanges() {
     shared.publishChanges();
   }
@@ -79,7 +79,7 @@ final class SentinelUsers {
     return shared.applyRemoteChanges(Map.of(User.DEFAULT, user.rules()));
   }
 
-  /** Takes over changes that were made anywhere; says whether there were any. */
+  /** Applies replicated user rules; returns whether anything changed. */
   boolean applyRemoteChanges(Map<String, String> rules) {
     Map<String, String> others = new HashMap<>(rules);
     others.remove(User.DEFAULT);

@@ -33,7 +33,7 @@ final class ServerCommands {
         ApiCommand.of("shutdown", this::shutdown));
   }
 
-  /** COMMAND alone. */
+  /** Returns the implementation of COMMAND. */
   ApiCommand describing() {
     return ApiCommand.of("command", this::command);
   }

@@ -25,7 +25,7 @@ public final class SizeSettings {
     this.control = control;
   }
 
-  /** Answers the other processes, which have judged who asks them. */
+  /** Registers the query handlers. The forwarding process has already authorized the client. */
   public void answer(PeerQueries queries) {
     queries.answer(
         DatabaseSize.TELL,
@@ -50,7 +50,7 @@ public final class SizeSettings {
         });
   }
 
-  /** The present values by their names. */
+  /** Returns the current values by name. */
   static Map<String, String> of(SentinelViews views) {
     Map<String, String> values = new LinkedHashMap<>();
     long nodes =
@@ -64,9 +64,9 @@ public final class SizeSettings {
   }
 
   /**
-   * Changes one.
+   * Changes one setting.
    *
-   * @param answer gets {@value #OK}, or why not, code word first
+   * @param answer receives {@value #OK} or an error reply
    */
   public void change(String name, String value, Consumer<String> answer) {
     int number = number(value);

@@ -38,7 +38,7 @@ final class Subscribers {
     return connectionsReceived;
   }
 
-  /** Sends a message to everybody who listens; the answer is to how many subscriptions. */
+  /** Publishes a message and returns the number of matching subscriptions. */
   int publish(String channel, String message) {
     int receivers = 0;
     for (SentinelSession session : Set.copyOf(sessions.values())) {

@@ -18,7 +18,7 @@ final class ViewReply {
     void write(SentinelViews views, ReplyBuffer out);
   }
 
-  /** Lets the client wait until the sentinel has written its reply. */
+  /** Defers the client's reply, and sends it when a snapshot is available. */
   static void send(SentinelControl control, SentinelSession session, Writer writer) {
     send(control, session, Optional.empty(), writer);
   }
@@ -38,7 +38,7 @@ final class ViewReply {
         });
   }
 
-  /** A state: a flat array in RESP2, a map in RESP3; all values are bulk strings. */
+  /** Writes an instance's fields as bulk strings: a map in RESP3, a flat array in RESP2. */
   static void state(Map<String, String> fields, ReplyBuffer out) {
     out.map(fields.size());
     fields.forEach(

@@ -16,9 +16,9 @@ public enum AgreedSetting {
   BALANCE_AFTER_MS("balance-after-milliseconds", SentinelConfig::balanceAfterMs),
   UNCLEAN_ELECTION_AFTER_MS(
       "unclean-election-after-milliseconds", SentinelConfig::uncleanElectionAfterMs),
-  /** Only compared. A sentinel's lease promises depend on the value that it started with. */
+  /** Only checked for mismatches, because a sentinel's lease grants depend on its startup value. */
   DOWN_AFTER_MS("down-after-milliseconds", SentinelConfig::downAfterMs),
-  /** Only compared, because it limits a sentinel's own work. */
+  /** Only checked for mismatches, because it affects only the local sentinel. */
   FAILOVER_TIMEOUT_MS("failover-timeout", SentinelConfig::failoverTimeoutMs);
 
   private final String directive;

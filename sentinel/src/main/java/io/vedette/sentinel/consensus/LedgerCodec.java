@@ -12,10 +12,7 @@ import io.vedette.sentinel.consensus.LedgerEvent.VoteCast;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * Ledger events and whole states as bytes, for journal and snapshot: one byte version, one byte
- * type, then the fields.
- */
+/** Serializes ledger events and snapshots as a version byte, a type byte and the fields. */
 public final class LedgerCodec {
   private static final int VERSION = 1;
   private static final int VOTE_CAST = 1;
@@ -60,7 +57,7 @@ public final class LedgerCodec {
   }
 
   /**
-   * @throws MalformedMessageException when the bytes are no event of this version
+   * @throws MalformedMessageException if the event is malformed or its version is unsupported
    */
   public static LedgerEvent decodeEvent(byte[] bytes) {
     WireReader in = new WireReader(bytes);
@@ -82,7 +79,7 @@ public final class LedgerCodec {
   }
 
   /**
-   * @throws MalformedMessageException when the bytes are no state of this version
+   * @throws MalformedMessageException if the state is malformed or its version is unsupported
    */
   public static LedgerState decodeState(byte[] bytes) {
     WireReader in = new WireReader(bytes);

@@ -20,7 +20,7 @@ public final class FailoverHistory {
 
   private static final String TURN = "+switch-master";
 
-  /** What is told of whom, by the events' names. */
+  /** The description of each event, by event name. */
   private static final Map<String, String> TEXTS =
       Map.ofEntries(
           Map.entry("+sdown", "this sentinel considers the master down"),
@@ -44,13 +44,13 @@ public final class FailoverHistory {
           Map.entry("-failover-abort-slave-timeout", "aborted: timed out promoting the replica"));
 
   /**
-   * A step.
+   * One step of a failover.
    *
-   * @param turn whether clients have another master from here on
+   * @param turn whether this step switches clients to the new master
    */
   public record Step(long afterMs, String text, boolean turn) {}
 
-  /** A change of a master, or an attempt. */
+  /** A completed or attempted failover. */
   public record Failover(String title, long atMs, List<Step> steps) {}
 
   private static final class Course {
@@ -71,13 +71,12 @@ public final class FailoverHistory {
   private final Deque<Course> courses = new ArrayDeque<>();
 
   /**
-   * @param database whose name stands for its proxy in events, and for no shard
+   * @param database the database name, which in events refers to the proxy and not to a shard
    */
   public FailoverHistory(String database) {
     this.database = database;
   }
 
-  /** Something happened. */
   public synchronized void add(SentinelEvent event, long nowMs) {
     String text = TEXTS.get(event.name());
     String[] words = event.payload().split(" ");
@@ -130,7 +129,7 @@ public final class FailoverHistory {
     return words.length > 1 ? words[1] : words[0];
   }
 
-  /** Those that came to something, the last first. */
+  /** Returns the completed and attempted failovers, newest first. */
   public synchronized List<Failover> latest() {
     return courses.stream()
         .filter(course -> course.title != null)

@@ -36,8 +36,8 @@ public final class NodeStatsCache {
   private final Map<String, Node> nodes = new HashMap<>();
 
   /**
-   * @param question asks the process at a control address for JSON
-   * @param clockMs monotonic
+   * @param question requests JSON statistics from a control address
+   * @param clockMs a monotonic clock
    */
   public NodeStatsCache(
       Function<Endpoint, CompletableFuture<String>> question, LongSupplier clockMs) {
@@ -46,9 +46,9 @@ public final class NodeStatsCache {
   }
 
   /**
-   * What is known of each node after a moment.
+   * Returns each node's statistics, after a short wait for fresh ones.
    *
-   * @param controls of the nodes to ask, by name; all others are forgotten
+   * @param controls the control addresses by node name; other nodes are evicted from the cache
    */
   public CompletableFuture<Map<String, Json.Written>> look(Map<String, Endpoint> controls) {
     CompletableFuture<?>[] asking;

@@ -42,7 +42,7 @@ public final class Outbox {
     effects.add(new Effect.Explain(text));
   }
 
-  /** Everything collected since the last call. */
+  /** Removes and returns the collected effects. */
   public List<Effect> drain() {
     List<Effect> drained = effects;
     effects = new ArrayList<>();

@@ -9,8 +9,8 @@ public final class RejectionLog {
   private String last = "";
 
   /**
-   * @param what was asked for, such as {@code vote in epoch 7}
-   * @param rejection the reason against it; empty when it was granted
+   * @param what describes the request, such as {@code vote in epoch 7}
+   * @param rejection the reason; empty if the request was granted
    */
   public void explain(String what, Endpoint from, Optional<VoteRejection> rejection, Outbox out) {
     if (rejection.isEmpty()) {

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param inSuspectZones the sentinels in the zones of those masters
  */
 record CandidateOrder(Set<String> suspectHosts, Set<Endpoint> inSuspectZones) {
-  /** How many of the others come before this one. */
+  /** Returns the number of sentinels that precede this one. */
   int rank(Endpoint sentinel, Collection<Endpoint> others) {
     Comparator<Endpoint> order =
         Comparator.comparing((Endpoint one) -> suspectHosts.contains(one.host()))

@@ -8,7 +8,7 @@ package io.vedette.sentinel.election;
  * the next election succeed.
  */
 final class ElectionBackoff {
-  /** Tries that follow one another at once: votes are split, messages get lost. */
+  /** The attempts allowed without backoff, because split votes and lost messages are normal. */
   private static final int FREE_TRIES = 3;
 
   private static final int FIRST_PAUSE_MS = 250;
@@ -21,9 +21,9 @@ final class ElectionBackoff {
   private long triedMs;
 
   /**
-   * @param present the newest epoch heard of
+   * @param present the highest epoch seen
    * @param committed the epoch of the committed topology
-   * @param now what an election depends on; equal to the last one as long as nothing has changed
+   * @param now the conditions that affect an election; a change resets the backoff
    */
   void watch(long present, long committed, Object now, long nowMs) {
     if (present != epoch) {

@@ -5,16 +5,16 @@ import java.util.List;
 /** A sentinel's state in the leader election; see {@link Election}. */
 public sealed interface ElectionState {
   /**
-   * Votes for others, and stands itself once there is something to do.
+   * A follower, which votes for others and runs for election when work is pending.
    *
-   * @param holdUntilMs not before this instant: another one is trying, or has just failed
+   * @param holdUntilMs the earliest time to run, after another candidacy or a failed one
    */
   record Following(long holdUntilMs) implements ElectionState {}
 
   /**
-   * Something needs a leader; this sentinel stands when its turn has come.
+   * Work is pending, and this sentinel waits for its turn to run for election.
    *
-   * @param standMs when that is
+   * @param standMs when it becomes a candidate
    */
   record Waiting(long standMs) implements ElectionState {}
 
@@ -24,7 +24,7 @@ public sealed interface ElectionState {
       return candidacy.request().epoch();
     }
 
-    /** Whose masters are to be replaced. */
+    /** Returns the shards whose masters are to be replaced. */
     List<String> shards() {
       return candidacy.request().shards();
     }

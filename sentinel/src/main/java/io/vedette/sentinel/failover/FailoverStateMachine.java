@@ -200,7 +200,7 @@ public final class FailoverStateMachine {
     }
   }
 
-  /** The master's answer does not count, because its replicas cannot get what only it has. */
+  /** Ignores the master's reply, because the replicas cannot catch up with an isolated master. */
   private void decideIsolation(Fencing fencing, long nowMs, Outbox out) {
     MasterSelection selection = selection(replicaAnswers(fencing), nowMs);
     FenceQuorum.Verdict verdict = selection.verdict();

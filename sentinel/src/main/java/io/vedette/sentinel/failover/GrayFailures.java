@@ -17,7 +17,7 @@ import java.util.Optional;
  * by a copy that is known not to have the same problem, so a fault of all copies moves nothing.
  */
 final class GrayFailures {
-  /** Outlasts the stale report of a master whose replicas, or which itself, was paused. */
+  /** How long isolation must last. Outlasts stale reports after a master or replica was paused. */
   private static final int ISOLATED_MS = 1_000;
 
   /** The pause after a failed attempt, because each attempt blocks writes. */

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * </ul>
  */
 public final class GroupChanges {
-  /** Every process that runs has sent several heartbeats by then. */
+  /** The time after startup in which every running process sends several heartbeats. */
   private static final int STARTUP_MS = 3_000;
 
   private static final int REQUEST_MS = 10_000;

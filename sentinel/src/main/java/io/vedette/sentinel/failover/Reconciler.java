@@ -89,12 +89,10 @@ public final class Reconciler {
     return recoveryRequests;
   }
 
-  /** Other numbers of shards. */
   public Resharding resharding() {
     return resharding;
   }
 
-  /** Where copies should be. */
   public CopyPlacement copyPlacement() {
     return copyPlacement;
   }
@@ -107,7 +105,6 @@ public final class Reconciler {
         || groupChanges.isRequested();
   }
 
-  /** What is asked for, and can be done, about shards and their slots. */
   public ReshardRequests reshardRequests() {
     return reshardRequests;
   }
@@ -139,7 +136,7 @@ public final class Reconciler {
     return handovers.containsKey(shard);
   }
 
-  /** The request has been met or given up. */
+  /** Removes a handover request that has completed or was abandoned. */
   void clearHandoverRequest(String shard) {
     handovers.remove(shard);
   }
@@ -237,8 +234,8 @@ public final class Reconciler {
   }
 
   /**
-   * What decides whether an election for this agenda can lead to anything: equal to the last one
-   * while another try would end as the last did.
+   * Returns the conditions that affect an election for this plan. While they stay equal, a retry
+   * would have the same outcome.
    */
   public Object circumstances(LeaderPlan plan, long nowMs) {
     if (plan.isEmpty()) {

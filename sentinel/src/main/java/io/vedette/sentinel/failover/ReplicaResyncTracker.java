@@ -39,7 +39,7 @@ public final class ReplicaResyncTracker {
     this.timeoutMs = timeoutMs;
   }
 
-  /** True while replicas of this shard are being rewired. */
+  /** Whether this shard's replicas are still switching to the new master. */
   public boolean isUnderWay(String shard) {
     return shards.containsKey(shard);
   }

@@ -15,7 +15,7 @@ import java.util.Map;
  * attempt pauses writes.
  */
 public final class ReshardRequests {
-  /** How long a request is good for: a leader is elected long before. */
+  /** The lifetime of a request, which is much longer than an election. */
   private static final int REQUEST_MS = 10_000;
 
   private static final int FIRST_PAUSE_MS = 1_000;
@@ -23,12 +23,12 @@ public final class ReshardRequests {
 
   private static final int NOTHING = -2;
 
-  /** Every number above asks for shards, see {@link Resharding#SAME}. */
+  /** Marks a cancellation. Higher values are a shard count or {@link Resharding#SAME}. */
   private static final int CANCEL = -1;
 
   private record Pause(long lengthMs, long untilMs) {}
 
-  /** What was worked out for a topology: it takes long where there are many shards. */
+  /** A cached resharding plan, which is expensive to compute for many shards. */
   private record Begun(Topology base, long epoch, Topology next) {}
 
   private final Resharding resharding;
@@ -41,19 +41,19 @@ public final class ReshardRequests {
     this.resharding = resharding;
   }
 
-  /** The database shall have so many shards, or {@link Resharding#SAME}. */
+  /** Requests a new shard count, or rebalancing with {@link Resharding#SAME}. */
   public void request(int shards, long nowMs) {
     wanted = shards;
     begun = null;
     wantedUntilMs = nowMs + REQUEST_MS;
   }
 
-  /** Nothing more shall move. */
+  /** Requests that all slot migrations be canceled. */
   public void requestCancel(long nowMs) {
     request(CANCEL, nowMs);
   }
 
-  /** Whether this sentinel was asked, and not a topology. */
+  /** Whether this sentinel holds a request that is not yet in the topology. */
   public boolean isRequested() {
     return wanted != NOTHING;
   }
@@ -77,7 +77,7 @@ public final class ReshardRequests {
         .toList();
   }
 
-  /** The slots could not change hands in time. */
+  /** Backs off after an ownership transfer has timed out. */
   void onMoveFailed(SlotMove move, long nowMs) {
     pauses.merge(
         move.since(),
@@ -88,7 +88,7 @@ public final class ReshardRequests {
         });
   }
 
-  /** The next topology, on top of what is to be proposed anyway. */
+  /** Applies the next resharding step to the topology that is about to be proposed. */
   Topology next(Topology base, long epoch, long nowMs) {
     Topology asked =
         switch (wanted) {
@@ -106,7 +106,7 @@ public final class ReshardRequests {
     return begun.next;
   }
 
-  /** Shards of the first that the second lacks: they own nothing, and may go. */
+  /** Returns the names of the removed shards, which own no slots. */
   static List<String> gone(Topology before, Topology after) {
     return before.shards().stream()
         .map(Shard::name)
@@ -114,7 +114,7 @@ public final class ReshardRequests {
         .toList();
   }
 
-  /** A topology is committed, which may have in it what was asked for. */
+  /** Clears a resharding request once a committed topology contains migrations. */
   void committed(Topology topology) {
     if (wanted > CANCEL && !topology.moves().isEmpty()) {
       wanted = NOTHING;

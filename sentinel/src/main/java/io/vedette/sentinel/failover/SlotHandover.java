@@ -50,8 +50,8 @@ final class SlotHandover {
   private long askedMs;
 
   /**
-   * @param from the shard that has the slots, as committed
-   * @param to the shard that gets them
+   * @param from the source shard, as committed
+   * @param to the target shard
    */
   SlotHandover(
       SentinelConfig config,
@@ -78,12 +78,12 @@ final class SlotHandover {
     return state != State.DONE;
   }
 
-  /** Whether it has something to propose. */
+  /** Whether the outcome is ready to be proposed. */
   boolean isDecided() {
     return state == State.READY || state == State.RELEASING;
   }
 
-  /** Whether the slots go back, since the new owner was not ready in time. */
+  /** Whether the source keeps the slots, because the target did not catch up in time. */
   boolean isReleasing() {
     return state == State.RELEASING;
   }

@@ -30,7 +30,7 @@ public final class TopologyPublisher {
     this.monitor = monitor;
   }
 
-  /** By the leader: to all copies' nodes first, then to proxies and the other sentinels. */
+  /** Called on the leader. Sends to the nodes first, then to proxies and other sentinels. */
   public void sendToAll(Topology topology, long nowMs, Outbox out) {
     TopologyUpdate update = new TopologyUpdate(config.control(), topology);
     Set<Endpoint> nodes = new LinkedHashSet<>();
@@ -52,7 +52,7 @@ public final class TopologyPublisher {
         .forEach(peer -> out.toSentinel(peer, update));
   }
 
-  /** By everybody: the events that clients follow. */
+  /** Called on every sentinel. Emits the client events for a topology change. */
   public void emit(Topology before, Topology after, Optional<Endpoint> leader, Outbox out) {
     out.add(new Effect.Publish(after));
     for (Shard shard : after.shards()) {

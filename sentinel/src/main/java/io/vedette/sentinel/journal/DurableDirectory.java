@@ -21,15 +21,12 @@ public record DurableDirectory(Path path) {
     return new DurableDirectory(directory);
   }
 
-  /** The file of an id with any characters in it. */
+  /** Returns the file for an id, which may contain any characters. */
   public Path file(String id, String suffix) {
     return path.resolve(URLEncoder.encode(id, StandardCharsets.UTF_8) + suffix);
   }
 
-  /**
-   * Puts a file in the place of an older one; returns when that would survive a power cut. A failed
-   * attempt leaves nothing that fills the disk.
-   */
+  /** Replaces a file atomically and durably. A failure leaves no temporary file. */
   public void replace(Path file, ByteBuffer... contents) throws IOException {
     Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
     try {
@@ -44,7 +41,7 @@ public record DurableDirectory(Path path) {
     }
   }
 
-  /** Makes created, renamed and deleted names durable. */
+  /** Makes changes to the directory's entries durable. */
   public void sync() throws IOException {
     DurableFile.syncDirectory(path);
   }

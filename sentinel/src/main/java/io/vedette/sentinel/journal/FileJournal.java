@@ -114,7 +114,7 @@ public final class FileJournal extends AsyncWriteJournal {
     }
   }
 
-  /** Goes on where a failed attempt ended. */
+  /** Writes the events, resuming after those that an earlier attempt persisted. */
   private void write(Pending write) throws IOException {
     JournalFile file = file(write.persistenceId());
     if (file.hasFailed()) {

@@ -39,9 +39,9 @@ public final class JournalFile implements Closeable {
   }
 
   /**
-   * Opens or creates a journal, and cuts off what an interrupted write left.
+   * Opens or creates a journal, and truncates a torn write.
    *
-   * @throws DamagedFileException if the file is not what was written
+   * @throws DamagedFileException if the file is corrupt
    */
   public static JournalFile open(DurableDirectory directory, String persistenceId)
       throws IOException {
@@ -143,7 +143,7 @@ public final class JournalFile implements Closeable {
     }
   }
 
-  /** A write has failed; nothing more is taken before {@link #repair}. */
+  /** Whether a write has failed, so that further writes need {@link #repair} first. */
   public boolean hasFailed() {
     return failure != null;
   }
@@ -159,7 +159,7 @@ public final class JournalFile implements Closeable {
     failure = null;
   }
 
-  /** Gives the events with numbers in the closed range, at most {@code max} of them, in order. */
+  /** Replays up to {@code max} events in an inclusive range of sequence numbers, in order. */
   public void replay(long from, long to, long max, Consumer<JournalRecord> consumer) {
     long given = 0;
     for (JournalRecord event : List.copyOf(events)) {
@@ -216,7 +216,7 @@ public final class JournalFile implements Closeable {
     return highestSequenceNr;
   }
 
-  /** Bytes of an interrupted write that opening cut off. */
+  /** Returns the number of torn bytes that were truncated when the file was opened. */
   public long tornBytes() {
     return tornBytes;
   }

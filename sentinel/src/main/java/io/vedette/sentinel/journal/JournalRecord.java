@@ -3,11 +3,10 @@ package io.vedette.sentinel.journal;
 import java.util.Arrays;
 
 /**
- * One record of a journal file.
+ * One record of a journal file: an event or a deletion marker.
  *
- * @param kind what it says
- * @param sequenceNr of an event: its number; of a deletion: the highest number that is gone
- * @param payload of an event: its bytes; of a deletion: empty
+ * @param sequenceNr the event's sequence number, or the highest deleted one
+ * @param payload the serialized event; empty for a deletion
  */
 public record JournalRecord(Kind kind, long sequenceNr, byte[] payload) {
   /** Kinds of records and their codes in the file. */

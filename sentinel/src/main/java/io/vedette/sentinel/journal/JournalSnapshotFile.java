@@ -27,10 +27,10 @@ final class JournalSnapshotFile {
   private JournalSnapshotFile() {}
 
   /**
-   * Name of a snapshot that exists.
+   * Identifies a snapshot file.
    *
-   * @param sequenceNr the last event that is in it
-   * @param timestampMs when it was taken, Unix time
+   * @param sequenceNr the last event that it includes
+   * @param timestampMs the Unix time at which it was taken
    */
   record Entry(Path path, long sequenceNr, long timestampMs) {}
 

@@ -22,9 +22,7 @@ final class RecordFormat {
   /** Longest body; far above any event of a sentinel. */
   static final int MAX_BODY_BYTES = 16 * 1024 * 1024;
 
-  /**
-   * Disks write sectors whole: what is missing of an interrupted write reads as zeros up to one.
-   */
+  /** Sector writes are atomic, so a torn write leaves zeros up to a sector boundary. */
   private static final int SECTOR_BYTES = 512;
 
   private static final byte[] MAGIC = {'V', 'D', 'J', 'O', 'U', 'R', 'N', 'L'};
@@ -42,15 +40,15 @@ final class RecordFormat {
 
   private RecordFormat() {}
 
-  /** What stands at a position of a file. */
+  /** The result of reading a record. */
   sealed interface Read {
-    /** A sound record; the next one begins at {@code end}. */
+    /** A valid record. The next one starts at {@code end}. */
     record Sound(JournalRecord record, int end) implements Read {}
 
     /** The rest of the file is a write that was interrupted, and so never confirmed. */
     record Torn() implements Read {}
 
-    /** Bytes that were once sound, or never belonged here. */
+    /** Corruption that a torn write cannot explain. */
     record Damaged(String reason) implements Read {}
   }
 
@@ -58,7 +56,7 @@ final class RecordFormat {
     return ByteBuffer.allocate(FILE_HEADER_BYTES).put(MAGIC).putInt(VERSION).flip();
   }
 
-  /** Null if the file starts as it should, else what is wrong. */
+  /** Returns why the file header is invalid; null if it is valid. */
   static String headerFault(byte[] file) {
     if (file.length < FILE_HEADER_BYTES) {
       return "the file is shorter than its header";
@@ -124,7 +122,7 @@ final class RecordFormat {
     return new Read.Damaged("unknown record type " + code);
   }
 
-  /** Unsound bytes are an interrupted write only at the end, and only with a sector of zeros. */
+  /** An invalid record counts as torn only if it is the last one and has a zeroed sector. */
   private static Read unsound(byte[] file, int start, int end, String reason) {
     if (end == file.length && hasZeroSector(file, start, end)) {
       return new Read.Torn();

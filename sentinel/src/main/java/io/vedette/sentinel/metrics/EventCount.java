@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class EventCount {
   private final Map<String, Long> byName = new ConcurrentHashMap<>();
 
-  /** An event, by the name of its channel. */
+  /** Counts an event by its channel name. */
   public void add(String name) {
     byName.merge(name, 1L, Long::sum);
   }

@@ -44,7 +44,7 @@ public final class SentinelMetrics {
 
   private SentinelMetrics() {}
 
-  /** Looks at the state; to be called on the sentinel's own thread. */
+  /** Collects the metrics from a view of the sentinel's state. */
   public static MetricSet of(SentinelViews views, EventCount events) {
     SentinelMetrics metrics = new SentinelMetrics();
     metrics.collect(views);
@@ -56,7 +56,7 @@ public final class SentinelMetrics {
     return metrics.out;
   }
 
-  /** Why it cannot help to replace a master; empty if it can. */
+  /** Returns why this sentinel cannot take part in a failover; empty if it can. */
   public static List<String> troubles(SentinelViews views) {
     List<String> troubles = new ArrayList<>();
     if (views.topology().isNone()) {

@@ -8,7 +8,7 @@ package io.vedette.sentinel.monitor;
  * starvation or a long mailbox, counts no more than a punctual one.
  */
 public final class AwakeClock {
-  /** A tick is in time if it comes no later than this. */
+  /** The maximum delay of a tick that still counts as awake time. */
   static final int LATE_MS = 30;
 
   private long tickedMs;
@@ -24,17 +24,17 @@ public final class AwakeClock {
     tickedMs = nowMs;
   }
 
-  /** The next tick is in time after so long. */
+  /** Sets the expected delay until the next tick. */
   public void expectSleep(long ms) {
     sleepMs = ms;
   }
 
-  /** What it would show after a tick at that time. */
+  /** Returns the clock's value if a tick happened at this time. */
   public long at(long nowMs) {
     return awakeMs + Math.clamp(nowMs - tickedMs, 0, sleepMs + LATE_MS);
   }
 
-  /** Time awake since the start; compares only with itself. */
+  /** Returns the awake time since startup, which is not comparable with other clocks. */
   public long ms() {
     return awakeMs;
   }

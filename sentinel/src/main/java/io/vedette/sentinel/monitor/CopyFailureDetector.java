@@ -17,10 +17,10 @@ import java.util.Optional;
  * refuses connections or, for a master, if another incarnation answers.
  */
 public final class CopyFailureDetector {
-  /** Checks out of turn after a change of the master, until it holds its lease. */
+  /** The maximum number of extra checks that help a new master get its lease quickly. */
   private static final int EAGER_CHECKS = 8;
 
-  /** Silence that a copy may keep before its first report: its process may just be starting. */
+  /** The grace period for the first report, because the process may still be starting. */
   static final int FIRST_REPORT_MS = 5_000;
 
   /** The time that a node with a cold JVM on a busy machine needs to start one copy. */
@@ -32,7 +32,7 @@ public final class CopyFailureDetector {
   private long lastCheckMs = Long.MIN_VALUE;
   private long skippedMs = Long.MIN_VALUE;
 
-  /** On the {@link AwakeClock}, as everything that measures silence. */
+  /** Measured on the {@link AwakeClock}, like all silence. */
   private long lastSeenAwakeMs;
 
   private Optional<HealthReport> report = Optional.empty();
@@ -50,7 +50,7 @@ public final class CopyFailureDetector {
   private TopologyVersion converting = TopologyVersion.NONE;
   private Optional<CopyWeight> weight = Optional.empty();
 
-  /** What the copy weighed before it knew this does not count any more. */
+  /** Weights reported under a topology older than this version are ignored. */
   private TopologyVersion weighedSince = TopologyVersion.NONE;
 
   private SlotSet slots = SlotSet.NONE;
@@ -70,7 +70,7 @@ public final class CopyFailureDetector {
     return copy;
   }
 
-  /** A topology is committed, in which the shard may have other slots. */
+  /** Records the shard's slots in a newly committed topology. */
   void updateSlots(SlotSet now, TopologyVersion since) {
     if (!now.equals(slots)) {
       slots = now;
@@ -79,7 +79,7 @@ public final class CopyFailureDetector {
     }
   }
 
-  /** What the copy holds, and how that is spread over the slots that the shard has now. */
+  /** Returns the copy's size and load, and their distribution over the shard's current slots. */
   public Optional<CopyWeight> weight() {
     return weight;
   }
@@ -91,8 +91,8 @@ public final class CopyFailureDetector {
   }
 
   /**
-   * Whether an interval has passed. It ends at one moment for all copies, so that their checks
-   * travel together, and wake this sentinel and each node once.
+   * Whether a new check interval has begun. Intervals are aligned across copies, so that checks are
+   * batched and wake this sentinel and each node only once.
    */
   boolean isCheckDue(int intervalMs, long nowMs) {
     long lastRoundMs = Math.max(lastCheckMs, skippedMs);
@@ -140,12 +140,12 @@ public final class CopyFailureDetector {
     return report.isPresent() ? report.get().revision() : HealthReport.NO_REVISION;
   }
 
-  /** Another check at once, as long as the allowance lasts. */
+  /** Uses up one of the extra checks; returns false if none is left. */
   boolean takeEagerCheck() {
     return eagerChecks > 0 && eagerChecks-- > 0;
   }
 
-  /** Whether this is the first time that the copy is seen as the master of an epoch. */
+  /** Records the epoch in which this copy is master, and returns whether it has changed. */
   boolean isReappointed(long epoch) {
     boolean isNew = epoch != appointedIn;
     appointedIn = epoch;
@@ -201,7 +201,7 @@ public final class CopyFailureDetector {
     }
   }
 
-  /** Whether this is the first time that an old master is told of this topology. */
+  /** Records that a former master is sent this topology; returns true the first time. */
   boolean startsConversion(TopologyVersion topology) {
     boolean first = !converting.equals(topology);
     converting = topology;
@@ -213,7 +213,10 @@ public final class CopyFailureDetector {
     refused = false;
   }
 
-  /** Answers whether that is news. A port that has never been open may be about to be. */
+  /**
+   * Records a refused connection, and returns whether the state changed. Refusals are ignored until
+   * the copy has been seen alive, because it may still be starting.
+   */
   boolean onRefused() {
     if (!seenAlive || refused) {
       return false;
@@ -227,7 +230,7 @@ public final class CopyFailureDetector {
     return report;
   }
 
-  /** Whether clients may be told of this replica ({@code replica-announced}). */
+  /** Whether this replica is listed to clients ({@code replica-announced}). */
   public boolean isAnnounced() {
     return report.map(HealthReport::announced).orElse(true);
   }
@@ -245,7 +248,7 @@ public final class CopyFailureDetector {
     return roleSinceMs;
   }
 
-  /** The port refuses connections, and nothing newer has been heard of the process. */
+  /** Whether the port has refused a connection, with no newer report since. */
   public boolean isRefused() {
     return refused;
   }
@@ -269,12 +272,12 @@ public final class CopyFailureDetector {
     return conditionAsMaster;
   }
 
-  /** As the master of this shard: the appointed process is gone for certain. */
+  /** Whether the process that was appointed as master is known to be dead. */
   public boolean isDeadMaster(Shard appointed) {
     return refused || isRestartedMaster(appointed);
   }
 
-  /** Another process than the appointed one answers. */
+  /** Whether the master's node replies with a different incarnation than the appointed one. */
   public boolean isRestartedMaster(Shard appointed) {
     return report.isPresent()
         && copy.node().equals(appointed.master())
@@ -314,7 +317,7 @@ public final class CopyFailureDetector {
         isAbsent(), refused, isLoading(), report.map(HealthReport::incarnation).orElse(0L));
   }
 
-  /** Returns true when the verdict changed. */
+  /** Sets the SDOWN state, and returns whether it changed. */
   boolean judge(boolean down, long nowMs) {
     if (down == isDown()) {
       return false;
@@ -323,7 +326,7 @@ public final class CopyFailureDetector {
     return true;
   }
 
-  /** Subjectively down, as of the last judgement. */
+  /** Whether the copy was subjectively down at the last evaluation. */
   public boolean isDown() {
     return downSinceMs >= 0;
   }

@@ -50,7 +50,7 @@ public final class DesiredState {
     return setting == AgreedSetting.REPLICAS ? replicas.orElse(agreed) : agreed;
   }
 
-  /** Nodes that are to be rid of their copies. */
+  /** Returns the nodes that are being drained of their shard copies. */
   public LeavingNodes leaving() {
     return leaving;
   }

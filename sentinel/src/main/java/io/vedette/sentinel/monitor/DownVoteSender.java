@@ -31,12 +31,12 @@ final class DownVoteSender {
     this.ledger = ledger;
   }
 
-  /** With the next input rather than at the next regular time. */
+  /** Sends the votes with the next input instead of waiting for the interval. */
   void sendSoon() {
     dueMs = Long.MIN_VALUE;
   }
 
-  /** What was sent last. */
+  /** Returns the most recently sent votes. */
   List<DownVote> latest() {
     return sent;
   }

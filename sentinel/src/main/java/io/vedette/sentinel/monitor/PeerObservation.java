@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /** This sentinel's view of another sentinel. */
 public final class PeerObservation {
-  /** Opinions older than this do not count: three hellos have been missed. */
+  /** Down votes expire after this time, which covers about three heartbeats. */
   static final int FRESH_MS = 1_500;
 
   private final Endpoint control;
@@ -58,7 +58,7 @@ public final class PeerObservation {
     return nowMs - lastSeenMs < FRESH_MS;
   }
 
-  /** Agrees, freshly, that the shard's present master is down. */
+  /** Whether this peer has recently reported the shard's current master as down. */
   public boolean findsMasterDown(Shard shard, long nowMs) {
     if (last.isEmpty() || areVotesStale || !isFresh(nowMs)) {
       return false;
@@ -71,7 +71,7 @@ public final class PeerObservation {
     return false;
   }
 
-  /** Returns true when the verdict on the sentinel itself changed. */
+  /** Reevaluates whether the peer itself is down, and returns whether that changed. */
   boolean judge(int downAfterMs, long awakeMs) {
     boolean silent = awakeMs - lastSeenAwakeMs >= Math.max(downAfterMs, FRESH_MS);
     if (last.isEmpty() || silent == down) {

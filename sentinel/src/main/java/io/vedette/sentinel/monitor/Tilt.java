@@ -6,7 +6,7 @@ package io.vedette.sentinel.monitor;
  * {@link AwakeClock} handles short pauses.
  */
 public final class Tilt {
-  /** An absence after which the sentinel holds still. */
+  /** The gap between inputs that triggers tilt mode. */
   static final int TRIGGER_MS = 2_000;
 
   private final int periodMs;
@@ -15,19 +15,19 @@ public final class Tilt {
   private long untilMs;
 
   /**
-   * @param periodMs how long it holds still
+   * @param periodMs the duration of tilt mode
    */
   public Tilt(int periodMs, long nowMs) {
     this.periodMs = periodMs;
     this.lastInputMs = nowMs;
   }
 
-  /** Takes note of an input; they normally come several times a second. */
+  /** Records an input. Inputs normally arrive several times per second. */
   public void onInput(long nowMs) {
     onInput(nowMs, TRIGGER_MS, periodMs);
   }
 
-  /** The same for a sentinel whose times can be changed. */
+  /** Records an input, with a custom trigger and tilt duration. */
   public void onInput(long nowMs, long triggerMs, long holdMs) {
     long gapMs = nowMs - lastInputMs;
     lastInputMs = nowMs;
@@ -52,7 +52,7 @@ public final class Tilt {
     return sinceMs >= 0;
   }
 
-  /** For how long; -1 when not in tilt. */
+  /** Returns the time spent in tilt mode; -1 if it is not active. */
   public long activeMs(long nowMs) {
     return sinceMs < 0 ? -1 : nowMs - sinceMs;
   }

@@ -48,10 +48,10 @@ final class CapacityCheck {
   }
 
   /**
-   * Why there is no room.
+   * Checks the memory needed for planned migrations.
    *
-   * @param planned the topology with all that shall move
-   * @return for people; empty if there is room, or nobody knows
+   * @param planned the topology that contains them
+   * @return a description of the shortage; empty if memory is sufficient or unknown
    */
   static Optional<String> lack(Topology planned, SlotWeights weights, HealthMonitor monitor) {
     CapacityCheck capacity = new CapacityCheck(planned, weights, monitor);

@@ -135,7 +135,9 @@ public final class CopyPlacement {
       return new Plan(changed, handover(changed.keySet()));
     }
 
-    /** Each removal changes the copy counts that the next one depends on, so one starts at most. */
+    /**
+     * Starts at most one removal, because each changes the copy counts that the next depends on.
+     */
     private Map<String, Shard> changeVoters(Set<String> forgotten) {
       VoterChanges changes = new VoterChanges(copies, spread, forgotten);
       Map<String, Shard> changed = new HashMap<>();

@@ -52,7 +52,7 @@ public final class MasterBalance {
   }
 
   /**
-   * The next step; empty when there is none that helps.
+   * Returns the next move; empty if none improves the balance.
    *
    * @param mayTake whether a replica may become the master of its shard
    */
@@ -83,7 +83,7 @@ public final class MasterBalance {
     return Optional.empty();
   }
 
-  /** Looks for the nearest place that has at least two masters less. */
+  /** Searches for the shortest chain to a host or node with at least two fewer masters. */
   private Optional<Move> relieve(String full, int count) {
     Map<String, Move> seen = new TreeMap<>();
     ArrayDeque<String> places = new ArrayDeque<>(List.of(full));

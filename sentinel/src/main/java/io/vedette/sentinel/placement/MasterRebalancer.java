@@ -19,10 +19,10 @@ import java.util.Optional;
  * which one that is.
  */
 public final class MasterRebalancer {
-  /** How long everything has to be well after one handover before the next one. */
+  /** How long the cluster must be healthy between two handovers. */
   static final int NEXT_MS = 2_000;
 
-  /** What a handover may upset is well again after this time, or something else is wrong. */
+  /** The time that the cluster has to become healthy again after a handover. */
   private static final int SETTLE_MS = 10_000;
 
   private final VoteLedger ledger;
@@ -32,7 +32,7 @@ public final class MasterRebalancer {
   private long lookedMs;
   private long dueMs;
 
-  /** What this sentinel asked for last, as long as it may be under way. */
+  /** The last requested handover, while it may still be in progress. */
   private Optional<Move> move = Optional.empty();
 
   private long movedMs;
@@ -48,9 +48,9 @@ public final class MasterRebalancer {
   }
 
   /**
-   * The handover that is due now, if any. To be called often.
+   * Returns the handover that is due, if any. Call it periodically.
    *
-   * @param isBusy whether a leader has anything to do
+   * @param isBusy whether other leader work is pending
    */
   public Optional<Move> consider(boolean isBusy, long nowMs) {
     if (spreadAfterMs() == 0 || !stable.isFirst() || nowMs - lookedMs < StabilityCheck.LOOK_MS) {
@@ -73,7 +73,7 @@ public final class MasterRebalancer {
     return move;
   }
 
-  /** The next one may follow soon if this one has come to its end as it should. */
+  /** Checks the last handover's outcome. After a success, the next one may follow soon. */
   private void settle(Topology topology, boolean isWell, long nowMs) {
     if (isWell && nowMs - movedMs >= StabilityCheck.LOOK_MS || nowMs - movedMs >= SETTLE_MS) {
       boolean isDone =
@@ -89,7 +89,7 @@ public final class MasterRebalancer {
     }
   }
 
-  /** Nobody takes over who is less welcome as a master than the present one. */
+  /** The successor's {@code replica-priority} must be at least as good as the master's. */
   private boolean mayTake(Shard shard, CopyLocation replica) {
     if (monitor.isLeaving(replica.node())) {
       return false;

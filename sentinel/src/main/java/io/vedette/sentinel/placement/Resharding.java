@@ -27,7 +27,7 @@ import java.util.Set;
  * so migrations do not compete for a master.
  */
 public final class Resharding {
-  /** What a new owner may lack when slots change hands: writes wait until it has that as well. */
+  /** The target's maximum lag for an ownership transfer. Writes pause while it catches up. */
   private static final long MAX_BEHIND_BYTES = 4L << 20;
 
   private final HealthMonitor monitor;
@@ -38,13 +38,13 @@ public final class Resharding {
 
   // ---- requests
 
-  /** In place of a number of shards: as many as there are, but better balanced. */
+  /** A shard count that means: keep the current shards and only rebalance their slots. */
   public static final int SAME = 0;
 
   /**
-   * Why the database can't get so many shards now; empty if it can.
+   * Returns why resharding is not possible now; empty if it is.
    *
-   * @param shards or {@link #SAME}
+   * @param shards the new shard count, or {@link #SAME}
    */
   public Optional<String> rejectionReason(Topology topology, int shards, long nowMs) {
     if (topology.isNone()) {
@@ -96,10 +96,10 @@ public final class Resharding {
   }
 
   /**
-   * The same database with the shards that it lacks, still without slots, and with the moves that
-   * spread its data and its load evenly; its slots, as long as not all masters tell of these.
+   * Returns the topology with new, empty shards and with migrations that balance data and load. If
+   * a master has not reported its weight, they balance slot counts instead.
    *
-   * @param epoch of the leader that proposes it
+   * @param epoch the epoch of the proposing leader
    */
   public Topology begin(Topology topology, int shards, long epoch, long nowMs) {
     List<Announce> nodes = stayingNodes(nowMs);
@@ -136,7 +136,7 @@ public final class Resharding {
         .toList();
   }
 
-  /** A shard begins with its master; {@link CopyPlacement} gives it replicas. */
+  /** A new shard has only a master; {@link CopyPlacement} adds its replicas. */
   private static Shard shard(Topology topology, List<Announce> nodes, int k, long epoch) {
     Map<String, Integer> masters = new HashMap<>();
     Map<String, Integer> mastersByZone = new HashMap<>();
@@ -159,7 +159,7 @@ public final class Resharding {
         "shard-" + k, SlotSet.NONE, epoch, home.name(), home.incarnation(), List.of(copy));
   }
 
-  /** The same database with nothing more that shall move; what is half done is undone. */
+  /** Returns the topology with planned migrations removed and partial copies rolled back. */
   public Topology cancel(Topology topology) {
     List<SlotMove> left = new ArrayList<>();
     for (SlotMove move : topology.moves()) {
@@ -172,11 +172,11 @@ public final class Resharding {
     return topology.with(left);
   }
 
-  // ---- what time brings
+  // ---- progress of migrations
 
   /**
-   * Takes every move a step further that may go on, but for those whose slots change hands. Where
-   * nothing does, it is the same topology: each tick asks.
+   * Removes finished migrations and starts planned ones, but transfers no ownership. Called on
+   * every tick; returns the same topology if nothing changes.
    */
   public Topology advance(Topology topology) {
     if (topology.moves().isEmpty()) {
@@ -218,7 +218,7 @@ public final class Resharding {
     };
   }
 
-  /** The new owner reports that it follows the move until it has persisted the last writes. */
+  /** The target reports FOLLOWING until it has persisted the last migrated writes. */
   private boolean isSaved(Topology topology, SlotMove move) {
     return report(topology, move.to()).isPresent()
         && !is(topology, move, move.to(), SlotMoveProgress.Stage.FOLLOWING);
@@ -232,7 +232,7 @@ public final class Resharding {
     return to.voters().nodes().size() >= wanted;
   }
 
-  /** The last ones, as those after them would otherwise listen on other ports. */
+  /** Removes only trailing empty shards, because a shard's index determines its port. */
   private static Topology withoutEmptyShards(Topology topology) {
     if (topology.isNone() || !topology.shards().getLast().slots().isEmpty()) {
       return topology;
@@ -246,7 +246,7 @@ public final class Resharding {
     return shards.size() == topology.shards().size() ? topology : topology.withShards(shards);
   }
 
-  /** Moves whose slots may change hands: the new owner has all but what is on its way. */
+  /** Returns the migrations whose target has nearly caught up and can take ownership. */
   public List<SlotMove> ready(Topology topology) {
     return topology.moves().stream()
         .filter(move -> move.phase() == Phase.COPYING)
@@ -272,14 +272,14 @@ public final class Resharding {
     return progress(topology, move, shard).filter(told -> told.stage() == stage).isPresent();
   }
 
-  /** What a shard's master says of a move. */
+  /** Returns the migration progress that a shard's master has reported. */
   public Optional<SlotMoveProgress> progress(Topology topology, SlotMove move, String shard) {
     return report(topology, shard)
         .flatMap(
             told -> told.moves().stream().filter(m -> m.move().equals(move.since())).findFirst());
   }
 
-  /** What the present master of a shard said last, if it is well. */
+  /** Returns the appointed master's last report in the current epoch, unless it is down. */
   private Optional<HealthReport> report(Topology topology, String name) {
     Shard shard = topology.shard(name).orElseThrow();
     return monitor

@@ -16,18 +16,18 @@ import java.util.Optional;
  * @param commands the shard that receives the most commands
  */
 record ShardImbalance(boolean isKnown, Most data, Most commands) {
-  /** Nobody is disturbed for less than that beyond a shard's part. */
+  /** The minimum excess over a shard's fair share that justifies rebalancing. */
   private static final long MIN_BYTES = 64L << 20;
 
   private static final long MIN_COMMANDS_PER_SECOND = 5_000;
 
-  /** How many times its part a shard may have before slots move unasked. */
+  /** The multiple of its fair share above which a shard triggers automatic rebalancing. */
   private static final double BOUND = 1.3;
 
   /**
-   * The shard that has most.
+   * The shard with the highest value.
    *
-   * @param part what each would have if all had the same
+   * @param part the fair share, which is the average over all shards
    */
   record Most(String shard, long has, double part) {
     private Most with(String other, long otherHas, int shards) {
@@ -62,12 +62,12 @@ record ShardImbalance(boolean isKnown, Most data, Most commands) {
     return new ShardImbalance(isKnown, data, commands);
   }
 
-  /** Whether slots should move though nobody asked for it. */
+  /** Whether the imbalance justifies automatic rebalancing. */
   boolean isTooLarge() {
     return isKnown && (data.isTooMuch(MIN_BYTES) || commands.isTooMuch(MIN_COMMANDS_PER_SECOND));
   }
 
-  /** For people. */
+  /** Returns a human-readable description. */
   String text() {
     return String.format(
         Locale.ROOT,

@@ -23,34 +23,34 @@ import java.util.Map;
  * a whole share keeps that slot and gives away others.
  */
 final class SlotPlan {
-  /** A giver and a taker, by their places in the topology. */
+  /** The indexes of a source and a target shard. */
   private record Pair(int from, int to) {}
 
-  /** What a shard may have too much, as a part of what it should have. */
+  /** The tolerated excess, as a fraction of a shard's fair share. */
   private static final double TOLERANCE = 0.05;
 
-  /** What the fullest shards have too much before it is worth while to even that out. */
+  /** The excess, as a fraction of the fair share, at which rebalancing becomes worthwhile. */
   private static final double UNEVEN = 0.2;
 
-  /** Of what the fullest shards have too much, so much must go, or nothing does. */
+  /** The fraction of the heaviest shards' excess that a worthwhile plan must remove. */
   private static final double MIN_GAIN = 0.2;
 
-  /** What a difference in the number of slots counts beside others. */
+  /** The importance of slot counts relative to data and load. */
   private static final double SLOTS_COUNT = 0.05;
 
-  /** Slots from the midst must fit so much better than the last ones, or shards get frayed. */
+  /** Lower slots must beat the gain of higher ones by this factor, which limits fragmentation. */
   private static final double BETTER = 2;
 
-  /** Where data and load lie in different places, they are dealt out in such parts of a shard. */
+  /** Slots that fit nowhere are assigned in batches of a fair share divided by this number. */
   private static final int HELPINGS = 8;
 
   /**
-   * What moves at once. A master keeps what clients write while its keys are copied, and drops the
-   * copy when that gets too much; the new owner holds what has come and is not taken yet.
+   * The preferred maximum size of a migration. The source buffers client writes during the copy and
+   * aborts if there are too many. The target buffers the data that it has not applied.
    */
   private static final long PART_BYTES = 256L << 20;
 
-  /** Between two shards: for each of them all keys are looked at several times. */
+  /** Limits the migrations between two shards, because each scans all keys several times. */
   private static final int MAX_PARTS = 8;
 
   private final Topology topology;
@@ -62,13 +62,11 @@ final class SlotPlan {
   private final double[] before;
   private final Map<Pair, SlotSet> moved = new LinkedHashMap<>();
 
-  /** Who is being filled. */
+  /** The index of the shard that is currently being filled. */
   private int taker;
 
   /**
-   * Plans.
-   *
-   * @param shards that shall have slots, of those that there are
+   * @param shards how many of the topology's first shards should own slots
    */
   SlotPlan(Topology topology, SlotWeights weights, int shards) {
     this.topology = topology;
@@ -93,7 +91,7 @@ final class SlotPlan {
     over.forEach((from, pieces) -> pieces.forEach(piece -> give(from, piece)));
   }
 
-  /** Of every kind of weight; 0 for shards that shall have none. */
+  /** Returns a shard's fair share of each normalized weight; 0 if it is being emptied. */
   private int part(int shard) {
     return shard < shards ? SlotSet.even(shard, shards).size() : 0;
   }
@@ -103,7 +101,7 @@ final class SlotPlan {
     return weights.pieces(slots[from]);
   }
 
-  /** Takes from a shard what brings it nearest to its part, again and again. */
+  /** Greedily removes the slots that bring a shard closest to its fair share. */
   private List<Piece> release(int from) {
     List<Piece> released = new ArrayList<>();
     List<Piece> own = weights.pieces(slots[from]);
@@ -146,12 +144,12 @@ final class SlotPlan {
     return maximum;
   }
 
-  /** Slots of a piece that are no more than a small part of a shard, or a single one. */
+  /** Returns how many slots to assign at once to a shard without headroom; at least one. */
   private long helping(Piece piece, int shard) {
     return weights.areEqual() ? piece.size() : Math.max(1, headroom(piece, shard, 0) / HELPINGS);
   }
 
-  /** How many slots like these a shard can have before it has too much of anything. */
+  /** Returns how many such slots a shard can take before any weight exceeds its fair share. */
   private long headroom(Piece piece, int shard, double share) {
     double headroom = Double.MAX_VALUE;
     for (int kind = 0; kind < counts.length; kind++) {
@@ -177,7 +175,7 @@ final class SlotPlan {
     }
   }
 
-  /** The shard that has least of what these slots have. */
+  /** Returns the shard that is lightest in the kinds of weight that these slots carry. */
   private int neediest(Piece piece) {
     int best = 0;
     for (int i = 1; i < shards; i++) {
@@ -206,7 +204,7 @@ final class SlotPlan {
     return counts[kind] == 1 ? has[shard][kind] / part(shard) : 0;
   }
 
-  /** What the fullest shard has too much of each kind, in parts. */
+  /** Returns the largest excess of each kind of weight, as a fraction of the fair share. */
   private double[] over() {
     double[] over = new double[counts.length];
     for (int kind = 0; kind < counts.length; kind++) {
@@ -217,7 +215,7 @@ final class SlotPlan {
     return over;
   }
 
-  /** Whether it makes a difference to the shards that have most; a heavy slot may keep it so. */
+  /** Whether the plan relieves the heaviest shards enough. One heavy slot can prevent that. */
   boolean isWorthIt() {
     double sum = Arrays.stream(before).sum();
     return Arrays.stream(before).anyMatch(over -> over >= UNEVEN)
@@ -225,12 +223,12 @@ final class SlotPlan {
   }
 
   /**
-   * What is to move.
+   * Returns the planned migrations.
    *
-   * @param epoch of the leader that proposes it
+   * @param epoch the epoch of the proposing leader
    */
   List<SlotMove> moves(long epoch) {
-    // Names that no earlier plan of the same epoch has given.
+    // Choose migration ids that no earlier plan in this epoch has used.
     long earlier =
         topology.version().epoch() == epoch ? topology.version().revision() * SlotRange.SLOTS : 0;
     List<SlotMove> moves = new ArrayList<>();
@@ -249,7 +247,7 @@ final class SlotPlan {
     return moves;
   }
 
-  /** Slots that go the same way, in parts that are copied in a short while. */
+  /** Splits the slots of one source and target into migrations that can be copied quickly. */
   private List<SlotSet> parts(SlotSet all) {
     long maximum = Math.max(PART_BYTES, weights.bytes(all) / MAX_PARTS);
     List<SlotSet> parts = new ArrayList<>();
@@ -263,7 +261,7 @@ final class SlotPlan {
     return parts;
   }
 
-  /** How many of the last slots have no more than so many bytes; one at least. */
+  /** Returns how many of the highest slots fit in {@code maximum} bytes; at least one. */
   private int fitting(SlotSet slots, long maximum) {
     int fits = 1;
     int tooMany = slots.size();

@@ -34,9 +34,9 @@ public final class SlotRebalancer {
   }
 
   /**
-   * Whether slots should move now. To be asked often.
+   * Whether rebalancing should start now. Call it periodically.
    *
-   * @param isBusy whether a leader has anything to do
+   * @param isBusy whether other leader work is pending
    */
   public boolean isDue(boolean isBusy, long nowMs) {
     Topology topology = ledger.committed();

@@ -18,17 +18,17 @@ import java.util.function.Function;
  * slots.
  */
 final class SlotWeights {
-  /** What is to be even. */
+  /** The quantities to balance. */
   enum Kind {
     BYTES,
     COMMANDS,
-    /** Counts little beside the others: what comes later will be spread by it. */
+    /** The slot count, a minor factor that determines how future keys are distributed. */
     SLOTS
   }
 
   private static final int KINDS = Kind.values().length;
 
-  /** With less on each shard, nobody needs it even, and what is measured says little. */
+  /** Below this average per shard, the data size is ignored as insignificant. */
   private static final long MIN_BYTES = 1L << 20;
 
   private static final long MIN_COMMANDS_PER_MINUTE = 60_000;
@@ -45,10 +45,10 @@ final class SlotWeights {
   }
 
   /**
-   * As the masters tell.
+   * Computes the weights from the masters' reports.
    *
-   * @param told what each of them has said of its slots
-   * @return empty as long as one of them has said nothing
+   * @param told returns the weight that a shard's master has reported
+   * @return empty if a report is missing
    */
   static Optional<SlotWeights> of(Topology topology, Function<Shard, Optional<CopyWeight>> told) {
     SlotWeights weights = new SlotWeights();
@@ -67,7 +67,7 @@ final class SlotWeights {
     return Optional.of(weights);
   }
 
-  /** What a band has is shared by its slots equally. */
+  /** Distributes each band's weight evenly over its slots. */
   private void add(SlotSet own, CopyWeight weight) {
     int from = 0;
     for (SlotBand band : weight.bands()) {
@@ -95,7 +95,7 @@ final class SlotWeights {
     }
   }
 
-  /** Whether there is enough of it to be spread. */
+  /** Whether this kind of weight is large enough to be balanced. */
   boolean counts(Kind kind) {
     return sums[kind.ordinal()] > 0;
   }
@@ -116,13 +116,13 @@ final class SlotWeights {
     return sum;
   }
 
-  /** What keys of these slots take; 0 where bytes do not count. */
+  /** Returns the estimated data size of these slots; 0 if data size is not being balanced. */
   long bytes(SlotSet slots) {
     int bytes = Kind.BYTES.ordinal();
     return (long) (of(slots)[bytes] * sums[bytes] / SlotRange.SLOTS);
   }
 
-  /** Slots that weigh the same each. */
+  /** A group of slots of equal weight. */
   static final class Piece {
     final double[] each;
     private SlotSet slots;
@@ -138,12 +138,12 @@ final class SlotWeights {
       return size;
     }
 
-    /** Takes its last slots away, as a piece. */
+    /** Removes the highest slots and returns them as a new piece. */
     Piece split(int count) {
       return new Piece(each, take(count));
     }
 
-    /** Takes its last slots away. */
+    /** Removes and returns the highest slots. */
     SlotSet take(int count) {
       SlotSet taken = slots.last(count);
       slots = slots.without(taken);
@@ -152,7 +152,7 @@ final class SlotWeights {
     }
   }
 
-  /** Splits slots where their weight changes; in their order. */
+  /** Splits the slots into runs of equal weight, in ascending order. */
   List<Piece> pieces(SlotSet slots) {
     List<Piece> pieces = new ArrayList<>();
     int[] piece = {-1, -1};

@@ -29,7 +29,7 @@ final class StabilityCheck {
   private final SentinelConfig config;
   private final HealthMonitor monitor;
 
-  /** How much each master had at the last look. */
+  /** Each master's replication offset at the previous check. */
   private Map<String, Long> offsets = Map.of();
 
   StabilityCheck(SentinelConfig config, HealthMonitor monitor) {
@@ -37,7 +37,7 @@ final class StabilityCheck {
     this.monitor = monitor;
   }
 
-  /** While all sentinels hear each other, all agree that it is the first of them who acts. */
+  /** Whether this sentinel is the voter with the lowest address, which does the rebalancing. */
   boolean isFirst() {
     return monitor.electorate().voters().stream()
         .min(Comparator.<Endpoint>naturalOrder())
@@ -76,7 +76,7 @@ final class StabilityCheck {
         .isPresent();
   }
 
-  /** What a copy that is well and obeys the present epoch said last. */
+  /** Returns a copy's last report if it is up, in the current epoch and has a healthy disk. */
   Optional<HealthReport> report(Shard shard, CopyLocation copy) {
     return monitor
         .copy(shard.name(), copy.node())

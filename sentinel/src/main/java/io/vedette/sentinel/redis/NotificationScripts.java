@@ -27,7 +27,7 @@ final class NotificationScripts {
   private static final int MAX_QUEUED = 256;
   private static final int MAX_ATTEMPTS = 10;
 
-  /** The status by which a program asks to be run again. */
+  /** The exit status with which a script requests a retry. */
   private static final int AGAIN = 1;
 
   private static final class Job {
@@ -48,7 +48,9 @@ final class NotificationScripts {
   private final File folder;
   private final ToLongFunction<SentinelInterval> periodsMs;
 
-  /** A start takes tens of milliseconds on a busy machine, and a failover has a dozen of them. */
+  /**
+   * Starts scripts off-thread: each start can take tens of milliseconds, and a failover has many.
+   */
   private final Executor starter =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("programs").daemon().factory());
 
@@ -151,7 +153,7 @@ final class NotificationScripts {
     }
   }
 
-  /** SENTINEL PENDING-SCRIPTS. */
+  /** Writes the reply to SENTINEL PENDING-SCRIPTS. */
   void describe(long nowMs, ReplyBuffer out) {
     out.array(running.size() + queued.size());
     for (Job job : Stream.concat(running.stream(), queued.stream()).toList()) {

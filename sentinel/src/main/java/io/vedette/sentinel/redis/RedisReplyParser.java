@@ -20,7 +20,7 @@ final class RedisReplyParser implements ReconnectingConnection.Reader {
   private int toSkip;
 
   /**
-   * @param toSkip how many replies are those of the greeting
+   * @param toSkip the number of handshake replies to discard
    */
   RedisReplyParser(int toSkip, Consumer<RedisReply> replies) {
     this.toSkip = toSkip;

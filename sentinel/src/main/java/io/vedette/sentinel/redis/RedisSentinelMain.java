@@ -41,11 +41,11 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts a sentinel of plain Redis masters. */
+/** Starts a sentinel that monitors plain Redis masters. */
 public final class RedisSentinelMain {
   private static final int ID_BYTES = 20;
 
-  /** These say that a file is for a sentinel of a database of Vedette. */
+  /** The directives that identify the configuration file of a Vedette cluster's sentinel. */
   private static final Set<String> OF_VEDETTE =
       Set.of("name", "database", "control-port", "sentinels", "join");
 
@@ -56,10 +56,10 @@ public final class RedisSentinelMain {
   }
 
   /**
-   * Starts it if the arguments name a {@code sentinel.conf} of Redis's kind.
+   * Starts the sentinel if the arguments name a Redis-style {@code sentinel.conf}.
    *
    * @param arguments {@code FILE [--directive value]...}
-   * @return empty if the file is one for a sentinel of Vedette's own
+   * @return empty if the file configures a Vedette cluster's sentinel
    */
   public static Optional<ActorSystem<?>> start(List<String> arguments)
       throws ConfigException, IOException {
@@ -74,7 +74,7 @@ public final class RedisSentinelMain {
         .anyMatch(line -> line.problem() == null && OF_VEDETTE.contains(line.name()))) {
       return Optional.empty();
     }
-    // Before the directives, whose classes have loggers.
+    // Must run before the directive classes are loaded, because they create loggers.
     ServerLog.install();
     ServerLog.markSentinel();
     return Optional.of(new RedisSentinelMain(new RedisSentinelSettings(file, lines)).start());
@@ -87,7 +87,7 @@ public final class RedisSentinelMain {
     RedisSentinelCore sentinelCore = sentinelCore(id);
     EventLoop loop = Transport.NIO.newEventLoops(1, "api").next();
     RedisSentinelAdapter outside = new RedisSentinelAdapter(loop, identity(id));
-    // The port first: where it is taken, the file may be that of a sentinel that runs.
+    // Bind first: if the port is in use, the file may belong to a running sentinel.
     open(outside.port);
     StateFile file = new StateFile(settings.file);
     file.write(sentinelCore.lines());
@@ -115,7 +115,7 @@ public final class RedisSentinelMain {
           "the directory " + settings.dir() + " specified by 'dir' does not exist");
     }
     if (System.getenv(Systemd.SOCKET) != null) {
-      // Every kind of sentinel tells systemd whenever that wants it.
+      // Like a cluster's sentinel, notify systemd whenever it provides a socket.
       settings.values.put(ServiceDirectives.SUPERVISED, Supervision.SYSTEMD);
     }
     Service service = new Service(settings.values, settings.dir());
@@ -188,7 +188,7 @@ public final class RedisSentinelMain {
           || settings.get(ServiceDirectives.DAEMONIZE)) {
         throw e;
       }
-      // Where redis-sentinel tells it.
+      // Like redis-sentinel, report the error in the log file.
       log().error(e.getMessage());
       System.exit(1);
     }

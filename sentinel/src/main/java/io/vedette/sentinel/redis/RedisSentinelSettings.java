@@ -23,7 +23,7 @@ final class RedisSentinelSettings {
       Directive.number("acllog-max-len", 128, 0, Long.MAX_VALUE);
   static final String USER = "user";
 
-  /** What is found in the files of Redis's sentinels, and means nothing to those either. */
+  /** Server directives that occur in Redis Sentinel's files, where they also have no effect. */
   private static final List<String> OF_SERVERS =
       List.of(
           "enable-debug-assert",

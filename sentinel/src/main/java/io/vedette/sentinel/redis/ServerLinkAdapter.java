@@ -31,7 +31,7 @@ final class ServerLinkAdapter {
   private final ReconnectingConnection hellos;
 
   /**
-   * @param name by which operators know the connections
+   * @param name identifies the connections in CLIENT LIST
    */
   ServerLinkAdapter(
       EventLoop loop,

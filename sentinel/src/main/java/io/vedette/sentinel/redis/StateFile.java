@@ -22,10 +22,10 @@ final class StateFile {
 
   private final Path file;
 
-  /** The lines of other directives that are changed and not written yet, by their names. */
+  /** Unsaved lines of directives other than {@code sentinel}, by directive name. */
   private final Map<String, List<String>> changed = new LinkedHashMap<>();
 
-  /** After a failed write the file may read well, and not be on the disk. */
+  /** Set after a failed write, when the file may look current without being durable. */
   private boolean isInDoubt;
 
   StateFile(Path path) {
@@ -36,12 +36,12 @@ final class StateFile {
     return file;
   }
 
-  /** The next write puts these in the place of all lines of a directive. */
+  /** Replaces all lines of a directive at the next write. */
   void change(String directive, List<String> lines) {
     changed.put(directive, lines);
   }
 
-  /** Puts the state into the file; durable when this returns. */
+  /** Writes the state to the file, and returns when it is durable. */
   void write(List<StateLine> state) throws IOException {
     String present = Files.readString(file, StandardCharsets.ISO_8859_1);
     String next = rewrite(present, state);
@@ -56,7 +56,7 @@ final class StateFile {
     changed.clear();
   }
 
-  /** The new text of a file whose present text is given; one char a byte. */
+  /** Returns the updated file content. Both texts have one char per byte. */
   static String rewrite(String present, List<StateLine> state) {
     Map<List<String>, StateLine> missing = new LinkedHashMap<>();
     state.forEach(line -> missing.put(StateLine.subject(line.words()), line));
@@ -79,7 +79,7 @@ final class StateFile {
     return String.join("\n", lines) + "\n";
   }
 
-  /** The text with other lines for a directive, where its first one stood. */
+  /** Replaces all lines of a directive, at the position of its first line. */
   static String replace(String present, String directive, List<String> wanted) {
     List<String> lines = new ArrayList<>();
     int place = -1;

@@ -26,10 +26,10 @@ import java.util.function.Supplier;
  * connections. Thread-safe; listeners run on the event loop.
  */
 public final class ReconnectingConnection {
-  /** Hears what becomes of it. */
+  /** Receives the connection's state changes. */
   public interface Listener {
     /**
-     * @param localHost this side's address
+     * @param localHost the local address
      */
     void onConnected(String localHost);
 
@@ -38,7 +38,7 @@ public final class ReconnectingConnection {
     void refused();
   }
 
-  /** Takes what comes on one connection; the bytes are good during the call only. */
+  /** Receives the input of one connection. The bytes are valid only during the call. */
   @FunctionalInterface
   public interface Reader {
     void read(ByteBuffer bytes) throws ProtocolException;
@@ -69,8 +69,8 @@ public final class ReconnectingConnection {
   private boolean isEnded;
 
   /**
-   * @param greeting what is sent first each time
-   * @param readers makes for each connection what takes its bytes; one that throws has it closed
+   * @param greeting the handshake to send on each new connection
+   * @param readers creates a reader per connection; if the reader throws, the connection is closed
    */
   public ReconnectingConnection(
       EventLoop loop,
@@ -104,9 +104,9 @@ public final class ReconnectingConnection {
   }
 
   /**
-   * Sends bytes if this is still the connection that they are meant for.
+   * Sends bytes, unless the intended connection has closed.
    *
-   * @param opening which of those that followed each other, from 1
+   * @param opening the number of that connection, starting at 1
    */
   public void send(int opening, byte[] bytes) {
     loop.execute(
@@ -117,12 +117,11 @@ public final class ReconnectingConnection {
         });
   }
 
-  /** Closes the connection; the next one follows. */
   public void reconnect() {
     loop.execute(this::hangUp);
   }
 
-  /** Closes it for good; the listener hears no more. */
+  /** Closes the connection permanently. The listener receives no further events. */
   public void close() {
     loop.execute(
         () -> {
@@ -166,7 +165,7 @@ public final class ReconnectingConnection {
         listener.refused();
       }
     } else if (isConnectedToItself(attempt.channel())) {
-      // Nobody listens, and the kernel happened to give this socket the very port it looks for.
+      // TCP self-connect: the port has no listener, and the kernel chose it as the local port.
       attempt.channel().close();
       listener.refused();
       retryLater();
@@ -192,8 +191,8 @@ public final class ReconnectingConnection {
     }
     closedNanos = System.nanoTime();
     listener.closed();
-    // A port that accepts and closes again, such as one with too many clients, is not pestered.
-    // Once it may be a dying process, whose port outlasts its connections by a moment.
+    // Back off if connections keep closing at once, as at a client limit. The first time, retry
+    // immediately: a dying process may close its listener just after its connections.
     boolean isBrief = System.nanoTime() - openedNanos < TimeUnit.MILLISECONDS.toNanos(RETRY_MS);
     boolean isHabit = isBrief && wasBrief;
     wasBrief = isBrief;

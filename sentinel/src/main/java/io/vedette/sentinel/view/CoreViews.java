@@ -115,8 +115,8 @@ public final class CoreViews implements SentinelViews {
   }
 
   /**
-   * Proxies to which clients of the database can turn as well. One alone stands in for itself: a
-   * master without replicas would be taken for data without a copy.
+   * Returns the other live proxies, which are listed as the database's replicas. A single proxy is
+   * listed as its own replica, because clients would otherwise assume unreplicated data.
    */
   private List<Member> responders(Member front) {
     List<Member> others =
@@ -348,7 +348,7 @@ public final class CoreViews implements SentinelViews {
     String acting = move.phase() == SlotMove.Phase.CLEANING ? move.from() : move.to();
     Optional<SlotMoveProgress> progress =
         reconciler.resharding().progress(topology(), move, acting);
-    // The new owner still saves while the old owner deletes.
+    // The target may still be persisting the keys while the source deletes them.
     String trouble =
         progress
             .filter(told -> !told.trouble().isEmpty())

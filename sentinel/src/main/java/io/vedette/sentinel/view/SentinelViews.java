@@ -26,13 +26,13 @@ public interface SentinelViews {
 
   Optional<SequencedMap<String, String>> master(String name);
 
-  /** Empty optional for an unknown name. */
+  /** Returns the state of each replica; an empty optional for an unknown name. */
   Optional<List<SequencedMap<String, String>>> replicas(String name);
 
   /** The copies of a shard, its master first; empty for an unknown name. */
   List<CopyView> copies(String shard);
 
-  /** What the slots of a shard weigh; empty as long as its master has not said. */
+  /** Returns a shard's size and load; empty until its master reports them. */
   default Optional<CopyWeight> weight(String shard) {
     return copies(shard).stream()
         .findFirst()
@@ -55,13 +55,13 @@ public interface SentinelViews {
   /** Why the disk keeps this sentinel from voting; empty when it does not. */
   String diskStall();
 
-  /** How many replicas each shard shall have. */
+  /** Returns the desired number of replicas per shard. */
   int replicas();
 
-  /** Nodes that shall leave the database. */
+  /** Returns the nodes that have been asked to leave the database. */
   LeavingNodes leaving();
 
-  /** Slots that move between shards, in the order in which they do. */
+  /** Returns the slot migrations in execution order. */
   List<MoveView> moves();
 
   /** Every process of the database, this sentinel among them. */

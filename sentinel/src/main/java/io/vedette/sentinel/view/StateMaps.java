@@ -100,7 +100,7 @@ final class StateMaps {
     return map;
   }
 
-  /** A proxy that stands in for another, whose place it takes when that ends. */
+  /** Describes a standby proxy as a replica of the advertised one. */
   SequencedMap<String, String> responder(
       Endpoint endpoint, long incarnation, long lastSeenMs, Endpoint front) {
     SequencedMap<String, String> map = new LinkedHashMap<>();

@@ -28,7 +28,7 @@ final class ApiFixture implements AutoCloseable {
         next.bind(List.of("127.0.0.1"), free);
         opened = next;
       } catch (IOException e) {
-        // Somebody else has taken the port meanwhile.
+        // Another process has taken the port in the meantime.
         if (attempt == ATTEMPTS) {
           throw e;
         }

@@ -34,7 +34,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
-/** A sentinel of one shard with a replica, and a proxy, that answers from a thread of its own. */
+/** A fake sentinel with one shard, one replica and a proxy. It replies on its own thread. */
 final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseable {
   static final Endpoint PROXY = new Endpoint("127.0.0.1", 6379);
   private static final Endpoint CONTROL = new Endpoint("127.0.0.1", 9001);

@@ -16,7 +16,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisSentinelPool;
 
-/** Unmodified clients at our API. */
+/** Tests the Sentinel API with unmodified client libraries. */
 class RealClientsTest {
   private static final int WAIT_TIMEOUT_MS = 60_000;
 
@@ -31,7 +31,7 @@ class RealClientsTest {
     try (ApiFixture shard = new ApiFixture("", 100);
         ApiFixture later = new ApiFixture("", 100);
         ApiFixture api = new ApiFixture("", 100)) {
-      // Two more of our ports stand in for masters: the pool only connects and says hello.
+      // Two more API ports act as masters, because the pool only performs a handshake.
       api.sentinel.master = new Endpoint("127.0.0.1", shard.port);
       try (JedisSentinelPool pool =
           new JedisSentinelPool("shard-0", Set.of("127.0.0.1:" + api.port))) {

@@ -26,7 +26,7 @@ final class RespProbe implements AutoCloseable {
     in = new BufferedInputStream(socket.getInputStream());
   }
 
-  /** Sends a command of words and reads one reply. */
+  /** Sends a space-separated command and reads one reply. */
   String call(String command) throws IOException {
     send(command);
     return read();

@@ -27,11 +27,11 @@ class ReplicaSelectorTest {
     "true,1,200,100, true,1,200,10, b", // priority breaks a tie
     "true,1,200,100, true,1,200,100, a", // then the name
     "true,1,201,100, true,1,200,1, a", // but only a tie
-    "true,1,100,100, false,1,900,100, b", // what a restarted copy read from its files counts
-    "true,1,900,100, false,2,100,100, b", // and of a later history all the more
+    "true,1,100,100, false,1,900,100, b", // data loaded from disk counts
+    "true,1,900,100, false,2,100,100, b", // a later history on disk wins too
     "true,1,900,100, false,1,900,100, a", // an intact copy wins a tie
     "true,1,200,0, true,1,200,100, b", // priority 0 is never chosen
-    "false,0,0,100, false,0,0,100, a", // a whole restart: somebody has to begin
+    "false,0,0,100, false,0,0,100, a", // all copies are empty, but one must win
   })
   void theCopyWithTheMostDataWins(
       boolean intactA,

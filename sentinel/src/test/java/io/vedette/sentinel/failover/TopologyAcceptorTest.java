@@ -53,7 +53,7 @@ class TopologyAcceptorTest {
   private static final Shard BEFORE =
       new Shard("shard-0", SlotSet.even(0, 1), 6, "a", 1, List.of(copy("a", 11), copy("b", 12)));
 
-  /** What the leader of epoch 7 left half done, as that of epoch 8 proposes it again. */
+  /** The unfinished change of epoch 7, which the leader of epoch 8 proposes again. */
   private static final Shard AFTER = BEFORE.withMaster("b", 2, 7);
 
   private static final Propose PROPOSAL =

@@ -29,7 +29,7 @@ class FileJournalTest {
 
   private record Note(String text, ActorRef<String> replyTo) {}
 
-  /** Appends each text to one string; an empty text only asks for it. */
+  /** Appends each text to its state. An empty text only queries the state. */
   private static final class Notes extends EventSourcedBehavior<Note, String, String> {
     Notes() {
       super(PersistenceId.ofUniqueId(ID));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class MasterBalanceTest {
 
-  /** Each shard as the numbers of its hosts, that of the master first. */
+  /** Each array lists the host numbers of a shard's copies, master first. */
   private static Topology topology(int[]... shards) {
     List<Shard> all = new ArrayList<>();
     for (int k = 0; k < shards.length; k++) {

@@ -62,7 +62,7 @@ class SlotPlanTest {
     return moved(topology, new SlotPlan(topology, weights(topology), shards).moves(7));
   }
 
-  /** How many times its part the shard has that has most. */
+  /** Returns the heaviest shard's weight as a multiple of the fair share. */
   private static double maximum(long[] weight, Topology topology, int shards) {
     double all = Arrays.stream(weight).sum();
     double maximum = 0;

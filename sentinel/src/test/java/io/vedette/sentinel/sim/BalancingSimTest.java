@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Test;
 
-/** Shards whose keys are much more, or much busier, than others' get even, and then rest. */
+/** Checks that rebalancing evens out skewed data and load, and then stops. */
 class BalancingSimTest {
   private static final int SEEDS = 5;
   private static final int AFTER_MS = 5_000;
@@ -40,7 +40,7 @@ class BalancingSimTest {
     assertThat(cluster.topology().moves()).isEmpty();
   }
 
-  /** How many times its part the shard has that has most. */
+  /** Returns the heaviest shard's weight as a multiple of the fair share. */
   private static double maximum(Topology topology, IntToDoubleFunction weight) {
     double all = 0;
     double maximum = 0;
@@ -53,7 +53,7 @@ class BalancingSimTest {
     return maximum * topology.shards().size() / all;
   }
 
-  /** Begins with slots that moved once, since others never move unasked. */
+  /** Reshards once first, because that enables automatic rebalancing. */
   private static Cluster skewed(long seed, int balanceAfterMs) {
     Cluster cluster = ready(seed, balanceAfterMs);
     assertThat(reshard(cluster, 4)).isEmpty();

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Strikes a cluster with random faults of the chosen kinds. Unless double faults are wanted, a node
- * crashes only while every copy lives and holds every acknowledged write, so that none may ever be
- * lost.
+ * Injects random faults of the chosen kinds into a cluster. Unless double faults are enabled, a
+ * node crashes only while every copy is up and has all acknowledged writes, so none may be lost.
  */
 final class Chaos {
   enum Fault {
@@ -22,7 +21,7 @@ final class Chaos {
     RESTART,
     PAUSE_NODE,
     PAUSE_SENTINEL,
-    /** Two nodes stand still, each for about as long as it takes to give a copy up. */
+    /** Two nodes pause, each for about the time after which a copy is considered failed. */
     STUTTER,
     /** A node's machine is suspended. */
     SLEEP_NODE,
@@ -32,20 +31,20 @@ final class Chaos {
     HEAL_NETWORK,
     LOSSY_NETWORK,
     HANDOVER,
-    /** Messages take as long as candidacies, so that several sentinels stand in one epoch. */
+    /** Messages are as slow as the election timeout, so several candidates run in one epoch. */
     SLOW_NETWORK,
-    /** All sentinels are asked for handovers at the same instant: none gives way to another. */
+    /** All sentinels receive handover requests at once and compete for leadership. */
     RIVAL_HANDOVERS,
     /** A sentinel restarts in milliseconds, with nothing but what is on its disk. */
     BLINK_SENTINEL,
-    /** A sentinel gets to run now and then. */
+    /** A sentinel is starved of CPU time. */
     STARVE_SENTINEL,
     /** A sentinel's writes take up to three seconds. */
     SLOW_DISK,
-    /** A sentinel's disk takes nothing. */
+    /** A sentinel's disk writes never complete. */
     FULL_DISK,
     HEAL_DISKS,
-    /** The copies of a node are at work on long commands. */
+    /** A node's copies are busy with slow commands. */
     BUSY_NODE,
     /** One or two sentinels start, each with an arbitrary part of the others as its contacts. */
     ADD_SENTINELS,
@@ -53,13 +52,13 @@ final class Chaos {
     REMOVE_SENTINELS,
     /** See {@link StaleTail}. */
     STALE_TAIL,
-    /** The database gets another number of shards. */
+    /** The number of shards changes. */
     RESHARD,
-    /** Slots stay where they are. */
+    /** All slot migrations are canceled. */
     CANCEL_RESHARD,
-    /** From now on connections between masters break so long that all must be copied anew. */
+    /** From now on, slot migrations randomly lose their position and must restart. */
     FORGETFUL_MASTERS,
-    /** From now on something else happens just when slots are about to change hands. */
+    /** From now on, other faults occur just as slot ownership is being transferred. */
     AT_PROMISES
   }
 
@@ -85,7 +84,7 @@ final class Chaos {
     this.faults = faults;
   }
 
-  /** A few seconds of faults, some of them close together. */
+  /** Injects faults over a few seconds, some in quick succession. */
   void strike(int count) {
     World world = cluster.world;
     for (int i = 0; i < count; i++) {
@@ -215,7 +214,7 @@ final class Chaos {
     }
   }
 
-  /** Before the slots have changed hands, or just behind. */
+  /** May inject a fault just before or after the ownership transfer. */
   private void strikeSoon() {
     World world = cluster.world;
     Fault fault = AT_PROMISE.get(world.random.nextInt(AT_PROMISE.size()));

@@ -121,7 +121,7 @@ class ChaosSimTest {
 
     Cluster cluster(long seed) {
       if (this == STUTTERS) {
-        // Shards fail one after the other, and none can do without either of its copies.
+        // Shards fail in sequence, and each needs both of its copies for a majority.
         return new Cluster(seed, seed % 2 == 0 ? 1 : 3, 5, 5, 1);
       }
       return seed % 5 == 4

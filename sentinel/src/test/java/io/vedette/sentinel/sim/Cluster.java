@@ -27,7 +27,7 @@ final class Cluster {
   /** Whether copies without disks report that no client waits for confirmation. */
   boolean isCache;
 
-  /** Longer than nodes are away in most schedules. */
+  /** Longer than the node outages in most fault schedules. */
   static final int REPLACE_AFTER_MS = 20_000;
 
   final World world;
@@ -47,24 +47,24 @@ final class Cluster {
   /** Whether nodes have disks: then acknowledged means synced by a majority. */
   final boolean hasDisks;
 
-  /** Slots whose numbers were deleted, as logs refer to them. */
+  /** The slot sets to which deletion entries in the logs refer. */
   final List<SlotSet> deletions = new ArrayList<>();
 
   /** Settings of the database, as sentinels keep them. */
   final Map<String, String> settings = new HashMap<>();
 
-  /** What masters tell of each slot: bytes, and commands a minute. Null: nothing. */
+  /** The bytes and commands per minute that masters report for each slot; null for no reports. */
   IntToDoubleFunction slotBytes;
 
   IntToDoubleFunction slotCommands = slot -> 0;
 
-  /** What each node has room for; 0: it does not say. */
+  /** The memory capacity that each node reports; 0 if unknown. */
   long roomBytes;
 
-  /** How often a master does not know any more up to where another one has read its log. */
+  /** The probability that a slot migration loses its position in the source's log. */
   double forgetting;
 
-  /** A master says that it has all keys of slots that are about to become its own. */
+  /** Runs when the target of a migration reports that it has caught up. */
   Runnable onPromise = () -> {};
 
   private long number;
@@ -157,7 +157,7 @@ final class Cluster {
     world.every(WRITE_MS, this::writeEverywhere);
   }
 
-  /** A setting of the database is changed: sentinels hear of it one after the other. */
+  /** Changes a database setting, which reaches the sentinels at different times. */
   void say(String setting, String value) {
     settings.put(setting, value);
     for (SimSentinel sentinel : sentinels.values()) {
@@ -208,7 +208,7 @@ final class Cluster {
     world.processes.remove(sentinel.control);
   }
 
-  /** One more, which is not started yet. */
+  /** Adds a node without starting it. */
   SimNode addNode() {
     int i = nodes.size() + 1;
     Endpoint control = new Endpoint(SimNode.HOST, 50_000 + i);
@@ -226,7 +226,7 @@ final class Cluster {
     return nodes.values().stream().filter(n -> n.name.equals(name)).findFirst().orElseThrow();
   }
 
-  /** An unfair client: it writes to every copy that takes itself for the master. */
+  /** Acts as an adversarial client that writes to every copy that believes it is master. */
   private void writeEverywhere() {
     if (!isWriting) {
       return;

@@ -65,7 +65,7 @@ class FailoverSimTest {
     }
   }
 
-  /** Whoever slept wakes beside its successor, with a clock that says that no time has passed. */
+  /** The old master resumes after the failover, and its monotonic clock has not advanced. */
   @Test
   void aMasterWhoseMachineSleptAcknowledgesNothingMore() {
     for (long seed = 0; seed < 50; seed++) {
@@ -119,7 +119,9 @@ class FailoverSimTest {
     }
   }
 
-  /** One leader is at work all the time, and its first seals arrive when it has given them up. */
+  /**
+   * One leader stays active throughout, and its first fence requests arrive after they time out.
+   */
   @Test
   void nodesThatStandStillOneAfterTheOtherLeaveNoCopySealed() {
     for (long seed = 0; seed < 20; seed++) {
@@ -131,7 +133,9 @@ class FailoverSimTest {
     }
   }
 
-  /** No vote was asked against it, so it has a lease again when its successor is chosen. */
+  /**
+   * No vote suspended this master's grants, so it has a lease again when a successor is selected.
+   */
   @Test
   void aMasterThatFailsBrieflyWhileALeaderIsAtOtherWorkGetsItsReplicaBack() {
     for (long seed = 0; seed < 20; seed++) {

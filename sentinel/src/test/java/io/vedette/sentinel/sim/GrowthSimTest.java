@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Nodes join a database that runs, leave it, and are lost. */
+/** Tests nodes that join, leave or fail in a running cluster. */
 class GrowthSimTest {
   private static final int SEEDS = Integer.getInteger("sim.seeds", 3);
   private static final int SHARDS = 4;
@@ -127,7 +127,7 @@ class GrowthSimTest {
     }
   }
 
-  /** It has no data yet when a master is replaced: it is not chosen, and nothing is lost. */
+  /** The new copy is still empty during the failover, so it must not be promoted. */
   @Test
   void aMasterThatDiesMeanwhileIsReplacedWithoutLoss() {
     for (long seed = 0; seed < 3 * SEEDS; seed++) {
@@ -163,7 +163,7 @@ class GrowthSimTest {
     }
   }
 
-  /** What the copy that goes had confirmed with the master alone must be elsewhere by then. */
+  /** Writes that only the master and the removed replica had must first reach another copy. */
   @Test
   void aMasterThatDiesWhileItLosesAReplicaTakesNothingWithIt() {
     for (long seed = 0; seed < 20 * SEEDS; seed++) {

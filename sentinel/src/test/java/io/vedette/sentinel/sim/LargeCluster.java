@@ -50,9 +50,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Real sentinels over so many copies that these do no more than answer: they take roles, seals and
- * leases, and always have all data. Every node is a host of its own; neighbours are in different
- * racks.
+ * Runs real sentinel cores with many minimal shard copies, which accept roles, fences and leases
+ * and are always in sync. Each node has its own host, and adjacent nodes are in different racks.
  */
 final class LargeCluster {
   private static final ThreadMXBean THREAD = ManagementFactory.getThreadMXBean();
@@ -69,7 +68,7 @@ final class LargeCluster {
   private final Map<Endpoint, Sentinel> sentinelAt = new HashMap<>();
   private final Map<String, Node> nodeOn = new HashMap<>();
 
-  /** The shards of each node in the newest topology, worked out once for all. */
+  /** The newest topology for which each node's shards are cached. */
   private Topology sorted = Topology.none();
 
   private Map<String, List<Shard>> shardsOf = Map.of();
@@ -160,14 +159,14 @@ final class LargeCluster {
     return shardsOf.getOrDefault(node, List.of());
   }
 
-  /** Runs a {@link SentinelCore}, and takes its time. */
+  /** Runs a {@link SentinelCore} and measures its CPU time. */
   final class Sentinel {
     final SentinelConfig config;
     final SentinelCore core;
     final List<String> events = new ArrayList<>();
     private final Map<String, Set<Endpoint>> livenessConnections = new HashMap<>();
 
-    /** Processor time of ticks and of everything else. */
+    /** The CPU time spent on ticks and on other inputs. */
     long tickNs;
 
     long messageNs;
@@ -233,7 +232,7 @@ final class LargeCluster {
       }
     }
 
-    /** A process has ended: the kernel of its host says so. */
+    /** Simulates a process exit: its liveness connections are closed and then refused. */
     private void refused(String host) {
       for (Endpoint copy : List.copyOf(livenessConnections.getOrDefault(host, Set.of()))) {
         perform(core.onLivenessConnectionClosed(copy, world.nowMs()));
@@ -268,12 +267,12 @@ final class LargeCluster {
       announce();
     }
 
-    /** Its host is gone without a word. */
+    /** Simulates a host failure, which closes no connections. */
     void vanish() {
       isUp = false;
     }
 
-    /** Its process ends, and its host lives. */
+    /** Simulates a process crash on a host that stays up. */
     void end() {
       isUp = false;
       sentinels.forEach(sentinel -> world.after(1, () -> sentinel.refused(control.host())));
@@ -317,7 +316,7 @@ final class LargeCluster {
                 .reply(check -> copy(check.shard()).map(copy -> copy.onCheck(check)))
                 .ifPresent(reply -> send(heartbeat.from(), reply));
         case Published _, ClusterStatus _ -> {
-          // Nobody listens.
+          // The model ignores these messages.
         }
         case CatchUp asked ->
             send(
@@ -347,7 +346,7 @@ final class LargeCluster {
     }
   }
 
-  /** Of a shard, on a node. */
+  /** A shard copy on a node. */
   final class Copy {
     private final Node node;
     private final Lease lease = new Lease(SENTINELS);

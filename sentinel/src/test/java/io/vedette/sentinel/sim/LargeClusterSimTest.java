@@ -8,8 +8,8 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sentinels of a database of many shards. Prints what they cost. {@code -Dlarge.nodes=200
- * -Dlarge.shards=1000} has it as large as the limits in the manual say.
+ * Tests sentinels with many shards and prints their cost. Use {@code -Dlarge.nodes=200
+ * -Dlarge.shards=1000} to test the documented limits.
  */
 class LargeClusterSimTest {
   private static final int NODES = Integer.getInteger("large.nodes", 40);
@@ -22,7 +22,7 @@ class LargeClusterSimTest {
     System.out.printf(Locale.ROOT, format + "%n", stats);
   }
 
-  /** What sentinels do in some time, in milliseconds of processor time a second. */
+  /** Runs the cluster and returns the sentinel load in CPU milliseconds per second. */
   private double measure(String what, int durationMs) {
     LargeCluster.Sentinel first = cluster.sentinels.getFirst();
     long messages = cluster.messages;

@@ -9,7 +9,7 @@ import io.vedette.sentinel.view.SentinelViews;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** What Prometheus and load balancers get of a sentinel while a master fails. */
+/** Tests a sentinel's metrics and readiness during a master failure. */
 class MetricsSimTest {
   private final Cluster cluster = new Cluster(5, 3, 3, 3, 2);
 

@@ -7,7 +7,7 @@ import io.vedette.protocol.topology.Topology;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Machines that are busy, disks that are slow or full, and copies that are missing for long. */
+/** Tests overloaded machines, slow or full disks, and long outages of shard copies. */
 class OrdinaryTroubleSimTest {
   private static final int SEEDS = 10;
 
@@ -116,7 +116,7 @@ class OrdinaryTroubleSimTest {
     }
   }
 
-  /** It is one of the two that are left when the next host fails. */
+  /** The previously partitioned sentinel is one of the two that survive the next host failure. */
   @Test
   void aSentinelThatWasCutOffNoticesDeathsAtOnceAgain() {
     for (long seed = 0; seed < SEEDS; seed++) {

@@ -4,7 +4,7 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Something that can crash, restart, and be stopped for a while. */
+/** A simulated process that can crash, restart and pause. */
 abstract class Process {
   final World world;
   final Endpoint control;
@@ -17,7 +17,7 @@ abstract class Process {
   private boolean paused;
   private int life;
 
-  /** When the machine fell asleep; {@link #AWAKE} unless it sleeps. */
+  /** When the machine was suspended; {@link #AWAKE} if it is running. */
   private long asleepSinceMs = AWAKE;
 
   private long sleptMs;
@@ -79,18 +79,18 @@ abstract class Process {
     world.note(control + " pauses");
   }
 
-  /** Its machine is suspended: its monotonic clock stands still until it goes on. */
+  /** Suspends the machine, which also stops its monotonic clock. */
   void sleep() {
     pause();
     asleepSinceMs = world.nowMs();
   }
 
-  /** For how long its machine has been suspended; 0: it is not. */
+  /** Returns how long the machine has been suspended; 0 if it is running. */
   long asleepForMs() {
     return asleepSinceMs == AWAKE ? 0 : world.nowMs() - asleepSinceMs;
   }
 
-  /** Gets to run for an instant only now and then, as on a machine that is much too busy. */
+  /** Simulates CPU starvation: the process runs only briefly, at random intervals. */
   void starve(long durationMs, int longestGapMs) {
     long end = world.nowMs() + durationMs;
     pause();
@@ -125,7 +125,9 @@ abstract class Process {
     }
   }
 
-  /** Repeats as long as this life lasts; beats missed in a pause come once at its end. */
+  /**
+   * Repeats an action until the process crashes. Runs missed during a pause are merged into one.
+   */
   void every(long periodMs, Runnable action) {
     int born = life;
     world.after(periodMs, () -> beat(born, periodMs, action));
@@ -143,7 +145,7 @@ abstract class Process {
     world.after(periodMs, () -> beat(born, periodMs, action));
   }
 
-  /** Once, unless the process has crashed before. */
+  /** Runs an action after a delay, unless the process crashes first. */
   void later(long delayMs, Runnable action) {
     int born = life;
     world.after(

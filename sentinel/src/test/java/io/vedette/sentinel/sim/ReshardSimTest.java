@@ -12,8 +12,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Slots move between the shards of a database that is written to. {@code -Dsim.seed=N} runs one
- * schedule alone, {@code -Dsim.seeds=N} runs more.
+ * Tests slot migrations under write load. {@code -Dsim.seed=N} runs a single seed, and {@code
+ * -Dsim.seeds=N} sets the number of seeds.
  */
 class ReshardSimTest {
   private static final int SEEDS = Integer.getInteger("sim.seeds", 200);

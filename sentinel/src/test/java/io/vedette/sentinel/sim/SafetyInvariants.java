@@ -138,7 +138,7 @@ final class SafetyInvariants {
     return acknowledged.getOrDefault(shard, Set.of());
   }
 
-  /** Whatever shard acknowledged them: those that this one has to keep now. */
+  /** Returns the acknowledged writes in these slots, whichever shard acknowledged them. */
   Set<Long> acknowledged(SlotSet slots) {
     Set<Long> all = new HashSet<>();
     for (Set<Long> numbers : acknowledged.values()) {
@@ -147,7 +147,7 @@ final class SafetyInvariants {
     return all;
   }
 
-  /** After every event: AssertJ would take longer than the simulation. */
+  /** Runs after every event, so it avoids AssertJ, which would dominate the run time. */
   void check() {
     for (SimSentinel sentinel : cluster.sentinels.values()) {
       if (sentinel.isUp()) {

@@ -28,15 +28,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A model copy: its data is the list of the numbers written, its offset the length. Replicas pull;
- * a pull acknowledges what the replica holds. One whose data its master's continue gets the rest in
- * pieces, as by a partial resync.
+ * A model shard copy. Its data is a log of written numbers, and its offset is the log's length.
+ * Replicas pull, and each pull acknowledges their offset. A replica whose log is a prefix of the
+ * master's gets the rest in chunks, as in a partial resync.
  */
 final class SimCopy {
   static final int PULL_MS = 25;
   private static final int PIECE = 5;
 
-  /** A master takes a replica that says nothing for so long for gone. */
+  /** A master considers a replica disconnected after this much silence. */
   private static final int LINK_MS = 2_000;
 
   private static final long GONE = Long.MIN_VALUE / 2;
@@ -68,7 +68,7 @@ final class SimCopy {
 
   private boolean linkUp;
 
-  /** At a replica: its connection to the master; what was sent on another is not heard. */
+  /** At a replica: the current replication link. Messages of earlier links are ignored. */
   private long link;
 
   private int confirmed;
@@ -85,7 +85,7 @@ final class SimCopy {
   List<Long> log = List.of();
   final SimSlots slots;
 
-  /** What a restart reads back; only where the cluster has disks. */
+  /** The state that survives a restart if the cluster has disks. */
   record Files(long dataEpoch, List<Long> log) {
     static final Files NONE = new Files(0, List.of());
   }
@@ -103,12 +103,12 @@ final class SimCopy {
     this.slots = new SimSlots(node, this);
   }
 
-  /** What a master's history is called. */
+  /** Returns the replication id of an epoch's master. */
   static String historyId(long epoch) {
     return String.format(Locale.ROOT, "%040d", epoch);
   }
 
-  /** Everything up to here is on disk from now on. */
+  /** Persists the whole log. */
   void sync() {
     node.disk.put(shardName, new Files(dataEpoch, log));
     if (role == CopyRole.MASTER) {
@@ -116,9 +116,7 @@ final class SimCopy {
     }
   }
 
-  /**
-   * How much of the present history survives a crash; all of it counts where there are no disks.
-   */
+  /** Returns the durable log length in the current history; the full length without disks. */
   private int held() {
     if (!node.cluster.hasDisks) {
       return log.size();
@@ -258,7 +256,7 @@ final class SimCopy {
         > voters.size() / 2;
   }
 
-  /** Told now and then, and at once after a change. */
+  /** Returns the weight for every fifth health check. */
   private Optional<CopyWeight> weight(long seq) {
     if (node.cluster.slotBytes == null || seq % 5 != 1) {
       return Optional.empty();

@@ -28,10 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * A model node: announces itself, obeys topologies, forgets in a crash what it had not synced to a
- * disk.
- */
+/** A model node. It announces itself, applies topologies and loses unsynced data in a crash. */
 final class SimNode extends Process {
   static final String HOST = "node";
   private static final int TICK_MS = 100;
@@ -86,7 +83,7 @@ final class SimNode extends Process {
     this.sentinels = new SentinelDirectory(cluster.contacts);
   }
 
-  /** By which its copies' leases go. Who sleeps looks at no clock: this is what it will see. */
+  /** Returns the lease clock. While suspended, returns what the node would read on resuming. */
   long leaseMs() {
     return asleepForMs() > 0 ? leaseClock.lastKnownMs() + asleepForMs() : leaseClock.nowMs();
   }
@@ -107,7 +104,7 @@ final class SimNode extends Process {
     announce();
   }
 
-  /** For so long the threads of its copies are at work on one command each. */
+  /** Keeps the threads of all copies busy with a slow command for this long. */
   void beBusy(long durationMs) {
     busy = true;
     later(durationMs, this::beFree);
@@ -243,7 +240,7 @@ final class SimNode extends Process {
                   Optional.ofNullable(copies.get(fence.shard()))
                       .ifPresent(copy -> copy.onFence(fence)));
       case Published _, ClusterStatus _ -> {
-        // Nobody listens.
+        // The model ignores these messages.
       }
     }
   }

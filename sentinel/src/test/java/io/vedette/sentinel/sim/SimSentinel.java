@@ -26,7 +26,7 @@ import java.util.Set;
 final class SimSentinel extends Process {
   private static final int SYNC_MS = 1;
 
-  /** A disk that takes nothing. */
+  /** The sync time of a disk whose writes never complete. */
   static final int NEVER = Integer.MAX_VALUE;
 
   /** Read at each start. */
@@ -36,7 +36,7 @@ final class SimSentinel extends Process {
   private LedgerState disk = LedgerState.EMPTY;
   private final Set<Endpoint> livenessConnections = new HashSet<>();
 
-  /** Tripwires whose path was cut: their connections have died without a word. */
+  /** Liveness connections that a network partition has silently broken. */
   private final Set<Endpoint> deaf = new HashSet<>();
 
   final List<SentinelEvent> events = new ArrayList<>();
@@ -91,7 +91,7 @@ final class SimSentinel extends Process {
     perform(core.onMessage(message, clockMs()));
   }
 
-  /** From now on each write takes so long; one under way, too. */
+  /** Sets the duration of each disk write, including one in progress. */
   void slowDisk(int ms) {
     syncMs = ms;
     if (isUp()) {

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a model copy does about slots that move: as a master it reads the log of the one that has
- * them, and deletes what is not its own. Deleting is an entry of the log as well.
+ * Models slot migration for a shard copy. A master imports from the source's log, and deletes the
+ * keys of slots that it does not own. Deletions are log entries too.
  */
 final class SimSlots {
   private static final int SLOTS = 16_384;
 
-  /** A snapshot takes up to so long, and all the while the keys are not here. */
+  /** The maximum time to load a snapshot, during which its keys are missing. */
   private static final int LONGEST_LOAD_MS = 150;
 
   private final SimNode node;
@@ -30,19 +30,19 @@ final class SimSlots {
   private SlotMove arriving;
   private long promisedEpoch;
 
-  /** What was read of the other log, and which master's that was. */
+  /** The imported part of the source log, and the epoch of the source master. */
   private List<Long> read = List.of();
 
   private long readEpoch;
   private boolean follows;
   private boolean loads;
 
-  /** Counts snapshots: only the last one is of use. */
+  /** Counts the started snapshots, so that superseded ones are ignored. */
   private int begun;
 
   private final List<SlotMove> cleaned = new ArrayList<>();
 
-  /** Who waits until a majority has all of the log up to there; null: nobody. */
+  /** The request that waits for a majority to confirm the imported log; null if there is none. */
   private CatchUp asked;
 
   private int askedAt;
@@ -56,7 +56,7 @@ final class SimSlots {
     return (int) (number % SLOTS);
   }
 
-  /** A number for a slot of this set; the copy's own choice which. */
+  /** Maps a write's number to one that belongs to a slot in this set. */
   static long numberIn(SlotSet slots, long number) {
     int slot = (int) (number * 7919 % SLOTS);
     while (!slots.contains(slot)) {
@@ -65,7 +65,7 @@ final class SimSlots {
     return number * SLOTS + slot;
   }
 
-  /** What is left of a log when all deletions in it are done. */
+  /** Returns the data that remains after applying the log's deletions. */
   static List<Long> data(Cluster cluster, List<Long> log) {
     List<Long> data = new ArrayList<>();
     for (long entry : log) {
@@ -119,7 +119,7 @@ final class SimSlots {
     return -node.cluster.deletions.size();
   }
 
-  /** Now and then: reads on, and deletes. */
+  /** Runs periodically to continue imports and deletions. */
   void work() {
     if (copy.role != CopyRole.MASTER) {
       return;
@@ -203,7 +203,7 @@ final class SimSlots {
     }
   }
 
-  /** So many entries of the log are held by a majority. */
+  /** Called when a majority has this many log entries. */
   void confirmed(int entries) {
     if (asked != null && entries >= askedAt) {
       node.toSentinel(

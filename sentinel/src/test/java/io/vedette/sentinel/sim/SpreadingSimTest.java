@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Masters that failures have gathered on few nodes spread again by themselves. */
+/** Checks that masters are rebalanced after failovers have concentrated them on a few nodes. */
 class SpreadingSimTest {
   private static final int SEEDS = 5;
   private static final int SHARDS = 6;
   private static final int AFTER_MS = 3_000;
 
-  /** Handovers that sentinels began by themselves. */
+  /** The number of automatic handovers. */
   private int begun;
 
-  /** How many events of each sentinel were looked at. */
+  /** The number of events already examined, per sentinel. */
   private final Map<SimSentinel, Integer> read = new HashMap<>();
 
   private Cluster ready(long seed, int spreadAfterMs) {

@@ -4,8 +4,8 @@ import io.vedette.protocol.topology.Shard;
 import java.util.Random;
 
 /**
- * A master goes on writing what reaches no replica, is replaced, and comes back with its long tail
- * of worthless writes just as its successor dies: the other replica has fewer, but those count.
+ * A fault scenario: a master accumulates unreplicated writes, is replaced, and returns just as its
+ * successor crashes. The remaining replica must win, although its log is shorter.
  */
 final class StaleTail {
   private static final int REPLACED_MS = 4_000;
@@ -15,7 +15,7 @@ final class StaleTail {
   private final Shard shard;
   private final SimNode old;
 
-  /** Of this shard, all of whose copies must be up and in sync. */
+  /** All copies of the shard must be up and in sync. */
   StaleTail(Cluster cluster, Shard shard) {
     this.cluster = cluster;
     this.world = cluster.world;

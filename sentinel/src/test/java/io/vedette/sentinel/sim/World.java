@@ -82,7 +82,7 @@ final class World {
     return !cut.contains(new Path(from, to));
   }
 
-  /** Nothing gets from one to the other any more; the way back is another cut. */
+  /** Blocks messages in one direction only. */
   void cut(Endpoint from, Endpoint to) {
     cut.add(new Path(from, to));
   }
@@ -103,7 +103,7 @@ final class World {
     jitterMs = 0;
   }
 
-  /** In order between two processes, as connections are; perhaps lost, late or doubled. */
+  /** Delivers in order per pair of processes, but may drop, delay or duplicate a message. */
   void send(Endpoint from, Endpoint to, Runnable delivery) {
     if (!isReachable(from, to) || random.nextDouble() < loss) {
       return;

@@ -14,21 +14,21 @@ import java.util.function.Predicate;
  * offset, replica count and deadline, and only blocked clients have one.
  */
 final class AckWaiters {
-  /** Without a deadline. */
+  /** The deadline of a wait without a timeout. */
   static final long FOREVER = Long.MAX_VALUE;
 
-  /** How long an answer may be missing before the replicas are asked again. */
+  /** The time after which an unanswered acknowledgment request is repeated. */
   static final int ASK_AGAIN_MS = 100;
 
   private static final long NO_QUESTION = -1;
   private static final long NOT_SEEN = -1;
 
-  /** Who holds what. */
+  /** Counts the shard copies that have reached an offset. */
   interface Holders {
-    /** 1 if this copy counts for the offset, else 0. */
+    /** Returns 1 if this copy has reached the offset, otherwise 0. */
     int locally(long offset);
 
-    /** How many replicas count for the offset. */
+    /** Returns how many replicas have reached the offset. */
     int onReplicas(long offset);
   }
 
@@ -57,7 +57,7 @@ final class AckWaiters {
     this.oneQuestionAtATime = oneQuestionAtATime;
   }
 
-  /** Adds one; {@link #FOREVER} is no deadline. */
+  /** Adds a waiter; {@link #FOREVER} means no deadline. */
   void add(WaitRequest client, long offset, int local, int replicas, long deadlineMs) {
     waiters.add(new Waiter(client, offset, local, replicas, deadlineMs));
     mustAsk |= replicas > 0;
@@ -67,7 +67,7 @@ final class AckWaiters {
     return waiters.isEmpty();
   }
 
-  /** Whether the replicas must be asked now; then the question counts as asked at this offset. */
+  /** Returns whether to request acknowledgments now, and if so records the request's offset. */
   boolean takeAckRequest(long atOffset) {
     if (!mustAsk || waiters.isEmpty() || oneQuestionAtATime && askedAtOffset != NO_QUESTION) {
       return false;
@@ -78,14 +78,14 @@ final class AckWaiters {
     return true;
   }
 
-  /** A replica has told offsets. */
+  /** Handles a replica's acknowledgment. */
   void onAck(long appliedOffset) {
     if (appliedOffset >= askedAtOffset) {
       askedAtOffset = NO_QUESTION;
     }
   }
 
-  /** Lets time pass: an answer that has not come for long may never come. */
+  /** Expires an acknowledgment request that has been unanswered for too long. */
   void tick(long nowMs) {
     if (askedAtOffset == NO_QUESTION) {
       return;
@@ -107,7 +107,7 @@ final class AckWaiters {
     return false;
   }
 
-  /** Takes out and tells those for whom enough hold their writes and those whose time is up. */
+  /** Removes and answers the waiters that are satisfied or have timed out. */
   void resolve(long nowMs) {
     release(
         waiter ->
@@ -118,12 +118,12 @@ final class AckWaiters {
         waiter -> waiter.complete(holders));
   }
 
-  /** Ends the waiting of all of those with an error that wait for this copy's disk. */
+  /** Fails the waiters that need a local fsync. */
   void failLocal(String error) {
     release(waiter -> waiter.local > 0, waiter -> waiter.client.failed(error));
   }
 
-  /** Ends everybody's waiting with an error, for example because the master is demoted. */
+  /** Fails all waiters, for example because the master is demoted. */
   void failAll(String error) {
     release(waiter -> true, waiter -> waiter.client.failed(error));
   }
@@ -138,7 +138,7 @@ final class AckWaiters {
     released.forEach(told);
   }
 
-  /** Forgets clients that are gone. */
+  /** Removes the matching waiters without answering them. */
   void remove(Predicate<WaitRequest> client) {
     waiters.removeIf(waiter -> client.test(waiter.client));
   }

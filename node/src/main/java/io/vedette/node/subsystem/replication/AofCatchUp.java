@@ -16,8 +16,9 @@ final class AofCatchUp {
   private boolean pulled;
 
   /**
-   * @param from what the replica has
-   * @param behind where memory begins; the catch-up's until it is {@linkplain #covered covered}
+   * @param from the replica's offset
+   * @param behind a reader at the start of the in-memory log, which this object owns until {@link
+   *     #covered}
    */
   AofCatchUp(
       long from, LogReader behind, ConnectedReplica replica, ReplicationPort.FileFeed files) {
@@ -36,13 +37,13 @@ final class AofCatchUp {
     return behind;
   }
 
-  /** The files hold what is missing. */
+  /** Called when the files are known to contain the missing range. */
   void covered() {
     covered = true;
     pull();
   }
 
-  /** Requests the next piece if the link takes more. */
+  /** Requests the next piece if the link has capacity. */
   void pull() {
     if (covered && !pulled && replica.hasCapacity()) {
       pulled = true;
@@ -50,7 +51,7 @@ final class AofCatchUp {
     }
   }
 
-  /** Sends a piece; answers whether that was the last one. */
+  /** Sends a piece; returns whether it was the last. */
   boolean send(byte[] bytes) {
     pulled = false;
     replica.send(bytes);
@@ -61,7 +62,7 @@ final class AofCatchUp {
     return leftBytes == 0;
   }
 
-  /** Ends it, at its end or before. */
+  /** Stops reading, whether or not the catch-up is complete. */
   void stop() {
     files.stop();
     if (!covered) {

@@ -18,7 +18,7 @@ final class AofCatchUpStarter {
   private final ReplicationPort port;
   private Supplier<Optional<AofLocation>> files = Optional::empty;
 
-  /** After a failure in the middle, replicas get snapshots for a while. */
+  /** After a failed catch-up, replicas get full resyncs until this time. */
   private long restUntilMs = Long.MIN_VALUE;
 
   AofCatchUpStarter(ReplicationLog log, ReplicationPort port) {
@@ -26,15 +26,15 @@ final class AofCatchUpStarter {
     this.port = port;
   }
 
-  /** Says where older bytes of the log lie, while they can be trusted to be this log's. */
+  /** Sets the supplier of the AOF's location, which is empty unless the AOF matches the log. */
   void files(Supplier<Optional<AofLocation>> place) {
     files = place;
   }
 
   /**
-   * Looks whether the files hold what a replica has missed; an event tells.
+   * Starts to check whether the files contain the missing range; an event has the result.
    *
-   * @return false if there are no files to be used
+   * @return false if there are no usable files
    */
   boolean begin(ConnectedReplica member, long from, long nowMs) {
     Optional<AofLocation> place = files.get();
@@ -54,7 +54,7 @@ final class AofCatchUpStarter {
     return true;
   }
 
-  /** The files could not be read to the end: the same would happen again. */
+  /** Suspends catch-ups after a read error, which would probably recur. */
   void failed(long nowMs) {
     restUntilMs = nowMs + REST_MS;
   }

@@ -63,7 +63,7 @@ public final class ConnectedReplicas {
         new PartialResyncs(log, history, port, catchUps, fullResyncs, this::close);
   }
 
-  /** Says where older bytes of the log lie, while they can be trusted to be this log's. */
+  /** Sets the supplier of the AOF's location, which is empty unless the AOF matches the log. */
   public void backlogFiles(Supplier<Optional<AofLocation>> place) {
     catchUps.files(place);
   }
@@ -87,7 +87,7 @@ public final class ConnectedReplicas {
     fullResyncs.onSlotSnapshot(action);
   }
 
-  /** The replica behind a session, from its first word on. */
+  /** Returns a session's replica, registering it on first use. */
   ReplicaProgress member(long sessionId, String remoteHost, ClientSocket socket, long nowMs) {
     return members.computeIfAbsent(
             sessionId,
@@ -95,7 +95,7 @@ public final class ConnectedReplicas {
         .progress;
   }
 
-  /** The replica behind a session, or null. */
+  /** Returns a session's replica, or null. */
   public ReplicaProgress progress(long sessionId) {
     ConnectedReplica member = members.get(sessionId);
     return member == null ? null : member.progress;
@@ -321,7 +321,7 @@ public final class ConnectedReplicas {
         || throttle.takesTooMuchMemory(cursor);
   }
 
-  /** Ends the snapshot on its way to replicas, if there is one: they come back and ask again. */
+  /** Aborts the snapshot transfer, if any. Its replicas reconnect and retry. */
   public void abortTransfer() {
     fullResyncs.abort();
   }
@@ -333,7 +333,7 @@ public final class ConnectedReplicas {
         .allMatch(p -> !p.isReplicaOnline() || p.appliedOffset() >= offset);
   }
 
-  /** Whether all that follow can tell of each piece that they applied. */
+  /** Whether all online replicas can acknowledge each batch without being asked. */
   boolean allAckEachBatch() {
     for (ConnectedReplica member : members.values()) {
       if (member.progress.isReplicaOnline() && !member.progress.acksEachBatch()) {
@@ -405,7 +405,7 @@ public final class ConnectedReplicas {
     return count;
   }
 
-  /** How many replicas follow and were heard of lately. */
+  /** Returns the number of online replicas that have acknowledged recently. */
   public int goodReplicaCount(long nowMs) {
     int count = 0;
     for (ConnectedReplica member : members.values()) {
@@ -446,7 +446,6 @@ public final class ConnectedReplicas {
     return partialResyncs.accepted();
   }
 
-  /** Partial resyncs that were asked for in vain. */
   public long refusedPartialResyncs() {
     return partialResyncs.refused();
   }

@@ -32,7 +32,7 @@ final class FullResyncs {
   private Runnable slotSnapshotStarted = () -> {};
 
   /**
-   * @param members the replicas by session; the owner's
+   * @param members the replicas by session ID; the caller owns the map
    */
   FullResyncs(
       ReplicationSettings settings,
@@ -55,7 +55,7 @@ final class FullResyncs {
     slotSnapshotStarted = action;
   }
 
-  /** How many were begun so far; one for each replica. */
+  /** Returns the number of full resyncs started, counted per replica. */
   long begun() {
     return begun;
   }
@@ -96,10 +96,10 @@ final class FullResyncs {
   }
 
   /**
-   * Begins the next snapshot when it is time, or goes on with the present one.
+   * Starts the next snapshot when it is due, or continues the current one.
    *
-   * @param streamDatabase that our master's stream has selected
-   * @param streamIsOurs whether we are the master
+   * @param streamDatabase the database selected in the master's stream
+   * @param streamIsOurs whether this copy is the master
    */
   void tick(int streamDatabase, boolean streamIsOurs, long nowMs) {
     try {
@@ -109,7 +109,7 @@ final class FullResyncs {
         begin(streamDatabase, streamIsOurs, nowMs);
       }
     } catch (RuntimeException | Error e) {
-      // Usually there is no memory: that costs the replicas a try, not the process.
+      // Usually out of memory. The replicas retry, and the process keeps running.
       port.logInfo("Could not create a snapshot for replicas: " + e);
       abort();
       dueMs = dueMs == 0 ? 0 : nowMs + RETRY_MS;
@@ -183,7 +183,7 @@ final class FullResyncs {
     member.progress.onSnapshotStarted(stream, nowMs);
   }
 
-  /** A snapshot without keys is small: it is sent at once, beside all others. */
+  /** Sends a snapshot without keys immediately; it is small enough to need no scheduling. */
   private void sendWithoutKeys(
       ConnectedReplica member, SnapshotIdentity identity, boolean streamIsOurs, long nowMs) {
     byte[] payload = snapshots.withoutKeys(identity, member.progress.filter().functions());
@@ -245,7 +245,7 @@ final class FullResyncs {
     }
   }
 
-  /** A replica is gone; a transfer that waited for it goes on. */
+  /** Removes a disconnected replica and resumes a transfer that was waiting for it. */
   void remove(long sessionId) {
     if (transfer != null) {
       transfer.remove(sessionId);
@@ -253,7 +253,7 @@ final class FullResyncs {
     }
   }
 
-  /** All replicas are being let go. */
+  /** Called when all replicas are being disconnected. */
   void forgetAll() {
     if (transfer != null) {
       transfer.abort();
@@ -262,7 +262,7 @@ final class FullResyncs {
     dueMs = 0;
   }
 
-  /** Ends the snapshot on its way, if there is one: its replicas come back and ask again. */
+  /** Aborts the snapshot transfer, if any. Its replicas reconnect and retry. */
   void abort() {
     if (transfer != null) {
       SnapshotTransfer ended = transfer;

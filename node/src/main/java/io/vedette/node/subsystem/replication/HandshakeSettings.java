@@ -27,7 +27,7 @@ public record HandshakeSettings(
     SlotSet slots,
     String historyPath) {
 
-  /** The command that tells who it is; no bytes where there is no password. */
+  /** Returns the AUTH command; empty if there is no password. */
   public byte[] login() {
     if (password.isEmpty()) {
       return new byte[0];
@@ -37,7 +37,7 @@ public record HandshakeSettings(
         : CommandText.of("AUTH", user, password);
   }
 
-  /** The password does not belong in any log. */
+  /** Omits the password, to keep it out of logs. */
   @Override
   public String toString() {
     return "HandshakeSettings[port=" + listeningPort + ", epoch=" + knownEpoch + "]";

@@ -13,10 +13,10 @@ final class LinkErrorLogFilter {
   private static final int MAX_KINDS = 32;
   private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
-  /** When each was told. */
+  /** When each error was last logged. */
   private final Map<String, Long> toldMs = new HashMap<>();
 
-  /** Whether to tell this one; then it counts as told. */
+  /** Returns whether to log this error, and if so records it as logged. */
   boolean isNews(String reason, long nowMs) {
     String kind = NUMBER.matcher(reason).replaceAll("0");
     Long told = toldMs.get(kind);
@@ -30,7 +30,7 @@ final class LinkErrorLogFilter {
     return true;
   }
 
-  /** A link stood, or another master is followed. */
+  /** Resets the filter after a successful connection or a change of master. */
   void forget() {
     toldMs.clear();
   }

@@ -28,7 +28,7 @@ final class LogSpill {
 
   private long unsentFileBytes;
 
-  /** The least that was left to send since sending began. */
+  /** The smallest number of unsent bytes since sending began. */
   private long leastUnsentBytes;
 
   private boolean isFull;
@@ -54,7 +54,7 @@ final class LogSpill {
     unsentFileBytes += unwritten.remove().length;
   }
 
-  /** The file takes no more. Pieces that it has not acknowledged are sent from memory. */
+  /** Called when the file cannot grow. Unwritten pieces are sent from memory. */
   void onFull() {
     isFull = true;
   }

@@ -33,10 +33,10 @@ public final class ManualFailover {
   private static final long ASK_EVERY_MS = 50;
 
   /**
-   * What the command says.
+   * The arguments of FAILOVER.
    *
-   * @param target the replica to promote; empty for the first that has everything
-   * @param force promote it when the time is up though it lacks something
+   * @param target the replica to promote; empty for the first one in sync
+   * @param force whether to promote it at the timeout even if it is behind
    * @param timeoutMs 0 for no limit
    */
   public record Request(Optional<Endpoint> target, boolean force, long timeoutMs) {}
@@ -65,7 +65,7 @@ public final class ManualFailover {
     }
   }
 
-  /** Begins; returns an error, its code word first, or empty. */
+  /** Starts the failover; returns an error with its prefix, or empty. */
   public Optional<String> start(Request asked, long nowMs) {
     if (state != State.NONE) {
       return Optional.of("ERR FAILOVER already in progress.");
@@ -93,7 +93,7 @@ public final class ManualFailover {
     return Optional.empty();
   }
 
-  /** Gives up; returns an error, its code word first, or empty. */
+  /** Aborts the failover; returns an error with its prefix, or empty. */
   public Optional<String> abort() {
     if (state == State.NONE) {
       return Optional.of("ERR No failover in progress.");
@@ -133,7 +133,7 @@ public final class ManualFailover {
     }
   }
 
-  /** A replica of our choice that has everything but the questions for its offset. */
+  /** Returns an eligible replica that has all writes, or null. */
   private ReplicaProgress ready() {
     for (ReplicaProgress replica : replication.replicas().attached()) {
       boolean wanted = request.target().isEmpty() || isAt(replica, request.target().get());
@@ -173,12 +173,12 @@ public final class ManualFailover {
     }
   }
 
-  /** Whether the link that is being made asks the other side to take over. */
+  /** Whether the new link asks the peer to become the master. */
   boolean isTakingOver() {
     return state == State.TAKING_OVER;
   }
 
-  /** What INFO says. */
+  /** Returns the state's name in INFO. */
   public String infoName() {
     return state.infoName;
   }

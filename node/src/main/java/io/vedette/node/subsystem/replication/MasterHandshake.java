@@ -29,12 +29,12 @@ import java.util.Optional;
  * returns effects.
  */
 public final class MasterHandshake {
-  /** What is to be done after a line. */
+  /** An action that the caller must perform. */
   public sealed interface Effect {
     /** Send these bytes to the master. */
     record Send(byte[] bytes) implements Effect {}
 
-    /** Go on with the stream; the history is called {@code replicationId}, null if as before. */
+    /** Continue with a partial resync. {@code replicationId} is null if it has not changed. */
     record Continue(String replicationId) implements Effect {}
 
     /** The master will send a snapshot of this history, ending at this offset. */
@@ -43,7 +43,7 @@ public final class MasterHandshake {
     /** The snapshot begins with the next byte. */
     record Snapshot(PayloadHeader header) implements Effect {}
 
-    /** No use going on: close and try again later. */
+    /** The handshake failed: close the connection and retry later. */
     record Failed(String reason) implements Effect {}
   }
 
@@ -86,33 +86,33 @@ public final class MasterHandshake {
     this.takeOver = takeOver;
   }
 
-  /** The connection stands. */
+  /** Starts the handshake once the connection is open. */
   public Effect start() {
     return send("PING");
   }
 
-  /** Run ids of the master and of those above it, as far as it told. */
+  /** Returns the known run IDs of the master and of its upstream masters. */
   public List<String> upstream() {
     return upstream;
   }
 
   /**
-   * Up to where the master has our history: what we have beyond it is lost if it sends a snapshot.
-   * {@link ReplicationHistory#UNKNOWN} if it did not tell.
+   * Returns the offset up to which the master shares this copy's history, or {@link
+   * ReplicationHistory#UNKNOWN}. A full resync loses the writes beyond it.
    */
   public long sharedBytes() {
     return sharedBytes;
   }
 
-  /** The epoch in which the master was appointed, as far as it told. */
+  /** Returns the epoch that the master has reported. */
   public MasterEpoch masterEpoch() {
     return masterEpoch;
   }
 
-  /** A line from the master, without its end. */
+  /** Handles a line from the master, without its line terminator. */
   public List<Effect> onLine(String line) {
     if (line.isEmpty()) {
-      // Masters that prepare a snapshot say so with empty lines.
+      // A master sends empty lines as keepalives while it prepares a snapshot.
       return NOTHING;
     }
     return switch (step) {
@@ -182,7 +182,7 @@ public final class MasterHandshake {
     return line.startsWith("-") ? failed("Unable to AUTH to MASTER: " + line) : next(Step.PORT);
   }
 
-  /** A copy that knows epochs follows only masters of its own kind. */
+  /** A copy that has an epoch follows only Vedette masters. */
   private boolean mayMeetValkey() {
     return settings.knownEpoch() == 0;
   }
@@ -207,7 +207,7 @@ public final class MasterHandshake {
   private List<Effect> onUpstream(String line) {
     if (line.startsWith(Replconf.UPSTREAM_REPLY)) {
       upstream = List.of(line.substring(Replconf.UPSTREAM_REPLY.length()).split(" "));
-      // One that is to take over is still our replica at this moment.
+      // The target of a FAILOVER is still this copy's replica, which is not a loop.
       if (!takeOver && upstream.contains(settings.runId())) {
         return failed(
             "Replication loop: the master replicates, directly or indirectly, from this copy");
@@ -270,7 +270,7 @@ public final class MasterHandshake {
     return List.of(new Effect.Snapshot(header));
   }
 
-  /** Answers to REPLCONF are not judged: older masters refuse options without harm. */
+  /** Ignores REPLCONF errors, because older masters reject options that they do not know. */
   private List<Effect> next(Step following) {
     step = following;
     return NOTHING;
@@ -281,7 +281,7 @@ public final class MasterHandshake {
     return List.of(new Effect.Failed(reason));
   }
 
-  /** Words are one char a byte: passwords come from the configuration. */
+  /** Encodes one byte per char, which is how the configuration stores passwords. */
   private static Effect send(String... words) {
     return new Effect.Send(CommandText.of(words));
   }

@@ -20,10 +20,9 @@ import java.util.function.Supplier;
 public final class MasterInput {
   /** Receives what is parsed from the master's input. */
   public interface Listener {
-    /** Bytes for the master. */
+    /** Sends bytes to the master. */
     void send(byte[] bytes);
 
-    /** A snapshot will come. */
     void onFullResync();
 
     /** Reports the snapshot's received bytes and the memory that it needs. */
@@ -32,13 +31,12 @@ public final class MasterInput {
     /** A snapshot has been loaded; the stream follows. */
     void loaded(SnapshotIdentity identity, Keyspace data, LinkEvent.Origin origin);
 
-    /** The stream follows where we asked. */
+    /** Called when the stream continues from the requested offset. */
     void onPartialResync(String replicationIdOrNull, LinkEvent.Origin origin);
 
-    /** Complete commands of the stream; the listener's from now on. */
+    /** Delivers complete commands. The listener owns the batch from now on. */
     void stream(CommandBatch batch);
 
-    /** No use going on. */
     void failed(String reason);
   }
 
@@ -64,7 +62,7 @@ public final class MasterInput {
   private boolean streaming;
   private boolean failed;
 
-  /** A key space that is being filled, and what fills it. */
+  /** The keyspace that receives a snapshot, and its loader. */
   public record SnapshotTarget(Keyspace keyspace, SnapshotLoader loader) {}
 
   /**
@@ -82,12 +80,11 @@ public final class MasterInput {
     this.listener = listener;
   }
 
-  /** The connection stands. */
+  /** Starts the handshake once the connection is open. */
   public void start() {
     perform(handshake.start());
   }
 
-  /** Bytes came. */
   public void onBytes(byte[] bytes, int offset, int length) {
     int at = offset;
     int end = offset + length;

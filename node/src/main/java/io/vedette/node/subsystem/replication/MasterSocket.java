@@ -15,7 +15,7 @@ record MasterSocket(int fileDescriptor, ChildActorsAdapter.Child<MasterLink.Mess
 
   @Override
   public void send(byte[] bytes, int offset, int length) {
-    // No reply leaves a replica for its master.
+    // A replica sends no replies to its master.
   }
 
   @Override

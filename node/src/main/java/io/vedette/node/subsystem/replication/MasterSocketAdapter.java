@@ -17,8 +17,8 @@ final class MasterSocketAdapter extends ChannelInboundHandlerAdapter implements 
   private static final int MAX_POOLED_ARRAYS = 64;
 
   /**
-   * What may wait to be handled. A master sends as fast as it is read, and the loop reads as long
-   * as anything comes: clients of the same loop would wait for seconds until all is handled.
+   * The limit on unprocessed input. Without it, a fast master could keep the event loop busy and
+   * stall its clients for seconds.
    */
   private static final int MAX_WAITING_BYTES = 1 << 20;
 
@@ -35,7 +35,7 @@ final class MasterSocketAdapter extends ChannelInboundHandlerAdapter implements 
     this.link = link;
   }
 
-  /** Goes on reading, or leaves what comes to the socket. */
+  /** Resumes or pauses reading from the master. */
   void read(boolean on) {
     isWanted = on;
     if (channel != null) {
@@ -47,12 +47,12 @@ final class MasterSocketAdapter extends ChannelInboundHandlerAdapter implements 
     return isWanted && !isFull;
   }
 
-  /** There is one once the link was told that it is open. */
+  /** Available once the link has been notified that the connection is open. */
   Channel channel() {
     return channel;
   }
 
-  /** Nobody listens any more. */
+  /** Stops forwarding events to the link. */
   void detachListener() {
     silent = true;
   }

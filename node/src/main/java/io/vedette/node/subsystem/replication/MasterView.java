@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The replica's view of its master and of the link to it. Confined to the shard's thread. */
 public final class MasterView {
-  /** How far the link is; names as ROLE tells them. */
+  /** The state of the link. */
   public enum Link {
     CONNECT("connect"),
     CONNECTING("connecting"),
@@ -19,7 +19,7 @@ public final class MasterView {
       this.roleName = roleName;
     }
 
-    /** What ROLE calls it. */
+    /** Returns the state's name in ROLE. */
     public String roleName() {
       return roleName;
     }
@@ -49,7 +49,7 @@ public final class MasterView {
     lastInputMs = nowMs;
   }
 
-  /** The link was ended from here; it counts as down since the master was heard of last. */
+  /** Records a local disconnect. The downtime counts from the master's last input. */
   void cut() {
     changed(Link.CONNECT, lastInputMs);
   }
@@ -75,17 +75,17 @@ public final class MasterView {
     return link;
   }
 
-  /** Whether the stream flows. */
+  /** Whether the link is streaming. */
   public boolean isUp() {
     return link == Link.CONNECTED;
   }
 
-  /** For how long the stream has not flowed; 0 while it does. */
+  /** Returns how long the link has been down; 0 while it is up. */
   public long downMs(long nowMs) {
     return isUp() ? 0 : Math.max(0, nowMs - downSinceMs);
   }
 
-  /** Milliseconds since something came from the master. */
+  /** Returns the time since the last input from the master. */
   public long idleMs(long nowMs) {
     return Math.max(0, nowMs - lastInputMs);
   }
@@ -95,7 +95,7 @@ public final class MasterView {
     return receivedSnapshotBytes;
   }
 
-  /** Run ids of the master and of those above it, as far as known. */
+  /** Returns the known run IDs of the master and of its upstream masters. */
   public List<String> upstream() {
     return upstream;
   }

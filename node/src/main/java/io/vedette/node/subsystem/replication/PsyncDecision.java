@@ -9,21 +9,19 @@ import io.vedette.node.log.ReplicationLog;
  * everything from that offset on.
  */
 public sealed interface PsyncDecision {
-  /** The id with which a replica asks that has nothing to continue. */
+  /** The replication ID sent by a replica that has no history. */
   String NO_HISTORY = "?";
 
   /** Send the log from here. */
   record Continue(long fromOffset) implements PsyncDecision {}
 
-  /** Memory begins later, but the append-only file may hold what is missing from here. */
+  /** The offset is no longer in memory, but the append-only file may have it. */
   record FromFiles(long fromOffset, String otherwise) implements PsyncDecision {}
 
   /** Send a snapshot. */
   record Full(String reason) implements PsyncDecision {}
 
   /**
-   * Decides.
-   *
    * @param askedOffset the byte that the replica wants next, counted from 1
    */
   static PsyncDecision decide(

@@ -19,9 +19,9 @@ import java.util.Optional;
  * <p>Confined to the shard's thread.
  */
 public final class ReplicaProgress {
-  /** Where a replica is on its way to the live stream. */
+  /** The synchronization state of a replica. */
   public enum State {
-    /** It told about itself but has not asked for data. */
+    /** The replica is in its handshake and has not requested data. */
     ANNOUNCED(""),
     /** It waits for a snapshot to begin. */
     WAITING("wait_bgsave"),
@@ -36,13 +36,13 @@ public final class ReplicaProgress {
       this.infoName = infoName;
     }
 
-    /** What INFO calls it. */
+    /** Returns the state's name in INFO. */
     public String infoName() {
       return infoName;
     }
   }
 
-  /** An fsynced offset that was never told. */
+  /** The value of an offset that has not been reported. */
   public static final long UNKNOWN = -1;
 
   private final long sessionId;
@@ -82,7 +82,7 @@ public final class ReplicaProgress {
     return cutTimeMs;
   }
 
-  /** Takes in what the replica said of itself. */
+  /** Records a REPLCONF option of the replica. */
   public void announced(Replconf option) {
     switch (option) {
       case Replconf.ListeningPort p -> listeningPort = p.port();
@@ -102,21 +102,20 @@ public final class ReplicaProgress {
       case Replconf.Slots s -> slots = s.slots();
       case Replconf.AtCut c -> cutTimeMs = c.timeMs();
       case Replconf.KnownHistory _ -> {
-        // A question, which tells nothing of the replica.
+        // A query, with no information about the replica.
       }
       case Replconf.Acknowledge _, Replconf.GetAck _, Replconf.Refused _ ->
           throw new IllegalArgumentException(option + " is not a replica announcement");
     }
   }
 
-  /** What it reads. Our own copies, and our tools, which have no port, read both. */
+  /** Returns the RDB dialect to send. Vedette's copies and tools (no port) accept both. */
   RdbDialect dialect() {
     return readsValkey9 && runId.isEmpty() && listeningPort != 0
         ? RdbDialect.VALKEY
         : RdbDialect.REDIS;
   }
 
-  /** It must be sent a snapshot. */
   public void markWaitingForSnapshot() {
     requireState(State.ANNOUNCED);
     state = State.WAITING;
@@ -130,14 +129,13 @@ public final class ReplicaProgress {
     lastAckMs = nowMs;
   }
 
-  /** The whole snapshot was sent. */
   public void snapshotSent(long nowMs) {
     requireState(State.RECEIVING);
     state = State.ONLINE;
     lastAckMs = nowMs;
   }
 
-  /** It continues from the log. */
+  /** Starts a partial resync from the in-memory log. */
   public void startPartialResync(LogReader from, long nowMs) {
     requireState(State.ANNOUNCED);
     state = State.ONLINE;
@@ -146,13 +144,12 @@ public final class ReplicaProgress {
     lastAckMs = nowMs;
   }
 
-  /** It continues from files that reach up to where the reader stands. */
+  /** Starts a partial resync from the AOF, which covers the stream up to the reader. */
   public void startAofCatchUp(LogReader behind, long fromOffset, long nowMs) {
     startPartialResync(behind, nowMs);
     appliedOffset = fromOffset;
   }
 
-  /** The replica is gone. */
   public void closed() {
     if (reader != null) {
       reader.close();
@@ -177,28 +174,26 @@ public final class ReplicaProgress {
     persistence = ack.persistence().orElse(persistence);
   }
 
-  /**
-   * Whether the first byte of its snapshot is still to come: for one that has to know the length.
-   */
+  /** Whether no snapshot data has been sent yet, as when the peer needs the length first. */
   boolean awaitsPayload() {
     return state == State.WAITING || state == State.RECEIVING && !understandsMark;
   }
 
-  /** Whether it is too far behind to be kept. */
+  /** Whether the replica's lag exceeds its output buffer limit. */
   public boolean tooSlow(ReaderLimit limit, long backlogBytes, long nowMs) {
     return reader != null && watch.exceeded(limit, reader.lagBytes(), backlogBytes, nowMs);
   }
 
   /**
-   * Whether nothing was heard of it for so long that it must be taken for dead. Who came with SYNC
-   * acknowledges once at most: {@code redis-cli --replica}.
+   * Whether the replica has been silent for too long. A SYNC client, such as {@code redis-cli
+   * --replica}, acknowledges at most once.
    */
   public boolean isTimedOut(long timeoutMs, long nowMs) {
     boolean acknowledges = acknowledged && !cameWithSync;
     return state == State.ONLINE && acknowledges && nowMs - lastAckMs > timeoutMs;
   }
 
-  /** Whether it follows and was heard of within {@code maxLagMs}. */
+  /** Whether the replica is online and has acknowledged within {@code maxLagMs}. */
   public boolean isGood(long maxLagMs, long nowMs) {
     return isReplicaOnline() && lagMs(nowMs) <= maxLagMs;
   }
@@ -211,17 +206,17 @@ public final class ReplicaProgress {
     return state;
   }
 
-  /** Where it is read from, or null before it follows. */
+  /** Returns the replica's log reader; null until its resync starts. */
   public LogReader reader() {
     return reader;
   }
 
-  /** The address under which it wants to be known. */
+  /** Returns the announced host, or else the connection's remote host. */
   public String host() {
     return announcedHost != null ? announcedHost : remoteHost;
   }
 
-  /** Its own port, or 0 if it told none. */
+  /** Returns the announced port; 0 if there is none. */
   public int listeningPort() {
     return listeningPort;
   }
@@ -235,7 +230,7 @@ public final class ReplicaProgress {
     return understandsPsync2;
   }
 
-  /** Whose keys it wants, being another shard's master; empty: it is a replica, and wants all. */
+  /** Returns the slots that an importing shard wants; empty for all keys. */
   SlotSet slots() {
     return slots;
   }
@@ -260,17 +255,17 @@ public final class ReplicaProgress {
     return state == State.ONLINE && isReplica();
   }
 
-  /** Whether it tells of each piece that it applied, for a while after it was asked to. */
+  /** Whether the replica supports acknowledging each batch for a while after one request. */
   boolean acksEachBatch() {
     return acksEachBatch;
   }
 
-  /** Whether it wants a snapshot and then nothing. */
+  /** Whether the peer wants a snapshot without the stream. */
   public boolean wantsSnapshotOnly() {
     return wantsSnapshotOnly;
   }
 
-  /** What its snapshot is to hold instead of everything; null: everything. */
+  /** Returns the filter for the peer's snapshot; null for a full snapshot. */
   Replconf.RdbFilter filter() {
     return filter;
   }
@@ -280,7 +275,7 @@ public final class ReplicaProgress {
     return knownEpoch;
   }
 
-  /** Its run id; empty if it told none. */
+  /** Returns the announced run ID; empty if there is none. */
   public String runId() {
     return runId;
   }
@@ -290,12 +285,12 @@ public final class ReplicaProgress {
     return node;
   }
 
-  /** It came with SYNC, which is answered by the snapshot alone. */
+  /** Records that the peer sent SYNC, which gets the snapshot without a reply line. */
   void withoutReplyLine() {
     cameWithSync = true;
   }
 
-  /** Whether it came with SYNC, which is answered by the snapshot alone. */
+  /** Whether the peer sent SYNC instead of PSYNC. */
   boolean cameWithSync() {
     return cameWithSync;
   }
@@ -335,7 +330,7 @@ public final class ReplicaProgress {
         && fsyncedOffset < 0;
   }
 
-  /** Milliseconds since it was last heard of. */
+  /** Returns the time since the last acknowledgment. */
   public long lagMs(long nowMs) {
     return Math.max(0, nowMs - lastAckMs);
   }

@@ -72,7 +72,7 @@ public final class ReplicaQuorum {
     wasAwaited = true;
   }
 
-  /** Returns whether any client has done so since the copy started. */
+  /** Returns whether {@link #markAwaited} has been called since the copy started. */
   public boolean wasAwaited() {
     return wasAwaited;
   }

@@ -32,9 +32,9 @@ public final class ReplicaRequests {
   }
 
   /**
-   * A replica tells about itself.
+   * Handles REPLCONF.
    *
-   * @return the reply line without CRLF, or empty where none is due
+   * @return the reply line without CRLF; empty if there is no reply
    */
   public Optional<String> replconf(
       long sessionId, String host, ClientSocket socket, List<String> arguments, long nowMs) {
@@ -68,9 +68,9 @@ public final class ReplicaRequests {
   }
 
   /**
-   * A master asks this replica to take over, with {@code PSYNC id offset FAILOVER}.
+   * Handles {@code PSYNC id offset FAILOVER}, which promotes this replica.
    *
-   * @return an error, its code word first, or empty
+   * @return an error with its prefix, or empty
    */
   public Optional<String> takeOver(String id) {
     if (!replication.isReplica()) {
@@ -86,7 +86,7 @@ public final class ReplicaRequests {
   /**
    * Handles PSYNC. Unless it is refused, a {@link ReplicaLink} takes over the socket and answers.
    *
-   * @return an error, its code word first, or empty
+   * @return an error with its prefix, or empty
    */
   public Optional<String> psync(
       long sessionId, String host, ClientSocket socket, String id, long offset, long nowMs) {
@@ -118,9 +118,7 @@ public final class ReplicaRequests {
     return Optional.empty();
   }
 
-  /**
-   * A connection asks for a snapshot in the manner of Redis before PSYNC: it gets no reply line.
-   */
+  /** Handles the legacy SYNC command, which gets a snapshot without a reply line. */
   public Optional<String> sync(long sessionId, String host, ClientSocket socket, long nowMs) {
     Optional<String> refused = psync(sessionId, host, socket, PsyncDecision.NO_HISTORY, -1, nowMs);
     if (refused.isEmpty()) {

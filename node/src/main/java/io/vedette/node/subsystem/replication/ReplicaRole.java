@@ -172,7 +172,7 @@ final class ReplicaRole {
                 replication.settings().timeoutMs));
   }
 
-  /** Ends the link, if any, and does not try again until told to follow. */
+  /** Disconnects from the master, and does not reconnect until told to follow one. */
   void disconnect() {
     if (master == null) {
       return;

@@ -34,7 +34,7 @@ public final class ReplicationCommands {
   /**
    * Adds the commands.
    *
-   * @param managed whether sentinels decide the copy's role, so that nobody else may
+   * @param managed whether only sentinels may change the copy's role
    */
   public static void register(
       Commands commands, Replication replication, boolean managed, ShardCopyContext copy) {
@@ -75,7 +75,7 @@ public final class ReplicationCommands {
     }
   }
 
-  /** An integer whose absence has an error text of its own. */
+  /** Parses an integer argument, with a custom error if it is invalid. */
   private static long integer(Execution x, int argument, String error) {
     try {
       return x.integer(argument);
@@ -244,7 +244,7 @@ public final class ReplicationCommands {
         new ReplicationMessage.AwaitFsync(waiting, offset, local, wanted, number[2]), nowMs);
   }
 
-  /** Takes the client out of those who wait, then answers it. */
+  /** Returns an unblocker that removes the client from the waiters and then answers it. */
   private ClientUnblocker interruption(Session session, Runnable timeOut, Consumer<String> fail) {
     return new ClientUnblocker() {
       @Override
@@ -327,7 +327,7 @@ public final class ReplicationCommands {
     return address.substring(0, Math.max(0, address.lastIndexOf(':')));
   }
 
-  /** A client in WAIT, which is answered one number, or in WAITAOF, which is answered two. */
+  /** A client blocked in WAIT or, if {@code both} is set, in WAITAOF. */
   private record WaitingClient(Session session, ServerContext server, boolean both)
       implements WaitRequest {
     @Override

@@ -35,7 +35,7 @@ public final class ReplicationDirectives {
       Directive.memory(
           "repl-backlog-size", ReplicationLog.DEFAULT_BACKLOG_BYTES, 1, Long.MAX_VALUE);
 
-  /** Of all snapshots, those that replicas get included. */
+  /** Applies to all snapshots, including those sent to replicas. */
   public static final Directive<Boolean> RDBCOMPRESSION = Directive.yesNo("rdbcompression", true);
 
   /** Local address of connections to masters; empty: what the kernel chooses. */

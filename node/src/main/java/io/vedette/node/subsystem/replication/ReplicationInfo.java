@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** Reports the replication state for INFO and ROLE, in Redis's format. */
 public final class ReplicationInfo {
-  /** Its numbers in Prometheus. */
+  /** The Prometheus metric definitions. */
   static final String METRICS =
       """
       sync_full redis_replica_resyncs_full 1 Full resyncs of replicas

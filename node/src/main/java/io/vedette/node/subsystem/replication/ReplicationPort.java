@@ -12,10 +12,10 @@ import io.vedette.store.command.ClientSocket;
 public interface ReplicationPort {
   /** A reader of the append-only file, which gives one piece for each pull. */
   interface FileFeed {
-    /** Wants the next piece. */
+    /** Requests the next piece. */
     void pull();
 
-    /** Wants nothing more. */
+    /** Stops the reader. */
     void stop();
   }
 
@@ -40,13 +40,13 @@ public interface ReplicationPort {
   /** Ends the link to the master, if there is one. */
   void disconnectFromMaster();
 
-  /** Says whether the link to the master goes on reading, or leaves what comes to the sockets. */
+  /** Resumes or pauses reading from the master. */
   void readFromMaster(boolean on);
 
   /**
-   * Sends the master our offsets.
+   * Sends the master this replica's offsets.
    *
-   * @param fsyncedOffset negative to say nothing about it
+   * @param fsyncedOffset negative to omit it
    */
   void acknowledgeToMaster(long appliedOffset, long fsyncedOffset);
 
@@ -55,7 +55,7 @@ public interface ReplicationPort {
     acknowledgeToMaster(appliedOffset, fsyncedOffset);
   }
 
-  /** Everything is here that the master had when the link to it was made. */
+  /** Called when this replica has all the data that the master had when the link opened. */
   void synced();
 
   /**
@@ -84,13 +84,12 @@ public interface ReplicationPort {
     requestTick(0);
   }
 
-  /** Clients whose writes had to wait go on. */
+  /** Resumes the clients whose writes were held. */
   void resumeWrites();
 
-  /** A peer knows a newer epoch than ours: as a master we have been replaced. */
+  /** Called when a peer knows a newer epoch, which means that this master was replaced. */
   void newerEpochSeen(long epoch);
 
-  /** Something worth a line in the log. */
   void logInfo(String text);
 
   /** Logs a problem that an operator must resolve. */

@@ -67,7 +67,7 @@ public final class ReplicationPortAdapter implements ReplicationPort {
         () -> copy.settings().get(ReplicationDirectives.BIND_SOURCE_ADDR));
   }
 
-  /** What a master's snapshot is read into; on any thread. */
+  /** Creates the keyspace and loader for a master's snapshot. Thread-safe. */
   private static MasterInput.SnapshotTarget target(ConfigSet config) {
     Keyspace keyspace = CopyKeyspace.empty(config);
     return new MasterInput.SnapshotTarget(keyspace, new SnapshotLoader(keyspace));

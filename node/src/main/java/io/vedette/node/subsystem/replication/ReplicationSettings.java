@@ -16,7 +16,7 @@ public final class ReplicationSettings {
   /** {@code masterauth}; empty for none. */
   public String masterPassword = "";
 
-  /** In a cluster whose members know each other, in place of the two: given {@code masterauth}. */
+  /** Maps {@code masterauth} to the password to send; cluster members may use their own. */
   public UnaryOperator<String> memberPassword = configured -> configured;
 
   /** {@code replica-read-only}. */
@@ -70,7 +70,7 @@ public final class ReplicationSettings {
   /** {@code repl-backlog-size}. */
   public long backlogBytes = ReplicationLog.DEFAULT_BACKLOG_BYTES;
 
-  /** The port by which the master is told to know this copy. */
+  /** Returns the port that this copy announces to its master. */
   public int announcedPort() {
     return announcePort > 0 ? announcePort : listeningPort;
   }

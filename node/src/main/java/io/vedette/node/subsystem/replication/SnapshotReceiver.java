@@ -23,7 +23,7 @@ public final class SnapshotReceiver {
   }
 
   /**
-   * Takes the next bytes.
+   * Consumes the next bytes.
    *
    * @return how many of them belong to the snapshot
    * @throws RdbException if it cannot be loaded or does not end as announced

@@ -22,13 +22,13 @@ import java.util.Optional;
  * to the shard's thread.
  */
 final class SnapshotTransfer {
-  /** Most bytes of a snapshot kept for replicas that need its length in advance. */
+  /** The maximum snapshot size buffered for replicas that need its length in advance. */
   static final long MAX_COLLECTED_BYTES = 1L << 30;
 
-  /** Entries of one slice: well under a millisecond. */
+  /** The number of entries per slice, which takes well under a millisecond. */
   private static final int SLICE_ENTRIES = 512;
 
-  /** Most bytes of one slice, but for an entry that is larger itself. */
+  /** The maximum size of a slice, unless a single entry is larger. */
   private static final long SLICE_BYTES = 1L << 20;
 
   private final PayloadHeader.Mark mark;
@@ -38,7 +38,7 @@ final class SnapshotTransfer {
   private long collectedBytes;
   private SnapshotSource.Walk walk;
 
-  /** What came before the recipients were told of the snapshot; null afterwards. */
+  /** Buffers the output produced before {@link #announce}; null afterwards. */
   private ByteArrayOutputStream early = new ByteArrayOutputStream();
 
   private SnapshotTransfer(List<ConnectedReplica> recipients, String mark) {
@@ -48,11 +48,11 @@ final class SnapshotTransfer {
   }
 
   /**
-   * Begins a transfer, of which nothing is sent until {@link #announce}.
+   * Starts a transfer, which sends nothing until {@link #announce}.
    *
-   * @param mark 40 random characters
-   * @param slots whose keys are sent; empty: all are
-   * @return empty while another snapshot is being taken
+   * @param mark the end mark, 40 random characters
+   * @param slots the slots to send; empty for all
+   * @return empty while another snapshot is in progress
    */
   static Optional<SnapshotTransfer> begin(
       List<ConnectedReplica> recipients,
@@ -68,8 +68,8 @@ final class SnapshotTransfer {
   }
 
   /**
-   * Sends the line before the payload to those who get it piece by piece, and what there is of that
-   * already. The caller has told the recipients what snapshot to expect.
+   * Sends the payload header and the buffered output to the recipients that support an end mark.
+   * The caller must already have sent FULLRESYNC.
    */
   void announce() {
     byte[] line = mark.toBytes();
@@ -105,7 +105,7 @@ final class SnapshotTransfer {
     }
   }
 
-  /** Whether every recipient takes more. */
+  /** Whether every recipient has capacity for more. */
   boolean canGoOn() {
     for (ConnectedReplica recipient : recipients) {
       if (!recipient.hasCapacity()) {
@@ -146,17 +146,15 @@ final class SnapshotTransfer {
     collected.forEach(recipient::send);
   }
 
-  /** Who receives it, or has received it. */
   List<ConnectedReplica> recipients() {
     return List.copyOf(recipients);
   }
 
-  /** A replica is gone. */
   void remove(long sessionId) {
     recipients.removeIf(r -> r.progress.sessionId() == sessionId);
   }
 
-  /** Gives up; the recipients' connections are the caller's to close. */
+  /** Aborts the transfer. The caller must close the recipients' connections. */
   void abort() {
     walk.close();
     releaseCollected();

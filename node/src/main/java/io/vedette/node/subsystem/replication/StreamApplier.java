@@ -163,8 +163,8 @@ public final class StreamApplier {
   }
 
   /**
-   * Has something done once, exactly between what comes before the offset and what comes after it:
-   * at once if the log is there already. Replaces what was asked for before.
+   * Runs an action exactly when the stream reaches an offset, or now if it already has. Replaces
+   * any pending action.
    */
   void whenReached(long offset, Runnable action) {
     milestone = offset;
@@ -174,7 +174,7 @@ public final class StreamApplier {
     }
   }
 
-  /** The offset that was waited for is of no meaning any more. */
+  /** Cancels the action of {@link #whenReached}. */
   void forgetMilestone() {
     milestone = NO_MILESTONE;
   }
@@ -281,14 +281,14 @@ public final class StreamApplier {
     return wanted;
   }
 
-  /** Whether the master asked since the last call to be told of each piece from now on. */
+  /** Returns and clears the master's request to acknowledge each batch. */
   boolean takeAckEachRequested() {
     boolean wanted = eachWanted;
     eachWanted = false;
     return wanted;
   }
 
-  /** Whether the master asked since the last call to be told when everything so far is fsynced. */
+  /** Returns and clears the master's request to fsync and then acknowledge. */
   boolean takeFsyncWanted() {
     boolean wanted = fsyncWanted;
     fsyncWanted = false;
@@ -302,7 +302,7 @@ public final class StreamApplier {
     return offset;
   }
 
-  /** Whose stream it is from now on; null: nobody's. */
+  /** Sets the session of the master that sends the stream; null for none. */
   void from(Session master) {
     executor.setMaster(master);
   }
@@ -312,12 +312,12 @@ public final class StreamApplier {
     return database;
   }
 
-  /** The link ended: a transaction without its EXEC will be sent again, or never was committed. */
+  /** Drops a partial transaction when the link ends. It is resent, or was never committed. */
   public void dropUnfinished() {
     held.clear(KEEP_HELD_BYTES);
   }
 
-  /** A snapshot was loaded whose stream goes on in this database. */
+  /** Resets the state after a snapshot load, with the stream's selected database. */
   public void restart(int selectedDatabase) {
     dropUnfinished();
     database = selectedDatabase;

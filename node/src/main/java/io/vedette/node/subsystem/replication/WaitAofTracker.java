@@ -8,7 +8,7 @@ import io.vedette.node.engine.Durability;
  * the shard's thread.
  */
 public final class WaitAofTracker implements AckWaiters.Holders {
-  /** Without an append-only file there is nothing local to wait for. */
+  /** The error for a wait on a local fsync while the AOF is disabled. */
   public static final String NO_FILE =
       "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.";
 
@@ -21,7 +21,7 @@ public final class WaitAofTracker implements AckWaiters.Holders {
     this.waits = WaitTracker.untilFsynced(replication, this);
   }
 
-  /** Says where the log is written; nowhere before. */
+  /** Connects the append-only file. */
   public void disk(Durability to) {
     disk = to;
   }
@@ -69,7 +69,7 @@ public final class WaitAofTracker implements AckWaiters.Holders {
     }
   }
 
-  /** The append-only file was switched off. */
+  /** Fails the waits for a local fsync, because the AOF was disabled. */
   public void switchedOff() {
     waits.failLocal(NO_FILE);
   }

@@ -3,14 +3,14 @@ package io.vedette.node.subsystem.replication;
 /** Receives the result for a client that is blocked in WAIT or WAITAOF. */
 public interface WaitRequest {
   /**
-   * Enough hold its writes, or its time is up.
+   * Called when enough copies have the client's writes, or on timeout.
    *
-   * @param local 1 if this copy has fsynced its writes, else 0; of no meaning for WAIT
-   * @param replicas how many replicas have acknowledged them, or, for WAITAOF, fsynced them
+   * @param local 1 if this copy has fsynced them, otherwise 0; unused for WAIT
+   * @param replicas how many replicas have acknowledged them or, for WAITAOF, fsynced them
    */
   void resolved(int local, int replicas);
 
-  /** It cannot be answered any more; the error's code word first. */
+  /** Fails the wait with an error, which includes its prefix. */
   void failed(String error);
 
   /** Returns whether the right replicas hold the offset, if their number alone is not enough. */
@@ -18,6 +18,5 @@ public interface WaitRequest {
     return true;
   }
 
-  /** The client's session. */
   long sessionId();
 }

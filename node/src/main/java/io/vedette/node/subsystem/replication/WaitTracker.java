@@ -8,14 +8,14 @@ import java.util.function.Predicate;
  * schedules the timeouts. Times are monotonic milliseconds. Confined to the shard's thread.
  */
 final class WaitTracker {
-  /** What a waiting client of a master is told that is none any more. */
+  /** The error for waiting clients when the master is demoted. */
   static final String DEMOTED =
       "UNBLOCKED force unblock from blocking operation, instance state changed (master ->"
           + " replica?)";
 
   private static final byte[] TELL_EACH = CommandText.of("REPLCONF", "GETACK", "EACH");
 
-  /** Who is asked again within this time will be asked on and on, and had better tell unasked. */
+  /** If requests are less than this far apart, replicas are asked to acknowledge each batch. */
   private static final long STEADY_MS = 250;
 
   private static final long ASK_FOR_EACH_MS = 100;
@@ -25,10 +25,10 @@ final class WaitTracker {
   private final boolean untilApplied;
   private final byte[] question;
 
-  /** When the replicas were asked last, by the ticks' time. */
+  /** The tick time of the last acknowledgment request. */
   private long askedMs = -STEADY_MS;
 
-  /** When they were asked last to tell of each piece. */
+  /** When the replicas were last asked to acknowledge each batch. */
   private long askedForEachMs = -STEADY_MS;
 
   /** When the timer fires; {@link AckWaiters#FOREVER} if it is not running. */
@@ -42,7 +42,7 @@ final class WaitTracker {
     this.question = CommandText.of("REPLCONF", "GETACK", what);
   }
 
-  /** WAIT: the replicas' word is enough, which they give at once. */
+  /** Creates the tracker for WAIT, for which replicas acknowledge without an fsync. */
   static WaitTracker untilAcknowledged(Replication replication) {
     AckWaiters.Holders holders =
         new AckWaiters.Holders() {
@@ -59,12 +59,12 @@ final class WaitTracker {
     return new WaitTracker(replication, new AckWaiters(holders, false), true, "*");
   }
 
-  /** WAITAOF: replicas are to fsync and to answer then; to a Redis it is any other GETACK. */
+  /** Creates the tracker for WAITAOF. Replicas fsync first; Redis sees an ordinary GETACK. */
   static WaitTracker untilFsynced(Replication replication, AckWaiters.Holders holders) {
     return new WaitTracker(replication, new AckWaiters(holders, true), false, "FSYNC");
   }
 
-  /** Has a client wait for which too few hold its writes at present. */
+  /** Adds a client whose writes too few copies have acknowledged. */
   void await(
       WaitRequest waiting, long offset, int local, int replicas, long timeoutMs, long nowMs) {
     long deadlineMs = timeoutMs == 0 ? AckWaiters.FOREVER : nowMs + timeoutMs;
@@ -99,12 +99,12 @@ final class WaitTracker {
     }
   }
 
-  /** Has the replicas tell their offsets. */
+  /** Requests acknowledgments from the replicas. */
   void ask() {
     replication.log().appendControl(question);
   }
 
-  /** A replica has told offsets. */
+  /** Handles a replica's acknowledgment. */
   void answered(long appliedOffset, long nowMs) {
     waiters.onAck(appliedOffset);
     waiters.resolve(nowMs);
@@ -136,7 +136,7 @@ final class WaitTracker {
     waiters.failAll(DEMOTED);
   }
 
-  /** These wait no more, and are told nothing. */
+  /** Removes the matching waiters without answering them. */
   void forget(Predicate<WaitRequest> whom) {
     waiters.remove(whom);
   }

@@ -46,7 +46,7 @@ class AofCatchUpTest {
         new Random(2));
   }
 
-  /** Remembers what it is asked for, and hands out readers that do. */
+  /** Returns a fake port that records its calls and those of its readers. */
   private ReplicationPort port() {
     return (ReplicationPort)
         Proxy.newProxyInstance(
@@ -95,7 +95,7 @@ class AofCatchUpTest {
     calls.clear();
   }
 
-  /** Several times what the log keeps together. */
+  /** Writes several times more than the in-memory log retains. */
   private void writeMuch() {
     byte[] value = new byte[64 * 1024];
     for (int i = 0; i < 64; i++) {

@@ -6,8 +6,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A replica that lags when a new master is appointed. Until it has what came before the new epoch,
- * a copy of the epoch before may hold more than it: it must not be taken for newer.
+ * Tests a replica that lags when a new master is appointed. Until it reaches the start of the new
+ * epoch, it must not rank above a copy of the previous epoch, which may have more data.
  */
 class EpochCatchUpTest {
   private static final int WRITES = 100;

@@ -66,7 +66,7 @@ class MasterHandshakeTest {
     assertThat(handshake.masterEpoch()).isEqualTo(new MasterEpoch(8, 20, 30));
   }
 
-  /** The configuration keeps one char a byte: here the UTF-8 of an umlaut. */
+  /** The configuration stores one char per byte; this is the UTF-8 encoding of an umlaut. */
   @Test
   void sendsThePasswordsBytes() {
     MasterHandshake handshake = handshake("p\u00c3\u00a4ss", 0, false);

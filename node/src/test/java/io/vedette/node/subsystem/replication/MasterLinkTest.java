@@ -178,7 +178,7 @@ class MasterLinkTest {
     connection.getOutputStream().write(lines.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Whether the other side ends the connection; what it said before is passed over. */
+  /** Discards pending input and returns whether the peer closes the connection. */
   private static boolean isClosed(Socket connection) {
     try {
       connection.setSoTimeout(10_000);

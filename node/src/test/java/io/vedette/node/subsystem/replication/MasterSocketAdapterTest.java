@@ -14,7 +14,7 @@ class MasterSocketAdapterTest {
   private final MasterSocketAdapter adapter = new MasterSocketAdapter(link.getRef());
   private final EmbeddedChannel socket = new EmbeddedChannel(adapter);
 
-  /** What waits is handled in one go, before anybody else on the loop has his turn. */
+  /** Buffered input is processed all at once, which delays other work on the event loop. */
   @Test
   void aMasterIsReadNoFasterThanItIsUnderstood() {
     int sent = 0;

@@ -108,7 +108,7 @@ class ReplicationSimTest {
           world.nowMs);
     }
 
-    /** As sentinels do it: the newest data among those that are not the old master. */
+    /** Like the sentinels, promotes the most up-to-date copy other than the old master. */
     private void failOver() {
       SimCopy old = master;
       for (SimCopy copy : copies) {
@@ -124,7 +124,7 @@ class ReplicationSimTest {
                       .thenComparingLong(copy -> copy.replication.offset()))
               .orElseThrow();
       if (master.replication.history().epoch() == 0) {
-        // Nobody has ever synced: nothing to promote.
+        // No replica has synced yet, so none can be promoted.
         master = old;
       }
       epoch++;

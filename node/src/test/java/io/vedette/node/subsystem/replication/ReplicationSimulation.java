@@ -81,7 +81,7 @@ final class ReplicationSimulation {
     return new Socket[] {a, b};
   }
 
-  /** Cuts a connection that somebody has; what is under way is lost. */
+  /** Breaks one open connection, dropping the data in flight. */
   void cutOne() {
     sockets.removeIf(socket -> socket.closed);
     if (!sockets.isEmpty()) {

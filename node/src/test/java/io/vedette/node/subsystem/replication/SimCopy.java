@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A copy in a {@link ReplicationSimulation}: the real replication, key space and log behind
+ * A copy in a {@link ReplicationSimulation}: the real replication, keyspace and log behind
  * simulated sockets.
  */
 final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
@@ -30,7 +30,7 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
   final Replication replication;
   final Keyspace keyspace;
 
-  /** Whether everything is here that was acknowledged. */
+  /** Whether the copy still has everything that it acknowledged. */
   boolean intact;
 
   long maxSpillBytes = Long.MAX_VALUE;

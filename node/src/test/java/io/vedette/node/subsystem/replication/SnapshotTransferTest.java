@@ -57,7 +57,7 @@ class SnapshotTransferTest {
         .orElseThrow();
   }
 
-  /** What the replica makes of what it got. */
+  /** Loads the transferred bytes as a replica would. */
   private Keyspace load() throws RdbException {
     Keyspace loaded = keyspace();
     RdbReader reader = new RdbReader(new SnapshotLoader(loaded));
@@ -82,7 +82,7 @@ class SnapshotTransferTest {
     assertThat(load().digest(Types::value)).isEqualTo(keyspace.digest(Types::value));
   }
 
-  /** Scripts and functions are written when it begins, and may be large. */
+  /** Scripts and functions are serialized when the snapshot begins, and may be large. */
   @Test
   void nothingOfItLeavesBeforeItIsAnnounced() throws Exception {
     byte[] script = "-- \u00ff ".repeat(VALUE_BYTES).getBytes(StandardCharsets.ISO_8859_1);

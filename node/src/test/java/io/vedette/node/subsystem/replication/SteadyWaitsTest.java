@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Clients that wait for replicas all the time: these tell unasked then. */
+/** Tests that replicas acknowledge without being asked while clients keep waiting for them. */
 class SteadyWaitsTest {
   private final ReplicationSimulation world = new ReplicationSimulation(1);
   private final SimCopy master = world.addCopy(1);

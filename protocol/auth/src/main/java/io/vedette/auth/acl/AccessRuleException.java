@@ -1,6 +1,6 @@
 package io.vedette.auth.acl;
 
-/** A rule that cannot be applied; the message says why in Redis's words. */
+/** Thrown for an invalid ACL rule, with Redis's error message. */
 public final class AccessRuleException extends Exception {
   private static final long serialVersionUID = 1;
 

@@ -21,7 +21,6 @@ public final class Account {
     user = changed;
   }
 
-  /** Whether nobody may act for it any more. */
   public boolean isDeleted() {
     return deleted;
   }

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 final class AclArguments {
   private AclArguments() {}
 
-  /** Whether an argument is this word, in any case of letters. */
+  /** Whether an argument equals this keyword, ignoring case. */
   static boolean is(CommandBatch batch, int command, int argument, String word) {
     return batch.length(command, argument) == word.length()
         && text(batch, command, argument).equalsIgnoreCase(word);

@@ -9,7 +9,7 @@ import io.vedette.protocol.command.CommandSpec;
  * @param argument the index of that argument in the command
  */
 public record AclDenial(Reason reason, CommandSpec spec, String object, int argument) {
-  /** What was refused, in the order in which one reason counts more than another. */
+  /** The kind of denial, in ascending order of precedence. */
   public enum Reason {
     COMMAND("command"),
     KEY("key"),
@@ -21,19 +21,19 @@ public record AclDenial(Reason reason, CommandSpec spec, String object, int argu
       this.text = text;
     }
 
-    /** As {@code ACL LOG} writes it. */
+    /** Returns the name used in {@code ACL LOG}. */
     public String text() {
       return text;
     }
   }
 
-  /** Whether it tells better than another why nothing allows a command: that one came further. */
+  /** Whether this denial comes from a later check than the other, and so is more relevant. */
   boolean isNearerThan(AclDenial other) {
     int byReason = reason.compareTo(other.reason);
     return byReason > 0 || byReason == 0 && argument > other.argument;
   }
 
-  /** What {@code ACL DRYRUN} answers. */
+  /** Returns the reply of {@code ACL DRYRUN}. */
   public String toAdministrator(String user) {
     return switch (reason) {
       case COMMAND -> noCommand(user);
@@ -42,7 +42,7 @@ public record AclDenial(Reason reason, CommandSpec spec, String object, int argu
     };
   }
 
-  /** What the client hears, which does not repeat the names that it sent. */
+  /** Returns the error for the client, which omits key and channel names. */
   public String toClient(String user) {
     return switch (reason) {
       case COMMAND -> "NOPERM " + noCommand(user);

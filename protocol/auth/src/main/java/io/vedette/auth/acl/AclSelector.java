@@ -39,7 +39,7 @@ public final class AclSelector {
     unlimited = futureCommands && commandRules.isEmpty() && allKeys && allChannels;
   }
 
-  /** Whether it allows everything, so that nothing need be asked. */
+  /** Whether the selector allows everything, so that checks can be skipped. */
   boolean isUnlimited() {
     return unlimited;
   }
@@ -67,7 +67,7 @@ public final class AclSelector {
     return allChannels ? "&*" : String.join(" ", channels.stream().map(c -> "&" + c).toList());
   }
 
-  /** All its rules, which make the same selector from nothing. */
+  /** Returns the rules that recreate this selector. */
   public String rules() {
     String keyRules = keyRules();
     String channelRules = allChannels ? "&*" : ("resetchannels " + channelRules()).strip();
@@ -89,7 +89,7 @@ public final class AclSelector {
     return rules;
   }
 
-  /** Why it does not allow a command; null if it does. */
+  /** Returns why the selector denies a command; null if it allows it. */
   AclDenial denial(CommandSpec spec, CommandBatch batch, int command) {
     if (unlimited) {
       return null;
@@ -129,7 +129,7 @@ public final class AclSelector {
         && first.stream().anyMatch(word -> AclArguments.is(batch, command, 1, word));
   }
 
-  /** The argument with the first key that may not be used so; -1 if there is none. */
+  /** Returns the argument index of the first denied key; -1 if there is none. */
   private int firstDenied(KeyPosition place, int use, CommandBatch batch, int command) {
     if (place instanceof KeyPosition.Range range) {
       int count = batch.argumentCount(command);
@@ -166,7 +166,7 @@ public final class AclSelector {
     return false;
   }
 
-  /** Whether it may use every key in this way, also those that no argument names. */
+  /** Whether this access is allowed for all keys, including undeclared ones. */
   boolean allowsAllKeys(int use) {
     if (allKeys) {
       return true;
@@ -199,7 +199,7 @@ public final class AclSelector {
     return null;
   }
 
-  /** A pattern is allowed only where the same one is, since it may match what others do not. */
+  /** A pattern must equal an allowed pattern, because it could otherwise match denied channels. */
   boolean allowsChannel(String channel, boolean isPattern) {
     if (allChannels || isPattern) {
       return allChannels || channels.contains(channel);

@@ -21,13 +21,13 @@ final class AclSelectorRules {
 
   final BitSet commands = new BitSet(TABLE.size());
 
-  /** By the command's id: the first arguments with which alone it is allowed. */
+  /** The allowed first arguments of otherwise denied commands, by command ID. */
   final Map<Integer, List<String>> firstArguments = new HashMap<>();
 
   /** Whether commands are allowed that later versions may add. */
   boolean futureCommands;
 
-  /** What was said of commands since all or none were allowed, as far as it still holds. */
+  /** The command rules still in effect since the last {@code +@all} or {@code -@all}. */
   final List<String> commandRules = new ArrayList<>();
 
   boolean allKeys;
@@ -52,7 +52,7 @@ final class AclSelectorRules {
       case "resetkeys" -> keys(false);
       case "allchannels", "&*" -> channels(true);
       case "resetchannels" -> channels(false);
-      // Valkey 9.1 writes it into its files; here it holds for everybody.
+      // Valkey 9.1 writes this to ACL files. Here all users can access all databases.
       case "alldbs" -> {}
       default -> applyPattern(rule);
     }
@@ -146,7 +146,7 @@ final class AclSelectorRules {
     }
   }
 
-  /** Rules are written into lines, where a space ends them. */
+  /** Serialized rules are separated by spaces, so they must not contain any. */
   static void refuseSpaces(String text) throws AccessRuleException {
     if (text.chars().anyMatch(c -> c == 0 || c == ' ' || c >= '\t' && c <= '\r')) {
       throw new AccessRuleException(SYNTAX);
@@ -212,7 +212,7 @@ final class AclSelectorRules {
     }
   }
 
-  /** A later rule for the same commands makes an earlier one void. */
+  /** Records a rule, replacing earlier rules for the same commands. */
   private void remember(String name, boolean allowed) {
     commandRules.removeIf(
         rule ->

@@ -15,7 +15,7 @@ public final class DenialLog {
   private static final int COMPARED = 10;
   private static final long SAME_MS = 60_000;
 
-  /** Where a command stood that was refused. */
+  /** The context in which a command was denied. */
   public enum Context {
     TOPLEVEL("toplevel"),
     MULTI("multi"),
@@ -27,21 +27,21 @@ public final class DenialLog {
       this.text = text;
     }
 
-    /** As {@code ACL LOG} writes it. */
+    /** Returns the name used in {@code ACL LOG}. */
     public String text() {
       return text;
     }
   }
 
   /**
-   * What was refused.
+   * A denial.
    *
    * @param reason command, key, channel or auth
-   * @param object what was asked for
+   * @param object the denied command, key or channel
    */
   public record Event(String reason, Context context, String object, String user) {}
 
-  /** An event as it is kept. */
+  /** A logged event with its repeat count. */
   public record Entry(
       long id, Event event, long count, String client, long createdAtMs, long updatedAtMs) {}
 
@@ -50,16 +50,16 @@ public final class DenialLog {
   private long maxEntries = Long.MAX_VALUE;
   private long nextId;
 
-  /** Keeps no more than so many entries: {@code acllog-max-len}. */
+  /** Sets {@code acllog-max-len}. */
   public synchronized void maxEntries(long now) {
     maxEntries = now;
     shrink();
   }
 
   /**
-   * Keeps an event.
+   * Logs an event.
    *
-   * @param client the line that CLIENT LIST has for who asked
+   * @param client the client's line in CLIENT LIST
    */
   public synchronized void add(Event event, String client, long nowMs) {
     totals.merge(event.reason(), 1L, Long::sum);
@@ -86,12 +86,12 @@ public final class DenialLog {
     }
   }
 
-  /** How many there were for a reason, forgotten ones included. */
+  /** Returns the number of denials for a reason, including those no longer in the log. */
   public synchronized long total(String reason) {
     return totals.getOrDefault(reason, 0L);
   }
 
-  /** The latest ones, no more than so many. */
+  /** Returns up to {@code maximum} entries, newest first. */
   public synchronized List<Entry> latest(long maximum) {
     return latestFirst.stream().limit(maximum).toList();
   }

@@ -17,10 +17,10 @@ final class KeyAccess {
   static final int WRITE = 2;
   static final int BOTH = READ | WRITE;
 
-  /** The words in this place are no keys. */
+  /** The arguments of this key spec are not keys. */
   static final int NO_KEY = -1;
 
-  /** It depends on the arguments. */
+  /** The access depends on the arguments. */
   private static final int VARIABLE = -2;
 
   private static final KeyPosition FIRST = new KeyPosition.Range(1, 1, 1);
@@ -29,7 +29,7 @@ final class KeyAccess {
 
   private final int[][] uses;
 
-  /** Of the commands whose only key is the first argument: GET, SET and most others. */
+  /** The access bits of commands whose only key is the first argument, such as GET and SET. */
   private final int[] ofFirstArgument;
 
   private KeyAccess(CommandTable table) {
@@ -44,7 +44,7 @@ final class KeyAccess {
     }
   }
 
-  /** What a command does to the first argument where that is its only key; else 0. */
+  /** Returns the access bits if the first argument is the command's only key; otherwise 0. */
   static int ofFirstArgument(CommandSpec spec) {
     return STANDARD.ofFirstArgument[spec.id()];
   }
@@ -63,7 +63,7 @@ final class KeyAccess {
     return writes ? use | WRITE : use;
   }
 
-  /** What the command does to the keys of one of its specifications. */
+  /** Returns the access bits for one of the command's key specs. */
   static int of(CommandSpec spec, int keySpec, CommandBatch batch, int command) {
     int use = STANDARD.uses[spec.id()][keySpec];
     if (use != VARIABLE) {

@@ -19,7 +19,7 @@ record KeyPattern(String pattern, byte[] bytes, int access, int prefixLength) {
     return new KeyPattern(pattern, bytes, access, isPrefix ? prefixLength : -1);
   }
 
-  /** Whether it lets such a use of this key pass. */
+  /** Whether the pattern grants this access to the key. */
   boolean allows(int use, byte[] data, int offset, int length) {
     if ((access & use) != use) {
       return false;
@@ -31,7 +31,7 @@ record KeyPattern(String pattern, byte[] bytes, int access, int prefixLength) {
     return Glob.matches(bytes, 0, bytes.length, data, offset, length, false);
   }
 
-  /** The rule that makes it. */
+  /** Returns the pattern as an ACL rule. */
   String rule() {
     return switch (access) {
       case KeyAccess.READ -> "%R~" + pattern;

@@ -17,7 +17,7 @@ public final class PasswordHash {
     this.hex = HexFormat.of().formatHex(bytes);
   }
 
-  /** Of a password as it was sent. */
+  /** Hashes the raw bytes of a password. */
   public static PasswordHash of(byte[] data, int offset, int length) {
     try {
       MessageDigest sha256 = MessageDigest.getInstance("SHA-256");

@@ -18,7 +18,7 @@ public record User(
     boolean skipsSanitizing,
     List<PasswordHash> passwords,
     List<AclSelector> selectors) {
-  /** Whom a connection belongs to before it says otherwise. */
+  /** The user of a connection that has not authenticated. */
   public static final String DEFAULT = "default";
 
   public User {
@@ -33,12 +33,12 @@ public record User(
     return new User(name, false, false, false, List.of(), List.of(new AclSelector(none)));
   }
 
-  /** Whether it may do everything, so that commands need no look. */
+  /** Whether the user has all permissions, so that checks can be skipped. */
   public boolean isUnlimited() {
     return selectors.getFirst().isUnlimited();
   }
 
-  /** Whether this is one of its passwords; takes the same time for all. */
+  /** Checks a password in constant time. */
   public boolean accepts(PasswordHash password) {
     boolean found = false;
     for (PasswordHash each : passwords) {
@@ -47,7 +47,7 @@ public record User(
     return enabled & (needsNoPassword | found);
   }
 
-  /** Why it may not run a command; null if it may. */
+  /** Returns why the user may not run a command; null if it is allowed. */
   public AclDenial denial(CommandSpec spec, CommandBatch batch, int command) {
     AclDenial nearest = null;
     for (AclSelector selector : selectors) {
@@ -62,7 +62,7 @@ public record User(
     return nearest;
   }
 
-  /** Whether it may read every key that the command does not name: SORT's BY and GET do. */
+  /** Whether the command may read any undeclared key, as SORT's BY and GET require. */
   public boolean readsAllKeys(CommandSpec spec, CommandBatch batch, int command) {
     return selectors.stream()
         .anyMatch(
@@ -84,7 +84,7 @@ public record User(
     return line.append(' ').append(rights()).toString();
   }
 
-  /** The part of its rules that says what it may do. */
+  /** Returns only the permission rules, without flags and passwords. */
   public String rights() {
     StringBuilder line = new StringBuilder(selectors.getFirst().rules());
     for (AclSelector each : selectors.subList(1, selectors.size())) {
@@ -93,7 +93,7 @@ public record User(
     return line.toString();
   }
 
-  /** The words of {@code ACL GETUSER} for what no selector says. */
+  /** Returns the user-level flags for {@code ACL GETUSER}. */
   public List<String> flags() {
     String state = enabled ? "on" : "off";
     String payload = skipsSanitizing ? "skip-sanitize-payload" : "sanitize-payload";

@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
  * changes and applies changes made in other processes. Confined to the port's thread.
  */
 public final class UserReplication {
-  /** In place of rules: there is no such user. */
+  /** The tombstone that replaces the rules of a deleted user. */
   static final String DELETED = "deleted";
 
   private final Users users;
@@ -20,8 +20,9 @@ public final class UserReplication {
   private Map<String, String> known;
 
   /**
-   * @param users as the configuration has them
-   * @param outlet takes the name and the rules, or {@link #DELETED}, of those that are changed here
+   * @param users the configured users
+   * @param outlet receives the name and the rules, or {@link #DELETED}, of each locally changed
+   *     user
    */
   public UserReplication(Users users, BiConsumer<String, String> outlet) {
     this.users = users;
@@ -35,7 +36,7 @@ public final class UserReplication {
     return present;
   }
 
-  /** Users were changed here. */
+  /** Publishes the users that were changed locally. */
   public void publishChanges() {
     Map<String, String> now = present();
     TreeSet<String> names = new TreeSet<>(known.keySet());
@@ -49,10 +50,10 @@ public final class UserReplication {
   }
 
   /**
-   * Takes over what was changed anywhere.
+   * Applies the changes from all processes.
    *
-   * @param rules of each user that ever was, or {@link #DELETED}
-   * @return whether anything is different now
+   * @param rules the rules, or {@link #DELETED}, of each user that was ever changed
+   * @return whether any local user changed
    */
   public boolean applyRemoteChanges(Map<String, String> rules) {
     boolean isDifferent = false;

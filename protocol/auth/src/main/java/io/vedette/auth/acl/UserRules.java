@@ -27,10 +27,10 @@ public final class UserRules {
   }
 
   /**
-   * The user as it is after these rules.
+   * Returns the user with these rules applied.
    *
-   * @param allChannelsByDefault what {@code acl-pubsub-default} says of new users and selectors
-   * @throws AccessRuleException at the first rule that cannot be applied; it names the rule
+   * @param allChannelsByDefault the {@code acl-pubsub-default} for new users and selectors
+   * @throws AccessRuleException for the first invalid rule, which it names
    */
   public static User apply(User user, List<String> rules, boolean allChannelsByDefault)
       throws AccessRuleException {
@@ -46,7 +46,7 @@ public final class UserRules {
     return changed.user();
   }
 
-  /** Puts the words of a selector in parentheses, which may hold spaces, together again. */
+  /** Joins the arguments of each parenthesized selector into one rule. */
   private static List<String> joined(List<String> rules) throws AccessRuleException {
     List<String> joined = new ArrayList<>();
     StringBuilder open = null;

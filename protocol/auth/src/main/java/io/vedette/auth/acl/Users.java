@@ -48,7 +48,7 @@ public final class Users {
     }
   }
 
-  /** What another process of the cluster is: none of the users, and free to do everything. */
+  /** Returns an unregistered account with all permissions, for other cluster processes. */
   public static Account member() {
     return new Account(unlimited());
   }
@@ -82,12 +82,12 @@ public final class Users {
     return byName.get(User.DEFAULT);
   }
 
-  /** In the order of their names. */
+  /** Returns all accounts, sorted by name. */
   public Collection<Account> all() {
     return byName.values();
   }
 
-  /** Changes a user by rules, or makes it; all of them hold, or none. */
+  /** Creates or modifies a user. The rules are applied atomically. */
   public Account set(String name, List<String> rules) throws AccessRuleException {
     Account account = byName.get(name);
     User before = account == null ? User.create(name, allChannelsByDefault) : account.user();
@@ -101,7 +101,7 @@ public final class Users {
     return account;
   }
 
-  /** Deletes a user other than the default one; says whether there was such a user. */
+  /** Deletes a user other than the default one; returns whether there was such a user. */
   public boolean delete(String name) {
     Account account = byName.remove(name);
     if (account != null) {
@@ -110,7 +110,7 @@ public final class Users {
     return account != null;
   }
 
-  /** The lines of an ACL file or a configuration that make these users. */
+  /** Returns the users as lines of an ACL or configuration file. */
   public List<String> lines() {
     return byName.values().stream()
         .map(Account::user)
@@ -119,11 +119,10 @@ public final class Users {
   }
 
   /**
-   * Takes the users of such lines in place of its own, all or none. A default user that no line
-   * names is as at the beginning.
+   * Atomically replaces all users. The default user is reset if no line defines it.
    *
-   * @param lines one user each; empty ones and those behind a # do not count
-   * @return what is wrong, a text each with the number of its line; empty if nothing is
+   * @param lines one user per line; empty lines and comments are ignored
+   * @return the errors with their line numbers; empty on success
    */
   public List<String> replace(List<String> lines) {
     TreeMap<String, User> loaded = new TreeMap<>();

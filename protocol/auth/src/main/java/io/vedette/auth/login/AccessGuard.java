@@ -14,10 +14,8 @@ public final class AccessGuard {
   private final LongSupplier wallMs;
 
   /**
-   * Binds the parts together.
-   *
    * @param clientsMs the clock of {@link ClientState#connectedAtMs}
-   * @param wallMs milliseconds since 1970
+   * @param wallMs the Unix time in milliseconds
    */
   public AccessGuard(DenialLog log, LongSupplier clientsMs, LongSupplier wallMs) {
     this.log = log;
@@ -25,7 +23,6 @@ public final class AccessGuard {
     this.wallMs = wallMs;
   }
 
-  /** What was refused. */
   DenialLog log() {
     return log;
   }
@@ -43,7 +40,7 @@ public final class AccessGuard {
         : account.user().denial(spec, batch, command);
   }
 
-  /** The same, and keeps it. */
+  /** Like {@link #denial}, but also adds the denial to the ACL log. */
   public AclDenial checkAndLog(
       ClientState client, CommandSpec spec, CommandBatch batch, int command) {
     AclDenial denial = denial(client, spec, batch, command);
@@ -53,7 +50,7 @@ public final class AccessGuard {
     return denial;
   }
 
-  /** Keeps why a client's user may not do something. */
+  /** Adds a denial to the ACL log. */
   public void logDenial(ClientState client, AclDenial denial, DenialLog.Context context) {
     String user = client.account().user().name();
     logDenial(client, new DenialLog.Event(denial.reason().text(), context, denial.object(), user));

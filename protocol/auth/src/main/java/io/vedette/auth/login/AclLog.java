@@ -5,7 +5,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** ACL LOG. */
+/** Implements {@code ACL LOG}. */
 final class AclLog {
   private static final int DEFAULT_COUNT = 10;
   private static final double MS_A_SECOND = 1000.0;

@@ -80,10 +80,8 @@ public final class AclReplies {
   private final Runnable changed;
 
   /**
-   * Answers about these users.
-   *
-   * @param commands which of all the port has
-   * @param changed run after each change of the users
+   * @param commands selects the commands that this port supports
+   * @param changed runs after each change to the users
    */
   public AclReplies(
       Users users, AccessGuard access, Predicate<CommandSpec> commands, Runnable changed) {
@@ -94,10 +92,10 @@ public final class AclReplies {
   }
 
   /**
-   * Answers one of the {@link #NAMES}.
+   * Handles one of the {@link #NAMES}.
    *
-   * @return false if it is none of them
-   * @throws ErrorReply if that is the answer
+   * @return false for any other subcommand
+   * @throws ErrorReply to reply with an error
    */
   public boolean answer(Request x, ClientState requester) {
     switch (x.spec().ownName()) {
@@ -153,7 +151,7 @@ public final class AclReplies {
     texts.forEach(text -> reply.bulk(text.getBytes(StandardCharsets.ISO_8859_1)));
   }
 
-  /** Text of which each char is a byte. */
+  /** Writes a string with one char per byte. */
   private static void bulk(ReplyBuffer reply, String latin1) {
     reply.bulk(latin1.getBytes(StandardCharsets.ISO_8859_1));
   }
@@ -266,7 +264,7 @@ public final class AclReplies {
     x.reply().ok();
   }
 
-  /** Arguments from one on, one char a byte. */
+  /** Returns the arguments from this index onward, with one char per byte. */
   private static List<String> latin1(Request x, int from) {
     List<String> texts = new ArrayList<>();
     for (int i = from; i < x.argumentCount(); i++) {

@@ -11,7 +11,7 @@ import java.util.Map;
  * <p>Thread-safe: all event loops of a port share one instance.
  */
 public final class AuthRateLimiter {
-  /** Wrong guesses that an address has in one second, and how many it may save up. */
+  /** The failures allowed per address and second, which is also the burst size. */
   static final int PER_SECOND = 100;
 
   /** Addresses that are remembered; the one that failed longest ago is forgotten first. */
@@ -23,13 +23,12 @@ public final class AuthRateLimiter {
 
   private final Map<String, Left> byAddress = new LinkedHashMap<>();
 
-  /** Whether the address may guess now. */
+  /** Whether the address may attempt a login now. */
   synchronized boolean allows(String address, long nowMs) {
     Left left = byAddress.get(address);
     return left == null || refilled(left, nowMs) >= 1;
   }
 
-  /** A guess was wrong. */
   synchronized void recordFailure(String address, long nowMs) {
     Left left = byAddress.remove(address);
     double guesses = left == null ? PER_SECOND : refilled(left, nowMs);

@@ -20,13 +20,13 @@ public final class Authenticator {
 
   private Account delegateAccount;
 
-  /** Knows these users, who may change at any time. */
+  /** The users may change at any time after construction. */
   public Authenticator(Users users, AuthRateLimiter rateLimiter) {
     this.users = users;
     this.rateLimiter = rateLimiter;
   }
 
-  /** Lets other processes of the cluster in, whatever the users are, by passwords of their own. */
+  /** Sets the check for cluster member passwords, which work regardless of the ACL users. */
   public void admitMembers(Predicate<byte[]> passwords) {
     members = passwords;
   }
@@ -42,16 +42,15 @@ public final class Authenticator {
     delegateAccount = account;
   }
 
-  /** Whom it knows. */
   public Users users() {
     return users;
   }
 
   /**
-   * Sets the password of the user {@code default}, as {@code requirepass} does; empty: none is
-   * needed. Clients that are authenticated stay so.
+   * Sets the password of the user {@code default}, as {@code requirepass} does. Authenticated
+   * clients stay logged in.
    *
-   * @param latin1 the password's bytes, one a char
+   * @param latin1 one char per byte; empty for no password
    */
   public void password(String latin1) {
     users.setDefaultPassword(latin1);
@@ -76,13 +75,13 @@ public final class Authenticator {
     return hasPassword() || members.test(password);
   }
 
-  /** A new connection is the user {@code default}'s, at once if no password is needed. */
+  /** Assigns the user {@code default}, and authenticates the client if no password is needed. */
   public void onConnected(ClientState client) {
     client.account(users.defaultUser());
     client.authenticated(!isRequired());
   }
 
-  /** The user of this name if that is its password; null if not. */
+  /** Returns the user's account if the password is correct; otherwise null. */
   Account verify(String name, byte[] given) {
     Account account = users.find(name);
     PasswordHash password = PasswordHash.of(given, 0, given.length);
@@ -100,7 +99,7 @@ public final class Authenticator {
     return rateLimiter.allows(address, nowMs);
   }
 
-  /** A client from this address tried a wrong one. */
+  /** Records a failed login for rate limiting. */
   void recordFailure(String address, long nowMs) {
     rateLimiter.recordFailure(address, nowMs);
   }

@@ -9,7 +9,7 @@ public final class ClientAddress {
     return address.startsWith("127.") || address.startsWith("[::1]") || isFile(address);
   }
 
-  /** Whether it is that of a unix socket, {@code path:0}. */
+  /** Whether this is a Unix socket address, {@code path:0}. */
   public static boolean isFile(String address) {
     return address.endsWith(":0");
   }

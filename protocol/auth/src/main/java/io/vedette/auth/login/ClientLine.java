@@ -9,7 +9,7 @@ public final class ClientLine {
   private ClientLine() {}
 
   /**
-   * The line with its end.
+   * Returns the line, including its line break.
    *
    * @param nowMs by the clock of {@link ClientState#connectedAtMs}
    */

@@ -25,22 +25,22 @@ public final class ClientReplies {
           "setinfo",
           "setname");
 
-  /** What a client says, or is told, that leaves it to its user and the database. */
+  /** The CLIENT CONFIRM value that selects the policy of the user or the database. */
   private static final String OTHERS_CHOICE = "default";
 
-  /** How clients want a new address to be written. Ports keep theirs, so any will do. */
+  /** The address formats that clients can request. All work, because addresses never change. */
   private static final List<String> ENDPOINT_TYPES =
       List.of("INTERNAL-IP", "INTERNAL-FQDN", "EXTERNAL-IP", "EXTERNAL-FQDN", "NONE");
 
   /** The connections of a port. */
   public interface Port {
-    /** All of them, in order of their ids. */
+    /** Returns all clients, ordered by ID. */
     Collection<? extends ClientState> clients();
 
     /** Closes a connection at once. */
     void close(ClientState client);
 
-    /** Closes the connection that asks, behind the reply. */
+    /** Closes the calling client's connection after the reply. */
     void closeAfterReply(ClientState client);
   }
 
@@ -51,11 +51,11 @@ public final class ClientReplies {
   }
 
   /**
-   * Answers one of the {@link #NAMES}.
+   * Handles one of the {@link #NAMES}.
    *
    * @param nowMs by the clock of {@link ClientState#connectedAtMs}
-   * @return false if it is none of them
-   * @throws ErrorReply if that is the answer
+   * @return false for any other subcommand
+   * @throws ErrorReply to reply with an error
    */
   public boolean answer(Request x, ClientState me, Port port, long nowMs) {
     switch (x.spec().ownName()) {
@@ -79,10 +79,10 @@ public final class ClientReplies {
   }
 
   /**
-   * Answers CLIENT CONFIRM, where there are writes to be confirmed.
+   * Handles CLIENT CONFIRM on ports that accept writes.
    *
-   * @param choose takes what the client chooses; null: nothing of its own any more
-   * @throws ErrorReply if that is the answer
+   * @param choose receives the client's policy, or null for the default
+   * @throws ErrorReply to reply with an error
    */
   public static void confirm(Request x, ClientState me, Consumer<ConfirmPolicy> choose) {
     if (x.argumentCount() > 3) {
@@ -115,9 +115,9 @@ public final class ClientReplies {
   }
 
   /**
-   * An argument as a name: printable ASCII without blanks, so that CLIENT LIST parses.
+   * Parses a name. It must be printable ASCII without spaces, to keep CLIENT LIST parsable.
    *
-   * @param what is named, for the error
+   * @param what describes the name in the error message
    */
   static String name(Request x, int argument, String what) {
     String name = x.latin1(argument);

@@ -10,7 +10,7 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
  * thread modifies it; other threads may read slightly stale values.
  */
 public abstract class ClientState {
-  /** What a client is that is no replica, master or subscriber. */
+  /** The type of a client that is not a replica, master or subscriber. */
   public static final String NORMAL = "normal";
 
   public static final String PUBSUB = "pubsub";
@@ -22,7 +22,7 @@ public abstract class ClientState {
   private long lastActiveMs;
   private boolean authenticated;
 
-  /** Whose rights it has; null where nobody asks for any: our own, and the master's commands. */
+  /** Null for internal commands and the master's stream, which bypass ACL checks. */
   private Account account;
 
   private int protocol = 2;
@@ -47,19 +47,19 @@ public abstract class ClientState {
     this.lastActiveMs = connectedAtMs;
   }
 
-  /** What it is: normal, master, replica or pubsub. */
+  /** Returns the client type: normal, master, replica or pubsub. */
   public abstract String type();
 
-  /** Its letters in {@code CLIENT LIST}; empty for none. */
+  /** Returns the flags for {@code CLIENT LIST}; empty for none. */
   protected abstract String flags();
 
-  /** The rest of its line there. */
+  /** Returns the statistics for {@code CLIENT LIST}. */
   protected abstract ClientStats stats();
 
   /** Whether its next command belongs to a transaction. */
   protected abstract boolean isInTransaction();
 
-  /** Whether it is subscribed to something that the user may not hear. */
+  /** Whether the client has a subscription for which the user lacks permission. */
   protected abstract boolean hasForbiddenSubscription(User user);
 
   public final long id() {
@@ -80,12 +80,12 @@ public abstract class ClientState {
     return connectedAtMs;
   }
 
-  /** When it last sent something, by the same clock. */
+  /** Returns the time of the last input, by the clock of {@link #connectedAtMs}. */
   public final long lastActiveMs() {
     return lastActiveMs;
   }
 
-  /** The client is not idle, though no command may be complete. */
+  /** Resets the idle time, even if no complete command has arrived. */
   public final void markActive(long atMs) {
     lastActiveMs = atMs;
   }
@@ -98,13 +98,13 @@ public abstract class ClientState {
     authenticated = now;
   }
 
-  /** Whether it must log in first: the user {@code default} may need no password any more. */
+  /** Whether a login is needed. It is not if {@code default} no longer requires a password. */
   public final boolean mustLogIn() {
     return !authenticated
         && (account == null || !account.user().enabled() || !account.user().needsNoPassword());
   }
 
-  /** The user whose rights its commands have; null if they need none. */
+  /** Returns the account whose permissions apply; null if ACL checks are bypassed. */
   public final Account account() {
     return account;
   }
@@ -115,7 +115,6 @@ public abstract class ClientState {
     return now == null ? "(superuser)" : now.user().name();
   }
 
-  /** Its commands have this user's rights from now on. */
   public final void account(Account now) {
     account = now;
   }
@@ -125,7 +124,6 @@ public abstract class ClientState {
     return protocol;
   }
 
-  /** It speaks another version, or the same, from now on. */
   public void protocol(int version) {
     protocol = version;
   }
@@ -139,27 +137,25 @@ public abstract class ClientState {
     name = given;
   }
 
-  /** What CLIENT SETINFO LIB-NAME said; empty if nothing. */
+  /** Returns the value of CLIENT SETINFO LIB-NAME; empty if not set. */
   public final String libraryName() {
     return libraryName;
   }
 
-  /** Says the same in its place. */
   public final void libraryName(String given) {
     libraryName = given;
   }
 
-  /** What CLIENT SETINFO LIB-VER said; empty if nothing. */
+  /** Returns the value of CLIENT SETINFO LIB-VER; empty if not set. */
   public final String libraryVersion() {
     return libraryVersion;
   }
 
-  /** Says the same in its place. */
   public final void libraryVersion(String given) {
     libraryVersion = given;
   }
 
-  /** Whether the connection may be closed to save memory; CLIENT NO-EVICT says no. */
+  /** Whether the connection may be closed to free memory; false after CLIENT NO-EVICT ON. */
   public final boolean isEvictable() {
     return evictable;
   }
@@ -168,7 +164,7 @@ public abstract class ClientState {
     evictable = now;
   }
 
-  /** What its replies wait for, as it chose by CLIENT CONFIRM; null while others decide that. */
+  /** Returns the policy set by CLIENT CONFIRM; null if the default applies. */
   public final ConfirmPolicy confirmedBy() {
     return confirmedBy;
   }
@@ -191,8 +187,8 @@ public abstract class ClientState {
   }
 
   /**
-   * Whether it has to go: its user was deleted, or may no longer hear what it is subscribed to.
-   * Everybody else goes on with the user's new rights.
+   * Whether the client must be disconnected because its user was deleted or lost permission for one
+   * of its subscriptions.
    */
   public final boolean isForbidden() {
     Account now = account;

@@ -28,7 +28,7 @@ public record ClientStats(
     String lastCommand,
     long redirect) {
 
-  /** What the client takes of the port's memory. */
+  /** Returns the total size of the client's buffers. */
   long memoryBytes() {
     return inputBytes + spareBytes + argumentBytes + queuedBytes + outputBytes;
   }

@@ -32,10 +32,8 @@ public final class Login {
   private final Supplier<String> zone;
 
   /**
-   * Logs clients in.
-   *
-   * @param mode what HELLO says the port belongs to
-   * @param role master or replica; null where there is none
+   * @param mode the server mode that HELLO reports
+   * @param role master or replica; null if the server has no role
    * @param zone the {@code availability-zone} that HELLO reports; empty to omit the field
    */
   public Login(
@@ -52,10 +50,10 @@ public final class Login {
   }
 
   /**
-   * AUTH.
+   * Handles AUTH.
    *
-   * @param nowMs by any clock that goes on steadily
-   * @throws ErrorReply if that is the answer
+   * @param nowMs the time on any monotonic clock
+   * @throws ErrorReply to reply with an error
    */
   public void auth(Request x, ClientState client, long nowMs) {
     switch (x.argumentCount()) {
@@ -87,10 +85,10 @@ public final class Login {
   }
 
   /**
-   * HELLO: its options hold all or none; of several that say the same the last one does.
+   * Handles HELLO. Its options apply atomically, and the last of a repeated option wins.
    *
    * @param nowMs as for {@link #auth}
-   * @throws ErrorReply if that is the answer
+   * @throws ErrorReply to reply with an error
    */
   public void hello(Request x, ClientState client, long nowMs) {
     int version = x.argumentCount() > 1 ? version(x) : client.protocol();

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * @param <C> the client type
  */
 public final class MaintenanceNotices<C extends ClientState> {
-  /** How often {@link #tick} wants to be called while it says so. */
+  /** The interval between calls of {@link #tick} while it returns true. */
   public static final int TICK_MS = 20;
 
   /** A new master may hold its first replies until it has a lease. */
@@ -29,10 +29,10 @@ public final class MaintenanceNotices<C extends ClientState> {
    */
   static final int LONGEST_MS = 9_000;
 
-  /** Nobody reads a connection that lies in a pool, so it is told only once it is used again. */
+  /** Idle pooled connections are not read, so they are notified only when used again. */
   static final int IDLE_MS = 30_000;
 
-  /** Why commands wait, by the name of the push that says so. */
+  /** Why commands wait. Each constant is named after its push notification. */
   public enum Cause {
     FAILING_OVER("FAILED_OVER"),
     MIGRATING("MIGRATED");
@@ -43,7 +43,7 @@ public final class MaintenanceNotices<C extends ClientState> {
       this.end = end;
     }
 
-    /** Why a shard takes no writes, as far as the topology tells. */
+    /** Infers from the topology why a shard accepts no writes. */
     public static Cause at(String shard, Topology topology) {
       boolean moves =
           topology.moves().stream()
@@ -53,14 +53,14 @@ public final class MaintenanceNotices<C extends ClientState> {
   }
 
   /**
-   * The connections.
+   * Provides access to the client connections.
    *
-   * @param <C> a client
+   * @param <C> the client type
    */
   public interface Port<C> {
     void forEachClient(Consumer<C> action);
 
-    /** For how long it has sent nothing. */
+    /** Returns the time since the client's last input. */
     long idleMs(C client);
 
     /** Sends a frame ahead of the replies that are due, unless the client has left. */
@@ -70,7 +70,7 @@ public final class MaintenanceNotices<C extends ClientState> {
   private final Port<C> port;
   private final Set<C> notified = new HashSet<>();
 
-  /** Null while nothing is under way. */
+  /** Null unless maintenance is in progress. */
   private Cause cause;
 
   private String shard;
@@ -84,7 +84,7 @@ public final class MaintenanceNotices<C extends ClientState> {
     this.port = port;
   }
 
-  /** Commands wait at a shard; to be said before each tick as long as it is so. */
+  /** Reports that commands wait for a shard. Call it before each tick while they do. */
   public void reportWaiting(Cause why, String shardName, long nowMs) {
     lastWaitMs = nowMs;
     if (cause == null && !closed) {
@@ -96,7 +96,7 @@ public final class MaintenanceNotices<C extends ClientState> {
     }
   }
 
-  /** Tells what there is to tell; answers whether it wants to be called again. */
+  /** Sends the notifications that are due; returns whether another tick is needed. */
   public boolean tick(long nowMs) {
     if (cause == null) {
       return false;
@@ -115,7 +115,7 @@ public final class MaintenanceNotices<C extends ClientState> {
     return cause != null;
   }
 
-  /** The clients go to another process, which would not know whom it owes an end. */
+  /** Sends pending end notifications before a handoff, because the new process would not. */
   public void close() {
     notifyEnd();
     cause = null;

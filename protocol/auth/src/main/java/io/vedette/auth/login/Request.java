@@ -10,16 +10,16 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * A command that a port has to answer, with the place for its reply.
+ * A received command and the buffer for its reply.
  *
- * @param spec of the subcommand where there is one
+ * @param spec the spec of the subcommand, if there is one
  */
 public record Request(CommandBatch batch, int command, CommandSpec spec, ReplyBuffer reply) {
   static final ErrorReply SYNTAX = new ErrorReply("ERR syntax error");
   private static final ErrorReply NOT_AN_INTEGER =
       new ErrorReply("ERR value is not an integer or out of range");
 
-  /** Number of arguments, the names included. */
+  /** Returns the number of arguments, including the command and subcommand names. */
   int argumentCount() {
     return batch.argumentCount(command);
   }
@@ -29,17 +29,17 @@ public record Request(CommandBatch batch, int command, CommandSpec spec, ReplyBu
     return Arrays.copyOfRange(batch.bytes(), from, from + batch.length(command, argument));
   }
 
-  /** An argument with one char a byte, as users' names and rules are kept. */
+  /** Returns an argument with one char per byte, as user names and rules are stored. */
   String latin1(int argument) {
     return new String(copy(argument), StandardCharsets.ISO_8859_1);
   }
 
-  /** An argument as text; bytes that are no UTF-8 are replaced. */
+  /** Returns an argument as text. Invalid UTF-8 bytes are replaced. */
   String text(int argument) {
     return new String(copy(argument), StandardCharsets.UTF_8);
   }
 
-  /** Whether an argument is this word, in any case of letters. */
+  /** Whether an argument equals this keyword, ignoring case. */
   boolean is(int argument, String word) {
     return batch.length(command, argument) == word.length()
         && latin1(argument).equalsIgnoreCase(word);
@@ -59,7 +59,7 @@ public record Request(CommandBatch batch, int command, CommandSpec spec, ReplyBu
         batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
   }
 
-  /** For arguments that a subcommand has no use for, though their number is not the lowest. */
+  /** Returns the error for invalid subcommand arguments that pass the arity check. */
   ErrorReply subcommandSyntax() {
     String container = spec.container().name().toUpperCase(Locale.ROOT);
     return new ErrorReply(

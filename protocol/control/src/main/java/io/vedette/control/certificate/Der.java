@@ -12,12 +12,12 @@ import java.util.Locale;
 public final class Der {
   private static final int LONG_FORM = 0x80;
 
-  /** Years from here on have four digits in certificates. */
+  /** From this year onward, certificates use four-digit years. */
   private static final int LONG_YEARS = 2050;
 
   private Der() {}
 
-  /** A value of a kind, made of parts. */
+  /** Encodes a tag, a length and the concatenated parts. */
   public static byte[] of(int tag, byte[]... parts) {
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     for (byte[] part : parts) {
@@ -57,7 +57,7 @@ public final class Der {
     return of(0x01, new byte[] {(byte) 0xFF});
   }
 
-  /** Bits, of the last byte of which some do not count. */
+  /** Encodes a BIT STRING with the given number of unused bits in its last byte. */
   public static byte[] bits(int unused, byte[] content) {
     return of(0x03, new byte[] {(byte) unused}, content);
   }

@@ -13,31 +13,30 @@ import java.util.function.LongSupplier;
  * Thread-safe.
  */
 public final class SuspendAwareClock {
-  /** A wall clock that gets ahead by less has been corrected, or was read late. */
+  /** A smaller forward jump counts as a clock correction or a delayed read, not a suspend. */
   static final int SLEPT_MS = 50;
 
-  /** By so much the clocks may part before that is written down. */
+  /** The drift between the clocks above which the recorded offset is updated. */
   private static final int NOTED_MS = 5;
 
-  /** Two looks at a clock within this time have nothing between them. */
+  /** Two clock reads within this time count as simultaneous. */
   private static final int AT_ONCE_MS = 1;
 
   private final LongSupplier monotonicMs;
   private final LongSupplier wallMs;
 
-  /** How far the wall clock was ahead. */
+  /** The last recorded offset of the wall clock from the monotonic clock. */
   private volatile long aheadMs;
 
   private volatile long sleptMs;
 
-  /** Goes by these two clocks. */
   public SuspendAwareClock(LongSupplier monotonicMs, LongSupplier wallMs) {
     this.monotonicMs = monotonicMs;
     this.wallMs = wallMs;
     this.aheadMs = aheadNow();
   }
 
-  /** Milliseconds since some instant; never goes back. */
+  /** Returns monotonic milliseconds since an arbitrary origin. */
   public long nowMs() {
     long now = monotonicMs.getAsLong();
     if (Math.abs(wallMs.getAsLong() - now - aheadMs) > NOTED_MS) {
@@ -46,7 +45,7 @@ public final class SuspendAwareClock {
     return now + sleptMs;
   }
 
-  /** The same without a look at the wall clock: what was slept since the last one is missing. */
+  /** Like {@link #nowMs}, but skips the wall clock, so it misses a suspend since that call. */
   public long lastKnownMs() {
     return monotonicMs.getAsLong() + sleptMs;
   }
@@ -59,7 +58,7 @@ public final class SuspendAwareClock {
     aheadMs = ahead;
   }
 
-  /** Reads both again if this thread had to wait in between. */
+  /** Measures the offset between the clocks, and retries if the thread was paused meanwhile. */
   private long aheadNow() {
     long before;
     long wall;

@@ -2,7 +2,7 @@ package io.vedette.control.message;
 
 /** The replication role that a shard copy currently believes it has. */
 public enum CopyRole {
-  /** It has not been told yet, or was a master before its restart: it serves nobody. */
+  /** The copy has no role yet, or was a master before its restart. It serves no clients. */
   NONE,
   MASTER,
   REPLICA

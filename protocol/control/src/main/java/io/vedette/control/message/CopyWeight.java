@@ -18,7 +18,7 @@ public record CopyWeight(long usedBytes, long maxBytes, List<SlotBand> bands) {
     bands = List.copyOf(bands);
   }
 
-  /** What the keys of all its slots take. */
+  /** Returns the memory used by the data in all slots. */
   public long dataBytes() {
     return bands.stream().mapToLong(SlotBand::bytes).sum();
   }

@@ -15,10 +15,10 @@ import java.util.Objects;
  */
 public record Published(Endpoint from, String shard, String node, byte[] channel, byte[] payload)
     implements ToMember {
-  /** So many bytes of channel and payload can be sent. */
+  /** The maximum combined size of channel and payload. */
   public static final int MAX_BYTES = (4 << 20) - (1 << 12);
 
-  /** Whether a copy has it already. */
+  /** Whether the given copy has already received the message. */
   public boolean isKnownTo(String otherShard, String otherNode) {
     return shard.equals(otherShard) && (node.isEmpty() || node.equals(otherNode));
   }

@@ -7,7 +7,7 @@ import java.util.function.IntToDoubleFunction;
 
 /** Groups a shard's adjacent slots into bands of similar size and load, to keep reports small. */
 public final class SlotBands {
-  /** A band is closed when it has so much of all data and load. */
+  /** The share of the total data and load at which a band is closed. */
   private static final double FULL = 1.0 / 48;
 
   private final List<SlotBand> closed = new ArrayList<>();
@@ -19,11 +19,11 @@ public final class SlotBands {
   private SlotBands() {}
 
   /**
-   * All bands have about as much, but for single slots that have more.
+   * Returns bands of about equal weight, except for single slots that are heavier.
    *
-   * @param slots of a shard
-   * @param bytes of each
-   * @param commandsPerMinute of each
+   * @param slots the shard's slots
+   * @param bytes the size of each slot
+   * @param commandsPerMinute the load of each slot
    */
   public static List<SlotBand> of(
       SlotSet slots, IntToDoubleFunction bytes, IntToDoubleFunction commandsPerMinute) {

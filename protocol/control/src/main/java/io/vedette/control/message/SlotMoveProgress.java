@@ -19,15 +19,15 @@ public record SlotMoveProgress(
     long expectedKeys,
     long reachedOffset,
     String trouble) {
-  /** What the master does. */
+  /** The master's stage in the migration. */
   public enum Stage {
-    /** Keys of earlier tries are deleted, or keys are copied. */
+    /** Deleting the leftovers of earlier attempts, or copying keys. */
     COPYING,
-    /** All that was there is copied, and what changes follows. */
+    /** The initial copy is complete, and changes are being streamed. */
     FOLLOWING,
     /** Keys that belong to another shard are deleted. */
     DELETING,
-    /** No such key is left. */
+    /** No keys of another shard are left. */
     CLEAN
   }
 

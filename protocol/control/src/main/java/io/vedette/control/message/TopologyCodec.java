@@ -50,8 +50,8 @@ public final class TopologyCodec {
   }
 
   /**
-   * Where slots have never moved, it is as the first release wrote it. Otherwise it begins with
-   * {@link #EXTENDED} in place of an epoch, which earlier releases refuse.
+   * Uses the first release's format if no slot has ever moved. Otherwise writes {@link #EXTENDED}
+   * in place of the epoch, which earlier releases reject.
    */
   public static void write(WireWriter out, Topology topology) {
     if (!isExtended(topology)) {

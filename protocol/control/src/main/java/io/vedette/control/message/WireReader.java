@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Reads what {@link WireWriter} wrote. Every method throws {@link MalformedMessageException} when
- * the bytes end early or hold a value that cannot be; counts and lengths are checked against the
- * bytes left before anything is allocated. Not thread-safe.
+ * Reads what {@link WireWriter} wrote. Every method throws {@link MalformedMessageException} on
+ * truncated or invalid input. Counts and lengths are checked against the remaining bytes before
+ * anything is allocated. Not thread-safe.
  */
 public final class WireReader {
   private final byte[] bytes;
@@ -78,7 +78,7 @@ public final class WireReader {
     return values;
   }
 
-  /** Every element takes at least one byte, so a count beyond the bytes left is a lie. */
+  /** Every element takes at least one byte, so a count above the remaining bytes is invalid. */
   private int readCount() {
     long count = readLong();
     if (count < 0 || count > bytes.length - position) {
@@ -92,7 +92,7 @@ public final class WireReader {
     return position < bytes.length;
   }
 
-  /** So many bytes, as they are. */
+  /** Reads raw bytes without a length prefix. */
   public byte[] readBytes(int count) {
     if (count > bytes.length - position) {
       throw new MalformedMessageException("message is truncated after " + bytes.length + " bytes");
@@ -102,7 +102,6 @@ public final class WireReader {
     return read;
   }
 
-  /** All bytes that are left. */
   public byte[] readRest() {
     byte[] rest = Arrays.copyOfRange(bytes, position, bytes.length);
     position = bytes.length;

@@ -25,7 +25,7 @@ public final class WireWriter {
     writeByte(value ? 1 : 0);
   }
 
-  /** A number that is mostly small: 1 to 10 bytes. */
+  /** Writes a zigzag varint of 1 to 10 bytes. */
   public void writeLong(long value) {
     long rest = (value << 1) ^ (value >> 63);
     while ((rest & ~0x7FL) != 0) {
@@ -35,7 +35,7 @@ public final class WireWriter {
     writeByte((int) rest);
   }
 
-  /** A number with random bits: always 8 bytes, big-endian. */
+  /** Writes 8 bytes in big endian, for random values that a varint would not shorten. */
   public void writeFixedLong(long value) {
     for (int shift = 56; shift >= 0; shift -= 8) {
       writeByte((int) (value >>> shift));
@@ -48,7 +48,7 @@ public final class WireWriter {
     writeBytes(utf8);
   }
 
-  /** As they are, without their number. */
+  /** Writes raw bytes without a length prefix. */
   public void writeBytes(byte[] value) {
     if (bytes.length - size < value.length) {
       bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + value.length));

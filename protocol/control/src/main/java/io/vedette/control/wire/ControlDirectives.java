@@ -6,9 +6,9 @@ import java.util.List;
 
 /** Directives of every process that has a control port. */
 public final class ControlDirectives {
-  /** Whether processes that prove nothing are listened to. */
+  /** Whether unauthenticated peers are admitted. */
   public enum Openness {
-    /** While there is no secret that they could prove. */
+    /** Only if no secret is configured. */
     UNLESS_SECRET,
     YES,
     /** The process does not start without a secret. */
@@ -22,7 +22,7 @@ public final class ControlDirectives {
   public static final Directive<Openness> OPEN =
       Directive.choice("control-open", Openness.UNLESS_SECRET).immutable();
 
-  /** Members of a cluster, any of which tells where the sentinels are. */
+  /** The cluster members to ask for the sentinels' addresses. */
   public static final Directive<List<String>> JOIN = Directive.texts("join").immutable();
 
   /** The failure domain of the process. Placement spreads each shard's copies over zones. */
@@ -31,7 +31,7 @@ public final class ControlDirectives {
   /** Replaces {@link #ZONE} in a standalone server, which only reports it and so may change it. */
   public static final Directive<String> STANDALONE_ZONE = Directive.text(ZONE.name(), "");
 
-  /** Control ports of nodes, sentinels and proxies where nobody has chosen others. */
+  /** The default control ports of nodes, sentinels and proxies. */
   public static final List<Integer> USUAL_PORTS = List.of(17_000, 36_379, 16_379);
 
   private ControlDirectives() {}

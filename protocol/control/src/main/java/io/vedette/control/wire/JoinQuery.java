@@ -36,7 +36,7 @@ public final class JoinQuery {
   /**
    * Sends a query and returns the reply.
    *
-   * @param subject that the member {@linkplain PeerQueries#answer answers} for
+   * @param subject selects the member's {@linkplain PeerQueries#answer handler}
    * @param isSecret whether the reply is confidential and requires an encrypted connection
    * @throws IOException if there is no answer; the message names the cause for the operator
    */

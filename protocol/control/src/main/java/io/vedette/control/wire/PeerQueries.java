@@ -23,10 +23,10 @@ import java.util.function.Supplier;
  * not depend on it. Thread-safe.
  */
 public final class PeerQueries {
-  /** For an answer. Processes of earlier releases pass over questions. */
+  /** The reply timeout. Earlier releases ignore queries. */
   static final int WAIT_TIMEOUT_MS = 2_000;
 
-  /** Of questions without an answer yet; more are refused. */
+  /** The maximum number of pending queries. Further ones are refused. */
   static final int MAX_OPEN = 256;
 
   private final Executor thread;
@@ -38,7 +38,7 @@ public final class PeerQueries {
   private final Map<String, Supplier<CompletionStage<String>>> confidential =
       new ConcurrentHashMap<>();
 
-  /** Belongs to the wire's thread, as the next. */
+  /** This field and the next are confined to the transport's thread. */
   private final Map<Long, CompletableFuture<String>> open = new HashMap<>();
 
   /**
@@ -51,8 +51,8 @@ public final class PeerQueries {
   private BiConsumer<Endpoint, Optional<String>> pollListener = (_, _) -> {};
 
   /**
-   * @param thread runs tasks on the wire's thread
-   * @param sender sends a frame to a control address, if that is possible now
+   * @param thread runs tasks on the transport's thread
+   * @param sender sends a frame to a control address, or drops it
    */
   PeerQueries(Executor thread, BiConsumer<Endpoint, byte[]> sender) {
     this.thread = thread;
@@ -60,24 +60,25 @@ public final class PeerQueries {
   }
 
   /**
-   * Answers for a subject in this process.
+   * Registers the handler for a subject.
    *
-   * @param answer called on the wire's thread, which must not wait; what it fails with is told
+   * @param answer called on the transport's thread and must not block; a failure is sent to the
+   *     peer
    */
   public void answer(String subject, Function<String, CompletionStage<String>> answer) {
     subjects.put(subject, answer);
   }
 
   /**
-   * Answers for a subject to an {@link JoinQuery} that nobody else can read.
+   * Registers the handler for a {@link JoinQuery} that requires an encrypted connection.
    *
-   * @param answer called on the wire's thread; what it fails with is told
+   * @param answer called on the transport's thread; a failure is sent to the peer
    */
   public void registerGuestHandler(String subject, Supplier<CompletionStage<String>> answer) {
     confidential.put(subject, answer);
   }
 
-  /** An inquiry, on the wire's thread. */
+  /** Handles a query from a joining process. Called on the transport's thread. */
   void onInquiry(String subject, boolean isEncrypted, Consumer<byte[]> guest) {
     Supplier<CompletionStage<String>> answer = confidential.get(subject);
     if (answer == null) {
@@ -95,10 +96,9 @@ public final class PeerQueries {
   }
 
   /**
-   * Asks another process.
+   * Sends a query to another process.
    *
-   * @return completed on another thread than the wire's; with a failure if there is no answer in
-   *     time
+   * @return the reply, or a failure on timeout; never completed on the transport's thread
    */
   public CompletableFuture<String> ask(Endpoint peer, String subject, String text) {
     CompletableFuture<String> answer = new CompletableFuture<>();
@@ -134,7 +134,7 @@ public final class PeerQueries {
     sender.accept(peer, ControlFrames.question(-1 - polled.indexOf(peer), subject, ""));
   }
 
-  /** A peer asks or answers. On the wire's thread. */
+  /** Handles a peer's query or reply. Called on the transport's thread. */
   void onFrame(int kind, Endpoint from, WireReader in) {
     long id = in.readFixedLong();
     if (kind == ControlFrames.QUESTION) {

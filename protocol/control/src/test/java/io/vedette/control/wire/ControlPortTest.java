@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What reaches a process through its control port, from members and from others. */
+/** Tests what the control port accepts from members and from other peers. */
 class ControlPortTest {
   private static final String SECRET = "0123456789abcdef0123456789abcdef";
   private static final String OTHER_SECRET = "fedcba9876543210fedcba9876543210";
@@ -197,7 +197,7 @@ class ControlPortTest {
     assertThat(line.controlPort.recentCallers()).containsExactly(THERE.control());
   }
 
-  /** Only a process that is configured like this one, and on this machine, can. */
+  /** A takeover requires a local process with the same configuration. */
   @Test
   void nobodyElseTakesTheProcessesPlace() throws Exception {
     new Line(members).greet(members).frame(ControlFrames.takeover(1, ""));

@@ -116,7 +116,7 @@ class MemberTlsTest {
     meet(caller.engine(true), called.engine(false));
   }
 
-  /** Has both ends shake hands; fails as the first that refuses does. */
+  /** Runs the TLS handshake between two engines, and throws the first failure. */
   private static void meet(SSLEngine caller, SSLEngine called) throws SSLException {
     int size = caller.getSession().getPacketBufferSize();
     ByteBuffer toCalled = ByteBuffer.allocate(4 * size);
@@ -152,7 +152,7 @@ class MemberTlsTest {
     return engine.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING;
   }
 
-  /** Believes everybody. */
+  /** Trusts every certificate. */
   private static final class Credulous implements X509TrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) {}

@@ -13,10 +13,10 @@ import java.util.concurrent.CompletionStage;
  * registers the handlers that answer them on the sentinel.
  */
 public final class DashboardQueries implements DashboardSource {
-  /** How a node is used; sentinels ask that. */
+  /** The query with which sentinels fetch a node's usage statistics. */
   public static final String NODE_USE = "node.use";
 
-  /** What was slow there. */
+  /** The query for a node's slow commands. */
   public static final String NODE_SLOW_COMMANDS = "node.slow";
 
   private static final String STATS = "page";
@@ -36,7 +36,9 @@ public final class DashboardQueries implements DashboardSource {
     return new DashboardQueries(new SentinelClient(queries, sentinels));
   }
 
-  /** Answers the others, at a sentinel. Members are trusted to have judged who asks them. */
+  /**
+   * Registers the handlers on a sentinel. The forwarding member is trusted to check permissions.
+   */
   public static void answer(PeerQueries queries, DashboardSource source) {
     queries.answer(STATS, viewer -> source.stats(DashboardViewer.of(viewer)));
     queries.answer(SLOW_COMMANDS, _ -> source.slowCommands());

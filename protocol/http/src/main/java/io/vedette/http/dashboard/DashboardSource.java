@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
  * must not block.
  */
 public interface DashboardSource {
-  /** How the database is, as JSON. */
+  /** Returns the database's status as JSON. */
   CompletionStage<String> stats(DashboardViewer viewer);
 
   /** The latest slow commands and the hot keys of each node, as JSON. */

@@ -14,12 +14,12 @@ public record DashboardViewer(String at, String user, boolean mayHandOver, boole
   private static final String YES = "yes";
   private static final int FIELDS = 4;
 
-  /** For another process. */
+  /** Encodes the viewer for a query to another process. */
   String text() {
     return String.join("\n", at, user, mayHandOver ? YES : "", maySeeCommands ? YES : "");
   }
 
-  /** Reads it; what a later release adds at the end is passed over. */
+  /** Parses the result of {@link #text}, ignoring fields that later releases append. */
   static DashboardViewer of(String text) {
     List<String> fields = List.of(text.split("\n", -1));
     if (fields.size() < FIELDS) {

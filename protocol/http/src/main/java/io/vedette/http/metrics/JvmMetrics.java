@@ -15,10 +15,10 @@ public final class JvmMetrics {
 
   private JvmMetrics() {}
 
-  /** Adds them, and returns what they were added to. Any thread. */
+  /** Adds the metrics to {@code out} and returns it. May be called on any thread. */
   public static MetricSet collect(MetricSet out) {
     for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
-      // ZGC tells its pauses, in which nothing runs, apart from its cycles, beside which all does.
+      // ZGC reports stop-the-world pauses separately from concurrent cycles.
       out.summary(
           "jvm_gc_collection_seconds",
           "Time spent in garbage collection. Concurrent cycles do not pause the process;"

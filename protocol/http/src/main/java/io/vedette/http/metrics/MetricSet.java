@@ -42,7 +42,6 @@ public final class MetricSet {
         byName.computeIfAbsent(name, unknown -> builder.get().name(unknown).help(help)));
   }
 
-  /** Something that goes up and down. */
   public void gauge(String name, String help, double value, String... labels) {
     Labels key = Labels.of(labels);
     if (!series.add(new Series(name, key))) {
@@ -52,7 +51,7 @@ public final class MetricSet {
         .dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder().value(value).labels(key).build());
   }
 
-  /** Something that only grows while the process runs; its name ends in {@code _total}. */
+  /** Adds a counter sample. The name must end in {@code _total}. */
   public void counter(String name, String help, double value, String... labels) {
     if (!name.endsWith(TOTAL)) {
       throw new IllegalArgumentException(name);
@@ -67,7 +66,7 @@ public final class MetricSet {
             CounterSnapshot.CounterDataPointSnapshot.builder().value(value).labels(key).build());
   }
 
-  /** How often something was done, and how long it took in all. */
+  /** Adds a summary with a count and a sum. */
   public void summary(String name, String help, long count, double sum, String... labels) {
     Labels key = Labels.of(labels);
     if (!series.add(new Series(name, key))) {
@@ -83,10 +82,10 @@ public final class MetricSet {
   }
 
   /**
-   * The same, told by how long it took.
+   * Adds a histogram.
    *
-   * @param highest of each bucket but the last, which takes what is more; ascending
-   * @param counts of each bucket
+   * @param highest the ascending upper bounds of all buckets except the last, which is unbounded
+   * @param counts the count of each bucket
    */
   public void histogram(
       String name, String help, double[] highest, long[] counts, double sum, String... labels) {
@@ -107,7 +106,7 @@ public final class MetricSet {
                 .build());
   }
 
-  /** All of it in Prometheus's text format. */
+  /** Returns all metrics in the Prometheus text format. */
   public WebResponse answer() {
     MetricSnapshots.Builder all = MetricSnapshots.builder();
     byName.values().forEach(metric -> all.metricSnapshot(metric.build()));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the dashboard's routes and their access control. */
 class DashboardTest {
-  /** Scripts, styles and the page itself, as they go over the line. */
+  /** The limit for the total transfer size of the HTML, scripts and styles. */
   private static final int MAX_BYTES = 150_000;
 
   private final WebRoutes routes = new WebRoutes();

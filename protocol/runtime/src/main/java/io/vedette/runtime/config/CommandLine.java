@@ -9,19 +9,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A command line as redis-server takes it: {@code [FILE] [-] [--directive value ...]...}.
+ * A redis-server command line: {@code [FILE] [-] [--directive value ...]...}.
  *
- * <p>{@code -} as first or last argument reads standard input. Directives overrule standard input,
- * which overrules the file. A word that follows a directive's name at once is its value even if it
- * starts with {@code --}; a name and its value may stand in one argument.
+ * <p>{@code -} as the first or last argument reads standard input. Directives override standard
+ * input, which overrides the file. The argument right after a directive's name is its value, even
+ * if it starts with {@code --}. A name and its value may also share one argument.
  *
- * @param file the configuration file, if one is named
+ * @param file the configuration file, if one is given
  * @param standardInput whether to read more configuration from standard input
- * @param directives the directives' text, one a line, one char a byte
+ * @param directives one directive per line, one char per byte
  */
 public record CommandLine(Optional<Path> file, boolean standardInput, String directives) {
 
-  /** Takes the arguments apart. */
   public static CommandLine parse(List<String> arguments) {
     Optional<Path> file = Optional.empty();
     boolean standardInput = false;
@@ -74,7 +73,7 @@ public record CommandLine(Optional<Path> file, boolean standardInput, String dir
     return lines;
   }
 
-  /** {@code --save} without a value, at the end or before another directive, means none. */
+  /** Detects a {@code --save} without a value, which disables snapshots. */
   private static boolean takesNothing(List<String> arguments, int index) {
     return arguments.get(index).equalsIgnoreCase("--save")
         && (index == arguments.size() - 1 || arguments.get(index + 1).startsWith("--"));

@@ -9,7 +9,7 @@ public final class ConfigException extends Exception {
 
   private final String reason;
 
-  /** A line that is refused. */
+  /** Creates an exception for an invalid line. */
   public ConfigException(String source, int lineNumber, String line, String reason) {
     super(
         "Reading the configuration file ("
@@ -23,7 +23,7 @@ public final class ConfigException extends Exception {
     this.reason = reason;
   }
 
-  /** One for all of these. */
+  /** Combines several exceptions into one. */
   public static ConfigException of(List<ConfigException> all) {
     return all.size() == 1
         ? all.getFirst()
@@ -31,13 +31,13 @@ public final class ConfigException extends Exception {
             all.stream().map(ConfigException::getMessage).collect(Collectors.joining("\n\n")));
   }
 
-  /** A source that cannot be read at all, or values that do not fit together. */
+  /** Creates an exception for an unreadable source or for conflicting values. */
   public ConfigException(String reason) {
     super(reason);
     this.reason = reason;
   }
 
-  /** Why, without where. */
+  /** Returns the reason without the source location. */
   public String reason() {
     return reason;
   }

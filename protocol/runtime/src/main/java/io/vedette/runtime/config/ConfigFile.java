@@ -13,7 +13,7 @@ import java.nio.file.Path;
 public final class ConfigFile {
   private final Path path;
 
-  /** The file at this path, relative to the directory that the process started in. */
+  /** A relative path is resolved against the process's initial working directory. */
   public ConfigFile(Path path) {
     this.path = path.toAbsolutePath().normalize();
   }
@@ -22,7 +22,7 @@ public final class ConfigFile {
     return path;
   }
 
-  /** Puts the present values into the file. Durable when this returns. */
+  /** Writes the current values to the file, and returns when they are durable. */
   public void rewrite(ConfigSet config) throws IOException {
     String present = Files.exists(path) ? ConfigText.read(path) : "";
     byte[] text = ConfigRewriter.rewrite(present, config).getBytes(StandardCharsets.ISO_8859_1);

@@ -27,7 +27,7 @@ public record ConfigLine(
     return words.subList(1, words.size());
   }
 
-  /** The failure of this line, for the given reason. */
+  /** Returns an exception that rejects this line. */
   public ConfigException refused(String reason) {
     return new ConfigException(source, number, TextTypes.decode(text), reason);
   }

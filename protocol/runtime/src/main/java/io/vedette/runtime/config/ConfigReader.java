@@ -29,9 +29,9 @@ public final class ConfigReader {
   }
 
   /**
-   * The lines of a text, one char a byte.
+   * Parses configuration text that has one char per byte.
    *
-   * @param source what to call the text in errors
+   * @param source the name of the text in error messages
    */
   public static List<ConfigLine> readText(String source, String text) throws ConfigException {
     ConfigReader reader = new ConfigReader();

@@ -18,7 +18,7 @@ public final class ConfigRewriter {
 
   private final ConfigSet config;
 
-  /** What the file says so far. */
+  /** The values that the existing file sets. */
   private final ConfigSet told;
 
   private final List<String> lines = new ArrayList<>();
@@ -30,7 +30,7 @@ public final class ConfigRewriter {
     this.told = new ConfigSet(config.directives());
   }
 
-  /** The new text of a file whose present text is given; one char a byte. */
+  /** Returns the updated file content. Both texts have one char per byte. */
   public static String rewrite(String present, ConfigSet config) {
     ConfigRewriter rewriter = new ConfigRewriter(config);
     present.lines().forEach(rewriter::read);
@@ -48,7 +48,7 @@ public final class ConfigRewriter {
       try {
         told.load(List.of(new ConfigLine("", 0, stripped, named, null)));
       } catch (ConfigException _) {
-        // It says nothing, and goes.
+        // An invalid line sets no value.
       }
     }
   }

@@ -21,13 +21,13 @@ import java.util.function.Consumer;
  * that makes the change, after all of the new values are visible.
  */
 public final class ConfigSet {
-  /** Puts changed values into force. */
+  /** Applies changed values to the running process. */
   @FunctionalInterface
   public interface Applier {
     /**
      * Called when the new values are visible.
      *
-     * @throws InvalidValueException if it is impossible; the old values are in force then
+     * @throws InvalidValueException if they cannot be applied; the old values then stay in effect
      */
     void apply() throws InvalidValueException;
   }
@@ -48,7 +48,7 @@ public final class ConfigSet {
   private final List<String> warnings = new ArrayList<>();
   private volatile Map<Directive<?>, Object> values = Map.of();
 
-  /** All directives at their defaults. */
+  /** Creates a set in which every directive has its default value. */
   public ConfigSet(Directives directives) {
     this.directives = directives;
   }
@@ -57,38 +57,35 @@ public final class ConfigSet {
     return directives;
   }
 
-  /** The directive's value. */
   @SuppressWarnings("unchecked") // values only ever pairs a Directive<T> with a T
   public <T> T get(Directive<T> directive) {
     Object value = values.get(directive);
     return value == null ? directive.defaultValue() : (T) value;
   }
 
-  /** Whether the directive was given a value, be it its default. */
+  /** Whether the directive was set explicitly, even if to its default value. */
   public boolean isGiven(Directive<?> directive) {
     return values.containsKey(directive);
   }
 
-  /** Whether the directive has its default value. */
   public boolean isDefault(Directive<?> directive) {
     return directive.defaultValue().equals(get(directive));
   }
 
-  /** Calls the listener with each new value of the directive; not with the present one. */
+  /** Registers a listener for future changes. It is not called with the current value. */
   public synchronized <T> void onChange(Directive<T> directive, Consumer<T> listener) {
     listeners.add(new Listener<>(directive, listener));
   }
 
-  /** Has CONFIG SET succeed only if the new values of these directives can be put into force. */
+  /** Registers an applier for these directives. If it fails, so does CONFIG SET. */
   public synchronized void onApply(List<Directive<?>> concerned, Applier applier) {
     applications.add(new Application(concerned, applier));
   }
 
   /**
-   * Takes the values of a file or a command line; later lines overrule earlier ones.
+   * Loads the lines of a file or command line. Later lines override earlier ones.
    *
-   * @throws ConfigException that tells of all lines that are unknown or malformed; nothing is
-   *     changed
+   * @throws ConfigException listing all unknown or malformed lines; nothing is changed
    */
   public synchronized void load(List<ConfigLine> lines) throws ConfigException {
     Map<Directive<?>, Object> next = new HashMap<>(values);
@@ -135,7 +132,7 @@ public final class ConfigSet {
     return List.copyOf(warnings);
   }
 
-  /** The directives that were set and have no effect, by the reasons why they need none. */
+  /** Returns the no-op directives that were set, grouped by why they have no effect. */
   public Map<String, List<String>> idle() {
     Map<String, List<String>> idle = new LinkedHashMap<>();
     for (Directive<?> directive : directives.all()) {
@@ -147,7 +144,7 @@ public final class ConfigSet {
     return idle;
   }
 
-  /** Sets a value from inside the program, for example after REPLICAOF; immutable ones as well. */
+  /** Sets a value internally, as after REPLICAOF. Also accepts immutable directives. */
   public synchronized <T> void put(Directive<T> directive, T value) {
     Map<Directive<?>, Object> next = new HashMap<>(values);
     next.put(directive, value);
@@ -155,11 +152,11 @@ public final class ConfigSet {
   }
 
   /**
-   * CONFIG SET: all pairs or none.
+   * Implements CONFIG SET atomically.
    *
-   * @param namesAndValues names in any case, each followed by its value, one char a byte
+   * @param namesAndValues case-insensitive names, each followed by its value; one char per byte
    * @param mayChangeGuarded whether {@linkplain Directive#guarded guarded} directives may be set
-   * @throws InvalidValueException with Redis's text, to follow {@code ERR}; nothing is changed
+   * @throws InvalidValueException with Redis's message, without {@code ERR}; nothing is changed
    */
   public synchronized void change(List<String> namesAndValues, boolean mayChangeGuarded)
       throws InvalidValueException {
@@ -223,8 +220,8 @@ public final class ConfigSet {
   }
 
   /**
-   * CONFIG GET: names and aliases that equal or match one of the patterns, in any case, with their
-   * values; one char a byte.
+   * Implements CONFIG GET: returns the names and aliases that match a pattern, ignoring case, and
+   * their values with one char per byte.
    */
   public Map<String, String> matching(List<String> patterns) {
     Map<String, String> found = new LinkedHashMap<>();
@@ -247,7 +244,7 @@ public final class ConfigSet {
     return found;
   }
 
-  /** The arguments of each line that a file needs to say the directive's present value. */
+  /** Returns the arguments of each file line needed to store the current value. */
   <T> List<List<String>> linesForFile(Directive<T> directive) {
     return directive.linesForFile(get(directive));
   }

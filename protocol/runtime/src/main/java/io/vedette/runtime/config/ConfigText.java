@@ -7,9 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A configuration file's text as an editor saved it, one char a byte: without a byte-order mark,
- * and in UTF-8 where the file is in UTF-16. Other bytes stay as they are, since a password may be
- * any.
+ * Reads a configuration file with one char per byte. It removes a byte-order mark and converts
+ * UTF-16 to UTF-8. Other bytes are unchanged, because passwords may be binary.
  */
 final class ConfigText {
   private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -33,7 +32,7 @@ final class ConfigText {
     return text.startsWith(mark) ? text.substring(mark.length()) : text;
   }
 
-  /** UTF-16 by its mark, or by the zeros beside the letters that every directive begins with. */
+  /** Detects UTF-16 by its byte-order mark or by zero bytes; null for other encodings. */
   private static Charset wideCharset(byte[] bytes) {
     if (bytes.length < 2) {
       return null;

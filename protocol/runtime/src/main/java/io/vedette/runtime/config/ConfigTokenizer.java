@@ -21,12 +21,11 @@ public final class ConfigTokenizer {
     this.line = line;
   }
 
-  /** The words of a line, one char a byte; empty if its quotes are not balanced. */
+  /** Splits a line (one char per byte) into arguments; empty if its quotes are unbalanced. */
   public static Optional<List<String>> split(String line) {
     return new ConfigTokenizer(line).split();
   }
 
-  /** A word as it can stand in a file: in double quotes where it needs them. */
   public static String quoteIfNeeded(String word) {
     boolean plain = !word.isEmpty();
     for (int i = 0; i < word.length() && plain; i++) {

@@ -51,7 +51,7 @@ public final class Directive<T> {
     this.objection = objection;
   }
 
-  /** A directive of a type of its own. */
+  /** A directive with a custom type. */
   public static <T> Directive<T> of(String name, DirectiveType<T> type, T defaultValue) {
     return new Directive<>(name, List.of(), type, defaultValue, Set.of(), null, value -> null);
   }
@@ -61,12 +61,12 @@ public final class Directive<T> {
     return of(name, TextTypes.YesNo.INSTANCE, defaultValue);
   }
 
-  /** A whole number from {@code min} to {@code max}. */
+  /** An integer from {@code min} to {@code max}, inclusive. */
   public static Directive<Integer> integer(String name, int defaultValue, int min, int max) {
     return of(name, new NumberType<>(false, min, max, n -> (int) n), defaultValue);
   }
 
-  /** A whole number from {@code min} to {@code max}. */
+  /** A long integer from {@code min} to {@code max}, inclusive. */
   public static Directive<Long> number(String name, long defaultValue, long min, long max) {
     return of(name, new NumberType<>(false, min, max, Long::valueOf), defaultValue);
   }
@@ -85,50 +85,50 @@ public final class Directive<T> {
     return of(name, new TextTypes.Choice<>(words), defaultValue);
   }
 
-  /** A text; may be empty. */
+  /** A string, which may be empty. */
   public static Directive<String> text(String name, String defaultValue) {
     return of(name, TextTypes.Text.INSTANCE, defaultValue);
   }
 
-  /** A password: any bytes, kept one char a byte, so that it equals what AUTH receives. */
+  /** A binary password, stored with one char per byte to match what AUTH receives. */
   public static Directive<String> password(String name) {
     return of(name, TextTypes.Bytes.INSTANCE, "");
   }
 
-  /** Texts on one line, perhaps none; a single empty one means none, too. */
+  /** A list of strings on one line. A single empty string means an empty list. */
   public static Directive<List<String>> texts(String name, String... defaultValue) {
     return of(name, TextTypes.Texts.INSTANCE, List.of(defaultValue));
   }
 
-  /** The same, settable at start only. */
+  /** Returns a copy that can be set only at startup. */
   public Directive<T> immutable() {
     return with(Trait.IMMUTABLE);
   }
 
-  /** The same, settable by a client only where {@code enable-protected-configs} allows it. */
+  /** Returns a copy that clients can set only if {@code enable-protected-configs} allows it. */
   public Directive<T> guarded() {
     return with(Trait.GUARDED);
   }
 
   /**
-   * The same for a value that stands for something that may be another by now, such as the name of
-   * a file: CONFIG SET puts it into force even if it is the present one.
+   * Returns a copy that CONFIG SET applies even if the value is unchanged, for example to reload a
+   * file.
    */
   public Directive<T> reread() {
     return with(Trait.REREAD);
   }
 
-  /** The same, unknown to CONFIG GET and SET, and left as it stands by CONFIG REWRITE. */
+  /** Returns a copy that is hidden from CONFIG GET and SET and ignored by CONFIG REWRITE. */
   public Directive<T> onlyInFiles() {
     return with(Trait.ONLY_IN_FILES);
   }
 
-  /** The same, unknown to CONFIG GET and SET, but written by CONFIG REWRITE. */
+  /** Returns a copy that is hidden from CONFIG GET and SET but written by CONFIG REWRITE. */
   public Directive<T> hidden() {
     return with(Trait.HIDDEN);
   }
 
-  /** The same, shown by CONFIG GET only to who asks by its very name. */
+  /** Returns a copy that CONFIG GET finds only by its exact name, not by a pattern. */
   public Directive<T> unlisted() {
     return with(Trait.UNLISTED);
   }
@@ -155,21 +155,21 @@ public final class Directive<T> {
     return new Directive<>(name, aliases, type, defaultValue, more, noOpReason, objection);
   }
 
-  /** The same under further names, which CONFIG GET shows as well. */
+  /** Returns a copy with aliases, which CONFIG GET also lists. */
   public Directive<T> alias(String... names) {
     return new Directive<>(
         name, Arrays.asList(names), type, defaultValue, traits, noOpReason, objection);
   }
 
-  /** The same with a condition: the function answers why a value is refused, null if it is not. */
+  /** Returns a copy with a validator, which returns an error message, or null to accept. */
   public Directive<T> unless(Function<T, String> reason) {
     return new Directive<>(name, aliases, type, defaultValue, traits, noOpReason, reason);
   }
 
   /**
-   * The same without effect, since nothing has to be done to obey it.
+   * Returns a copy that is accepted but has no effect.
    *
-   * @param reason why; the start tells it of those that a configuration sets
+   * @param reason why no effect is needed; logged at startup if the directive is set
    */
   public Directive<T> noOp(String reason) {
     return new Directive<>(name, aliases, type, defaultValue, traits, reason, objection);
@@ -191,7 +191,7 @@ public final class Directive<T> {
     return traits.contains(Trait.IMMUTABLE);
   }
 
-  /** Whether only a client that is allowed more than others may set it. */
+  /** Whether {@code enable-protected-configs} restricts changes to this directive. */
   public boolean isGuarded() {
     return traits.contains(Trait.GUARDED);
   }
@@ -200,7 +200,7 @@ public final class Directive<T> {
     return traits.contains(Trait.REREAD);
   }
 
-  /** Whether CONFIG GET and SET do not know it. */
+  /** Whether the directive is hidden from CONFIG GET and SET. */
   boolean isHidden() {
     return traits.contains(Trait.HIDDEN) || isOnlyInFiles();
   }
@@ -209,7 +209,7 @@ public final class Directive<T> {
     return traits.contains(Trait.ONLY_IN_FILES);
   }
 
-  /** Why it needs no effect; null if it has one. */
+  /** Returns why the directive has no effect; null if it has one. */
   public String noOpReason() {
     return noOpReason;
   }
@@ -219,9 +219,9 @@ public final class Directive<T> {
   }
 
   /**
-   * The value that the arguments mean after {@code current}.
+   * Parses a new value, which may build on {@code current}.
    *
-   * @throws InvalidValueException with Redis's text if they are no such value
+   * @throws InvalidValueException with Redis's message if the arguments are invalid
    */
   public T parse(List<String> arguments, T current) throws InvalidValueException {
     checkNumber(arguments);
@@ -229,9 +229,9 @@ public final class Directive<T> {
   }
 
   /**
-   * The value after a further line of a file or a command line.
+   * Returns the value after another line of a file or command line.
    *
-   * @throws InvalidValueException with Redis's text if the line means no such value
+   * @throws InvalidValueException with Redis's message if the line is invalid
    */
   T parseLine(List<String> arguments, T current) throws InvalidValueException {
     checkNumber(arguments);

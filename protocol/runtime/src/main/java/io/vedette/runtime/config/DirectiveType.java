@@ -3,39 +3,37 @@ package io.vedette.runtime.config;
 import java.util.List;
 
 /**
- * How a directive's value is written. Texts hold one char a byte.
+ * Parses and formats the values of a directive. Strings have one char per byte.
  *
- * @param <T> an immutable value
+ * @param <T> the value type, which must be immutable
  */
 public interface DirectiveType<T> {
   /**
-   * The value that the arguments mean.
+   * Parses a value.
    *
-   * @param arguments one or more words; exactly one unless {@link #takesSeveral}; also none if
-   *     {@link #takesNone}
-   * @param current the value so far, for types whose lines add to each other
-   * @throws InvalidValueException if they are no such value
+   * @param arguments exactly one, unless {@link #takesSeveral} or {@link #takesNone}
+   * @param current the previous value, for cumulative types
+   * @throws InvalidValueException if the arguments are invalid
    */
   T parse(List<String> arguments, T current) throws InvalidValueException;
 
   /**
-   * The value after one of perhaps several lines of a file or a command line; CONFIG SET uses
-   * {@link #parse}.
+   * Parses one line of a file or command line. CONFIG SET uses {@link #parse} instead.
    *
-   * @param current the value of the lines so far, the default itself before the first
-   * @throws InvalidValueException if they are no such value
+   * @param current the result of the earlier lines; the default instance for the first line
+   * @throws InvalidValueException if the arguments are invalid
    */
   default T parseLine(List<String> arguments, T current) throws InvalidValueException {
     return parse(arguments, current);
   }
 
   /**
-   * The arguments that mean this value; {@code CONFIG GET} joins them with spaces. An empty list
-   * means that CONFIG REWRITE leaves the directive out.
+   * Formats a value as arguments, which {@code CONFIG GET} joins with spaces. If the list is empty,
+   * CONFIG REWRITE omits the directive.
    */
   List<String> format(T value);
 
-  /** As {@link #format}, in the form that reads best in a file: the arguments of each line. */
+  /** Like {@link #format}, but for a file: returns the arguments of each line. */
   default List<List<String>> linesForFile(T value) {
     List<String> arguments = format(value);
     return arguments.isEmpty() ? List.of() : List.of(arguments);
@@ -46,7 +44,7 @@ public interface DirectiveType<T> {
     return false;
   }
 
-  /** Whether a line may be the directive's bare name. */
+  /** Whether a line may have no arguments. */
   default boolean takesNone() {
     return false;
   }

@@ -10,10 +10,10 @@ public final class Directives {
   private final List<Directive<?>> all;
   private final Map<String, Directive<?>> byName = new LinkedHashMap<>();
 
-  /** Names that no pattern finds. */
+  /** Names that CONFIG GET patterns do not match. */
   private final Map<String, Directive<?>> unlisted = new HashMap<>();
 
-  /** What only files say. */
+  /** Directives that CONFIG GET and SET do not accept. */
   private final Map<String, Directive<?>> inFiles = new HashMap<>();
 
   private Directives(List<Directive<?>> all) {
@@ -26,20 +26,20 @@ public final class Directives {
     }
   }
 
-  /** The given directives; throws IllegalArgumentException if two have one name. */
+  /** Throws IllegalArgumentException if two directives share a name. */
   public static Directives of(Directive<?>... directives) {
     return new Directives(List.of(directives));
   }
 
-  /** The given directives; throws IllegalArgumentException if two have one name. */
+  /** Throws IllegalArgumentException if two directives share a name. */
   public static Directives of(List<Directive<?>> directives) {
     return new Directives(directives);
   }
 
   /**
-   * The same, with other names too, which no pattern of CONFIG GET finds.
+   * Returns a copy with additional aliases, which CONFIG GET patterns do not match.
    *
-   * @param names each with the name that it stands for
+   * @param names maps each alias to a directive name
    */
   public Directives alsoNamed(Map<String, String> names) {
     Directives more = new Directives(all);
@@ -53,17 +53,17 @@ public final class Directives {
     }
   }
 
-  /** In the order in which they were given. */
+  /** Returns the directives in declaration order. */
   public List<Directive<?>> all() {
     return all;
   }
 
-  /** The names and aliases that are listed, with what they stand for. */
+  /** Returns the listed directives by name and alias. */
   Map<String, Directive<?>> byName() {
     return byName;
   }
 
-  /** What this name, in lower case, means in a file; null if nothing. */
+  /** Looks up a lowercase name from a configuration file; null if it is unknown. */
   public Directive<?> inFile(String name) {
     return inFiles.getOrDefault(name, find(name));
   }

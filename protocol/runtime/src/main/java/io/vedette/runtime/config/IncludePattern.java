@@ -10,16 +10,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The files that {@code include} names: one, or all that match a pattern, in alphabetical order.
- */
+/** Expands the path or glob pattern of an {@code include} into files, sorted by name. */
 final class IncludePattern {
   private IncludePattern() {}
 
   /**
-   * The files; none if nothing matches a pattern.
+   * Returns the matching files, which may be none.
    *
-   * @param path any part of it may be a pattern
+   * @param path may have a pattern in any component
    */
   static List<Path> files(Path path) throws ConfigException {
     boolean isPattern = false;

@@ -1,6 +1,6 @@
 package io.vedette.runtime.config;
 
-/** A directive's arguments are not a value of its type; the message is Redis's text. */
+/** Thrown when a directive's arguments are invalid. The message matches Redis's. */
 public final class InvalidValueException extends Exception {
   private static final long serialVersionUID = 1L;
 

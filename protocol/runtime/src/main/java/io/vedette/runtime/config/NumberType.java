@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.function.LongFunction;
 
 /**
- * Whole numbers within a range, or sizes in bytes with a unit: {@code 1k} is 1000, {@code 1kb} 1024
- * bytes, likewise m, mb, g, gb. A size without digits is 0.
+ * The directive type for bounded integers and memory sizes. {@code 1k} is 1000 bytes and {@code
+ * 1kb} is 1024; likewise for m, mb, g and gb. A size without digits is 0.
  */
 record NumberType<N extends Number>(boolean memory, long min, long max, LongFunction<N> box)
     implements DirectiveType<N> {
@@ -51,7 +51,7 @@ record NumberType<N extends Number>(boolean memory, long min, long max, LongFunc
         return value;
       }
     } catch (NumberFormatException e) {
-      // Told below, with the text that Redis has for it.
+      // Reported below with Redis's error message.
     }
     throw new InvalidValueException("argument couldn't be parsed into an integer");
   }

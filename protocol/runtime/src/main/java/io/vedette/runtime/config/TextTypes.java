@@ -28,7 +28,7 @@ final class TextTypes {
     }
   }
 
-  /** Words to values, in the order in which an error lists them. */
+  /** An enumeration. Error messages list the names in the map's order. */
   record Choice<T>(Map<String, T> values) implements DirectiveType<T> {
     @Override
     public T parse(List<String> arguments, T current) throws InvalidValueException {
@@ -50,7 +50,7 @@ final class TextTypes {
     }
   }
 
-  /** A text in UTF-8. */
+  /** A UTF-8 string. */
   enum Text implements DirectiveType<String> {
     INSTANCE;
 
@@ -65,7 +65,7 @@ final class TextTypes {
     }
   }
 
-  /** A text of any bytes, one char a byte: what a password is. */
+  /** A binary string with one char per byte, used for passwords. */
   enum Bytes implements DirectiveType<String> {
     INSTANCE;
 
@@ -80,7 +80,7 @@ final class TextTypes {
     }
   }
 
-  /** Any number of texts; a single empty one means none, too. */
+  /** A list of strings. A single empty string means an empty list. */
   enum Texts implements DirectiveType<List<String>> {
     INSTANCE;
 
@@ -107,7 +107,7 @@ final class TextTypes {
     }
   }
 
-  /** The text that bytes in UTF-8 mean, one char each. */
+  /** Decodes a string with one char per byte as UTF-8. */
   static String decode(String bytes) {
     return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }

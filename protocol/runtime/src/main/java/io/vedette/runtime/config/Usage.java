@@ -16,7 +16,7 @@ public record Usage(String role, String help) {
   private static final Set<String> VERSION = Set.of("--version", "-v");
   private static final Set<String> HELP = Set.of("--help", "-h");
 
-  /** The answer; empty if the arguments ask for something else. */
+  /** Returns the version or help text; empty if the arguments request neither. */
   public Optional<String> answer(List<String> arguments) {
     if (arguments.size() != 1) {
       return Optional.empty();

@@ -55,7 +55,7 @@ final class DirectorySync {
       }
       return descriptor >= 0 && failed != 0 && IMPOSSIBLE.contains(error);
     } catch (Throwable _) {
-      // Without these calls the failure stands as it is.
+      // The native calls are unavailable, so treat the failure as a real I/O error.
       return false;
     }
   }

@@ -20,10 +20,10 @@ public final class DurableFile {
   private DurableFile() {}
 
   /**
-   * Puts a file in the place of an older one, if there is one. A crash at any moment leaves the old
-   * content or the new one; the temporary file may be left as well.
+   * Creates or replaces a file atomically. A crash leaves the old or the new content, and possibly
+   * the temporary file.
    *
-   * @param temporary in the same file system; overwritten
+   * @param temporary must be on the same file system; is overwritten
    */
   public static void replace(Path target, Path temporary, ByteBuffer... content)
       throws IOException {
@@ -32,8 +32,8 @@ public final class DurableFile {
   }
 
   /**
-   * Gives a file its content; its name, if it is new, needs {@link #install} or {@link
-   * #syncDirectory}. The old content is not cut off before the new one stands.
+   * Writes a file in place, and truncates it only afterwards. The directory entry of a new file is
+   * durable only after {@link #install} or {@link #syncDirectory}.
    */
   public static void write(Path file, ByteBuffer... content) throws IOException {
     try (FileChannel channel =
@@ -48,7 +48,7 @@ public final class DurableFile {
     }
   }
 
-  /** Gives a file that is on the disk its final name, in the place of an older file. */
+  /** Renames a file that is already synced, replacing any existing target. */
   public static void install(Path temporary, Path target) throws IOException {
     rename(temporary, target);
     syncDirectory(target.toAbsolutePath().getParent());
@@ -64,8 +64,8 @@ public final class DurableFile {
   }
 
   /**
-   * Makes created, renamed and deleted names durable. Where the file system cannot, it goes without
-   * that, as Redis does: what files hold is durable all the same.
+   * Makes changes to directory entries durable. As in Redis, it does nothing if the file system
+   * cannot sync directories; file contents are still durable.
    */
   public static void syncDirectory(Path directory) throws IOException {
     try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
@@ -87,12 +87,12 @@ public final class DurableFile {
   }
 
   /**
-   * Cuts a file and lets it end in a line of its own, which may overwrite what was there. In this
-   * order a crash on the way loses nothing that is kept.
+   * Writes a closing line and then truncates the file after it. In this order, a crash cannot lose
+   * retained data.
    *
-   * @param keepBytes what stays
-   * @param closing what is put after it
-   * @return the new size
+   * @param keepBytes the length of the prefix to retain
+   * @param closing the bytes to write after that prefix
+   * @return the new file size
    */
   public static long cut(Path file, long keepBytes, byte[] closing) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {

@@ -7,7 +7,7 @@ package io.vedette.runtime.glob;
  * length times the text's, and no stack, whatever a client sends.
  */
 public final class Glob {
-  /** Stars with something between and behind them; Redis lets patterns with more match nothing. */
+  /** As in Redis, a pattern with more non-adjacent, non-trailing stars matches nothing. */
   private static final int MAX_STARS = 1000;
 
   private Glob() {}
@@ -60,12 +60,12 @@ public final class Glob {
     return p == patternEnd;
   }
 
-  /** Whether the whole text matches the whole pattern, letters' case counting. */
+  /** Whether the whole text matches the pattern, case-sensitively. */
   public static boolean matches(byte[] pattern, byte[] text) {
     return matches(pattern, 0, pattern.length, text, 0, text.length, false);
   }
 
-  /** Whether these bytes mean more than themselves in a pattern. */
+  /** Whether these bytes contain a glob metacharacter. */
   public static boolean isPattern(byte[] bytes, int offset, int length) {
     for (int i = offset; i < offset + length; i++) {
       if (bytes[i] == '*' || bytes[i] == '?' || bytes[i] == '[' || bytes[i] == '\\') {
@@ -75,7 +75,7 @@ public final class Glob {
     return false;
   }
 
-  /** Matches one byte; answers where the pattern goes on, or -1. */
+  /** Matches one byte; returns the next pattern index, or -1 on a mismatch. */
   private static int matchOne(byte[] pattern, int p, int end, byte b, boolean ignoreCase) {
     switch (pattern[p]) {
       case '?':
@@ -90,7 +90,7 @@ public final class Glob {
     }
   }
 
-  /** A class in brackets; without a closing bracket it ends with the pattern. */
+  /** Matches a character class. An unclosed class extends to the end of the pattern. */
   private static int matchClass(byte[] pattern, int start, int end, byte b, boolean ignoreCase) {
     int p = start;
     boolean negated = p < end && pattern[p] == '^';

@@ -13,7 +13,7 @@ public final class Json {
 
   private Json() {}
 
-  /** The value on one line. */
+  /** Serializes the value as a single line. */
   public static String write(Object value) {
     StringBuilder out = new StringBuilder();
     write(value, out);

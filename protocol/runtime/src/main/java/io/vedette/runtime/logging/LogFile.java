@@ -15,7 +15,7 @@ final class LogFile extends OutputStream {
   private final Path path;
   private OutputStream out;
 
-  /** What the file is to the system, whatever its name; null where it has no such number. */
+  /** The identity of the open file; null if the file system provides none. */
   private Object inode;
 
   LogFile(Path path) throws IOException {
@@ -40,7 +40,7 @@ final class LogFile extends OutputStream {
         open();
         before.close();
       } catch (IOException _) {
-        // There is no place for a new one: the lines are at least in the old.
+        // A new file cannot be created, so keep writing to the old one.
         out = before;
       }
     }

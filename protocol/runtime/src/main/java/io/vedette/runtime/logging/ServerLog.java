@@ -39,7 +39,7 @@ public final class ServerLog implements SLF4JServiceProvider {
 
   private static volatile LogLevel level = LogLevel.NOTICE;
 
-  /** As Redis marks lines: M at a master, S at a replica, X at a sentinel. */
+  /** Redis's role marker: M for a master, S for a replica, X for a sentinel. */
   private static volatile char role = 'M';
 
   /** Null unless {@code syslog-enabled}. */
@@ -58,17 +58,17 @@ public final class ServerLog implements SLF4JServiceProvider {
     System.setProperty("slf4j.internal.verbosity", "WARN");
   }
 
-  /** Has the machine's log told as well. */
+  /** Also sends log lines to syslog. */
   public static void toSystem(SystemLog log) {
     system = log;
   }
 
-  /** Says whether the server follows a master. */
+  /** Sets the role marker to replica or master. */
   public static void setReplica(boolean now) {
     role = now ? 'S' : 'M';
   }
 
-  /** Says that the process is a sentinel. */
+  /** Sets the role marker to sentinel. */
   public static void markSentinel() {
     role = 'X';
   }
@@ -79,9 +79,9 @@ public final class ServerLog implements SLF4JServiceProvider {
   }
 
   /**
-   * Sends standard output to the end of a file, or of the next one of its name.
+   * Appends standard output to a file, which is reopened after log rotation.
    *
-   * @throws IOException if it cannot be opened
+   * @throws IOException if the file cannot be opened
    */
   public static void toFile(String path) throws IOException {
     System.setOut(new PrintStream(new LogFile(Path.of(path)), true, StandardCharsets.UTF_8));
@@ -89,7 +89,7 @@ public final class ServerLog implements SLF4JServiceProvider {
 
   @Override
   public void initialize() {
-    // Everything is made with the object.
+    // The instance is fully initialized on construction.
   }
 
   @Override
@@ -124,7 +124,7 @@ public final class ServerLog implements SLF4JServiceProvider {
     };
   }
 
-  /** The line of an event, without its end. */
+  /** Formats a log line without the line terminator. */
   static String line(long pid, LocalDateTime at, Level level, String text) {
     return String.format(
         Locale.ROOT,
@@ -157,7 +157,7 @@ public final class ServerLog implements SLF4JServiceProvider {
     return text.toString();
   }
 
-  /** Libraries are heard when they warn; with {@code loglevel debug} they may chat. */
+  /** Suppresses library messages below warning level, unless {@code loglevel} is debug. */
   private static final class LineLogger extends LegacyAbstractLogger {
     private static final long serialVersionUID = 1L;
 

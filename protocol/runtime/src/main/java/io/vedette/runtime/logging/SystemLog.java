@@ -5,17 +5,17 @@ import java.time.LocalDateTime;
 import java.util.Locale;
 
 /**
- * The machine's system log, as {@code syslog-enabled} asks for it: a copy of every line.
+ * Sends a copy of each log line to syslog, for {@code syslog-enabled}.
  *
- * @param socket where the machine's log listens
+ * @param socket the path of the syslog socket
  * @param ident {@code syslog-ident}
  * @param facility {@code syslog-facility}
  */
 public record SystemLog(String socket, String ident, Facility facility, long pid) {
-  /** Where Linux's logs listen. */
+  /** The syslog socket on Linux. */
   public static final String SOCKET = "/dev/log";
 
-  /** Those that Redis offers. */
+  /** The syslog facilities that Redis supports. */
   public enum Facility {
     USER(1),
     LOCAL0(16),
@@ -34,7 +34,7 @@ public record SystemLog(String socket, String ident, Facility facility, long pid
     }
   }
 
-  /** How bad something is, from what the sign of a line in Redis's log says. */
+  /** Maps a Redis log level marker to a syslog severity. */
   private static int severity(char sign) {
     return switch (sign) {
       case '#' -> 4;
@@ -44,7 +44,7 @@ public record SystemLog(String socket, String ident, Facility facility, long pid
     };
   }
 
-  /** Tells the log; false if there is none, or if it is too busy. */
+  /** Sends a line; returns false if syslog is unavailable or busy. */
   public boolean log(LocalDateTime at, char sign, String text) {
     return UnixDatagrams.send(socket, line(at, sign, text));
   }

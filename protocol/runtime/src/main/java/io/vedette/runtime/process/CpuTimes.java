@@ -19,17 +19,16 @@ public record CpuTimes(double userSeconds, double systemSeconds) {
   private static final int USER_TICKS_FIELD = 11;
   private static final int IDLE_TICKS_FIELD = 4;
 
-  /** Of this process. */
   public static CpuTimes ofProcess() {
     return read("/proc/self/stat");
   }
 
-  /** Of the thread that asks. */
+  /** Returns the CPU time of the calling thread. */
   public static CpuTimes ofThread() {
     return read("/proc/thread-self/stat");
   }
 
-  /** For how long the machine's processors have had nothing to do, all together. */
+  /** Returns the total idle time of all CPUs. */
   public static long machineIdleMs() {
     try (Stream<String> lines = Files.lines(Path.of("/proc/stat"))) {
       return lines.findFirst().map(CpuTimes::idleMs).orElse(0L);
@@ -38,7 +37,7 @@ public record CpuTimes(double userSeconds, double systemSeconds) {
     }
   }
 
-  /** To wait for a disk is to be idle, too. */
+  /** I/O wait counts as idle time. */
   static long idleMs(String sums) {
     String[] fields = sums.split(" +");
     long ticks =
@@ -54,7 +53,7 @@ public record CpuTimes(double userSeconds, double systemSeconds) {
     }
   }
 
-  /** Fields count after the command's name, which may itself hold blanks and is in parentheses. */
+  /** Counts fields from the end of the command name, which may contain spaces. */
   static CpuTimes parse(String stat) {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
     return new CpuTimes(

@@ -8,7 +8,7 @@ import java.util.concurrent.Executor;
 public final class Liveness {
   private Liveness() {}
 
-  /** Completes once each of them has taken a task, on the last one that does. */
+  /** Completes when every thread has run a task, on the last thread to do so. */
   public static CompletableFuture<Void> of(List<? extends Executor> threads) {
     return CompletableFuture.allOf(
         threads.stream()

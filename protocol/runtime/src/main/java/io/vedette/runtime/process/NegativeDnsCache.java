@@ -7,15 +7,15 @@ import java.security.Security;
  * failed DNS lookups. By default, the JDK's security configuration overrides that property.
  */
 public final class NegativeDnsCache {
-  /** In seconds, by the command line. */
+  /** The system property, in seconds. */
   private static final String WANTED = "sun.net.inetaddr.negative.ttl";
 
-  /** The same by the JDK's own file, which wins and says ten. */
+  /** The security property, which takes precedence and defaults to 10 seconds. */
   private static final String IN_FORCE = "networkaddress.cache.negative.ttl";
 
   private NegativeDnsCache() {}
 
-  /** Lets the command line win; to be called before the first name is looked up. */
+  /** Applies the system property. Call it before the first DNS lookup. */
   public static void applyCommandLine() {
     String seconds = System.getProperty(WANTED);
     if (seconds != null) {

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 public final class PeriodicTask implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
-  /** Work that fails at each turn shall not fill the log. */
+  /** The minimum interval between logged failures. */
   private static final long AGAIN_NS = TimeUnit.MINUTES.toNanos(1);
 
   private final String name;
@@ -21,14 +21,14 @@ public final class PeriodicTask implements Runnable {
   private long loggedNs;
 
   /**
-   * @param name of the work, for the log
+   * @param name the task's name in log messages
    */
   public PeriodicTask(String name, Runnable work) {
     this.name = name;
     this.work = work;
   }
 
-  /** Does the work once; never throws. By one thread at a time. */
+  /** Runs the task once and never throws. Calls must not overlap. */
   @Override
   public void run() {
     try {
@@ -46,7 +46,7 @@ public final class PeriodicTask implements Runnable {
       try {
         LOG.error("Background task '{}' failed; later runs are not affected", name, failure);
       } catch (RuntimeException | Error _) {
-        // Without memory nothing can be said; the next turn comes all the same.
+        // Logging can fail when memory is exhausted. The next run must still happen.
       }
     }
   }

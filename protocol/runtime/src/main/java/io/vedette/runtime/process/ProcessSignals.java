@@ -10,20 +10,20 @@ import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signals to this process. The class that knows them is reached by reflection, since the compiler
- * warns of {@code sun.misc} even where it is exported.
+ * Handles and raises signals. It uses reflection, because the compiler warns about any direct use
+ * of {@code sun.misc}.
  */
 public final class ProcessSignals {
   private static final String HANG_UP = "HUP";
   private static final String INTERRUPT = "INT";
   private static final String IGNORE = "SIG_IGN";
 
-  /** What a shell says of a process that SIGINT has ended; also what the JVM does then. */
+  /** The conventional exit status after SIGINT, which the JVM also uses. */
   private static final int INTERRUPTED = 130;
 
   private ProcessSignals() {}
 
-  /** Sends this process a signal; its name is without SIG. */
+  /** Sends a signal to this process. The name has no SIG prefix. */
   public static void raise(String name) {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");
@@ -38,15 +38,15 @@ public final class ProcessSignals {
   }
 
   /**
-   * What every server does, however it was started: it outlives the terminal, whose end the JVM
-   * would take for its own, and SIGINT ends it, which a shell lets none of a script's background
-   * processes hear. To be called first of all by a process that is nothing but a server.
+   * Ignores SIGHUP, so that the server outlives its terminal. Also makes SIGINT stop the server
+   * even if a shell script started it in the background, with SIGINT ignored. Call it first, and
+   * only in a dedicated server process.
    */
   public static void installServerHandlers() {
     try {
       Object ignore = constant(IGNORE);
       handle(HANG_UP, ignore);
-      // Does nothing where it was ignored, and says so.
+      // If SIGINT is ignored, this changes nothing and returns SIG_IGN.
       Object before = set(INTERRUPT, constant("SIG_DFL"));
       handle(
           INTERRUPT, before == ignore ? handler(_ -> System.exit(INTERRUPTED), INTERRUPT) : before);
@@ -59,10 +59,10 @@ public final class ProcessSignals {
   }
 
   /**
-   * Hands SIGTERM and SIGINT to the listener, on a thread of the JVM, and keeps them from the JVM:
-   * its own way, shutdown hooks, cannot be turned back, but a copy that cannot save must stay.
+   * Passes SIGTERM and SIGINT to the listener, on a JVM thread, instead of shutting down. A JVM
+   * shutdown cannot be canceled, but a shard copy that fails to save must keep running.
    *
-   * @param listener gets {@code TERM} or {@code INT}
+   * @param listener receives {@code TERM} or {@code INT}
    */
   public static void listen(Consumer<String> listener) {
     try {
@@ -70,7 +70,7 @@ public final class ProcessSignals {
         handle(name, handler(listener, name));
       }
     } catch (ReflectiveOperationException e) {
-      // The JVM's own way then: the process leaves without saving.
+      // The JVM's default handling applies, so the process exits without saving.
       LoggerFactory.getLogger("Server")
           .warn(
               "Cannot install handlers for SIGTERM and SIGINT; these signals will stop the"
@@ -98,16 +98,16 @@ public final class ProcessSignals {
         called);
   }
 
-  /** Has a signal handled from now on. */
+  /** Installs a handler, even for a signal that is currently ignored. */
   private static void handle(String name, Object handler) throws ReflectiveOperationException {
     if (set(name, handler) == constant(IGNORE) && handler != constant(IGNORE)) {
-      // The JVM leaves alone what was ignored when it was started.
+      // The JVM installs no handler for a signal that was ignored at startup.
       restoreDefault((int) signal(name).getClass().getMethod("getNumber").invoke(signal(name)));
       set(name, handler);
     }
   }
 
-  /** Returns who handled it before. */
+  /** Returns the previous handler. */
   private static Object set(String name, Object handler) throws ReflectiveOperationException {
     Class<?> type = Class.forName("sun.misc.Signal");
     return type.getMethod("handle", type, Class.forName("sun.misc.SignalHandler"))

@@ -11,16 +11,16 @@ package io.vedette.runtime.process;
 final class StallDetector {
   static final int LOOK_MS = 1_000;
 
-  /** From when on people hear of it. */
+  /** A stall is reported after this time. */
   static final int LATE_MS = 5_000;
 
-  /** A thread that has done nothing for so long waits for something that does not come. */
+  /** A thread that has been blocked for this long is considered hung. */
   static final int HUNG_MS = 60_000;
 
-  /** No command takes so long: this is work without an end. */
+  /** A task that runs for this long is considered an infinite loop. */
   static final int ENDLESS_MS = 600_000;
 
-  /** How the thread gets on. */
+  /** Whether the thread is responsive, busy or blocked. */
   enum State {
     WELL,
     AT_WORK,
@@ -36,11 +36,10 @@ final class StallDetector {
   }
 
   /**
-   * Another look.
+   * Records a sample and returns the thread's state.
    *
-   * @param hasTurned whether the thread has taken the last task
-   * @param isActive whether it has computed since the last look, or rests until a time of its own
-   *     choice
+   * @param hasTurned whether the thread has run the last probe task
+   * @param isActive whether it has used CPU time since the last sample, or is in a timed wait
    */
   State check(long nowMs, boolean hasTurned, boolean isActive) {
     long passedMs = Math.min(nowMs - lookedMs, 2L * LOOK_MS);
@@ -53,12 +52,12 @@ final class StallDetector {
     return stillMs < LATE_MS ? State.AT_WORK : State.STILL;
   }
 
-  /** For how long it has taken no task. */
+  /** Returns how long the thread has been unresponsive. */
   long lateMs() {
     return lateMs;
   }
 
-  /** Whether it will never go on. */
+  /** Whether the thread is considered permanently blocked or in an infinite loop. */
   boolean isHopeless() {
     return stillMs >= HUNG_MS || lateMs >= ENDLESS_MS;
   }

@@ -8,23 +8,23 @@ import java.util.concurrent.TimeUnit;
 
 /** Sends status notifications to systemd if this process runs as a {@code Type=notify} service. */
 public final class Systemd {
-  /** Where systemd listens; only its services have this variable. */
+  /** The environment variable with systemd's notification socket. */
   public static final String SOCKET = "NOTIFY_SOCKET";
 
-  /** After how many microseconds without a word it takes the process for hung. */
+  /** The environment variable with systemd's watchdog timeout, in microseconds. */
   private static final String WATCHDOG = "WATCHDOG_USEC";
 
-  /** Words come so much more often than they must: one may be late on a busy machine. */
+  /** Heartbeats per watchdog timeout. Several are sent, because one may be late under load. */
   private static final int WORDS = 4;
 
   private Systemd() {}
 
   /**
-   * Says that the process serves; to be called once. Its end is for systemd to see: word of it from
-   * a process whose place another one took would end that one.
+   * Reports readiness and starts the watchdog heartbeats. Call it once. Shutdown is not reported,
+   * because systemd would then also stop a process that has replaced this one.
    *
-   * @param threads that serve clients: as long as all of them get on, or are at long work, a
-   *     watchdog hears so
+   * @param threads the threads that serve clients; heartbeats continue while each is responsive or
+   *     busy
    */
   public static void notifyReady(
       Map<String, String> environment, List<? extends Executor> threads) {
@@ -40,10 +40,7 @@ public final class Systemd {
     }
   }
 
-  /**
-   * Says that this process is the service from now on, in the place of the one that systemd
-   * started. To be called before that one ends.
-   */
+  /** Makes this the service's main process. Call it before the previous one exits. */
   public static void notifyMainPid(Map<String, String> environment) {
     String socket = environment.get(SOCKET);
     if (socket != null) {

@@ -19,7 +19,7 @@ public final class UnixDatagrams {
   private static final int CLOSE_ON_EXEC = 0x80000;
   private static final int WITHOUT_WAITING = 0x40;
 
-  /** Size of {@code sun_path}, with its zero at the end. */
+  /** The size of {@code sun_path}, including the terminating NUL. */
   private static final int PATH_BYTES = 108;
 
   private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
@@ -43,7 +43,7 @@ public final class UnixDatagrams {
     return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type);
   }
 
-  /** Holds the process's only one, or null where the machine offers none. */
+  /** Holds the shared instance, which is null on unsupported platforms. */
   private static final class Opened {
     static final UnixDatagrams ONE = open();
 
@@ -57,9 +57,9 @@ public final class UnixDatagrams {
   }
 
   /**
-   * Sends a message; false if nobody takes it at once.
+   * Sends a message without blocking; returns false if it cannot be delivered.
    *
-   * @param path of the socket; a name that begins with {@code @} is none of the file system
+   * @param path the socket's path; a leading {@code @} selects the abstract namespace
    */
   public static boolean send(String path, String message) {
     return Opened.ONE != null && Opened.ONE.sendTo(path, message);

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * ({@code exit-when-hung}). Thread-safe.
  */
 public final class Watchdog {
-  /** Whether a process ends itself rather than hang. */
+  /** The values of {@code exit-when-hung}. */
   public enum Exit {
     AUTO,
     YES,
@@ -38,7 +38,7 @@ public final class Watchdog {
   public static final Directive<Exit> EXIT =
       Directive.choice("exit-when-hung", Exit.AUTO).immutable();
 
-  /** Systemd's word to the process that it has started, and to none that this one starts. */
+  /** Holds the pid that systemd started, which distinguishes that process from its children. */
   private static final String SYSTEMD = "SYSTEMD_EXEC_PID";
 
   private static final String KUBERNETES = "KUBERNETES_SERVICE_HOST";
@@ -47,15 +47,15 @@ public final class Watchdog {
   private static final Watchdog OF_PROCESS = new Watchdog();
   private static final int FRAMES = 60;
 
-  /** Less would be the work of looking at it. */
+  /** The minimum CPU time per sample that counts as work rather than sampling overhead. */
   private static final long ACTIVE_NS = 1_000_000;
 
   private static final long UNKNOWN = Long.MAX_VALUE;
 
-  /** To say why the process ends. */
+  /** How long to wait for the final log message before exiting. */
   private static final int LAST_WORDS_MS = 2_000;
 
-  /** Apart from the looks: what keeps a thread may be the log itself, or keep its stack. */
+  /** Logs on a separate thread, because logging or taking a stack trace can hang too. */
   private final ExecutorService teller =
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().name("watchdog-log").daemon().factory());
@@ -65,15 +65,15 @@ public final class Watchdog {
 
   private Watchdog() {}
 
-  /** The only one; it sleeps until it is told to {@link #watch}. */
+  /** Returns the singleton, which is inactive until {@link #watch} is called. */
   public static Watchdog ofProcess() {
     return OF_PROCESS;
   }
 
   /**
-   * Begins; to be called once, by a process that is nothing but a server.
+   * Starts monitoring. Call it once, and only in a dedicated server process.
    *
-   * @param threads each a thread, or several of which one at least must get on
+   * @param threads single threads, or pools in which at least one thread must make progress
    */
   public void watch(List<? extends Executor> threads, Exit exit) {
     boolean ends =
@@ -91,12 +91,12 @@ public final class Watchdog {
         || environment.containsKey(KUBERNETES);
   }
 
-  /** Which thread does not get on, for people; empty if all do. */
+  /** Describes the stalled threads for operators; empty if there are none. */
   public String trouble() {
     return trouble;
   }
 
-  /** Whether a thread has been late for a while, and all that are have something to do. */
+  /** Whether some threads are stalled, and all of those are busy rather than blocked. */
   public boolean isAtWork() {
     return !trouble.isEmpty() && !isStill;
   }
@@ -136,9 +136,9 @@ public final class Watchdog {
     try {
       told.get(LAST_WORDS_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException _) {
-      // Then without a word.
+      // Exit even if the message could not be logged.
     }
-    // Hooks might wait for that thread.
+    // Skip the shutdown hooks, which might wait for the hung thread.
     Runtime.getRuntime().halt(1);
   }
 
@@ -151,10 +151,10 @@ public final class Watchdog {
     private final StallDetector watch = new StallDetector(nowMs());
     private State state = State.WELL;
 
-    /** Of the thread, at the last look that found it late. */
+    /** The thread's CPU time at the last sample that found it unresponsive. */
     private long cpuNs = UNKNOWN;
 
-    /** Who took the last task; null before the first. */
+    /** The thread that ran the last probe task; null before the first. */
     private volatile Thread thread;
 
     private volatile boolean hasTurned = true;
@@ -185,7 +185,7 @@ public final class Watchdog {
       try {
         executor.execute(this::turn);
       } catch (RejectedExecutionException _) {
-        // The process ends.
+        // The process is shutting down.
         hasTurned = true;
       }
     }
@@ -220,7 +220,7 @@ public final class Watchdog {
           + " s";
     }
 
-    /** What it is doing, in lines of their own. */
+    /** Formats the thread's state and stack trace. */
     String stack() {
       ThreadMXBean threads = ManagementFactory.getThreadMXBean();
       Thread last = thread;

@@ -23,7 +23,7 @@ final class Daemon {
 
   private Daemon() {}
 
-  /** Whether this process is the one that was started again. */
+  /** Whether this process is the daemon rather than its parent. */
   static boolean isThis() {
     return System.getenv(MARK) != null;
   }
@@ -43,9 +43,9 @@ final class Daemon {
     try (OutputStream in = daemon.getOutputStream()) {
       in.write(input);
     } catch (IOException _) {
-      // It ended before it read this, and says why.
+      // The daemon exited before reading its input; the reason is on its standard error.
     }
-    // Ends when the daemon is detached, or gone.
+    // Returns when the daemon has detached or exited.
     daemon.getErrorStream().transferTo(System.err);
     try {
       return daemon.isAlive() && isDetached(daemon) ? 0 : daemon.waitFor();
@@ -55,7 +55,7 @@ final class Daemon {
     }
   }
 
-  /** A process that is ending has closed its standard error as well, but not redirected it. */
+  /** Checks for redirection, because an exiting process also closes its standard error. */
   private static boolean isDetached(Process daemon) {
     try {
       Path error = Path.of("/proc", Long.toString(daemon.pid()), "fd", "2");
@@ -65,7 +65,7 @@ final class Daemon {
     }
   }
 
-  /** Leaves the terminal; to be called first of all. */
+  /** Starts a new session without a controlling terminal. Call it first. */
   @SuppressWarnings("restricted") // Calls into the C library.
   static void leaveSession() {
     Linker linker = Linker.nativeLinker();
@@ -82,9 +82,9 @@ final class Daemon {
     }
   }
 
-  /** Lets the process go that waits for this one. */
+  /** Closes standard error, which lets the waiting parent exit. */
   static void detach() throws IOException {
-    // The JVM puts /dev/null in the place of a standard stream that is closed.
+    // The JVM redirects a closed standard stream to /dev/null.
     new FileOutputStream(FileDescriptor.err).close();
   }
 

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * file and notifies the service manager.
  */
 public final class Service {
-  /** Of a daemon whose configuration names none. */
+  /** The default pid file of a daemon. */
   private static final String PID_FILE = "/var/run/redis.pid";
 
   private final ConfigSet config;
@@ -25,11 +25,11 @@ public final class Service {
   private final boolean daemon;
   private final Path directory;
 
-  /** Null unless there is one. */
+  /** Null if no pid file was written. */
   private Path pidFile;
 
   /**
-   * @param directory from which the names of files are seen
+   * @param directory the base of relative file names
    */
   public Service(ConfigSet config, Path directory) {
     this.directory = directory;
@@ -39,9 +39,9 @@ public final class Service {
   }
 
   /**
-   * Where a daemon is asked for and this process is not the one: starts it, and ends.
+   * If {@code daemonize} is set and this is the parent process, starts the daemon and exits.
    *
-   * @param input what was read from standard input
+   * @param input the bytes read from standard input
    */
   public void daemonizeIfRequested(byte[] input) throws IOException {
     if (daemon && !Daemon.isThis()) {
@@ -49,7 +49,6 @@ public final class Service {
     }
   }
 
-  /** Tells the log from now on. */
   public void openLog() throws ConfigException {
     if (daemon) {
       Daemon.leaveSession();
@@ -73,7 +72,7 @@ public final class Service {
     }
   }
 
-  /** The process's ports are open. */
+  /** Called when the process's ports are open. */
   public void onStarted() throws IOException {
     String name = config.get(ServiceDirectives.PIDFILE);
     if (daemon || !name.isEmpty()) {
@@ -85,15 +84,15 @@ public final class Service {
   }
 
   /**
-   * The process has loaded its data.
+   * Called when the process has loaded its data.
    *
-   * @param threads that serve clients
+   * @param threads the threads that serve clients
    */
   public void onReady(List<Executor> threads) {
     supervision.ready(System.getenv(), threads);
   }
 
-  /** The last that is done. */
+  /** Called as the last step of shutdown. */
   public void onExit() {
     try {
       if (pidFile != null) {
@@ -104,7 +103,7 @@ public final class Service {
     }
   }
 
-  /** As with redis-server a process without its pid file is better than none. */
+  /** As in redis-server, a failure to write the pid file is not fatal. */
   private void writePid(Path file) {
     try {
       pidFile = Files.writeString(file, ProcessHandle.current().pid() + "\n");

@@ -18,7 +18,7 @@ public enum Supervision {
 
   private static final String UPSTART_JOB = "UPSTART_JOB";
 
-  /** The manager that this means in an environment; NO if it is not there. */
+  /** Resolves this setting against the environment; NO if the service manager is absent. */
   public Supervision in(Map<String, String> environment) {
     boolean systemd = environment.containsKey(Systemd.SOCKET);
     boolean upstart = environment.containsKey(UPSTART_JOB);
@@ -31,14 +31,14 @@ public enum Supervision {
   }
 
   /**
-   * Tells the manager, which {@link #in} found in this environment.
+   * Reports readiness to the service manager that {@link #in} found.
    *
-   * @param threads whose life it watches, if it does
+   * @param threads the threads to monitor, if the manager has a watchdog
    */
   public void ready(Map<String, String> environment, List<? extends Executor> threads) {
     switch (this) {
       case SYSTEMD -> Systemd.notifyReady(environment, threads);
-      // It waits for the process to stop, and has it go on.
+      // Upstart takes SIGSTOP as the readiness signal, and then resumes the process.
       case UPSTART -> ProcessSignals.raise("STOP");
       case NO, AUTO -> {}
     }

@@ -47,7 +47,7 @@ class DurableFileTest {
     assertThat(target).hasContent("old");
   }
 
-  /** So do folders that a virtual machine shares with its host. */
+  /** Like /proc, directories that a virtual machine shares with its host cannot be synced. */
   @Test
   @EnabledOnOs(OS.LINUX)
   void aFolderThatCannotBeSyncedIsNoFailure() throws IOException {

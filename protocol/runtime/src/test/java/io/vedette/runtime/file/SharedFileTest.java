@@ -72,7 +72,7 @@ class SharedFileTest {
 
   @Test
   void whatCannotBeReplacedLeavesNothingLying() throws IOException {
-    // A folder refuses to be replaced by a file, as a file does that is mounted.
+    // Renaming a file over a directory fails, as it does over a bind-mounted file.
     Path taken = Files.createDirectory(directory.resolve("users.acl"));
     Files.createFile(taken.resolve("inside"));
     assertThatThrownBy(() -> write(taken, "secret")).isInstanceOf(IOException.class);

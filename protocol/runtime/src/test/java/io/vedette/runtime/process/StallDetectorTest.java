@@ -54,7 +54,7 @@ class StallDetectorTest {
   void neitherPausesNorBusyMachinesCount() {
     RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(25);
     for (int day = 0; day < 1_000; day++) {
-      // Suspended over night, or stopped; on going on, either thread may come first.
+      // Simulates a long suspension, after which either thread may resume first.
       nowMs += random.nextLong(1L << 32);
       assertThat(watch.check(nowMs, random.nextBoolean(), false)).isEqualTo(WELL);
       assertThat(watch.isHopeless()).isFalse();

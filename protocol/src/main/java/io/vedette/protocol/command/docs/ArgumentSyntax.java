@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Reads the arguments of a command as {@code commands.docs} writes them; its head explains how. */
+/** Parses the argument syntax that the header of {@code commands.docs} describes. */
 final class ArgumentSyntax {
   private static final String ENDS_NAME = " (){}@?*+<!/=";
 
@@ -75,7 +75,7 @@ final class ArgumentSyntax {
     return new DocArgument(name, type, token, keySpec, flags, since, deprecatedSince, within);
   }
 
-  /** What stands before a {@code =}, of which the first character may be one itself. */
+  /** Reads the token before a {@code =}. The token itself may start with {@code =}. */
   private String token() {
     int end = at + 1;
     while (end < text.length() && ENDS_NAME.indexOf(text.charAt(end)) < 0) {

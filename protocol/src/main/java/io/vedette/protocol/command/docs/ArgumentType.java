@@ -2,7 +2,7 @@ package io.vedette.protocol.command.docs;
 
 import java.util.Locale;
 
-/** What kind of thing an argument is. */
+/** The argument types of {@code COMMAND DOCS}. */
 public enum ArgumentType {
   STRING,
   INTEGER,
@@ -11,18 +11,18 @@ public enum ArgumentType {
   PATTERN,
   UNIX_TIME,
 
-  /** A fixed word. */
+  /** A literal keyword. */
   PURE_TOKEN,
 
-  /** One of the arguments within. */
+  /** One of the nested arguments. */
   ONEOF,
 
-  /** All of the arguments within, one behind another. */
+  /** All of the nested arguments, in order. */
   BLOCK;
 
   private final String text = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-  /** As COMMAND DOCS writes it. */
+  /** Returns the name in {@code COMMAND DOCS} replies. */
   public String text() {
     return text;
   }

@@ -24,6 +24,6 @@ public record CommandDoc(
     List<Change> history,
     List<DocArgument> arguments) {
 
-  /** What a version changed. */
+  /** An entry in the command's version history. */
   public record Change(String version, String text) {}
 }

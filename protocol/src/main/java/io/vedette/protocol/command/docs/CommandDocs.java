@@ -8,8 +8,8 @@ import java.util.Collection;
 import java.util.Map;
 
 /**
- * The documentation of commands, by their names. Immutable; safe for any thread. The texts come
- * from the resource {@code commands.docs}, whose head explains its lines.
+ * The documentation of commands, by name. It comes from the resource {@code commands.docs}, whose
+ * header describes the format. Immutable and thread-safe.
  */
 public final class CommandDocs {
   private static final String RESOURCE = "commands.docs";
@@ -20,26 +20,26 @@ public final class CommandDocs {
     this.docs = docs;
   }
 
-  /** The documentation of this product's commands, read when it is first asked for and kept. */
+  /** Returns the built-in documentation, which is loaded on first use. */
   public static CommandDocs standard() {
     return Standard.DOCS;
   }
 
   /**
-   * Reads documentation from the text that {@code commands.docs} explains.
+   * Parses text in the format of {@code commands.docs}.
    *
-   * @throws IllegalArgumentException if a line is malformed; it says which
+   * @throws IllegalArgumentException identifying the malformed line
    */
   public static CommandDocs parse(String text) {
     return new CommandDocs(new CommandDocsParser().parse(text));
   }
 
-  /** What is told of the command of this name in lower case; null if nothing is. */
+  /** Looks up a command by its lowercase name; null if it is not documented. */
   public CommandDoc find(String name) {
     return docs.get(name);
   }
 
-  /** All there are, each subcommand behind its container. */
+  /** Returns all entries. Subcommands follow their container. */
   public Collection<CommandDoc> all() {
     return docs.values();
   }

@@ -13,7 +13,7 @@ final class CommandDocsParser {
   private final Map<String, CommandDoc> docs = new LinkedHashMap<>();
   private Draft draft;
 
-  /** A command of which not all lines have been read. */
+  /** A partly parsed command. */
   private static final class Draft {
     String[] head;
     String summary;
@@ -43,9 +43,9 @@ final class CommandDocsParser {
   }
 
   /**
-   * All commands by their names, in the order of the text.
+   * Returns the commands by name, in input order.
    *
-   * @throws IllegalArgumentException if a line is malformed; it says which
+   * @throws IllegalArgumentException identifying the malformed line
    */
   Map<String, CommandDoc> parse(String text) {
     int number = 0;

@@ -3,15 +3,15 @@ package io.vedette.protocol.command.docs;
 import java.util.List;
 
 /**
- * An argument of a command.
+ * The documentation of a command argument.
  *
- * @param token the word that stands before it, or that it is; null if there is none
- * @param keySpec number of the key spec that it belongs to, -1 if it is no key
+ * @param token the keyword that precedes or forms the argument; null if there is none
+ * @param keySpec the index of its key specification; -1 if it is not a key
  * @param flags {@code optional}, {@code multiple}, {@code multiple_token}
- * @param since the version that brought it; null if the command always had it
+ * @param since the version that added it; null if the command always had it
  * @param deprecatedSince the version that deprecated it, or null
- * @param arguments those within a {@link ArgumentType#ONEOF} or {@link ArgumentType#BLOCK}, else
- *     empty
+ * @param arguments the children of a {@link ArgumentType#ONEOF} or {@link ArgumentType#BLOCK};
+ *     otherwise empty
  */
 public record DocArgument(
     String name,

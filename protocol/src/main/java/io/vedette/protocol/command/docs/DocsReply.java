@@ -4,14 +4,14 @@ import io.vedette.protocol.command.docs.CommandDoc.Change;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.List;
 
-/** Documentation in the shape in which COMMAND DOCS answers it. */
+/** Writes the reply to {@code COMMAND DOCS}. */
 public final class DocsReply {
   private DocsReply() {}
 
   /**
-   * Writes a command's name and all that is told of it.
+   * Writes a command's name and documentation.
    *
-   * @param subcommands of a container, to be told with it; else empty
+   * @param subcommands the subcommands to include; empty unless the command is a container
    */
   public static void write(ReplyBuffer reply, CommandDoc doc, List<CommandDoc> subcommands) {
     reply.bulk(doc.name());

@@ -8,9 +8,9 @@ import io.vedette.protocol.rdb.Slice;
 
 /** A visitor for {@code RdbReader} that validates and counts everything in an RDB. */
 public final class RdbCheck implements RdbVisitor {
-  /** What is told as it is found. */
+  /** Receives metadata during the check. */
   public interface Listener {
-    /** An auxiliary field. */
+    /** Receives an auxiliary field. */
     void aux(String name, String value);
 
     /** Entries of this database follow. */
@@ -26,34 +26,34 @@ public final class RdbCheck implements RdbVisitor {
   private String lastKey = "";
 
   /**
-   * @param nowMs Unix time in milliseconds, by which entries have expired
+   * @param nowMs the current Unix time, for counting expired keys
    */
   public RdbCheck(long nowMs, Listener listener) {
     this.nowMs = nowMs;
     this.listener = listener;
   }
 
-  /** Entries that were read to their end. */
+  /** Returns the number of completely read entries. */
   public long keys() {
     return keys;
   }
 
-  /** Entries with an expiry, passed or not. */
+  /** Returns the number of entries with an expiry time, including expired ones. */
   public long expiring() {
     return expiring;
   }
 
-  /** Entries whose expiry has passed. */
+  /** Returns the number of expired entries. */
   public long expired() {
     return expired;
   }
 
-  /** Libraries of functions. */
+  /** Returns the number of function libraries. */
   public long functions() {
     return functions;
   }
 
-  /** The key of the last entry that was read to its end; empty: none. */
+  /** Returns the key of the last completely read entry; empty if there is none. */
   public String lastKey() {
     return lastKey;
   }
@@ -70,7 +70,7 @@ public final class RdbCheck implements RdbVisitor {
 
   @Override
   public void sizes(long entries, long expiringEntries) {
-    // A hint; the entries themselves are counted.
+    // The sizes are only hints; the check counts the actual entries.
   }
 
   @Override
@@ -99,12 +99,12 @@ public final class RdbCheck implements RdbVisitor {
 
   @Override
   public void keyMetadata(Slice key, String module) {
-    // As for data of a module that belong to no key.
+    // Skipped, like other module data.
   }
 
   @Override
   public void moduleAux(String module) {
-    // Passed over like Redis's own check does; what it means only the module knows.
+    // Skipped, as in redis-check-rdb, because only the module can interpret it.
   }
 
   private void entry(Slice key, long expireAtMs) {

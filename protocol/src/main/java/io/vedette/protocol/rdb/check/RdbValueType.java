@@ -5,7 +5,7 @@ import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.stream.StreamReader;
 import java.util.function.Supplier;
 
-/** The value types of the format that are not plain strings, by {@link RdbDialect#type}. */
+/** The RDB value types other than strings, numbered as by {@link RdbDialect#type}. */
 public enum RdbValueType {
   LIST(1, ValueChecks::strings),
   SET(2, ValueChecks::strings),
@@ -52,7 +52,7 @@ public enum RdbValueType {
     return null;
   }
 
-  /** Reads one value of this type and keeps nothing of it; the result is the number of elements. */
+  /** Returns a decoder that only validates a value and returns its element count. */
   public RdbDecoder check() {
     return check.get();
   }

@@ -16,12 +16,12 @@ final class StreamCheck implements StreamVisitor {
 
   @Override
   public void node(Id id, Slice listpack) {
-    // Its reader has looked at it.
+    // StreamReader has already validated the node.
   }
 
   @Override
   public void ids(Id last, Id first, Id maxDeleted, long entriesAdded) {
-    // Any will do.
+    // The ids need no further validation.
   }
 
   @Override
@@ -38,7 +38,7 @@ final class StreamCheck implements StreamVisitor {
 
   @Override
   public void consumer(Slice name, long seenTimeMs, long activeTimeMs) {
-    // What is pending for it counts.
+    // Only the consumer's pending entries are checked.
   }
 
   @Override
@@ -55,7 +55,7 @@ final class StreamCheck implements StreamVisitor {
 
   @Override
   public void endGroup() {
-    // Entries that are nobody's are passed over.
+    // Pending entries without a consumer are ignored.
   }
 
   @Override

@@ -20,14 +20,14 @@ final class ValueChecks {
 
   private ValueChecks() {}
 
-  /** One element of a value that is a count and its elements. */
+  /** Validates one item of a count-prefixed sequence. */
   @FunctionalInterface
   private interface Element {
-    /** Reads it; the result is how many elements of the data type it holds. */
+    /** Reads the item and returns the number of collection elements in it. */
     long read(RdbInput in, Slice scratch) throws RdbException, RdbInput.Underflow;
   }
 
-  /** Elements one after the other, each forgotten once read. */
+  /** Validates a sequence of items without keeping them. */
   private static final class Repeated implements RdbDecoder {
     private final Element element;
     private final Slice scratch = new Slice();

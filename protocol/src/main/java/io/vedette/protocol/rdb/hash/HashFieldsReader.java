@@ -20,13 +20,13 @@ import io.vedette.protocol.resp.Decimal;
  * absolute time (-1 for none) of each field.
  */
 public final class HashFieldsReader implements RdbDecoder {
-  /** The only one of Redis's types that we write. */
+  /** The only Redis encoding with field expiration that Vedette writes. */
   public static final int TABLE = 24;
 
   private static final int EARLY_LISTPACK = 23;
   private static final int LISTPACK = 25;
 
-  /** Gets the fields. */
+  /** Receives the fields of a hash. */
   public interface Visitor {
     /**
      * A field; the slices are valid during the call only.
@@ -35,7 +35,7 @@ public final class HashFieldsReader implements RdbDecoder {
      */
     void field(Slice name, Slice value, long expiresAtMs) throws RdbException;
 
-    /** The value that was read. */
+    /** Called after the last field; returns the decoded value. */
     Object end();
   }
 
@@ -44,15 +44,15 @@ public final class HashFieldsReader implements RdbDecoder {
   private final Slice name = new Slice();
   private final Slice value = new Slice();
 
-  /** What times are relative to. */
+  /** The base of relative expiry times. */
   private long baseMs;
 
   private long left = -1;
 
   /**
-   * Reads one value.
+   * Creates a reader for one value.
    *
-   * @param type one that {@linkplain RdbFormat#hasExpiringFields has such fields}
+   * @param type a hash type with {@linkplain RdbFormat#hasExpiringFields field expiration}
    */
   public HashFieldsReader(int type, Visitor visitor) {
     this.type = type;
@@ -108,7 +108,7 @@ public final class HashFieldsReader implements RdbDecoder {
     }
   }
 
-  /** Gets names, values and times in turn. */
+  /** Groups listpack entries into name, value and expiry time. */
   private final class Triplets implements PackedVisitor {
     private final Slice content = new Slice();
     private int seen;

@@ -2,17 +2,19 @@ package io.vedette.protocol.rdb.packed;
 
 import io.vedette.protocol.rdb.RdbException;
 
-/** Intset: 4 bytes width of a number (2, 4 or 8), 4 bytes count, the numbers in rising order. */
+/**
+ * Reads an intset: a 4-byte integer width (2, 4 or 8), a 4-byte count, and the integers in
+ * ascending order.
+ */
 public final class Intset {
   private static final int HEADER_BYTES = 8;
 
   private Intset() {}
 
   /**
-   * Walks all numbers.
+   * Visits all integers and returns their count.
    *
-   * @return how many there are
-   * @throws RdbException if it is malformed, or what the visitor threw
+   * @throws RdbException if the data is malformed or the visitor rejects it
    */
   public static int read(byte[] bytes, int offset, int length, PackedVisitor visitor)
       throws RdbException {

@@ -3,8 +3,8 @@ package io.vedette.protocol.rdb.packed;
 import io.vedette.protocol.rdb.RdbException;
 
 /**
- * Listpack: 4 bytes size, 2 bytes count, entries each followed by its own length (to be read
- * backwards), {@code ff}.
+ * Reads a listpack: a 4-byte size, a 2-byte count, the entries, and {@code 0xff}. Each entry is
+ * followed by its length, for backward traversal.
  */
 public final class Listpack {
   private static final int HEADER_BYTES = 6;
@@ -13,10 +13,9 @@ public final class Listpack {
   private Listpack() {}
 
   /**
-   * Walks all entries.
+   * Visits all entries and returns their count.
    *
-   * @return how many there are
-   * @throws RdbException if it is malformed, or what the visitor threw
+   * @throws RdbException if the data is malformed or the visitor rejects it
    */
   public static int read(byte[] bytes, int offset, int length, PackedVisitor visitor)
       throws RdbException {
@@ -66,7 +65,7 @@ public final class Listpack {
     };
   }
 
-  /** Checks the length after an entry; returns its own width. */
+  /** Validates the length field after an entry, and returns that field's size. */
   private static int backLink(PackedBytes in, int at, int size) throws RdbException {
     int width;
     if (size <= 127) {

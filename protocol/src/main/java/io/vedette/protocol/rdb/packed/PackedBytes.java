@@ -4,7 +4,7 @@ import io.vedette.protocol.rdb.RdbException;
 
 /** A bounds-checked reader for the fields that the compact encodings have in common. */
 final class PackedBytes {
-  /** A count that no longer fitted its two bytes. */
+  /** Marks a count that does not fit in two bytes. */
   private static final int UNKNOWN_COUNT = 0xFFFF;
 
   private final String form;
@@ -23,7 +23,7 @@ final class PackedBytes {
     return new RdbException("Invalid " + form + ": " + why);
   }
 
-  /** Refuses unless {@code width} bytes at {@code at} are there. */
+  /** Throws unless {@code width} bytes are available at {@code at}. */
   void requireBytes(int at, long width) throws RdbException {
     if (at < 0 || at + width > end - start) {
       throw broken("an entry extends past the end of the payload");
@@ -35,7 +35,7 @@ final class PackedBytes {
     return bytes[start + at] & 0xFF;
   }
 
-  /** {@code width} bytes, lowest first, zero-extended. */
+  /** Reads an unsigned integer of {@code width} bytes. */
   long littleEndian(int at, int width) throws RdbException {
     requireBytes(at, width);
     long value = 0;
@@ -45,13 +45,13 @@ final class PackedBytes {
     return value;
   }
 
-  /** {@code width} bytes, lowest first, as a signed number. */
+  /** Reads a signed little-endian integer of {@code width} bytes. */
   long signed(int at, int width) throws RdbException {
     int unused = 64 - 8 * width;
     return littleEndian(at, width) << unused >> unused;
   }
 
-  /** {@code width} bytes, highest first, zero-extended. */
+  /** Reads an unsigned integer of {@code width} bytes. */
   long bigEndian(int at, int width) throws RdbException {
     requireBytes(at, width);
     long value = 0;
@@ -61,28 +61,20 @@ final class PackedBytes {
     return value;
   }
 
-  /**
-   * Visits a string of so many bytes after the header of its entry.
-   *
-   * @return the size of the entry
-   */
+  /** Visits the string after an entry's header, and returns the entry's size. */
   int visitString(int at, int header, long length, PackedVisitor visitor) throws RdbException {
     requireBytes(at, header + length);
     visitor.string(bytes, start + at + header, (int) length);
     return header + (int) length;
   }
 
-  /**
-   * Visits a number of so many bytes after the one that says so.
-   *
-   * @return the size of the entry
-   */
+  /** Visits the integer after an entry's encoding byte, and returns the entry's size. */
   int visitInteger(int at, int width, PackedVisitor visitor) throws RdbException {
     visitor.integer(signed(at + 1, width));
     return 1 + width;
   }
 
-  /** Refuses a count that is known and wrong. */
+  /** Throws if the declared count is known and differs from the actual one. */
   void requireCount(long announced, int count) throws RdbException {
     if (announced != UNKNOWN_COUNT && announced != count) {
       throw broken("found " + count + " entries, expected " + announced);

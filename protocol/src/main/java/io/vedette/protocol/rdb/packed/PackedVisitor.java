@@ -4,23 +4,23 @@ import io.vedette.protocol.rdb.RdbException;
 
 /** Receives the entries of a compact encoding, such as a listpack, in order. */
 public interface PackedVisitor {
-  /** Passes over everything. */
+  /** Ignores all entries. */
   PackedVisitor NONE =
       new PackedVisitor() {
         @Override
         public void string(byte[] bytes, int offset, int length) {
-          // Only the walk counts.
+          // Only the structure is validated.
         }
 
         @Override
         public void integer(long value) {
-          // Only the walk counts.
+          // Only the structure is validated.
         }
       };
 
-  /** An entry kept as bytes, which are valid during the call only. */
+  /** Receives a string entry. The bytes are valid only during the call. */
   void string(byte[] bytes, int offset, int length) throws RdbException;
 
-  /** An entry kept as a number; its text is the number's shortest. */
+  /** Receives an integer entry, which represents its canonical decimal string. */
   void integer(long value) throws RdbException;
 }

@@ -3,9 +3,9 @@ package io.vedette.protocol.rdb.packed;
 import io.vedette.protocol.rdb.RdbException;
 
 /**
- * A node of a stream: a listpack with a head (entries, deleted ones, number of common fields, their
- * names, 0), then for each entry flags, the differences of its id, its fields and values, and how
- * many elements that were.
+ * Validates the listpack of a stream node. Its header has the entry count, the deleted count, the
+ * number and names of the common fields, and 0. Each entry has flags, id deltas, fields and values,
+ * and its element count.
  */
 public final class StreamListpack implements PackedVisitor {
   private static final int DELETED = 1;
@@ -36,9 +36,8 @@ public final class StreamListpack implements PackedVisitor {
   private StreamListpack() {}
 
   /**
-   * Checks a node.
+   * Validates a node and returns the number of live entries.
    *
-   * @return how many entries it holds that are not deleted
    * @throws RdbException if it is malformed
    */
   public static long check(byte[] bytes, int offset, int length) throws RdbException {
@@ -110,7 +109,7 @@ public final class StreamListpack implements PackedVisitor {
     expected = parts == 0 ? Expected.ELEMENTS : Expected.CONTENT;
   }
 
-  /** One of several; {@code value} is -1 unless it is a number. */
+  /** Consumes an element of a multi-element section. {@code value} is -1 for a string. */
   private void part(long value) throws RdbException {
     if (--left > 0) {
       return;

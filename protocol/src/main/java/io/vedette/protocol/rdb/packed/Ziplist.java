@@ -3,8 +3,8 @@ package io.vedette.protocol.rdb.packed;
 import io.vedette.protocol.rdb.RdbException;
 
 /**
- * Ziplist, of Redis before 7: 4 bytes size, 4 bytes offset of the last entry, 2 bytes count,
- * entries each after the size of the one before it, {@code ff}.
+ * Reads a ziplist (before Redis 7): a 4-byte size, the 4-byte offset of the last entry, a 2-byte
+ * count, the entries, and {@code 0xff}. Each entry starts with the previous entry's size.
  */
 public final class Ziplist {
   private static final int HEADER_BYTES = 10;
@@ -14,10 +14,9 @@ public final class Ziplist {
   private Ziplist() {}
 
   /**
-   * Walks all entries.
+   * Visits all entries and returns their count.
    *
-   * @return how many there are
-   * @throws RdbException if it is malformed, or what the visitor threw
+   * @throws RdbException if the data is malformed or the visitor rejects it
    */
   public static int read(byte[] bytes, int offset, int length, PackedVisitor visitor)
       throws RdbException {

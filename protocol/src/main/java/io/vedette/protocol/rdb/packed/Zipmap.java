@@ -3,8 +3,8 @@ package io.vedette.protocol.rdb.packed;
 import io.vedette.protocol.rdb.RdbException;
 
 /**
- * Zipmap, of Redis before 2.6: 1 byte count, then each field and value after its length, the value
- * with some free bytes behind it, {@code ff}.
+ * Reads a zipmap (before Redis 2.6): a 1-byte count, length-prefixed fields and values, and {@code
+ * 0xff}. Values may be followed by padding.
  */
 public final class Zipmap {
   private static final int END = 0xFF;
@@ -14,10 +14,9 @@ public final class Zipmap {
   private Zipmap() {}
 
   /**
-   * Walks all fields and values, in turn.
+   * Visits each field and its value, and returns the number of fields.
    *
-   * @return how many fields there are
-   * @throws RdbException if it is malformed, or what the visitor threw
+   * @throws RdbException if the data is malformed or the visitor rejects it
    */
   public static int read(byte[] bytes, int offset, int length, PackedVisitor visitor)
       throws RdbException {
@@ -40,7 +39,7 @@ public final class Zipmap {
     return count;
   }
 
-  /** Visits a string that stands some bytes behind its length; returns where it ends. */
+  /** Visits a string that starts {@code gap} bytes after its length; returns its end. */
   private static int string(PackedBytes in, int at, int gap, PackedVisitor visitor)
       throws RdbException {
     int first = in.byte1(at);

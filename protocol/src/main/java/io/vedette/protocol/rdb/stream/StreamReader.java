@@ -10,13 +10,11 @@ import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
 /**
- * Reads a stream step by step, so that it can stop anywhere, and refuses what is malformed or does
- * not fit together.
+ * Reads a stream incrementally, and rejects malformed or inconsistent data.
  *
- * <p>Format: from the second type on there are the first and the highest deleted id, and how many
- * entries were added and read; from the third on when a consumer last got something. The fourth
- * adds by which ids producers name their entries, which is passed over; the fifth which pending
- * entries a consumer has given back.
+ * <p>Encoding 2 adds the first id, the highest deleted id, and the counts of added and read
+ * entries. Encoding 3 adds each consumer's active time. Encoding 4 adds idempotent producer ids,
+ * which are skipped. Encoding 5 adds the pending entries that consumers have released.
  */
 public final class StreamReader implements RdbDecoder {
   public static final int LISTPACKS = 15;
@@ -32,7 +30,7 @@ public final class StreamReader implements RdbDecoder {
   private static final int DEFAULT_IDMP_DURATION_SECONDS = 100;
   private static final int DEFAULT_IDMP_MAX_SIZE = 100;
 
-  /** What comes next. */
+  /** The next part of the stream to read. */
   private enum Step {
     START,
     NODE,
@@ -64,9 +62,9 @@ public final class StreamReader implements RdbDecoder {
   private long producedLeft;
 
   /**
-   * Reads one value.
+   * Creates a reader for one value.
    *
-   * @param type one that this class {@link #reads}
+   * @param type a type for which {@link #reads} returns true
    */
   public StreamReader(int type, StreamVisitor visitor) {
     this.type = type;
@@ -188,7 +186,7 @@ public final class StreamReader implements RdbDecoder {
     }
     in.string(scratch);
     long seenTimeMs = in.littleEndian(Long.BYTES);
-    // As Redis: who was seen is taken to have got something.
+    // As in Redis, the active time defaults to the seen time.
     long activeTimeMs = type >= LISTPACKS_3 ? in.littleEndian(Long.BYTES) : seenTimeMs;
     consumerPendingLeft = in.length();
     visitor.consumer(scratch, seenTimeMs, activeTimeMs);
@@ -231,7 +229,7 @@ public final class StreamReader implements RdbDecoder {
 
   private void producer(RdbInput in) throws RdbException, RdbInput.Underflow {
     if (producersLeft == 0) {
-      // How many ids there were, and how many of them twice.
+      // Skips the counters of added ids and of duplicates.
       in.unsigned64();
       in.unsigned64();
       step = Step.END;

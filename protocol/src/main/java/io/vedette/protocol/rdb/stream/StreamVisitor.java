@@ -22,20 +22,20 @@ public interface StreamVisitor {
     }
   }
 
-  /** Some entries, whose id is above those of the nodes before; the listpack is sound. */
+  /** Receives a validated listpack of entries. Nodes arrive in ascending id order. */
   void node(Id id, Slice listpack) throws RdbException;
 
   /**
-   * What is known of the ids, after all nodes.
+   * Receives the id metadata, after all nodes.
    *
-   * @param first null if the type does not tell it; the two behind it are made up then
+   * @param first null if the encoding lacks it; the next two arguments are then defaults
    */
   void ids(Id last, Id first, Id maxDeleted, long entriesAdded) throws RdbException;
 
   /**
-   * A group.
+   * Starts a consumer group.
    *
-   * @param entriesRead empty if the type does not tell it
+   * @param entriesRead empty if the encoding lacks it
    */
   void group(Slice name, Id lastDelivered, OptionalLong entriesRead) throws RdbException;
 
@@ -48,14 +48,11 @@ public interface StreamVisitor {
   /** An entry that is pending for the consumer. */
   void pendingForConsumer(Id id) throws RdbException;
 
-  /**
-   * An entry that is pending in the group, and that its consumer has given back, after them all.
-   */
+  /** Receives a pending entry that its consumer has released. Called after all consumers. */
   void givenBack(Id id) throws RdbException;
 
-  /** Nothing more of the group follows. */
   void endGroup() throws RdbException;
 
-  /** The value that was read, which has so many entries. */
+  /** Called at the end with the entry count; returns the decoded value. */
   Object end(long entries);
 }

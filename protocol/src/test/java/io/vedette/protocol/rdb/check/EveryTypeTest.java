@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Encodings that redis-server 7.0 only reads or does not know yet, byte by byte. */
+/** Tests the encodings that redis-server 7.0 cannot write, using explicit bytes. */
 class EveryTypeTest {
   private static final String ZIPLIST = "0f0000000c000000020000f302f6ff";
 
@@ -23,7 +23,7 @@ class EveryTypeTest {
   private static final String ID = "00000000000000010000000000000001";
   private static final String ID_AND_TIME = ID + "0807060504030201";
 
-  /** One entry with one field: head, then flags, id differences, value, number of elements. */
+  /** A stream node with one entry: header, flags, id deltas, value and element count. */
   private static final String NODE =
       "1c0000000a00" + "0101 0001 0101 816602 0001" + "0201 0001 0001 0501 0401" + "ff";
 
@@ -147,7 +147,7 @@ class EveryTypeTest {
     }
     raw(out, version > 4 ? "00 01" + ID : "01" + ID);
     if (version > 3) {
-      // A producer with one id behind the limits, and two counts.
+      // The XCFGSET settings, one producer with one id, and two counters.
       raw(out, "4064 4064 01 0170 01 0169 01 01 01 00");
     }
   }

@@ -19,7 +19,7 @@ class PackedFormsTest {
     int read(byte[] bytes, int offset, int length, PackedVisitor visitor) throws RdbException;
   }
 
-  /** The entries as text, numbers with a sign in front. */
+  /** Returns the entries as text. Integers have an explicit sign. */
   private static List<String> read(Form form, byte[] bytes) throws RdbException {
     List<String> entries = new ArrayList<>();
     form.read(
@@ -56,7 +56,7 @@ class PackedFormsTest {
     assertThatThrownBy(() -> read(form, bytes)).isInstanceOf(RdbException.class);
   }
 
-  /** Every change of a byte is refused, or still gives entries; nothing else is ever thrown. */
+  /** Checks that corrupted input either parses or throws RdbException. */
   private static void survivesAnything(Form form, byte[] bytes) {
     Random random = new Random(11);
     for (int at = 0; at < bytes.length; at++) {

@@ -46,7 +46,7 @@ public final class Dialer {
     this.loop = loop;
   }
 
-  /** Begins to connect; returns what closes the connection, or gives up. */
+  /** Starts connecting. The returned action cancels the attempt or closes the connection. */
   public Runnable dial(Call call, OutboundHandler caller) {
     Attempt attempt = new Attempt(call, caller);
     attempt.begin();
@@ -137,7 +137,7 @@ public final class Dialer {
     }
 
     void hangUp() {
-      // One that could not be made has no loop to be closed on.
+      // A channel whose creation failed has no event loop and cannot be closed.
       if (channel.isRegistered()) {
         channel.close();
       }

@@ -20,7 +20,7 @@ enum MuxFrame {
 
   private static final MuxFrame[] ALL = values();
 
-  /** Null if there is no such kind. */
+  /** Returns null for an unknown frame type. */
   static MuxFrame of(byte kind) {
     return kind >= 0 && kind < ALL.length ? ALL[kind] : null;
   }

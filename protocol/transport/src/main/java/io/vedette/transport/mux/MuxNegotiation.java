@@ -25,8 +25,8 @@ final class MuxNegotiation extends ChannelInboundHandlerAdapter {
   private int linesToCome;
 
   /**
-   * @param login a command that comes first; empty for none
-   * @param failed told why, if the connection ends before
+   * @param login an authentication command to send first; empty for none
+   * @param failed receives the reason if the connection closes before the reply
    */
   MuxNegotiation(byte[] login, Consumer<Optional<MuxOffer>> answered, Consumer<String> failed) {
     this.login = login;

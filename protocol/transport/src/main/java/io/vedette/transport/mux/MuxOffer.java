@@ -15,12 +15,12 @@ import java.util.regex.Pattern;
 record MuxOffer(long loop, int muxPort) {
   private static final Pattern REPLY = Pattern.compile("\\+TRUNK ([0-9a-f]{16}) (\\d{1,5})");
 
-  /** As the text of a status reply. */
+  /** Formats the offer as the text of a status reply. */
   String text() {
     return "TRUNK " + HexFormat.of().toHexDigits(loop) + " " + muxPort;
   }
 
-  /** Empty for any other reply; it has no line end. */
+  /** Parses a reply line without CRLF; empty if it is not an offer. */
   static Optional<MuxOffer> in(String reply) {
     Matcher words = REPLY.matcher(reply);
     return words.matches()

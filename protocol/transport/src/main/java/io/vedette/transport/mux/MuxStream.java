@@ -19,10 +19,10 @@ import java.util.ArrayDeque;
  * before a close is delivered before the close.
  */
 final class MuxStream extends AbstractChannel {
-  /** So much may be on its way or unread, in each direction. */
+  /** The flow control window: the limit on in-flight and unread bytes in each direction. */
   static final int WINDOW_BYTES = 1 << 20;
 
-  /** The peer hears of what was read in such steps. */
+  /** Credit is returned to the peer after this many bytes have been read. */
   private static final int CREDIT_BYTES = WINDOW_BYTES / 8;
 
   private static final int HELD_PIECE_BYTES = 16 * 1024;
@@ -34,14 +34,14 @@ final class MuxStream extends AbstractChannel {
   private final SocketAddress local;
   private final SocketAddress remote;
 
-  /** What came while nothing was to be read. */
+  /** Input that arrived while reading was paused. */
   private final ArrayDeque<ByteBuf> held = new ArrayDeque<>(0);
 
   private boolean readScheduled;
   private int maySendBytes = WINDOW_BYTES;
   private int mayComeBytes = WINDOW_BYTES;
 
-  /** Read, and not told to the peer. */
+  /** Bytes that were read but not yet credited to the peer. */
   private int readBytes;
 
   private boolean isEnded;
@@ -61,7 +61,7 @@ final class MuxStream extends AbstractChannel {
 
   // ---- input
 
-  /** So many bytes are about to come. */
+  /** Charges an incoming DATA frame against the flow control window. */
   void expect(int bytes) throws ProtocolException {
     if (bytes > mayComeBytes || isEnded) {
       throw new ProtocolException(
@@ -70,13 +70,13 @@ final class MuxStream extends AbstractChannel {
     mayComeBytes -= bytes;
   }
 
-  /** Takes over bytes of the peer. */
+  /** Takes ownership of received bytes. */
   void receive(ByteBuf bytes) {
     if (isOpen && held.isEmpty() && config.isAutoRead()) {
       deliver(bytes);
       return;
     }
-    // A copy: the socket's buffers are few, and all need them.
+    // Copy the data, because the socket's few receive buffers are shared.
     while (isOpen && bytes.isReadable()) {
       if (held.isEmpty() || !held.peekLast().isWritable()) {
         held.add(Unpooled.wrappedBuffer(new byte[HELD_PIECE_BYTES]).clear());
@@ -97,7 +97,7 @@ final class MuxStream extends AbstractChannel {
     pipeline().fireChannelRead(bytes).fireChannelReadComplete();
   }
 
-  /** Who begins to read again does not expect input in the middle of that call. */
+  /** Delivers held input in a later task, because handlers do not expect a reentrant read. */
   @Override
   protected void doBeginRead() {
     if (!held.isEmpty() && !readScheduled) {
@@ -137,7 +137,7 @@ final class MuxStream extends AbstractChannel {
     resumeWrites();
   }
 
-  /** Sends what was flushed and had to wait. */
+  /** Sends flushed data that backpressure has delayed. */
   void resumeWrites() {
     ((StreamUnsafe) unsafe()).resumeWrites();
   }
@@ -164,7 +164,7 @@ final class MuxStream extends AbstractChannel {
     mux.remove(this);
   }
 
-  // ---- what else Netty asks of a channel
+  // ---- other Channel methods
 
   @Override
   public ChannelConfig config() {

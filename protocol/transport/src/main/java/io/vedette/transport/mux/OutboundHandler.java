@@ -8,10 +8,10 @@ import io.vedette.offheap.PagedBytes;
  * is established, or is notified if connecting fails.
  */
 public interface OutboundHandler extends ChannelHandler {
-  /** There will be none. Told once, and never before {@link Dialer#dial} has returned. */
+  /** Called at most once, and never before {@link Dialer#dial} has returned. */
   void onConnectFailed(String reason);
 
-  /** The long value of which more bytes are to come, or null. */
+  /** Returns the partly received large value, or null. */
   default PagedBytes incomplete() {
     return null;
   }

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The ciphers of TLS 1.2 that can be offered, and OpenSSL's language to choose among them: {@code
+ * Selects TLS 1.2 ciphers with OpenSSL's cipher list syntax, such as {@code
  * ECDHE+AESGCM:HIGH:!SHA1}.
  */
 final class CipherNames {
@@ -38,7 +38,7 @@ final class CipherNames {
 
   private static final Set<String> EVERY = Set.of("ALL", "DEFAULT", "HIGH");
 
-  /** A cipher by its name at OpenSSL. */
+  /** A cipher, identified by its OpenSSL name. */
   private record Cipher(String name) {
     private boolean agreesByCurve() {
       return name.startsWith("ECDHE-");
@@ -52,7 +52,7 @@ final class CipherNames {
       return name.contains("-GCM-") || name.endsWith("-POLY1305");
     }
 
-    /** Whether a word of the language means it, among others. */
+    /** Whether a cipher list keyword matches this cipher. */
     boolean is(String word) {
       return EVERY.contains(word)
           || word.equals(name)
@@ -90,8 +90,8 @@ final class CipherNames {
   private CipherNames() {}
 
   /**
-   * What such a text chooses, by Java's names, best first. As with OpenSSL a word that means
-   * nothing here chooses nothing.
+   * Returns the Java names of the selected ciphers, in order of preference. As in OpenSSL, unknown
+   * keywords match nothing.
    */
   static List<String> choose(String text) {
     List<Cipher> chosen = new ArrayList<>();

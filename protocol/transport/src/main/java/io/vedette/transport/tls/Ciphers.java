@@ -26,17 +26,17 @@ record Ciphers(List<String> protocols, List<String> suites, List<String> older) 
       List.of("TLS_AES_256_GCM_SHA384", "TLS_AES_128_GCM_SHA256", "TLS_CHACHA20_POLY1305_SHA256");
 
   static {
-    // Java refuses ciphers that encrypt the key with the certificate's, even to who names them.
-    // It reads this once, when TLS is first used.
+    // Java disables RSA key exchange even if it is configured explicitly. It reads this property
+    // once, when TLS is first used.
     String property = "jdk.tls.disabledAlgorithms";
     String disabled = String.valueOf(Security.getProperty(property));
     Security.setProperty(property, disabled.replaceFirst("TLS_RSA_\\*,? *", ""));
   }
 
   /**
-   * What directives say.
+   * Parses the directive values.
    *
-   * @throws IllegalArgumentException if nobody could connect, or a word is unknown
+   * @throws IllegalArgumentException if a name is unknown or no handshake could succeed
    */
   static Ciphers of(String protocols, String ciphers, String ciphersuites) {
     List<String> older = ciphers.isBlank() ? List.of() : CipherNames.choose(ciphers);
@@ -80,7 +80,7 @@ record Ciphers(List<String> protocols, List<String> suites, List<String> older) 
         || older.stream().anyMatch(cipher -> cipher.contains("_ECDSA_") != rsa);
   }
 
-  /** Has connections offer these. */
+  /** Applies these protocols and ciphers to a context. */
   void offer(SslContextBuilder builder) {
     builder.protocols(protocols);
     if (!older.isEmpty() || !suites.equals(SUITES)) {
@@ -93,7 +93,9 @@ record Ciphers(List<String> protocols, List<String> suites, List<String> older) 
     }
   }
 
-  /** The quick library lacks some of the older ciphers, and offers all suites of TLS 1.3 always. */
+  /**
+   * The native provider is faster, but lacks some old ciphers and cannot restrict TLS 1.3 suites.
+   */
   SslProvider provider(List<String> named) {
     boolean all = !protocols.contains(NEWER) || Set.copyOf(suites).equals(Set.copyOf(SUITES));
     return all

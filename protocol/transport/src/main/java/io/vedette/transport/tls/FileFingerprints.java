@@ -29,14 +29,14 @@ record FileFingerprints(Map<Path, Stamp> files) {
     }
   }
 
-  /** These and that of a file as it is now: to be taken before it is read. */
+  /** Returns a copy with this file's fingerprint added. Call it before reading the file. */
   FileFingerprints and(Path file) {
     Map<Path, Stamp> more = new TreeMap<>(files);
     more.put(file, Stamp.of(file));
     return new FileFingerprints(more);
   }
 
-  /** Of the same files as they are now. */
+  /** Returns the current fingerprints of the same files. */
   FileFingerprints renewed() {
     Map<Path, Stamp> now = new TreeMap<>();
     files.keySet().forEach(file -> now.put(file, Stamp.of(file)));

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * @param <H> the type of the TLS handler
  */
 final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHandler {
-  /** How long a turn of an event loop may go on with handshakes. */
+  /** The time budget for handshakes in one event loop iteration. */
   private static final long MAX_TURN_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private static final FastThreadLocal<Turns> TURNS =
@@ -39,21 +39,19 @@ final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHan
   private final Queue<Object> received = new ArrayDeque<>();
   private ChannelHandlerContext context;
 
-  /** Null until something is to be said. */
+  /** The TLS handler; null until the first read or write. */
   private H encryption;
 
   /**
-   * A connection that begins.
-   *
-   * @param makes its encryption
-   * @param isDone whether its handshake is
+   * @param makes creates the connection's TLS handler
+   * @param isDone tests whether the handshake is complete
    */
   HandshakeThrottle(Supplier<H> makes, Predicate<H> isDone) {
     this.makes = makes;
     this.isDone = isDone;
   }
 
-  /** The connections of an event loop with bytes that wait for their turn. */
+  /** An event loop's queue of connections with pending handshake input. */
   private static final class Turns implements Runnable {
     private final Queue<HandshakeThrottle<?>> waiting = new ArrayDeque<>();
 
@@ -75,7 +73,7 @@ final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHan
         waiting.remove();
       }
       if (!waiting.isEmpty()) {
-        // Scheduled tasks wait for the loop's next turn, others would run in this one.
+        // A scheduled task runs in the next loop iteration; a plain task would run in this one.
         loop.schedule(this, 1, TimeUnit.NANOSECONDS);
       }
     }

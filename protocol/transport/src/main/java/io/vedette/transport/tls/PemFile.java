@@ -24,12 +24,12 @@ import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/** Certificates and private keys as OpenSSL writes them. */
+/** Reads certificates and private keys from PEM files. */
 final class PemFile {
   private static final Pattern PART =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\s([^-]*)-----END \\1-----");
 
-  /** Each is tried: the structure around a key names its kind, but Java wants to be told. */
+  /** The algorithms to try in turn, because Java does not detect a key's algorithm. */
   private static final List<String> KEY_KINDS = List.of("RSA", "EC", "EdDSA", "RSASSA-PSS");
 
   private static final int SEQUENCE = 0x30;
@@ -75,14 +75,13 @@ final class PemFile {
     return found;
   }
 
-  /** Throws an IOException unless a file holds parameters to agree upon keys. */
+  /** Throws an IOException unless the file contains key exchange parameters. */
   static void checkParameters(Path file) throws IOException {
     if (parts(file).stream().noneMatch(part -> part.kind.endsWith("PARAMETERS"))) {
       throw new IOException(file + " contains no parameters");
     }
   }
 
-  /** The private key of a file. */
   static PrivateKey key(Path file, String password) throws IOException, GeneralSecurityException {
     for (Part part : parts(file)) {
       switch (part.kind) {
@@ -98,7 +97,7 @@ final class PemFile {
         case "EC PRIVATE KEY" -> {
           return key(file, wrapped(der(SEQUENCE, EC, curve(part.der)), part.der));
         }
-        default -> {} // Parameters, or the certificate beside it.
+        default -> {} // Skip other blocks, such as parameters and certificates.
       }
     }
     throw new IOException(file + " contains no private key");
@@ -109,7 +108,7 @@ final class PemFile {
       try {
         return KeyFactory.getInstance(kind).generatePrivate(spec);
       } catch (GeneralSecurityException _) {
-        // Of another kind, then.
+        // Try the next algorithm.
       }
     }
     throw new IOException(file + " contains a private key of an unsupported type");
@@ -118,7 +117,7 @@ final class PemFile {
   private static PKCS8EncodedKeySpec decrypted(byte[] der, String password)
       throws IOException, GeneralSecurityException {
     EncryptedPrivateKeyInfo key = new EncryptedPrivateKeyInfo(der);
-    // What the key was encrypted with stands in the parameters, by which PBES2 calls itself.
+    // For PBES2, the parameters name the actual encryption algorithm.
     String algorithm =
         key.getAlgName().equals("PBES2") ? key.getAlgParameters().toString() : key.getAlgName();
     Cipher cipher = Cipher.getInstance(algorithm);
@@ -130,12 +129,12 @@ final class PemFile {
     return key.getKeySpec(cipher);
   }
 
-  /** PKCS #8 around a key of an older form. */
+  /** Wraps a key in a legacy format in PKCS #8. */
   private static PKCS8EncodedKeySpec wrapped(byte[] algorithm, byte[] key) {
     return new PKCS8EncodedKeySpec(der(SEQUENCE, VERSION_0, algorithm, der(OCTETS, key)));
   }
 
-  /** The name of the curve, which an EC key holds behind its version and its number. */
+  /** Extracts the curve's OID, which follows the version and the private value in an EC key. */
   private static byte[] curve(byte[] key) throws IOException {
     int at = contentAt(key, 0);
     while (at < key.length) {

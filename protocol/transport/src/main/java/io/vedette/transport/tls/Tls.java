@@ -34,10 +34,10 @@ public final class Tls {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final Tls OF_PROCESS = new Tls();
 
-  /** The first byte of a connection that begins with TLS; no command begins so. */
+  /** The first byte of a TLS handshake. No command starts with it. */
   private static final byte HANDSHAKE = 0x16;
 
-  /** How clients of a port begin. */
+  /** Whether a port accepts plaintext, TLS or both. */
   public enum Entry {
     PLAIN,
     TLS,
@@ -48,27 +48,25 @@ public final class Tls {
   private Supplier<Entry> otherPorts;
   private volatile TlsContexts contexts;
 
-  /** Files that were changed in a way that cannot be used; null: none. */
+  /** The fingerprints of changed files that failed to load; null if there are none. */
   private volatile FileFingerprints unusable;
 
   private final TlsFailures failures = new TlsFailures();
 
-  /** Signatures of handshakes are made beside the event loops: others wait there. */
+  /** Computes handshake signatures, which would otherwise block the event loops. */
   private volatile ExecutorService signers;
 
   private Tls() {}
 
-  /** Of all ports and connections of this process. */
   public static Tls ofProcess() {
     return OF_PROCESS;
   }
 
   /**
-   * Does as the directives say, now and after each CONFIG SET.
+   * Applies the TLS directives, now and after each CONFIG SET.
    *
-   * @param others how connections to other ports than {@code tls-port} begin, once there is a
-   *     certificate
-   * @throws ConfigException if they ask for TLS and it cannot be; the message is for the operator
+   * @param others what ports other than {@code tls-port} accept once a certificate is configured
+   * @throws ConfigException if TLS cannot be set up; the message is for the operator
    */
   public void configure(ConfigSet directives, Supplier<Entry> others) throws ConfigException {
     config = directives;
@@ -103,7 +101,7 @@ public final class Tls {
     contexts = wanted ? TlsContexts.load(config) : null;
   }
 
-  /** {@code tls-port}; 0: none. */
+  /** Returns {@code tls-port}; 0 if it is disabled. */
   public int port() {
     return contexts == null ? 0 : config.get(TlsDirectives.PORT);
   }
@@ -126,13 +124,13 @@ public final class Tls {
 
   private synchronized void renew(FileFingerprints now) {
     if (now.equals(contexts.files()) || now.equals(unusable)) {
-      return; // Another event loop was quicker.
+      return; // Another event loop has already handled the change.
     }
     try {
       load();
       LOG.info("Reloaded the changed TLS certificates");
     } catch (IOException e) {
-      // They are looked at again once they change: they may be half written.
+      // The files may be partly written, so retry when they change again.
       unusable = now;
       LOG.warn(
           "The TLS certificate files changed but cannot be loaded; keeping the previous"
@@ -142,18 +140,19 @@ public final class Tls {
   }
 
   /**
-   * Takes a connection that came in as its port says; to be called before its other handlers join.
+   * Sets up TLS for an accepted connection as its port requires. Call it before adding other
+   * handlers.
    *
-   * @param plain called if it is, or turns out to be, not encrypted
+   * @param plain called once the connection is known to be plaintext
    */
   public void accept(Channel accepted, Runnable plain) {
     accept(accepted, entry(accepted), plain);
   }
 
   /**
-   * The same at a port that has its own rule.
+   * Sets up TLS for a connection on a port with its own policy.
    *
-   * @param entry how connections begin there while the process has a certificate
+   * @param entry what the port accepts while the process has a certificate
    */
   public void accept(Channel accepted, Entry entry, Runnable plain) {
     switch (contexts == null ? Entry.PLAIN : entry) {
@@ -171,9 +170,9 @@ public final class Tls {
   }
 
   /**
-   * Has a connection to another server encrypted, where {@code tls-replication} says so.
+   * Encrypts an outgoing connection if {@code tls-replication} is on.
    *
-   * @param plain called if it is not
+   * @param plain called if the connection stays plaintext
    */
   public void dial(Channel connecting, Runnable plain) {
     if (contexts == null || contexts.client() == null) {
@@ -206,7 +205,7 @@ public final class Tls {
     return new SslHandler(engine, signers);
   }
 
-  /** Looks at what a client begins with, and makes place for it. */
+  /** Detects TLS from a connection's first byte, and then removes itself from the pipeline. */
   private final class FirstByte extends ChannelInboundHandlerAdapter {
     private final Runnable plain;
 

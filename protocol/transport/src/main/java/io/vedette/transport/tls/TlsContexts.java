@@ -37,7 +37,7 @@ record TlsContexts(
     Supplier<SSLSocketFactory> clientSockets,
     CertificateExpiry expiry,
     FileFingerprints files) {
-  /** Sessions are not kept longer where {@code tls-session-caching no} wants none. */
+  /** The session timeout that approximates {@code tls-session-caching no}. */
   private static final int SHORTEST_SECONDS = 1;
 
   /**

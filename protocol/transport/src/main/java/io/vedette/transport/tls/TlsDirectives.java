@@ -15,7 +15,7 @@ public final class TlsDirectives {
     OPTIONAL
   }
 
-  /** 0: none. */
+  /** 0 disables the TLS port. */
   public static final Directive<Integer> PORT = Directive.integer("tls-port", 0, 0, 65_535);
 
   /** Whether connections that the process makes to servers are encrypted. */
@@ -49,7 +49,7 @@ public final class TlsDirectives {
   static final Directive<Integer> CACHE_SECONDS =
       Directive.integer("tls-session-cache-timeout", 300, 0, Integer.MAX_VALUE);
 
-  /** All that a change of makes other contexts. */
+  /** The directives whose change requires rebuilding the TLS contexts. */
   static final List<Directive<?>> OF_CONTEXTS =
       List.of(
           REPLICATION,
@@ -91,12 +91,11 @@ public final class TlsDirectives {
     return config.get(PORT) == 0 ? Tls.Entry.PLAIN : Tls.Entry.EITHER;
   }
 
-  /** These and the other directives of a process. */
+  /** Returns the TLS directives together with the given ones. */
   public static Directives with(Directive<?>... others) {
     return Directives.of(Stream.concat(all().stream(), Stream.of(others)).toList());
   }
 
-  /** All of them. */
   public static List<Directive<?>> all() {
     return Stream.concat(
             OF_CONTEXTS.stream(),

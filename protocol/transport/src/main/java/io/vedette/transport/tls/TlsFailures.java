@@ -30,7 +30,7 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
     long nowNs = System.nanoTime();
     long beforeNs = loggedNs.get();
     if (nowNs - beforeNs >= QUIET_NS && loggedNs.compareAndSet(beforeNs, nowNs)) {
-      // The bytes that were no TLS may be a password.
+      // Omit the plaintext bytes from the message, because they may contain a password.
       String text = String.valueOf(reason.getMessage()).replaceFirst("(?<=record): .*", "");
       LOG.warn("TLS connection with {} failed: {}", context.channel().remoteAddress(), text);
     }

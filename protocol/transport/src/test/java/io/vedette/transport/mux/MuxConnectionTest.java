@@ -52,7 +52,7 @@ class MuxConnectionTest {
   private EventLoop there;
   private Dialer dialer;
 
-  /** What ports say instead of their own answer; empty: they close. Null: they answer. */
+  /** Overrides the negotiation reply: empty to close the connection, null for the normal reply. */
   private volatile String forcedAnswer;
 
   private void start(Transport chosen) {
@@ -141,7 +141,7 @@ class MuxConnectionTest {
     staying.far.expect(bytes(2, 1));
     assertThat(leaving.far.ended).isNotDone();
 
-    // Nobody will read these, so they must not keep their sender waiting.
+    // These bytes will never be read, so they must not block the sender.
     ChannelFuture unread =
         leaving
             .far
@@ -301,7 +301,7 @@ class MuxConnectionTest {
 
   private record Pair(End near, End far) {}
 
-  /** Takes whatever comes first for the question. */
+  /** Treats the first input as the multiplexing request, and replies to it. */
   private final class Answer extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object question) {
@@ -325,7 +325,7 @@ class MuxConnectionTest {
     final CompletableFuture<Channel> active = new CompletableFuture<>();
     final CompletableFuture<String> failure = new CompletableFuture<>();
 
-    /** With all that has come. */
+    /** Completes with all received bytes when the connection closes. */
     final CompletableFuture<byte[]> ended = new CompletableFuture<>();
 
     final ByteArrayOutputStream received = new ByteArrayOutputStream();
@@ -336,7 +336,7 @@ class MuxConnectionTest {
       return active.join();
     }
 
-    /** In pieces of all sizes. */
+    /** Sends the bytes in chunks of random size. */
     void send(byte[] bytes, int seed) {
       Random sizes = new Random(seed);
       for (int from = 0; from < bytes.length; ) {

@@ -30,7 +30,9 @@ class CiphersTest {
     assertThat(builder.build().cipherSuites()).contains(offered);
   }
 
-  /** Whether Java then offers it depends on what this JVM did before; a process has not begun. */
+  /**
+   * Checks only the provider, because the enabled ciphers depend on earlier TLS use in this JVM.
+   */
   @Test
   void whatTheQuickLibraryLacksIsLeftToJava() {
     Ciphers old = Ciphers.of("TLSv1.2", "AES128-SHA256", "");

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Deletes the files of an archive that retention releases, one directory at a time. */
+/** Deletes the expired files of an archive, one directory at a time. */
 public final class ArchivePruner {
   private ArchivePruner() {}
 

@@ -56,7 +56,7 @@ final class BackupSchedule {
   /** How many backups were deleted to make room since the last successful one. */
   private int earlyDeletions;
 
-  /** Whether the archive was deleted to make room, which the next backup must get first. */
+  /** Whether the archive was deleted to free space, so a backup must precede further archiving. */
   private boolean needsBackup;
 
   BackupSchedule(
@@ -181,7 +181,7 @@ final class BackupSchedule {
     log.accept("Backed up to " + backup + " in " + (clockMs.getAsLong() - startMs) + " ms");
   }
 
-  /** Frees as little as possible of what the settings no longer cover. Returns whether it did. */
+  /** Frees space by deleting as little expired data as possible; returns whether it deleted any. */
   private boolean makeRoom(BackupSettings settings) throws IOException {
     if (!destination.isOwnedBy(actions.sentinelIds())) {
       return false;

@@ -122,7 +122,7 @@ public record BackupStatus(
     return json;
   }
 
-  /** Returns a description for people, without the error. */
+  /** Returns a human-readable description, without the error. */
   public String summary() {
     if (!isEnabled()) {
       return "off";

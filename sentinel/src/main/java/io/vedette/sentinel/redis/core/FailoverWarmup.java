@@ -20,7 +20,7 @@ public final class FailoverWarmup {
   private static final String ID = "a";
   private static final String PEER_ID = "b";
 
-  /** The master's port; its replicas have 2 and 3, the sentinels 4 and 5. */
+  /** The master's port. The replicas use ports 2 and 3, and the sentinels 4 and 5. */
   private static final int FORMER = 1;
 
   private static final int ROUNDS = 12;
@@ -29,7 +29,7 @@ public final class FailoverWarmup {
   private final RedisSentinelCore sentinelCore;
   private final Map<Long, Integer> ports = new HashMap<>();
 
-  /** Whom each replica follows, by their ports. */
+  /** Maps each replica's port to its master's port. */
   private final Map<Integer, String> leaders = new HashMap<>(Map.of(2, "1", 3, "1"));
 
   private long masterLink;
@@ -42,7 +42,7 @@ public final class FailoverWarmup {
             new LocalSentinel(ID, 5, "", LogLevel.NOTHING, _ -> false), random, nowMs);
   }
 
-  /** Plays the leader and then a voter; says whether the master was replaced. */
+  /** Acts as the leader and then as a voter; returns whether the master was replaced. */
   public boolean simulate() {
     ask("monitor", NAME, HOST, "1", "2");
     hear(FORMER, 0);

@@ -17,7 +17,7 @@ final class HostNameCache {
   private static final int MAX_NAMES = 10_000;
 
   private static final class Name {
-    /** The last that was found; null if none was. */
+    /** The last resolved address; null if there is none. */
     String address;
 
     boolean isAsked;
@@ -36,12 +36,12 @@ final class HostNameCache {
     return ADDRESS.matcher(host).matches();
   }
 
-  /** Whether it is an address, or names may be used. */
+  /** Whether the host is an IP address, or {@code resolve-hostnames} is on. */
   boolean isAllowed(String host) {
     return isAddress(host) || context.settings.resolvesNames();
   }
 
-  /** Whether it can be told from other processes, which takes its address. */
+  /** Whether the endpoint is allowed and resolved, so that it can be compared with others. */
   boolean isKnown(Endpoint endpoint) {
     return isAllowed(endpoint.host()) && isAddress(address(endpoint.host()));
   }
@@ -52,14 +52,14 @@ final class HostNameCache {
             || address(one.host()).equals(address(other.host())));
   }
 
-  /** How clients, servers, other sentinels and the file are told of it. */
+  /** Returns the endpoint to announce and save, according to {@code announce-hostnames}. */
   Endpoint announced(Endpoint endpoint) {
     return context.settings.announcesNames()
         ? endpoint
         : new Endpoint(address(endpoint.host()), endpoint.port());
   }
 
-  /** The host itself as long as no address is known. */
+  /** Returns the cached address, or the host name if it is not resolved yet. */
   String address(String host) {
     if (isAddress(host)) {
       return host;
@@ -76,7 +76,7 @@ final class HostNameCache {
   }
 
   /**
-   * @param address null if none was found; the last one then holds, since name servers fail too
+   * @param address null if the lookup failed; the previous address then stays in use
    */
   void onResolved(String host, String address) {
     Name name = use(host);
@@ -91,7 +91,7 @@ final class HostNameCache {
     names.values().removeIf(name -> context.nowMs - name.usedMs > FORGET_MS);
   }
 
-  /** Null if there is no room for another name. */
+  /** Returns or creates a host's entry; null if the cache is full. */
   private Name use(String host) {
     Name name = names.computeIfAbsent(host, _ -> names.size() < MAX_NAMES ? new Name() : null);
     if (name != null) {

@@ -14,7 +14,7 @@ abstract class Instance {
     this.link = link;
   }
 
-  /** Whether this sentinel finds it down. */
+  /** Whether the instance is subjectively down (SDOWN). */
   boolean isDown() {
     return downSinceMs >= 0;
   }
@@ -31,6 +31,6 @@ abstract class Instance {
     downSinceMs = -1;
   }
 
-  /** Its id of 40 hex digits; empty until it is known. */
+  /** Returns the run id (40 hex digits); empty until it is known. */
   abstract String runId();
 }

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * settings.
  */
 final class InstanceCommands {
-  /** Hears what a server tells of itself. */
+  /** Receives a server's INFO. */
   interface Listener {
     void onInfo(RedisInstance server, String info, long askedMs);
   }
@@ -37,10 +37,10 @@ final class InstanceCommands {
   }
 
   /**
-   * Has a server follow another one, remember it, and send its clients to look for their master.
+   * Changes a server's master, rewrites its configuration and disconnects its clients.
    *
-   * @param leader null if it shall be a master itself
-   * @param done gets the reply to the transaction
+   * @param leader the new master; null to promote this server
+   * @param done receives the reply to the transaction
    */
   void sendReplicaOf(RedisInstance server, Endpoint leader, Consumer<RedisReply> done) {
     send(server, "MULTI");
@@ -49,7 +49,7 @@ final class InstanceCommands {
     } else {
       send(server, "SLAVEOF", leader.host(), Integer.toString(leader.port()));
     }
-    // Fails where the server has no file; then there is nothing that a restart would read.
+    // Fails harmlessly if the server has no configuration file.
     send(server, "CONFIG", "REWRITE");
     send(server, "CLIENT", "KILL", "TYPE", "normal");
     send(server, "CLIENT", "KILL", "TYPE", "pubsub");
@@ -67,7 +67,7 @@ final class InstanceCommands {
     context.send(server.link, reply -> {}, words);
   }
 
-  /** Tells the other sentinels, who listen there, of this one and of the master. */
+  /** Publishes a hello message about this sentinel and the master on an instance. */
   void hello(Instance instance) {
     instance.helloSentMs = context.nowMs;
     Hello hello =

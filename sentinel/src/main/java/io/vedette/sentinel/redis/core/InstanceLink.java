@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 
 /** The state of a connection to a monitored process, including pending replies and ping times. */
 final class InstanceLink {
-  /** Commands without a reply at which no more are sent. */
+  /** The maximum number of pending replies. Further commands are not sent. */
   static final int MAX_AWAITED = 100;
 
   final long id;
@@ -19,10 +19,10 @@ final class InstanceLink {
   private long openedMs;
   private boolean isAwaitingFirstPing;
 
-  /** The opening that was asked for a password; 0 if a later one was let in, or none was asked. */
+  /** The number of the connection that failed authentication; 0 if none did, or after a success. */
   private int shutOutOpening;
 
-  /** Since when a ping is without a good answer; -1 if none is. */
+  /** When the oldest ping without a valid reply was sent; -1 if there is none. */
   long unansweredMs = -1;
 
   long pingedMs;
@@ -86,12 +86,15 @@ final class InstanceLink {
     return shutOutOpening > 0;
   }
 
-  /** Also if the server asks for none any more: the subscription to hellos was refused as well. */
+  /**
+   * Whether this connection failed authentication. It must reconnect even if the password has been
+   * removed since, because the hello subscription was rejected too.
+   */
   boolean needsNewLogin() {
     return shutOutOpening == openings;
   }
 
-  /** How often it was opened. */
+  /** Returns how many times the link has connected. */
   int openings() {
     return openings;
   }
@@ -100,7 +103,7 @@ final class InstanceLink {
     return open;
   }
 
-  /** Nobody listens where a process was: it has ended. */
+  /** Whether the connection was lost and reconnecting was refused, so the process has exited. */
   boolean isProvenDead() {
     return lost && refused;
   }
@@ -114,7 +117,7 @@ final class InstanceLink {
     return open && nowMs - openedMs >= ms;
   }
 
-  /** For how long nothing good was heard. */
+  /** Returns how long the instance has been unresponsive. */
   long silentMs(long nowMs) {
     if (unansweredMs >= 0) {
       return nowMs - unansweredMs;
@@ -122,7 +125,7 @@ final class InstanceLink {
     return open ? 0 : nowMs - wellMs;
   }
 
-  /** This sentinel was away itself: what it did not hear meanwhile proves nothing. */
+  /** Excludes a pause of this sentinel from the instance's measured silence. */
   void discountPause(long awayMs) {
     wellMs += awayMs;
     if (unansweredMs >= 0) {

@@ -12,7 +12,7 @@ final class LocalSentinelSettings {
   static final String USER = "sentinel-user";
   static final String PASSWORD = "sentinel-pass";
 
-  /** In the file a directive of its own, without {@code sentinel} before it. */
+  /** A top-level directive, without the {@code sentinel} prefix. */
   static final String LOGLEVEL = "loglevel";
 
   private static final String RESOLVE_NAMES = "resolve-hostnames";
@@ -23,7 +23,7 @@ final class LocalSentinelSettings {
   private static final String NO = "no";
   private static final int MAX_PORT = 65_535;
 
-  /** In the order of SENTINEL CONFIG GET. */
+  /** The default values, in the order of SENTINEL CONFIG GET. */
   private static final Map<String, String> STANDARD = new LinkedHashMap<>();
 
   static {
@@ -38,7 +38,7 @@ final class LocalSentinelSettings {
   final LocalSentinel self;
   private final Map<String, String> values = new LinkedHashMap<>(STANDARD);
 
-  /** Whether the programs that are run are the configuration file's alone. */
+  /** {@code deny-scripts-reconfig}: whether only the configuration file can set scripts. */
   boolean deniesScripts = true;
 
   LocalSentinelSettings(LocalSentinel self) {
@@ -46,7 +46,7 @@ final class LocalSentinelSettings {
     set(LOGLEVEL, self.logLevel().name());
   }
 
-  /** Whether a line with this option names no master. */
+  /** Whether the option is global, so that its line has no master name. */
   static boolean isOfSentinel(String option) {
     return STANDARD.containsKey(option)
         || Set.of("myid", "current-epoch", "deny-scripts-reconfig").contains(option);
@@ -57,9 +57,9 @@ final class LocalSentinelSettings {
   }
 
   /**
-   * A value as it is kept.
+   * Validates and normalizes a value.
    *
-   * @throws IllegalArgumentException if the option cannot have it
+   * @throws IllegalArgumentException if it is invalid
    */
   static String checked(String option, String value) {
     return switch (option) {

@@ -17,16 +17,16 @@ final class MasterMonitor {
 
   private static final long MIN_PING_MS = 20;
 
-  /** A master that calls itself a replica is down so many INFOs later than one that is silent. */
+  /** The extra INFO periods before a master that reports the replica role counts as down. */
   private static final int WRONG_ROLE_INFOS = 10;
 
   /** How long discovery pauses after a reset, so that the client can observe the reset state. */
   private static final long BLANK_MS = 200;
 
-  /** So long the first connections of a process may take on a busy machine. */
+  /** The grace period for the first connections after startup, which can be slow under load. */
   private static final long START_MS = 5_000;
 
-  /** Most replicas and most sentinels of one master that are followed up. */
+  /** The maximum number of replicas, and of sentinels, that are tracked per master. */
   static final int MAX_INSTANCES = 1_000;
 
   final MonitoredMaster master;
@@ -59,7 +59,7 @@ final class MasterMonitor {
     return new RedisInstance(endpoint, link, context.nowMs, isMaster);
   }
 
-  /** Null if it is known already, or there are too many. */
+  /** Returns null if the replica is already known or the limit is reached. */
   RedisInstance addReplica(Endpoint endpoint) {
     if (master.serverAt(endpoint) != null || master.replicas.size() >= MAX_INSTANCES) {
       return null;
@@ -138,7 +138,7 @@ final class MasterMonitor {
     commands.hello(instance);
   }
 
-  /** Does all that time has made due. */
+  /** Runs the periodic work that is due. */
   void tick(boolean isTilted) {
     for (Instance instance : instances()) {
       tend(instance);
@@ -149,7 +149,7 @@ final class MasterMonitor {
   private void tend(Instance instance) {
     InstanceLink link = instance.link;
     long nowMs = context.nowMs;
-    // Keeps it at hand for the moment of a failover.
+    // Keep the address cached for a failover.
     context.names.address(instance.endpoint.host());
     if (!link.isOpen() || nowMs < blankUntilMs) {
       return;
@@ -321,7 +321,6 @@ final class MasterMonitor {
     }
   }
 
-  /** Another sentinel tells of itself and of the master. */
   void onHello(Hello hello) {
     PeerSentinel peer = master.peers.get(hello.runId());
     if (peer == null || !context.names.areSame(peer.endpoint, hello.sentinel())) {
@@ -338,7 +337,7 @@ final class MasterMonitor {
     }
     RedisInstance successor = master.serverAt(hello.master());
     if (successor == null && !context.names.isKnown(hello.master())) {
-      // The next hello says it again.
+      // The next hello message will repeat this information.
       return;
     }
     if (successor == master.server) {
@@ -356,7 +355,7 @@ final class MasterMonitor {
     commands.requestInfo(successor);
   }
 
-  /** A sentinel that is new here, or has another address than before. */
+  /** Registers a sentinel that is new or has changed its address. */
   private PeerSentinel meet(Hello hello, PeerSentinel before) {
     if (before == null && master.peers.size() >= MAX_INSTANCES) {
       return null;
@@ -374,7 +373,7 @@ final class MasterMonitor {
     if (before == null) {
       context.publishEvent("+sentinel", master.describe(peer));
     } else {
-      // Its votes are its own, wherever it is.
+      // Its vote remains valid after an address change.
       peer.leader = before.leader;
       peer.leaderEpoch = before.leaderEpoch;
       context.publishEvent("+sentinel-address-switch", master.describe(peer));
@@ -383,14 +382,14 @@ final class MasterMonitor {
     return peer;
   }
 
-  /** Casts this sentinel's vote if it is still free. */
+  /** Votes for the candidate, unless this sentinel has voted in this or a later epoch. */
   void vote(long epoch, String candidate) {
     if (election.vote(master, epoch, candidate) && !candidate.equals(context.id)) {
       failover.yieldTo(epoch);
     }
   }
 
-  /** What SENTINEL CKQUORUM tells. */
+  /** Returns the reply to SENTINEL CKQUORUM. */
   String checkQuorum() {
     int usable = 1 + (int) master.peers.values().stream().filter(peer -> !peer.isDown()).count();
     boolean isQuorum = usable >= master.settings.quorum;

@@ -23,7 +23,7 @@ final class MasterSettings {
   String notificationScript = "";
   String reconfigScript = "";
 
-  /** What the servers call commands, by their names in capitals. */
+  /** The {@code rename-command} mappings, by uppercase original name. */
   final Map<String, String> renamed = new LinkedHashMap<>();
 
   MasterSettings(int quorum, SentinelContext context) {
@@ -40,7 +40,7 @@ final class MasterSettings {
     return option.equals(RENAME) ? 2 : 1;
   }
 
-  /** Whether there is such an option; {@value #QUORUM} is one for SENTINEL SET only. */
+  /** Whether the option exists. {@value #QUORUM} is valid only in SENTINEL SET. */
   static boolean has(String option) {
     return switch (option) {
       case "down-after-milliseconds",
@@ -59,9 +59,9 @@ final class MasterSettings {
   }
 
   /**
-   * Sets an option that there is.
+   * Sets a known option.
    *
-   * @throws IllegalArgumentException if it cannot have this value
+   * @throws IllegalArgumentException if the value is invalid
    */
   void set(String option, List<String> values) {
     String value = values.getFirst();

@@ -112,7 +112,7 @@ final class MonitorCommands {
     return path.isEmpty() || sentinelCore.context.settings.self.isProgram().test(path);
   }
 
-  /** Holds even if a later option of the same command is refused. */
+  /** Applies and saves a change, even if a later option of the same command is rejected. */
   private void changed(MasterMonitor masterMonitor, String option, List<String> values) {
     String shown = option.equals("auth-pass") ? "******" : String.join(" ", values);
     sentinelCore.context.warn(

@@ -14,7 +14,7 @@ final class MonitoredMaster {
   private final HostNameCache names;
   final Map<Endpoint, RedisInstance> replicas = new LinkedHashMap<>();
 
-  /** By their ids. */
+  /** The other sentinels, by run id. */
   final Map<String, PeerSentinel> peers = new LinkedHashMap<>();
 
   RedisInstance server;
@@ -28,15 +28,15 @@ final class MonitoredMaster {
   /** When {@link #trusted} was received. */
   long trustedMs;
 
-  /** In which epoch the server was appointed. */
+  /** The epoch in which the current master was appointed. */
   long configEpoch;
 
-  /** For whom this sentinel voted last; null if for nobody. */
+  /** The candidate that received this sentinel's last vote; null if there is none. */
   String leader;
 
   long leaderEpoch;
 
-  /** Since when enough sentinels find it down; -1 if they do not. */
+  /** When the master became objectively down (ODOWN); -1 if it is not. */
   long agreedDownMs = -1;
 
   MonitoredMaster(String name, MasterSettings settings, HostNameCache names) {
@@ -49,7 +49,7 @@ final class MonitoredMaster {
     return server.endpoint;
   }
 
-  /** Where others are told that the master is. */
+  /** Returns the master's announced address. */
   Endpoint announced() {
     return announced(server);
   }
@@ -62,9 +62,9 @@ final class MonitoredMaster {
     return serverAt(endpoint) == server;
   }
 
-  /** By any of its names; null if none is known there. */
+  /** Finds a server by host name or IP address; null if it is unknown. */
   RedisInstance serverAt(Endpoint endpoint) {
-    // The very name first: the last address of a host that is gone may be another's by now.
+    // Prefer an exact match, because a dead host's cached address may have been reassigned.
     RedisInstance named = endpoint.equals(endpoint()) ? server : replicas.get(endpoint);
     return named != null
         ? named
@@ -74,7 +74,7 @@ final class MonitoredMaster {
             .orElse(null);
   }
 
-  /** Whether a server follows the master, or is that very process under another name. */
+  /** Whether a server replicates from the master, or is the master under another address. */
   boolean leads(RedisInstance replica) {
     Endpoint followed = replica.info.master();
     return followed != null && names.areSame(followed, endpoint())
@@ -127,7 +127,7 @@ final class MonitoredMaster {
     return Math.max(settings.quorum, sentinels() / 2 + 1);
   }
 
-  /** How events name the master, a replica or a sentinel of it. */
+  /** Formats an instance for event messages. */
   String describe(Instance instance) {
     Endpoint at = announced(instance);
     String address = at.host() + " " + at.port();

@@ -7,20 +7,20 @@ final class PeerSentinel extends Instance {
   private final String runId;
   long helloMs;
 
-  /** The newest configuration of the master that it has told of. */
+  /** The highest configuration epoch that this peer has announced for the master. */
   long configEpoch;
 
   boolean reportsMasterDown;
   long reportedMs;
   long askedMs;
 
-  /** The epoch in which it was asked for a vote last. */
+  /** The last epoch in which this peer was asked for its vote. */
   long askedEpoch = -1;
 
   /** The last epoch in which it gave or refused its vote. */
   long answeredEpoch = -1;
 
-  /** Whom it voted for; null if it was not heard. */
+  /** The candidate that this peer voted for; null if unknown. */
   String leader;
 
   long leaderEpoch;

@@ -9,28 +9,28 @@ import java.util.Map;
  * IS-MASTER-DOWN-BY-ADDR.
  */
 final class RedisElection {
-  /** How an election stands for this sentinel. */
+  /** The state of an election from this sentinel's point of view. */
   enum Outcome {
     OPEN,
     WON,
-    /** Another has won. */
+    /** Another sentinel has won. */
     LOST,
-    /** Enough have voted, and nobody can win any more. */
+    /** The votes are split, so no candidate can win. */
     SPLIT
   }
 
-  /** How soon a sentinel that has not noticed yet is asked again at first. */
+  /** The initial interval for querying a peer that has not reported the master down. */
   private static final long EAGER_MS = 50;
 
   private static final long EAGER_FOR_MS = 3_000;
 
-  /** How soon a vote is asked for again that has not come. */
+  /** The retry interval for vote requests. */
   private static final long VOTE_AGAIN_MS = 200;
 
-  /** Nobody waits for a sentinel that is silent for so long to decide between rivals. */
+  /** After this much silence, a peer's tie-breaking vote is no longer awaited. */
   private static final long ABSENT_MS = 2_000;
 
-  /** Whose vote or opinion is not asked for. */
+  /** The run id placeholder for a request or reply without a vote. */
   private static final String NOBODY = "*";
 
   private final SentinelContext context;
@@ -93,7 +93,7 @@ final class RedisElection {
     }
   }
 
-  /** How many sentinels find the master down, if this one does. */
+  /** Counts the sentinels that consider the master down, provided that this one does. */
   int countDownVotes(MonitoredMaster master) {
     long others =
         master.peers.values().stream()
@@ -106,7 +106,7 @@ final class RedisElection {
     return 1 + (int) others;
   }
 
-  /** Counts the votes of an epoch in which this sentinel stands. */
+  /** Counts the votes of an epoch in which this sentinel is a candidate. */
   Outcome countVotes(MonitoredMaster master, long epoch) {
     Map<String, Integer> votes = new HashMap<>();
     boolean isOwn = master.leaderEpoch == epoch && context.id.equals(master.leader);

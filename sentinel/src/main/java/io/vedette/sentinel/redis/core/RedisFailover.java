@@ -8,7 +8,7 @@ import java.util.function.Predicate;
  * promotion. {@link ReplicaReconfiguration} then points the other replicas to the new master.
  */
 final class RedisFailover {
-  /** How far it is; the names are those that SENTINEL MASTER tells. */
+  /** The failover state, with the name that SENTINEL MASTER reports. */
   enum Step {
     NONE("none"),
     ELECTION("wait_start"),
@@ -24,8 +24,8 @@ final class RedisFailover {
   }
 
   /**
-   * The sentinels stand for election one after another, so that votes are not split: so long after
-   * each other at least, and so many times what a question takes.
+   * The minimum delay between candidacies, which are staggered to avoid split votes. It grows with
+   * the round-trip time.
    */
   private static final long TURN_MS = 100;
 
@@ -33,13 +33,13 @@ final class RedisFailover {
 
   private static final long MAX_TURN_MS = 1_000;
 
-  /** So many split votes in a row are repeated without waiting for the election's end. */
+  /** How many consecutive split votes are retried without waiting for the election timeout. */
   private static final int MAX_QUICK_REPEATS = 5;
 
-  /** How long replicas may take to say how much they have. */
+  /** How long to wait for the replicas to report their offsets. */
   private static final long CHOICE_MS = 1_000;
 
-  /** How soon the next attempt follows one for which there was no replica. */
+  /** The retry delay after an attempt that found no eligible replica. */
   private static final long AGAIN_MS = 5_000;
 
   /**
@@ -98,12 +98,11 @@ final class RedisFailover {
     return step == Step.ELECTION ? epoch : -1;
   }
 
-  /** Enough sentinels have just agreed that the master is down. */
   void onObjectivelyDown() {
     notBeforeMs = Math.max(notBeforeMs, ownTurnMs(peer -> peer.link.isOpen(), TURN_MS));
   }
 
-  /** When all such sentinels with lower ids have had their turn. */
+  /** Returns when this sentinel may run for election: after all matching peers with lower ids. */
   private long ownTurnMs(Predicate<PeerSentinel> stands, long minMs) {
     long turnMs = minMs;
     int before = 0;
@@ -116,12 +115,14 @@ final class RedisFailover {
     return context.nowMs + before * Math.min(turnMs, MAX_TURN_MS);
   }
 
-  /** The rules were changed while the master was down: it may be back, and nobody knows yet. */
+  /**
+   * Delays a failover after a quorum change, so that a ping can show whether the master is back.
+   */
   void requireRecheck() {
     notBeforeMs = Math.max(notBeforeMs, context.nowMs + context.ms(SentinelInterval.PING_PERIOD));
   }
 
-  /** Another sentinel got this one's vote. */
+  /** Called after this sentinel has voted for another candidate. */
   void yieldTo(long otherEpoch) {
     if (step != Step.NONE && step != Step.REWIRING && epoch < otherEpoch) {
       abort(NOT_ELECTED);
@@ -136,7 +137,9 @@ final class RedisFailover {
             + context.random.nextLong(MAX_TURN_MS);
   }
 
-  /** Another sentinel has appointed a master, whose own failure need not wait for anybody. */
+  /**
+   * Called when another sentinel has appointed a master. Clears the delay for the next failover.
+   */
   void onSuperseded() {
     lostElections = 0;
     notBeforeMs = 0;
@@ -144,7 +147,7 @@ final class RedisFailover {
     chosen = null;
   }
 
-  /** Begins because an operator says so, without votes. */
+  /** Starts a manual failover, without an election. */
   void force() {
     isForced = true;
     begin();
@@ -165,7 +168,7 @@ final class RedisFailover {
     stepMs = context.nowMs;
   }
 
-  /** Does what can be done now; called whenever something was heard, and by the clock. */
+  /** Advances the state machine. Called after each input and on each tick. */
   void advance() {
     if (context.isUnsaved && (step == Step.ELECTION || step == Step.CHOICE)) {
       abort(NOT_ELECTED);
@@ -189,7 +192,7 @@ final class RedisFailover {
       promote();
     }
     if (step == Step.REWIRING && master.agreedDownMs >= 0) {
-      // The replicas would wait for a dead master until the time is up.
+      // The new master is down too, so do not wait for the reconfiguration to time out.
       reconfiguration.cancel();
       step = Step.NONE;
     } else if (step == Step.REWIRING && reconfiguration.isDone(stepMs)) {
@@ -214,7 +217,7 @@ final class RedisFailover {
     } else if (outcome == RedisElection.Outcome.SPLIT && lostElections < MAX_QUICK_REPEATS) {
       lostElections++;
       abort(NOT_ELECTED);
-      // The turns were too short for these machines. The first of the rivals goes on at once.
+      // The stagger was too short, so use the maximum. The first candidate retries immediately.
       notBeforeMs =
           ownTurnMs(
               peer -> peer.leaderEpoch == epoch && peer.runId().equals(peer.leader), MAX_TURN_MS);
@@ -225,7 +228,7 @@ final class RedisFailover {
     }
   }
 
-  /** What replicas told before the master ended is not all that they have. */
+  /** Requests fresh INFO, because offsets from before the master's failure are outdated. */
   private void choose() {
     enter(Step.CHOICE);
     context.warn(master, "+failover-state-select-slave", master.describe());

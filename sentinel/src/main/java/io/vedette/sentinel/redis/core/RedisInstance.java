@@ -4,7 +4,7 @@ import io.vedette.protocol.topology.Endpoint;
 
 /** A monitored Redis or Valkey server: a master or one of its replicas. */
 final class RedisInstance extends Instance {
-  /** How far a replica has got in following a new master. */
+  /** A replica's progress in switching to a new master. */
   enum Rewiring {
     NONE,
     SENT,
@@ -14,15 +14,15 @@ final class RedisInstance extends Instance {
   ReplicationStatus info;
   String infoText = "";
 
-  /** When INFO was answered last; -1 if never. */
+  /** When the last INFO reply arrived; -1 before the first. */
   long infoMs = -1;
 
   long infoAskedMs;
 
-  /** When the question was asked that was answered last. */
+  /** When the request for the last INFO reply was sent. */
   private long infoAnsweredFromMs = -1;
 
-  /** Since when it says that it is what it says. */
+  /** When the server began to report its current role. */
   long roleSinceMs;
 
   /** Since when it has been replicating from the wrong master; -1 if it is not. */
@@ -37,7 +37,7 @@ final class RedisInstance extends Instance {
   /** Whether this server was seen as the master or linked to it, even before a restart. */
   boolean wasInSync;
 
-  /** Since when it loads its data after a restart; -1 if it does not. */
+  /** When a restart was detected, while the server is still loading; otherwise -1. */
   long rebootedMs = -1;
 
   Rewiring rewiring = Rewiring.NONE;
@@ -60,7 +60,7 @@ final class RedisInstance extends Instance {
     infoAnsweredFromMs = askedMs;
   }
 
-  /** Whether it has answered INFO to a question of that time or later. */
+  /** Whether the server has answered an INFO request sent at or after this time. */
   boolean hasInfoSince(long ms) {
     return infoMs >= 0 && infoAnsweredFromMs >= ms;
   }

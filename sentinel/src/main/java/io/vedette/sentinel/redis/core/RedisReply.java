@@ -14,7 +14,7 @@ import java.util.List;
 public record RedisReply(char type, String text, List<RedisReply> items) {
   private static final int MAX_DEPTH = 8;
 
-  /** Reads one reply that is there as a whole. */
+  /** Parses a complete reply. */
   public static RedisReply read(byte[] bytes, int from) {
     return new Reader(bytes, from).next(0);
   }
@@ -27,7 +27,7 @@ public record RedisReply(char type, String text, List<RedisReply> items) {
     return text != null && text.startsWith(word);
   }
 
-  /** The item's number; 0 where there is none. */
+  /** Returns an array element as a number; 0 if it is missing or not numeric. */
   long number(int item) {
     try {
       return item < items.size() ? Long.parseLong(items.get(item).text) : 0;

@@ -40,7 +40,7 @@ final class RedisSentinelConfigCommands {
     return found;
   }
 
-  /** Changes all, or nothing. */
+  /** Applies all of the settings or none. */
   private String set(List<String> words) {
     Map<String, String> wanted = new LinkedHashMap<>();
     for (int i = 0; i < words.size(); i += 2) {

@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
 public final class RedisSentinelCore {
   private static final long SAVE_AGAIN_MS = 1_000;
 
-  /** What a pause between two inputs has more than this is held against nobody else. */
+  /** Time between inputs beyond this limit counts as a local pause, not as silence of others. */
   private static final long AWAY_MS = 200;
 
   final SentinelContext context;
@@ -36,12 +36,12 @@ public final class RedisSentinelCore {
     replies = new RedisSentinelReplies(this);
   }
 
-  /** What shall be done since the last call. */
+  /** Removes and returns the pending effects. */
   public List<RedisSentinelEffect> drainEffects() {
     return context.drainEffects();
   }
 
-  /** Goes by the clock; to be called every 20 to 50 ms. */
+  /** Runs periodic work. Call it every 20 to 50 ms. */
   public void tick(long nowMs) {
     at(nowMs);
     context.tick();
@@ -53,7 +53,7 @@ public final class RedisSentinelCore {
 
   private void at(long nowMs) {
     if (!hasBegun) {
-      // The process may have taken long to start.
+      // Start timing now, so that a slow startup does not trigger tilt mode.
       hasBegun = true;
       tilt = new Tilt((int) SentinelInterval.TILT_PERIOD.standardMs, nowMs);
       context.begunMs = nowMs;
@@ -76,9 +76,9 @@ public final class RedisSentinelCore {
   }
 
   /**
-   * A connection stands, and its server has been told who is there.
+   * Called when a connection is established and its handshake is sent.
    *
-   * @param localHost this side's address
+   * @param localHost the local address
    */
   public void onConnected(long link, String localHost, long nowMs) {
     at(nowMs);
@@ -98,7 +98,7 @@ public final class RedisSentinelCore {
     }
   }
 
-  /** Nobody listens at the other end. */
+  /** Called when a connection attempt is refused. */
   public void refused(long link, long nowMs) {
     at(nowMs);
     MasterMonitor masterMonitor = byLink.get(link);
@@ -120,7 +120,7 @@ public final class RedisSentinelCore {
     }
   }
 
-  /** What was published on {@value Hello#CHANNEL} of a server, or here. */
+  /** Handles a message on {@value Hello#CHANNEL}, from a server or this sentinel's port. */
   public void onHello(String text, long nowMs) {
     at(nowMs);
     Hello.parse(text)
@@ -135,9 +135,9 @@ public final class RedisSentinelCore {
   }
 
   /**
-   * Answers SENTINEL and its subcommands.
+   * Executes a SENTINEL subcommand.
    *
-   * @param args with both names
+   * @param args all arguments, including the command and subcommand names
    */
   public void answer(List<String> args, long nowMs, ReplyBuffer out) {
     at(nowMs);
@@ -153,16 +153,16 @@ public final class RedisSentinelCore {
   }
 
   /**
-   * A name has been looked up.
+   * Records the result of a DNS lookup.
    *
-   * @param address null if none was found
+   * @param address null if the lookup failed
    */
   public void onResolved(String host, String address, long nowMs) {
     at(nowMs);
     context.names.onResolved(host, address);
   }
 
-  /** What became of an attempt to write the state. */
+  /** Records whether saving the state succeeded. */
   public void onSaved(boolean isOnDisk) {
     context.isUnsaved = !isOnDisk;
     if (!isOnDisk) {
@@ -174,7 +174,7 @@ public final class RedisSentinelCore {
     return context.ms(period);
   }
 
-  /** What SENTINEL SIMULATE-FAILURE has asked for, a bit each. */
+  /** Returns the SENTINEL SIMULATE-FAILURE flags as a bit mask. */
   public int crashFlags() {
     return context.crashPoints.stream().mapToInt(point -> 1 << point.ordinal()).sum();
   }
@@ -202,16 +202,16 @@ public final class RedisSentinelCore {
   }
 
   /**
-   * Takes over lines of {@code sentinel.conf}, in any order.
+   * Loads lines of {@code sentinel.conf}, which may be in any order.
    *
-   * @param lines without their first word
-   * @param refused hears of each line that cannot be used, by its place in the list, and why
+   * @param lines the arguments after {@code sentinel}
+   * @param refused receives the index of each invalid line and the reason
    */
   public void load(List<List<String>> lines, BiConsumer<Integer, String> refused) {
     new StateReader(this, refused).load(lines);
   }
 
-  /** Begins to watch a master that is not watched yet. */
+  /** Starts monitoring a new master. */
   MasterMonitor monitor(String name, Endpoint endpoint, MasterSettings settings) {
     MasterMonitor masterMonitor =
         new MasterMonitor(context, new MonitoredMaster(name, settings, context.names), byLink);

@@ -14,7 +14,7 @@ final class RedisSentinelDebugCommands {
     this.context = context;
   }
 
-  /** Shows the periods, or changes all that are named, or none. */
+  /** Lists the intervals, or changes the named ones atomically. */
   void debug(List<String> words, ReplyBuffer out) {
     if (words.isEmpty()) {
       out.map(SentinelInterval.values().length);
@@ -43,7 +43,7 @@ final class RedisSentinelDebugCommands {
     out.ok();
   }
 
-  /** Each call takes back what earlier ones said. */
+  /** Each call replaces the previous crash points. */
   void simulateFailure(List<String> words, ReplyBuffer out) {
     context.crashPoints.clear();
     if (words.stream().anyMatch("help"::equalsIgnoreCase)) {

@@ -10,12 +10,12 @@ import java.util.List;
  */
 public sealed interface RedisSentinelEffect {
   /**
-   * Opens a connection, and again whenever it is lost, until {@link Disconnect}.
+   * Opens a connection that reconnects until {@link Disconnect}.
    *
-   * @param user to log in as; empty for the user {@code default}
+   * @param user the ACL user; empty for {@code default}
    * @param password empty for none
-   * @param auth what the server calls {@code AUTH}
-   * @param subscribe what it calls {@code SUBSCRIBE}; null if there are no hellos to be heard
+   * @param auth the possibly renamed {@code AUTH} command
+   * @param subscribe the possibly renamed {@code SUBSCRIBE} command; null for no hello subscription
    */
   record Connect(
       long link, Endpoint endpoint, String user, String password, String auth, String subscribe)
@@ -23,33 +23,33 @@ public sealed interface RedisSentinelEffect {
 
   record Disconnect(long link) implements RedisSentinelEffect {}
 
-  /** Closes a connection that has gone silent; a new one follows. */
+  /** Closes an unresponsive connection and reconnects. */
   record Renew(long link) implements RedisSentinelEffect {}
 
   /**
    * Sends a command.
    *
-   * @param opening on which of the connections that followed each other there, from 1; nothing is
-   *     sent if that one is no more
+   * @param opening the link's connection number, starting at 1; the command is dropped if that
+   *     connection has closed
    */
   record Send(long link, int opening, List<String> words) implements RedisSentinelEffect {}
 
   /** Finds the address of a host, for {@link RedisSentinelCore#onResolved}. */
   record LookUp(String host) implements RedisSentinelEffect {}
 
-  /** Sets how much is logged, also in the file. */
+  /** Sets the log level, and records it in the configuration file. */
   record Log(LogLevel level) implements RedisSentinelEffect {}
 
-  /** Ends the process as a crash does. */
+  /** Exits immediately to simulate a crash. */
   record Crash(String point) implements RedisSentinelEffect {}
 
-  /** Has the state on the disk, and tells {@link RedisSentinelCore#onSaved}. */
+  /** Persists the state and then calls {@link RedisSentinelCore#onSaved}. */
   record Save() implements RedisSentinelEffect {}
 
-  /** Tells the subscribers of the API, and the log. */
+  /** Publishes an event to subscribers and logs it. */
   record Publish(String channel, String message, boolean isWarning)
       implements RedisSentinelEffect {}
 
-  /** Runs a program of the operator's. */
+  /** Runs a notification or reconfiguration script. */
   record Run(String program, List<String> arguments) implements RedisSentinelEffect {}
 }

@@ -14,9 +14,7 @@ import java.util.Map;
 final class RedisSentinelReplies {
   private static final String UNKNOWN_MASTER = "ERR No such master with that name";
 
-  /**
-   * Words of the subcommands that the table of commands leaves to the sentinel; at least so many.
-   */
+  /** The minimum argument counts of subcommands whose arity the command table does not check. */
   private static final Map<String, Integer> MIN_WORDS =
       Map.of("monitor", 6, "remove", 3, "set", 5, "info-cache", 3, "simulate-failure", 3);
 
@@ -134,7 +132,7 @@ final class RedisSentinelReplies {
     bulk(Integer.toString(endpoint.port()), out);
   }
 
-  /** Another sentinel wants to know, and may want this one's vote. */
+  /** Answers IS-MASTER-DOWN-BY-ADDR, which may include a vote request. */
   private void isDown(List<String> args, ReplyBuffer out) {
     long epoch;
     Endpoint asked;

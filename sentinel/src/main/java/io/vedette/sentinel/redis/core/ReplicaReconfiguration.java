@@ -5,10 +5,10 @@ import java.util.List;
 
 /** Records the switch to a new master and reconfigures all other servers to replicate from it. */
 final class ReplicaReconfiguration {
-  /** For so many hellos a server may be astray, since a newer appointment may be on its way. */
+  /** Hello periods to wait before correcting a server, in case a newer configuration arrives. */
   private static final int ASTRAY_HELLOS = 4;
 
-  /** So long a server that was told whom to follow may take until it says so. */
+  /** The time that a reconfigured server has to report its new master. */
   private static final long TOLD_MS = 3_000;
 
   private static final long ASK_MS = 200;
@@ -25,9 +25,9 @@ final class ReplicaReconfiguration {
   }
 
   /**
-   * Makes a server the master, and the former one a replica.
+   * Records a server as the master, and the former master as a replica.
    *
-   * @param role what the operator's program is told of this sentinel's part in it
+   * @param role this sentinel's role, as passed to the reconfiguration script
    */
   void appoint(RedisInstance successor, long epoch, String role) {
     RedisInstance former = master.server;
@@ -40,7 +40,7 @@ final class ReplicaReconfiguration {
     master.trustedMs = successor.infoMs;
     master.replicas.put(former.endpoint, former);
     master.agreedDownMs = -1;
-    // What it was until now is held against it only if it stays so.
+    // Restart the timer, so that its time as a replica does not count as a wrong role.
     successor.roleSinceMs = context.nowMs;
     master.peers.values().forEach(peer -> peer.reportsMasterDown = false);
     context.save();
@@ -61,22 +61,22 @@ final class ReplicaReconfiguration {
     talk.broadcastHello();
   }
 
-  /** Has the replicas follow the master that this sentinel has just appointed. */
+  /** Starts pointing the replicas to the master that this sentinel has appointed. */
   void begin() {
     isReconfiguring = true;
   }
 
-  /** Another sentinel has appointed a master and sees to that. */
+  /** Stops reconfiguring, as when another sentinel has appointed a master. */
   void cancel() {
     isReconfiguring = false;
     master.replicas.values().forEach(replica -> replica.rewiring = RedisInstance.Rewiring.NONE);
   }
 
   /**
-   * Goes on with the replicas, a few at a time.
+   * Reconfigures the next few replicas.
    *
-   * @param beganMs when it began
-   * @return whether all that are there follow, or the time is up
+   * @param beganMs when the reconfiguration started
+   * @return whether all reachable replicas are done, or the timeout has expired
    */
   boolean isDone(long beganMs) {
     boolean isLate = context.nowMs - beganMs > master.settings.failoverTimeoutMs;
@@ -175,7 +175,7 @@ final class ReplicaReconfiguration {
         && context.nowMs - server.infoMs <= context.validMs(SentinelInterval.INFO_PERIOD);
   }
 
-  /** Whether a majority has just told of this very appointment. */
+  /** Whether a majority of the sentinels has recently announced this configuration epoch. */
   private boolean isAgreed() {
     long others =
         master.peers.values().stream()

@@ -105,7 +105,7 @@ record ReplicationStatus(
         number(fields, "aof_enabled", 0) != 0);
   }
 
-  /** {@code ip=10.0.0.2,port=6379,state=online,...}. */
+  /** Parses a replica entry such as {@code ip=10.0.0.2,port=6379,state=online}. */
   private static void replica(String value, List<Endpoint> found) {
     Map<String, String> parts = new HashMap<>();
     for (String part : value.split(",")) {
@@ -128,7 +128,7 @@ record ReplicationStatus(
     }
   }
 
-  /** Null where one of both is missing or impossible. */
+  /** Returns null if the host or port is missing or invalid. */
   static Endpoint endpoint(String host, String port) {
     try {
       return host == null ? null : new Endpoint(host, Integer.parseInt(port));

@@ -23,7 +23,7 @@ final class SentinelContext {
   final LocalSentinelSettings settings;
   final HostNameCache names = new HostNameCache(this);
 
-  /** Those that SENTINEL DEBUG has changed. */
+  /** The intervals that SENTINEL DEBUG has overridden. */
   final Map<SentinelInterval, Long> periodsMs = new EnumMap<>(SentinelInterval.class);
 
   final Set<CrashPoint> crashPoints = EnumSet.noneOf(CrashPoint.class);
@@ -31,7 +31,7 @@ final class SentinelContext {
   long nowMs;
   long begunMs;
 
-  /** The state could not be written. No vote counts then: once forgotten it may be given again. */
+  /** Set if saving failed. Votes then do not count, because a restart could allow a second one. */
   boolean isUnsaved;
 
   private List<RedisSentinelEffect> effects = new ArrayList<>();
@@ -52,14 +52,14 @@ final class SentinelContext {
     return periodsMs.getOrDefault(period, period.standardMs);
   }
 
-  /** For how long something counts that is heard once in such a period. */
+  /** Returns how long a report that is repeated at this interval stays valid. */
   long validMs(SentinelInterval period) {
     return Math.max(MIN_VALID_MS, VALID_PERIODS * ms(period));
   }
 
   /**
-   * Commands do not wait for the disk, since none carries a vote, and the longer a candidate keeps
-   * silent the more rivals it gets. Clients and programs hear only what is saved.
+   * Returns commands before the save, because they carry no votes and a delayed candidate attracts
+   * rivals. Events and scripts follow the save.
    */
   List<RedisSentinelEffect> drainEffects() {
     List<RedisSentinelEffect> taken = crash == null ? effects : new ArrayList<>();
@@ -85,7 +85,7 @@ final class SentinelContext {
     mustSave = true;
   }
 
-  /** Leaves the saving to a tick, so that many changes are one write. */
+  /** Defers the save to a later tick, to batch changes into one write. */
   void saveIn(long ms) {
     saveDueMs = Math.min(saveDueMs, nowMs + ms);
   }
@@ -128,7 +128,7 @@ final class SentinelContext {
     effects.add(new RedisSentinelEffect.Disconnect(instance.link.id));
   }
 
-  /** Sends a command if the connection is open and not too much is without a reply. */
+  /** Sends a command, unless the connection is closed or has too many pending replies. */
   void send(InstanceLink link, Consumer<RedisReply> answer, String... words) {
     if (link.isOpen() && link.awaited.size() < InstanceLink.MAX_AWAITED) {
       link.awaited.add(answer);
@@ -136,7 +136,7 @@ final class SentinelContext {
     }
   }
 
-  /** Raises the epoch to one that was heard of, or that begins. */
+  /** Advances the current epoch if the given one is higher. */
   void raiseEpoch(long newEpoch, MonitoredMaster master) {
     if (newEpoch > epoch) {
       epoch = newEpoch;
@@ -145,7 +145,7 @@ final class SentinelContext {
     }
   }
 
-  /** Tells of what operators may want to be woken for. */
+  /** Publishes a warning event and runs the master's notification script. */
   void warn(MonitoredMaster master, String type, String message) {
     news.add(new RedisSentinelEffect.Publish(type, message, true));
     if (!master.settings.notificationScript.isEmpty()) {

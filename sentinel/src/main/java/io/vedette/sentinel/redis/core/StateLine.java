@@ -11,21 +11,21 @@ import java.util.Set;
  * @param isStandard whether the line has the default value and can be omitted
  */
 public record StateLine(List<String> words, boolean isStandard) {
-  /** A master may have several of these. */
+  /** The options that may occur several times per master. */
   private static final Set<String> REPEATED = Set.of("known-replica", "known-sentinel");
 
   public StateLine {
     words = List.copyOf(words);
   }
 
-  /** The one name of an option that older Redis or Valkey spell in their own way. */
+  /** Normalizes an option name from older Redis versions or Valkey. */
   static String option(String said) {
     return said.toLowerCase(Locale.ROOT)
         .replace("-slave", "-replica")
         .replace("primary-", "master-");
   }
 
-  /** What a line is about, whatever it says: two with one subject cannot both hold. */
+  /** Returns the key that identifies a line's setting. Lines with the same key conflict. */
   public static List<String> subject(List<String> words) {
     String option = option(words.getFirst());
     if (REPEATED.contains(option)) {

@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
  * an operator or Redis Sentinel.
  */
 final class StateReader {
-  /** A line may stand before those that it rests on. */
+  /** Lines are read in several passes, because a line may precede those that it depends on. */
   private enum Pass {
     SELF,
     MASTERS,
@@ -26,7 +26,7 @@ final class StateReader {
     }
   }
 
-  /** What is known of one master before it is watched. */
+  /** The parsed configuration of a master that is not monitored yet. */
   private static final class Draft {
     final MasterSettings settings;
     final Endpoint endpoint;
@@ -145,7 +145,7 @@ final class StateReader {
     }
   }
 
-  /** A name need not have an address yet: its host may come up later than this one. */
+  /** A host name need not resolve yet, because that host may start later. */
   private Endpoint address(String host, String port) {
     if (!sentinelCore.context.names.isAllowed(host)) {
       throw new IllegalArgumentException("host names require 'sentinel resolve-hostnames yes'");

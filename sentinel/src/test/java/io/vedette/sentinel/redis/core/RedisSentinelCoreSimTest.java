@@ -162,7 +162,7 @@ class RedisSentinelCoreSimTest {
     RedisSimulation world = ready(FIRST_SEED, 3);
     world.kill(6002);
     breakReplica(world, 6001, Disk.AOF);
-    // The sentinel that stands first forgets that the replica was in sync.
+    // The first candidate forgets that the replica was in sync.
     world.sentinels.values().stream()
         .min(Comparator.comparing(each -> each.id))
         .orElseThrow()

@@ -269,7 +269,7 @@ final class RedisSimulation {
     }
   }
 
-  /** A sentinel process; its state outlasts it. */
+  /** A sentinel process whose saved state survives restarts. */
   final class Process {
     final String id = newId();
     final int port;
@@ -349,7 +349,7 @@ final class RedisSimulation {
     }
   }
 
-  /** One connection, made anew when it is lost. */
+  /** A connection that reconnects when it is lost. */
   final class Conversation {
     final Process owner;
     final RedisSentinelEffect.Connect order;
@@ -447,7 +447,7 @@ final class RedisSimulation {
         return;
       }
       if (random.nextDouble() < lossRate) {
-        // A connection loses nothing but itself.
+        // TCP drops no individual messages, so a loss breaks the connection.
         lose();
         return;
       }
@@ -505,7 +505,7 @@ final class RedisSimulation {
   /** How many sentinels won each epoch. */
   final Map<Long, Integer> elections = new TreeMap<>();
 
-  /** What replicas announce. */
+  /** The host that replicas announce. */
   String replicasHost = "::1";
 
   int maxDelayMs = 5;
@@ -573,12 +573,12 @@ final class RedisSimulation {
     sentinels.values().forEach(each -> each.ask(command));
   }
 
-  /** Nothing gets to run for a while. */
+  /** Advances the clock without letting any process run. */
   void stall(long ms) {
     nowMs += ms;
   }
 
-  /** The process ends; the kernel closes its connections. */
+  /** Kills a server, which closes its connections. */
   void kill(int port) {
     Node node = nodes.get(port);
     node.isAlive = false;
@@ -601,7 +601,7 @@ final class RedisSimulation {
     nodes.get(port).restart(disk);
   }
 
-  /** The one server that is master and followed by all that live; 0 if there is none yet. */
+  /** Returns the port of the only master if all live servers follow it; otherwise 0. */
   int settledMaster() {
     List<Node> alive = nodes.values().stream().filter(node -> node.isAlive).toList();
     List<Node> masters = alive.stream().filter(node -> node.leader == null).toList();

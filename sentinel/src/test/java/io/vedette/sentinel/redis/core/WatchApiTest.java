@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What SENTINEL answers, as a Redis sentinel does. */
+/** Checks that SENTINEL replies match those of Redis Sentinel. */
 class WatchApiTest {
   private static final String ID = "a".repeat(40);
 

@@ -6,8 +6,9 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 
 /**
- * Decides which files no restore to a given time or later needs. Its memory depends on the number
- * of histories, not of cuts. Pass all cuts to {@link #add} before the first question.
+ * Decides which files are not needed to restore a given time or any later one. Its memory use
+ * depends on the number of histories, not of cuts. Pass all cuts to {@link #add} before the first
+ * query.
  */
 public final class ArchiveRetention {
   private final long keepFromMs;

@@ -72,7 +72,7 @@ public final class Timelines {
     return cut.positions().stream().anyMatch(this::isDiscarded);
   }
 
-  /** Clocks decide only between histories that no recorded branch has left. */
+  /** Timestamps only break ties between histories that have no recorded successor. */
   private String findSurvivor(String history) {
     Set<String> left = branches.stream().map(HistoryBranch::from).collect(Collectors.toSet());
     return branches.stream()
