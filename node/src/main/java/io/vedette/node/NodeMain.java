@@ -1,5 +1,6 @@
 package io.vedette.node;
 
+import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.machine.HeapSizer;
 import io.vedette.node.process.NodeProcess;
 import io.vedette.node.process.ServerProcess;
@@ -41,7 +42,7 @@ public final class NodeMain {
         case "server" -> ServerProcess.start(rest);
         case "node" -> NodeProcess.start(rest);
         case "proxy" -> {
-          ProxyGuardian.start(rest);
+          ProxyGuardian.start(rest, DatabaseSettings::nameOf);
           HeapSizer.begin();
         }
         default -> throw new ConfigException("usage: server|node|proxy ...");

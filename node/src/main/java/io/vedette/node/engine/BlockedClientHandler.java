@@ -202,7 +202,7 @@ public final class BlockedClientHandler {
       }
       invoker.execute(execution, session, client.command(), 0, client.spec(), keyspace.nowMs());
       if (reply.isOverfull()) {
-        invoker.fail(execution, 0, ShardCore.TOO_LARGE);
+        invoker.fail(execution, 0, CommandInvoker.TOO_LARGE);
       }
       changed = invoker.propagateChanges(execution);
       if (number != null) {

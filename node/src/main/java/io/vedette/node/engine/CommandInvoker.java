@@ -20,6 +20,12 @@ import io.vedette.store.keyspace.ReplicaExpiry;
  * thread.
  */
 public final class CommandInvoker {
+  /** The error that replaces a reply that is too large. */
+  public static final String TOO_LARGE =
+      "ERR the command was executed, but its reply exceeds "
+          + ReplyBuffer.MAX_REPLY_BYTES
+          + " bytes or the available memory";
+
   /** The clock is read again after a timed command that takes at least this long. */
   private static final long SLOW_NS = 1_000_000;
 

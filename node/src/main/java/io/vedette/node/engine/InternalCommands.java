@@ -180,7 +180,7 @@ public final class InternalCommands {
     }
     if (refusal != null || reply.isOverfull()) {
       reply.clear();
-      reply.error(refusal != null ? refusal : ShardCore.TOO_LARGE);
+      reply.error(refusal != null ? refusal : CommandInvoker.TOO_LARGE);
     }
     byte[] bytes = reply.toByteArray();
     reply.clear();

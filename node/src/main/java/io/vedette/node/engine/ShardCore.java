@@ -7,7 +7,6 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
@@ -38,12 +37,6 @@ public final class ShardCore {
   /** The time that each tick spends on expired keys. A backlog is left to a background job. */
   private static final long EXPIRY_BUDGET_NS = 10 * BackgroundScheduler.SLICE_NS;
 
-  /** The error that replaces a reply that is too large. */
-  static final String TOO_LARGE =
-      "ERR the command was executed, but its reply exceeds "
-          + ReplyBuffer.MAX_REPLY_BYTES
-          + " bytes or the available memory";
-
   private final Keyspace keyspace;
   private final Commands commands;
   private final CommandPreconditions preconditions;
@@ -61,7 +54,7 @@ public final class ShardCore {
   private final BlockedClientHandler blocking;
   private final ReplyRecorder replyRecorder;
   private final ScriptScheduler scriptScheduler;
-  private final TransactionHooks.Rollback speculation;
+  private final TransactionExecutor transactions;
   private final TransactionHooks.Admission locks;
   private final KeyPrefetcher prefetcher = new KeyPrefetcher();
   private final PostponePolicy postponePolicy;
@@ -102,7 +95,7 @@ public final class ShardCore {
     this.replyRecorder = pipeline.replyRecorder();
     this.clock = of.clock();
     this.invoker = pipeline.invoker();
-    this.speculation = pipeline.transactions().rollback();
+    this.transactions = new TransactionExecutor(pipeline, stream, stats);
     this.locks = pipeline.transactions().admission();
     this.scriptScheduler = scriptScheduler;
     KeyspaceEvents events = of.events();
@@ -115,7 +108,8 @@ public final class ShardCore {
         of.background()
             .newJob(BackgroundScheduler.Kind.EXPIRY, () -> expire(BackgroundScheduler.SLICE_NS));
     keyspace.hidesExpired(this::keepsExpired);
-    keyspace.expiryListener(new ExpiryPropagation(keyspace, stream, events, speculation));
+    keyspace.expiryListener(
+        new ExpiryPropagation(keyspace, stream, events, pipeline.transactions().rollback()));
   }
 
   /** Switches the execution context for later commands and returns the previous one. */
@@ -363,7 +357,7 @@ public final class ShardCore {
         replyRecorder.keep(numbered, reply, replyStart);
       }
     } else if (session.transaction() != null && !TransactionCommands.runsAtOnce(spec)) {
-      queue(session, batch, command, spec, reply);
+      TransactionExecutor.queue(session, batch, command, spec, reply);
     } else {
       Execution execution = execContext.execution();
       prefetcher.touch(spec, batch, command, keyspace.database(session.db()));
@@ -388,7 +382,7 @@ public final class ShardCore {
     pushes.appendOwn(reply);
     if (reply.isOverfull()) {
       reply.truncate(before);
-      reply.error(TOO_LARGE);
+      reply.error(CommandInvoker.TOO_LARGE);
     }
   }
 
@@ -437,23 +431,6 @@ public final class ShardCore {
     }
   }
 
-  private static void queue(
-      Session session, CommandBatch batch, int command, CommandSpec spec, ReplyBuffer reply) {
-    try {
-      session.transaction().queue(spec, batch, command);
-      if (session.actsFor() != null) {
-        session.transaction().setUser(session.actsFor());
-      }
-      reply.queued();
-    } catch (CommandError e) {
-      session.transaction().abort();
-      reply.error(e.getMessage());
-    } catch (OutOfMemoryError e) {
-      session.transaction().abort();
-      reply.error("OOM not enough memory to queue '" + spec.name() + "'");
-    }
-  }
-
   private void dropReply(Session session, int before) {
     if (session.replyMode() == ReplyMode.SKIP_NEXT) {
       session.replyMode(ReplyMode.SKIP);
@@ -467,51 +444,6 @@ public final class ShardCore {
 
   /** Executes the queued commands of a transaction atomically, for EXEC. */
   private void runQueued(Transaction transaction) {
-    Execution execution = execContext.execution();
-    CommandBatch outerBatch = execution.batch();
-    int outerCommand = execution.commandIndex();
-    CommandSpec outerSpec = execution.spec();
-    Session session = execution.session();
-    long nowMs = execution.nowMs();
-    CommandBatch queued = transaction.commands();
-    long offsetBefore = stream.offset();
-    CommandError failure;
-    try {
-      stream.beginTransaction();
-      if (transaction.hasUndeclaredKeys()) {
-        speculation.begin(session);
-      }
-      execution.mayBlock(false);
-      execution.reply().array(queued.size());
-
-      if (transaction.user() != null) {
-        session.actFor(transaction.user());
-      }
-      for (int i = 0; i < queued.size(); i++) {
-        String refusal = preconditions.refusalAtExec(transaction.spec(i), session, queued, i);
-        if (speculation.isDoomed() && !speculation.tryContinue(transaction.spec(i))) {
-          break;
-        }
-        if (refusal == null) {
-          invoker.call(execution, session, queued, i, transaction.spec(i), nowMs, true);
-        } else {
-          stats.failed(outerSpec, refusal);
-          execution.reply().error(refusal);
-        }
-      }
-      failure = speculation.end(session);
-      execution.mayBlock(true);
-      stream.endTransaction();
-    } catch (RuntimeException | VirtualMachineError e) {
-      // Handler failures become error replies, so this failure comes from the replication log.
-      throw PartialWriteError.of(Transaction.EXEC, e);
-    }
-    if (stream.offset() != offsetBefore) {
-      session.lastWriteOffset(stream.offset());
-    }
-    execution.begin(outerBatch, outerCommand, outerSpec, session, nowMs);
-    if (failure != null) {
-      throw failure;
-    }
+    transactions.run(transaction, execContext.execution());
   }
 }

@@ -3,6 +3,7 @@ package io.vedette.node.process;
 import io.vedette.auth.login.LoginDirectives;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.SentinelDirectory;
+import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.proxy.ProxyConfig;
 import io.vedette.node.proxy.ProxyDirectives;
 import io.vedette.node.proxy.ProxyGuardian;
@@ -87,7 +88,8 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
             config.get(ProxyDirectives.COALESCE_US),
             EVENT_LOOPS,
             config.get(CpuList.SERVER_CPULIST),
-            node.zone());
+            node.zone(),
+            DatabaseSettings::nameOf);
     Map<String, String> shown = new TreeMap<>(config.matching(SHARED));
     shown.put("port", Integer.toString(port));
     shown.put("io-threads", Integer.toString(EVENT_LOOPS));

@@ -11,8 +11,6 @@ import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxyMonitors;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
-import io.vedette.node.subsystem.client.ConnectionCommands;
-import io.vedette.node.subsystem.pubsub.PubSubCommands;
 import io.vedette.node.subsystem.script.ScriptHelp;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -20,6 +18,8 @@ import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.channel.PubSubHelp;
+import io.vedette.store.command.CommandError;
 import io.vedette.store.command.ReplyMode;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -55,6 +55,7 @@ final class LocalCommands {
         new ProxyConfigCommands(
             core,
             processInfo.settings(),
+            processInfo.config().databaseDirectives(),
             processInfo.commands(),
             new ClusterSizeCommands(core, processInfo.settings(), loop));
   }
@@ -163,7 +164,7 @@ final class LocalCommands {
       case "function" ->
           HelpReply.write(call.out(), "function", ScriptHelp.FUNCTION.toArray(String[]::new));
       case "pubsub" ->
-          HelpReply.write(call.out(), "pubsub", PubSubCommands.HELP.toArray(String[]::new));
+          HelpReply.write(call.out(), "pubsub", PubSubHelp.LINES.toArray(String[]::new));
       case "object" -> HelpReply.writeObject(call.out());
       case "reset" -> reset(call);
       case "quit" -> {
@@ -212,7 +213,7 @@ final class LocalCommands {
     } else if (!call.isInteger(1)) {
       call.error(CommandErrors.BAD_NUMBER);
     } else if (call.integer(1) != (int) call.integer(1)) {
-      call.error(ConnectionCommands.BEYOND_INT);
+      call.error(CommandError.BEYOND_INT);
     } else {
       call.error("ERR DB index is out of range");
     }

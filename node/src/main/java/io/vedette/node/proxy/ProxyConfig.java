@@ -58,7 +58,8 @@ public record ProxyConfig(
     int coalesceUs,
     int eventLoops,
     CpuList processors,
-    String zone) {
+    String zone,
+    DatabaseDirectives databaseDirectives) {
   public ProxyConfig {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(database, "database");

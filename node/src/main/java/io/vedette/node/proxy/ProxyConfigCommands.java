@@ -1,7 +1,6 @@
 package io.vedette.node.proxy;
 
 import io.vedette.control.BackupQueries;
-import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.LocalCall;
 import io.vedette.node.proxy.client.ProxyCore;
@@ -33,15 +32,21 @@ final class ProxyConfigCommands {
 
   private final ProxyCore core;
   private final ProxySettings own;
+  private final DatabaseDirectives databaseDirectives;
   private final CommandCounter commands;
   private final Scatter scatter;
   private final ClusterSizeCommands size;
 
   ProxyConfigCommands(
-      ProxyCore core, ProxySettings own, CommandCounter commands, ClusterSizeCommands size) {
+      ProxyCore core,
+      ProxySettings own,
+      DatabaseDirectives databaseDirectives,
+      CommandCounter commands,
+      ClusterSizeCommands size) {
     this.size = size;
     this.core = core;
     this.own = own;
+    this.databaseDirectives = databaseDirectives;
     this.commands = commands;
     this.scatter = new Scatter(core);
   }
@@ -131,7 +136,7 @@ final class ProxyConfigCommands {
     Map<String, String> shared = new TreeMap<>();
     for (int i = 0; i < pairs.size(); i += 2) {
       String value = pairs.get(i + 1);
-      DatabaseSettings.nameOf(pairs.get(i)).ifPresent(name -> shared.put(name, value));
+      databaseDirectives.nameOf(pairs.get(i)).ifPresent(name -> shared.put(name, value));
     }
     // A node-local setting must reach every node now.
     return shared.size() * 2 < pairs.size()

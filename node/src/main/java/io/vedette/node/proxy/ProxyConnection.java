@@ -1,15 +1,9 @@
 package io.vedette.node.proxy;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.channel.unix.UnixChannel;
-import io.netty.handler.ssl.SslHandler;
 import io.vedette.auth.acl.Account;
 import io.vedette.node.proxy.client.ClientOutput;
 import io.vedette.node.proxy.client.ClientRegistry;
@@ -20,7 +14,7 @@ import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RespLimits;
-import io.vedette.transport.OutputBackpressure;
+import io.vedette.transport.ClientChannelHandler;
 import io.vedette.transport.PagesBuf;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.SocketHandoffChannel;
@@ -35,11 +29,8 @@ import org.slf4j.LoggerFactory;
  * The Netty handler of a client connection. It parses input into commands for the {@link
  * ProxySession} and flushes the replies once per event loop iteration. While the session is paused,
  * it stops reading from the socket (backpressure).
- *
- * <p>A client may disconnect or half-close its connection at any time. The commands that it has
- * already sent are still executed, and replies are sent for as long as the client accepts them.
  */
-final class ProxyConnection extends ChannelInboundHandlerAdapter implements ClientOutput {
+final class ProxyConnection extends ClientChannelHandler implements ClientOutput {
   private static final Logger LOG = LoggerFactory.getLogger(ProxyConnection.class);
   private static final byte[] TOO_MANY =
       "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -63,8 +54,6 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   /** The session state handed over by another process; null for a newly connected client. */
   private final SessionSnapshot handoffSnapshot;
 
-  private final OutputBackpressure.Share untaken = OutputBackpressure.ofProcess().share();
-  private Channel channel;
   private ProxySession session;
 
   /** Input that is not a complete command yet, or that the paused session has not run. */
@@ -73,31 +62,21 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   private ByteBuf out;
   private long lastReadNs;
   private boolean closeAfterOutput;
-  private boolean violated;
-
-  /** Whether input that requires authentication is waiting for the commands before it to finish. */
-  private boolean awaitsLogin;
-
-  /** Whether the client has ended its input. */
-  private boolean ended;
 
   /** Whether the proxy is stopping, so that the connection closes once all replies are sent. */
   private boolean leaving;
-
-  /** Whether the client no longer accepts output, so that its replies are discarded. */
-  private boolean takesNothing;
 
   /** When reading was stopped in preparation for a handoff; 0 if it is not stopped. */
   private long stoppedMs;
 
   ProxyConnection(ProxyLoop loop, SessionSnapshot handoffSnapshot) {
+    super(LOG);
     this.loop = loop;
     this.handoffSnapshot = handoffSnapshot;
   }
 
   @Override
-  public void channelActive(ChannelHandlerContext context) {
-    channel = context.channel();
+  protected void onConnected() {
     ClientRegistry registry = loop.registry();
     boolean isDenied =
         handoffSnapshot == null
@@ -163,7 +142,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf bytes = (ByteBuf) message;
-    if (session == null || violated) {
+    if (session == null || isInputRejected()) {
       bytes.release();
       return;
     }
@@ -184,14 +163,12 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   private void take(CommandBatch input) {
     String violation = null;
     int before = input.size();
-    awaitsLogin = false;
+    endLoginWait();
     try {
       loop.parser().parse(input, session.limits());
     } catch (ProtocolException e) {
       violation = e.getMessage();
-      // Input after an AUTH in the same read is parsed with the limits that apply after the AUTH.
-      awaitsLogin = e.needsLogin() && input.size() > 0;
-      violated = !awaitsLogin;
+      onParseError(e, input.size() > 0);
     }
     loop.processInfo().commands().add(input.size() - before);
     boolean done = session.isPaused() ? false : input.size() == 0 || session.run(input);
@@ -201,9 +178,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
       batch = input;
       setReading(false);
     }
-    if (violated) {
+    if (isInputRejected()) {
       session.onProtocolError(violation);
-    } else if (awaitsLogin && done) {
+    } else if (awaitsLogin() && done) {
       take(batch);
       return;
     }
@@ -218,7 +195,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
 
   /** Keeps only the incomplete command, if any, after all complete commands have run. */
   private void keepPartial(CommandBatch input) {
-    if (violated || !input.hasPartial()) {
+    if (isInputRejected() || !input.hasPartial()) {
       batch = null;
       loop.recycleBatch(input);
     } else if (input.size() == 0) {
@@ -237,43 +214,38 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
       keepPartial(batch);
     }
     if (channel.isOpen()) {
-      channel.config().setAutoRead(on && !violated);
+      channel.config().setAutoRead(on && !isInputRejected());
     }
-    if (on && awaitsLogin) {
+    if (on && awaitsLogin()) {
       take(batch);
     }
     endIfDone();
   }
 
   private void endIfDone() {
-    if (ended && !awaitsLogin && !session.isPaused()) {
+    if (isAllInputParsed() && !session.isPaused()) {
       session.closeAfterReplies();
     }
   }
 
   @Override
-  public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event == ChannelOutputShutdownEvent.INSTANCE) {
-      // Keep reading: the client's input may still be in the socket.
-      endOutput();
-      if (session != null) {
-        session.onWritable();
-      }
-    } else if (event == ChannelInputShutdownEvent.INSTANCE && !ended) {
-      ended = true;
-      if (session == null) {
-        context.close();
-        return;
-      }
-      loop.updateClock();
-      session.onInputEnded();
-      endIfDone();
+  protected void onInputEnded() {
+    if (session == null) {
+      channel.close();
+      return;
     }
+    loop.updateClock();
+    session.onInputEnded();
+    endIfDone();
   }
 
-  private void endOutput() {
-    takesNothing = true;
-    untaken.release();
+  @Override
+  protected void onOutputEnded() {
+    dropOutput();
+    onWritable();
+  }
+
+  private void dropOutput() {
     if (out != null) {
       out.release();
       out = null;
@@ -281,35 +253,20 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   }
 
   @Override
-  public void channelWritabilityChanged(ChannelHandlerContext context) {
-    if (channel.isWritable()) {
-      untaken.release();
-      if (session != null) {
-        session.onWritable();
-      }
+  protected void onWritable() {
+    if (session != null) {
+      session.onWritable();
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    endOutput();
+    endOutput(true);
+    dropOutput();
     if (session != null) {
       loop.updateClock();
       loop.remove(this);
       session.onClosed(loop.registry());
-    }
-  }
-
-  @Override
-  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    // A reset or broken pipe is a normal disconnect and needs no stack trace. It closes only the
-    // affected direction, which is reported as a separate event.
-    if (!(cause instanceof IOException)) {
-      LOG.warn(
-          "Closing the connection to client {} after an error",
-          context.channel().remoteAddress(),
-          cause);
-      context.close();
     }
   }
 
@@ -350,13 +307,13 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
 
   /** Whether the connection can be handed off to another process. */
   boolean isMovable() {
-    return !violated
-        && !ended
-        && !takesNothing
+    return !isInputRejected()
+        && !hasInputEnded()
+        && !discardsOutput()
         && !closeAfterOutput
         && session.supportsHandoff()
         && channel instanceof UnixChannel
-        && channel.pipeline().get(SslHandler.class) == null;
+        && !isEncrypted();
   }
 
   /**
@@ -373,7 +330,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
       channel.config().setAutoRead(false);
       stoppedMs = nowMs;
     } else if (nowMs - stoppedMs >= STILL_MS && !session.hasUnanswered() && queuedBytes() == 0) {
-      way.send(((UnixChannel) channel).fd().intValue(), SessionSnapshot.capture(session).toBytes());
+      way.send(fileDescriptor(), SessionSnapshot.capture(session).toBytes());
       channel.close();
     }
   }
@@ -396,7 +353,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
 
   @Override
   public void append(byte[] bytes, int from, int to) {
-    if (takesNothing) {
+    if (discardsOutput()) {
       return;
     }
     if (out == null) {
@@ -408,7 +365,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
 
   @Override
   public void append(PagedBytes pages) {
-    if (takesNothing) {
+    if (discardsOutput()) {
       return;
     }
     if (out == null) {
@@ -434,7 +391,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
         channel.writeAndFlush(bytes, channel.voidPromise());
       }
       if (channel.isWritable()) {
-        untaken.release();
+        releaseOutputShare();
       }
     }
   }
@@ -442,16 +399,12 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   @Override
   public boolean hasRoom() {
     boolean taken = out == null || out.readableBytes() < ProxyPort.OUTPUT_HIGH;
-    return taken && channel.isWritable()
-        || takesNothing
-        || channel.isActive() && untaken.covers(queuedBytes());
+    return taken && channel.isWritable() || allowsBacklog(queuedBytes());
   }
 
   @Override
   public long queuedBytes() {
-    ChannelOutboundBuffer queued = channel.unsafe().outboundBuffer();
-    long bytes = queued == null ? 0 : queued.totalPendingWriteBytes();
-    return out == null ? bytes : bytes + out.readableBytes();
+    return outputBytes() + (out == null ? 0 : out.readableBytes());
   }
 
   @Override
@@ -459,7 +412,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
     closeAfterOutput = true;
     channel.config().setAutoRead(false);
     if (out == null) {
-      channel.writeAndFlush(channel.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
+      flushAndClose();
     }
   }
 

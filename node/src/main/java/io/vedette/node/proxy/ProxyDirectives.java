@@ -146,7 +146,10 @@ public final class ProxyDirectives {
    * @throws ConfigException if an address is invalid
    * @throws IOException if the sentinels must be discovered and no member reports them
    */
-  public static ProxyConfig config(ConfigSet values, PeerAuthentication peerAuthentication)
+  public static ProxyConfig config(
+      ConfigSet values,
+      PeerAuthentication peerAuthentication,
+      DatabaseDirectives databaseDirectives)
       throws ConfigException, IOException {
     Endpoint control = new Endpoint(host(values), values.get(CONTROL_PORT));
     Optional<Path> directory =
@@ -180,7 +183,8 @@ public final class ProxyDirectives {
           values.get(COALESCE_US),
           values.get(IO_THREADS),
           values.get(CpuList.SERVER_CPULIST),
-          values.get(ControlDirectives.ZONE));
+          values.get(ControlDirectives.ZONE),
+          databaseDirectives);
     } catch (IllegalArgumentException e) {
       throw new ConfigException(e.getMessage());
     }

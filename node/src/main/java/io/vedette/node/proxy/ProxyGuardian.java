@@ -63,11 +63,12 @@ public final class ProxyGuardian {
    * @throws ConfigException if the configuration is invalid, with file, line and reason
    * @throws IOException if a port cannot be bound
    */
-  public static ActorSystem<Void> start(List<String> arguments)
+  public static ActorSystem<Void> start(
+      List<String> arguments, DatabaseDirectives databaseDirectives)
       throws ConfigException, IOException {
     ConfigSet values = ProxyDirectives.parse(arguments);
     PeerAuthentication peerAuthentication = ProxyDirectives.peerAuthentication(values);
-    ProxyConfig config = ProxyDirectives.config(values, peerAuthentication);
+    ProxyConfig config = ProxyDirectives.config(values, peerAuthentication, databaseDirectives);
     Tls.ofProcess().configure(values, () -> TlsDirectives.listedPortEntry(values));
     ProxyPort port = create(config, ProxyDirectives.shown(values));
     ProxyHttpRoutes web = new ProxyHttpRoutes(values, config, port);

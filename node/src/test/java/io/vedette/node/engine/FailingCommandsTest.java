@@ -71,7 +71,7 @@ class FailingCommandsTest {
   void aReplyBeyondTheLimitIsAnErrorAndTheCommandStands() {
     rig.commands.register(
         "bgrewriteaof", x -> x.reply().raw(new byte[0], 0, ReplyBuffer.MAX_REPLY_BYTES));
-    String tooLarge = "-" + ShardCore.TOO_LARGE;
+    String tooLarge = "-" + CommandInvoker.TOO_LARGE;
     assertThat(client.sendRaw("PING\r\nBGREWRITEAOF\r\nPING\r\n"))
         .isEqualTo("+PONG " + tooLarge + " +PONG");
     assertThat(client.sendRaw("MULTI\r\nSET k v\r\nBGREWRITEAOF\r\nGET k\r\nEXEC\r\n"))

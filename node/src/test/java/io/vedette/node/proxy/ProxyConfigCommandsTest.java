@@ -3,6 +3,7 @@ package io.vedette.node.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.copy.CopyDirectives;
+import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ProxyConfigCommandsTest {
-  private final ProxyHarness proxy = new ProxyHarness();
+  private final ProxyHarness proxy = new ProxyHarness("", false, DatabaseSettings::nameOf);
   private final ProxyHarness.FakeClient client = proxy.client();
 
   /** Two shards on three nodes, each copy on a port of its own. */

@@ -29,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -80,6 +81,10 @@ public final class ProxyHarness implements ProxyCore.Shell {
    * @param isAtomic whether all cross-shard commands are atomic
    */
   public ProxyHarness(String password, boolean isAtomic) {
+    this(password, isAtomic, Optional::of);
+  }
+
+  ProxyHarness(String password, boolean isAtomic, DatabaseDirectives databaseDirectives) {
     Endpoint control = new Endpoint("127.0.0.1", 1);
     ProxyConfig config =
         new ProxyConfig(
@@ -105,7 +110,8 @@ public final class ProxyHarness implements ProxyCore.Shell {
             0,
             1,
             CpuList.ANY,
-            "");
+            "",
+            databaseDirectives);
     ProxySettings settings = new ProxySettings(config, Map.of("port", "6379"), registry);
     settings.setPublisher(told::put);
     ProxyProcessInfo facts =

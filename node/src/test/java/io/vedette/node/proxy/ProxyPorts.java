@@ -15,6 +15,7 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Starts proxies on real ports in front of {@link ScriptedShard}s. */
@@ -87,7 +88,8 @@ public final class ProxyPorts {
         0,
         eventLoops,
         CpuList.ANY,
-        "");
+        "",
+        Optional::of);
   }
 
   /** The slots split evenly over the shards, all mastered by one node. */

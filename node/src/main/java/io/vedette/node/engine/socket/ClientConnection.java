@@ -2,15 +2,7 @@ package io.vedette.node.engine.socket;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.channel.socket.ChannelOutputShutdownEvent;
-import io.netty.channel.unix.UnixChannel;
-import io.netty.handler.ssl.SslHandler;
 import io.vedette.node.engine.ClientInputQueue;
 import io.vedette.node.engine.ShardInbox;
 import io.vedette.node.engine.ShardMessage;
@@ -23,12 +15,12 @@ import io.vedette.protocol.resp.RespLimits;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.Session;
+import io.vedette.transport.ClientChannelHandler;
 import io.vedette.transport.OutputBackpressure;
 import io.vedette.transport.PagesBuf;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.RequestCoalescing;
 import io.vedette.transport.SocketNames;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Arrays;
@@ -43,13 +35,10 @@ import org.slf4j.LoggerFactory;
  * <p>Backpressure bounds memory use. While a client is blocked or does not read its replies (see
  * {@link OutputBackpressure}), reading stops at {@link #MAX_PENDING_BYTES}.
  *
- * <p>A client may close or half-close its connection at any time. Commands that it already sent are
- * still executed, and replies are sent for as long as it accepts them.
- *
  * <p>After {@link ClientInputQueue#handOver}, the input goes unparsed to the connection's new
  * owner.
  */
-final class ClientConnection extends ChannelInboundHandlerAdapter implements ClientSocket {
+final class ClientConnection extends ClientChannelHandler implements ClientSocket {
   /** Unexecuted input at which reading from the client stops. */
   private static final long MAX_PENDING_BYTES = 1024 * 1024;
 
@@ -57,8 +46,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
   private final PortContext port;
   private final ShardInbox shard;
-  private final OutputBackpressure.Share untaken = OutputBackpressure.ofProcess().share();
-  private Channel channel;
   private RequestCoalescing coalescing;
   private long lastReadNs;
   private ClientInputQueue client;
@@ -68,31 +55,20 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   /** The protocol error found in {@link #receiving} during a read, or null. */
   private ProtocolException problem;
 
-  private boolean violated;
-
   /** The input that the connection's new owner has received and not yet handled. */
   private long forwardedBytes;
-
-  /** Whether input that only an authenticated client may send waits for the commands before it. */
-  private boolean awaitsLogin;
-
-  /** Whether the client has ended its input. */
-  private boolean ended;
-
-  /** Whether the client has left, so that its replies go nowhere. */
-  private boolean takesNothing;
 
   /** Whether the socket is now a multiplexed connection, which this client must not close. */
   private boolean isMux;
 
   ClientConnection(PortContext port, ShardInbox shard) {
+    super(LOG);
     this.port = port;
     this.shard = shard;
   }
 
   @Override
-  public void channelActive(ChannelHandlerContext context) {
-    channel = context.channel();
+  protected void onConnected() {
     coalescing = RequestCoalescing.of(channel.eventLoop());
     Session session =
         new Session(
@@ -123,13 +99,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     } finally {
       bytes.release();
     }
-    if (mayBeMore && !violated && !awaitsLogin) {
+    if (mayBeMore && !isInputRejected() && !awaitsLogin()) {
       // Scan now, so that the rest of a large value is read directly into its final storage.
       boolean mayRun = mayRun();
       scan(mayRun);
       PagedBytes value = incomplete();
       if (value != null && value.length() - value.missing() > maxQueryBytes(mayRun)) {
-        violated = true;
+        rejectInput();
         channel.close();
       }
     }
@@ -178,44 +154,43 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
-    readComplete();
+    parseRemainingInput();
   }
 
-  private void readComplete() {
-    if (receiving == null || violated) {
+  @Override
+  protected void parseRemainingInput() {
+    if (receiving == null || isInputRejected()) {
       return;
     }
     boolean mayRun = mayRun();
-    if (!awaitsLogin) {
+    if (!awaitsLogin()) {
       parse(mayRun);
     }
-    if (receiving != null && !awaitsLogin && receiving.receivedBytes() > maxQueryBytes(mayRun)) {
+    if (receiving != null && !awaitsLogin() && receiving.receivedBytes() > maxQueryBytes(mayRun)) {
       channel.close();
     }
   }
 
   private void parse(boolean mayRun) {
     scan(mayRun);
-    String violation = problem == null ? null : problem.getMessage();
-    boolean needsLogin = problem != null && problem.needsLogin();
-    problem = null;
     CommandBatch batch = receiving;
+    boolean hasProblem = problem != null;
+    if (hasProblem) {
+      onParseError(problem, batch.size() > 0 || client.pendingBytes() > 0);
+      if (isInputRejected()) {
+        client.setViolation(problem.getMessage());
+      }
+      problem = null;
+      channel.config().setAutoRead(false);
+    }
     if (batch.size() == 0) {
-      if (needsLogin && client.pendingBytes() > 0) {
-        awaitLogin();
-      } else if (violation != null) {
-        violation(violation);
-        shard.tell(input);
-      } else {
+      if (!hasProblem) {
         // A client that slowly sends a large command is not idle.
         client.session().markActive(System.currentTimeMillis());
+      } else if (isInputRejected()) {
+        shard.tell(input);
       }
       return;
-    }
-    if (needsLogin) {
-      awaitLogin();
-    } else if (violation != null) {
-      violation(violation);
     }
     receiving = null;
     if (batch.hasPartial()) {
@@ -230,21 +205,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     }
   }
 
-  /** The limits for the input after an AUTH depend on its result. */
-  private void awaitLogin() {
-    awaitsLogin = true;
-    channel.config().setAutoRead(false);
-  }
-
-  private void violation(String text) {
-    violated = true;
-    client.setViolation(text);
-    channel.config().setAutoRead(false);
-  }
-
   private void recycle(CommandBatch batch) {
     port.batches().giveBack(batch);
-    if (awaitsLogin && client.pendingBytes() > 0) {
+    if (awaitsLogin() && client.pendingBytes() > 0) {
       return;
     }
     if (client.owner() != null && receiving != null && client.pendingBytes() == 0) {
@@ -252,12 +215,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
       port.batches().giveBack(receiving);
       receiving = null;
     }
-    if (awaitsLogin && !client.isGone()) {
-      awaitsLogin = false;
+    if (awaitsLogin() && !client.isGone()) {
+      endLoginWait();
       if (receiving != null) {
         parse(client.session().authenticated());
       }
-      if (ended && !awaitsLogin) {
+      if (isAllInputParsed()) {
         tellAfterInput(new ShardMessage.Ended(client));
       }
     }
@@ -265,7 +228,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   }
 
   private void resumeReading() {
-    if (!violated
+    if (!isInputRejected()
         && !channel.config().isAutoRead()
         && client.pendingBytes() + forwardedBytes <= MAX_PENDING_BYTES) {
       channel.config().setAutoRead(true);
@@ -273,42 +236,23 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   }
 
   @Override
-  public void channelWritabilityChanged(ChannelHandlerContext context) {
-    if (channel.isWritable()) {
-      untaken.release();
-      if (client.owner() == null) {
-        shard.tell(new ShardMessage.Writable(client));
-      } else {
-        client.owner().onWritable();
-      }
+  protected void onWritable() {
+    if (client.owner() == null) {
+      shard.tell(new ShardMessage.Writable(client));
+    } else {
+      client.owner().onWritable();
     }
   }
 
   @Override
-  public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event == ChannelInputShutdownEvent.INSTANCE) {
-      inputEnded();
-    } else if (event == ChannelOutputShutdownEvent.INSTANCE) {
-      outputEnded();
-    }
-  }
-
-  private void inputEnded() {
-    if (ended) {
-      return;
-    }
-    // With io_uring this comes before the end of the read that brought the last bytes.
-    readComplete();
-    ended = true;
-    if (!awaitsLogin) {
+  protected void onInputEnded() {
+    if (isAllInputParsed()) {
       tellAfterInput(new ShardMessage.Ended(client));
     }
   }
 
-  /** Called when output is closed. Unread input may still be in the socket. */
-  private void outputEnded() {
-    takesNothing = true;
-    untaken.release();
+  @Override
+  protected void onOutputEnded() {
     if (client.isBlocked() || client.session().kind() == ClientKind.REPLICA) {
       channel.close();
     } else {
@@ -322,9 +266,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   }
 
   private void disconnected() {
-    takesNothing = ended;
-    untaken.release();
-    if (receiving != null && !awaitsLogin) {
+    endOutput(hasInputEnded());
+    if (receiving != null && !awaitsLogin()) {
       port.batches().giveBack(receiving);
       receiving = null;
     }
@@ -340,19 +283,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
       shard.tell(message);
     } else {
       channel.eventLoop().execute(() -> shard.tell(message));
-    }
-  }
-
-  @Override
-  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    // A reset or broken pipe is a normal disconnect and needs no stack trace. It closes only the
-    // affected direction, which is reported as a separate event.
-    if (!(cause instanceof IOException)) {
-      LOG.warn(
-          "Closing the connection to client {} after an error",
-          context.channel().remoteAddress(),
-          cause);
-      context.close();
     }
   }
 
@@ -388,7 +318,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   }
 
   private void sendLater(PagedBytes pages, int from, int length) {
-    if (!takesNothing) {
+    if (!discardsOutput()) {
       port.settings().traffic.sent(client.session().kind(), length);
       PagesBuf.write(channel, pages, from, length);
     }
@@ -404,7 +334,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
   /** Returns null if output is closed, or if memory is exhausted, which disconnects the client. */
   private ByteBuf copy(byte[] bytes, int offset, int length) {
-    if (takesNothing) {
+    if (discardsOutput()) {
       return null;
     }
     port.settings().traffic.sent(client.session().kind(), length);
@@ -428,9 +358,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
   @Override
   public boolean hasOutputCapacity() {
-    return channel.isWritable()
-        || takesNothing
-        || channel.isActive() && untaken.covers(outputBytes());
+    return channel.isWritable() || allowsBacklog(outputBytes());
   }
 
   @Override
@@ -439,21 +367,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   }
 
   @Override
-  public long outputBytes() {
-    ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
-    return buffer == null ? 0 : buffer.totalPendingWriteBytes();
-  }
-
-  @Override
-  public int fileDescriptor() {
-    return channel instanceof UnixChannel unix ? unix.fd().intValue() : -1;
-  }
-
-  @Override
   public Optional<String> upgradeToMux() {
     // The client must wait for the upgrade's reply, without sending more or disconnecting.
     Optional<String> offer =
-        receiving == null && !ended
+        receiving == null && !hasInputEnded()
             ? port.muxPorts().upgradeToMux(channel, this)
             : Optional.empty();
     isMux |= offer.isPresent();
@@ -465,7 +382,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     if (isMux) {
       leaveMux();
     } else {
-      channel.writeAndFlush(channel.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
+      flushAndClose();
     }
   }
 
@@ -479,15 +396,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   }
 
   private void leaveMux() {
-    if (!ended) {
-      ended = true;
+    if (!hasInputEnded()) {
+      markInputEnded();
       disconnected();
     }
-  }
-
-  @Override
-  public boolean isEncrypted() {
-    return channel.pipeline().get(SslHandler.class) != null;
   }
 
   /** Formats an address like Redis. Unix socket clients have the socket's path and no port. */

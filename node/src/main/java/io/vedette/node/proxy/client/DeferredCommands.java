@@ -161,7 +161,7 @@ final class DeferredCommands {
    */
   private void continueLater() {
     state = State.READY;
-    session.continueLater(this::runSteps);
+    session.input.continueLater(this::runSteps);
   }
 
   private void runSteps() {
@@ -206,7 +206,7 @@ final class DeferredCommands {
 
   /** Short requests such as INFO have long replies, so the size of the array needs a limit. */
   private void append(byte[] source, int from, int to) {
-    overflowed |= (long) reply.size() + to - from > ProxySession.MAX_OUTPUT_BYTES;
+    overflowed |= (long) reply.size() + to - from > SessionOutput.MAX_OUTPUT_BYTES;
     if (!overflowed) {
       reply.raw(source, from, to - from);
     }

@@ -5,7 +5,7 @@ import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.ReplyBytes;
 import io.vedette.node.proxy.upstream.ReplyCollector;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
-import io.vedette.node.subsystem.tracking.CacheInvalidation;
+import io.vedette.node.subsystem.tracking.TrackingReplies;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -206,7 +206,7 @@ public final class LoopTrackers {
         frame.pushFrame(2);
         frame.bulk("tracking-redir-broken");
         frame.integer(tracking.redirect);
-        reader.pushAfterReplies(frame);
+        reader.output.pushAfterReplies(frame);
       }
     } else if (target.session.runsOn(core)) {
       sendInvalidation(target.session, keys, from, to, true);
@@ -231,7 +231,7 @@ public final class LoopTrackers {
     } else if (forAnother && client.isSubscriber()) {
       frame.array(3);
       frame.bulk("message");
-      frame.bulk(CacheInvalidation.CHANNEL);
+      frame.bulk(TrackingReplies.INVALIDATION_CHANNEL);
     } else {
       return;
     }
@@ -240,6 +240,6 @@ public final class LoopTrackers {
     } else {
       frame.raw(keys, from, to - from);
     }
-    client.pushAfterReplies(frame);
+    client.output.pushAfterReplies(frame);
   }
 }

@@ -57,7 +57,7 @@ final class PendingSubscription implements SubscriptionWaiter {
   void keep(byte[] bytes, int from, int to) {
     early.add(Arrays.copyOfRange(bytes, from, to));
     earlyBytes += to - from;
-    if (session.exceedsPushLimit(earlyBytes)) {
+    if (session.output.exceedsPushLimit(earlyBytes)) {
       session.closeNow();
     }
   }

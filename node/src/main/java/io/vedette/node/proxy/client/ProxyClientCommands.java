@@ -146,7 +146,7 @@ public final class ProxyClientCommands implements ClientReplies.Port {
     } else if (call.is(2, "OFF")) {
       call.session().replyMode(ReplyMode.OFF);
     } else if (call.is(2, "SKIP")) {
-      call.session().skipNextReply();
+      call.session().output.skipNextReply();
     } else {
       call.error("ERR syntax error");
     }

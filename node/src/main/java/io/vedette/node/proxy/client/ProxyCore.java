@@ -351,7 +351,7 @@ public final class ProxyCore implements UpstreamContext {
       List<ProxySession> resuming = paused;
       paused = new ArrayList<>();
       for (ProxySession session : resuming) {
-        session.resume();
+        session.input.resume();
       }
     }
     List<UpstreamConnection> upstreams = dirty;

@@ -1,6 +1,5 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.log.ReaderLimit;
 import io.vedette.node.proxy.replica.SessionReads;
 import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
@@ -18,7 +17,6 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.store.channel.Subscriptions;
 import io.vedette.store.command.ReplyMode;
-import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -27,31 +25,21 @@ import java.util.List;
  * lifecycle. The class does no I/O itself and is confined to its event loop, except that other
  * loops may read the fields shown by CLIENT LIST.
  *
- * <p>The session applies backpressure by pausing before a command: when too many commands are in
- * flight, when the client does not read its replies, or when the command must wait for earlier
- * replies or for a publish permit. The rest of the batch then waits, and the proxy stops reading
- * from the client. Pausing is independent of the lifecycle, and several reasons can apply at once.
+ * <p>{@link SessionInput} starts the commands and applies backpressure. {@link SessionOutput}
+ * decides where replies go and limits their size.
  */
 public final class ProxySession implements SessionReads.Client {
-  /**
-   * Limit on buffered reply bytes, whether they wait for earlier replies or for the client to read
-   * them. It is well above the share of one client in {@link
-   * io.vedette.transport.OutputBackpressure}.
-   */
-  static final long MAX_OUTPUT_BYTES = 256L << 20;
-
-  private final ReaderLimit.Watch outputWatch = new ReaderLimit.Watch();
 
   private final ProxyCore core;
-  private final CommandDispatch router;
-  private final ClientOutput output;
+  private final ClientOutput socket;
   private final ProxyClientInfo info;
 
   private final ReplyOrder replies;
   private final UnconfirmedWrites unconfirmedWrites = new UnconfirmedWrites();
 
+  final SessionInput input;
+  final SessionOutput output;
   private int db;
-  private ReplyMode replyMode = ReplyMode.ON;
 
   /** Changed only by {@link #transitionTo}. */
   private SessionState state = SessionState.OPEN;
@@ -68,19 +56,6 @@ public final class ProxySession implements SessionReads.Client {
   /** Where the most recent command that may block on keys was sent. */
   private WaitLocation lastWaitLocation;
 
-  /** The protocol error to report after the commands that preceded it, or null. */
-  private String protocolError;
-
-  /** The batch that is running or paused, or null. */
-  private CommandBatch batch;
-
-  private int nextCommand;
-
-  /** Whether the next command must wait until all earlier commands are answered. */
-  private boolean awaitsReplies;
-
-  private boolean resumeScheduled;
-
   /** The value of {@link ProxyCore#policies} when the upstream connections were chosen. */
   private int policyVersion;
 
@@ -92,18 +67,6 @@ public final class ProxySession implements SessionReads.Client {
 
   public final ProxyTransaction transaction;
 
-  /** Receives the reply of the deferred command that is being started; null at all other times. */
-  private ReplyCollector capture;
-
-  /** The rest of an EXEC, to run at the end of this loop iteration, or null. */
-  private Runnable continuation;
-
-  /** Whether the next command must wait for {@link #grantPublishPermit}. */
-  private boolean awaitsPublishPermit;
-
-  /** The shards on which the current batch may publish; null until the first permit. */
-  private BitSet publishPermits;
-
   /** The registry that still lists this client after its disconnect; otherwise null. */
   private ClientRegistry listedIn;
 
@@ -114,12 +77,13 @@ public final class ProxySession implements SessionReads.Client {
   PendingSubscription subscribing;
 
   public ProxySession(
-      ProxyCore core, CommandDispatch router, ClientOutput output, ProxyClientInfo info) {
+      ProxyCore core, CommandDispatch router, ClientOutput socket, ProxyClientInfo info) {
     this.core = core;
-    this.router = router;
-    this.output = output;
+    this.socket = socket;
     this.info = info;
-    this.replies = new ReplyOrder(core.pool(), output);
+    this.replies = new ReplyOrder(core.pool(), socket);
+    this.input = new SessionInput(this, router, replies, socket);
+    this.output = new SessionOutput(this, replies, socket);
     info.session = this;
     this.transaction = new ProxyTransaction(core, this);
   }
@@ -139,6 +103,10 @@ public final class ProxySession implements SessionReads.Client {
       replies.close();
     }
     state = next;
+  }
+
+  SessionState state() {
+    return state;
   }
 
   ProxyCore core() {
@@ -200,6 +168,10 @@ public final class ProxySession implements SessionReads.Client {
     core.trackers().onUpstreamsChanged(this);
   }
 
+  boolean isPolicyOutdated() {
+    return policyVersion != core.policies();
+  }
+
   @Override
   public int db() {
     return db;
@@ -211,14 +183,7 @@ public final class ProxySession implements SessionReads.Client {
   }
 
   public void replyMode(ReplyMode mode) {
-    replyMode = mode;
-  }
-
-  /** Suppresses the reply to the next command, unless replies are already off. */
-  void skipNextReply() {
-    if (replyMode != ReplyMode.OFF) {
-      replyMode = ReplyMode.SKIP_NEXT;
-    }
+    output.replyMode(mode);
   }
 
   /** Closes the session after the reply to the running command. */
@@ -254,7 +219,7 @@ public final class ProxySession implements SessionReads.Client {
 
   @Override
   public void pauseUntilAnswered() {
-    awaitsReplies = !replies.isEmpty();
+    input.pauseUntilAnswered();
   }
 
   @Override
@@ -263,142 +228,42 @@ public final class ProxySession implements SessionReads.Client {
     pauseUntilAnswered();
   }
 
-  // ---- input
-
   /**
    * Runs the commands of a batch.
    *
    * @return false if the session paused; it keeps the batch until the remaining commands have run
    */
-  public boolean run(CommandBatch input) {
-    batch = input;
-    if (publishPermits != null) {
-      publishPermits.clear();
-    }
-    int commands = input.size();
-    boolean finished = runBatch();
-    core.replyLatencies().onCommandsSent(commands, replies.last(), info.lastCommand, core.nowNs());
-    return finished;
+  public boolean run(CommandBatch batch) {
+    return input.run(batch);
   }
 
   /** Returns whether a batch has commands that have not started yet. */
   public boolean isPaused() {
-    return batch != null;
+    return input.isPaused();
   }
 
-  private boolean runBatch() {
-    CommandBatch input = batch;
-    int size = input.size();
-    if (policyVersion != core.policies() && state.startsCommands()) {
-      if (!replies.isEmpty()) {
-        // The new policy may select another connection, where later commands could overtake.
-        awaitsReplies = true;
-        return false;
-      }
-      onPolicyChanged();
+  void onCommandStarted() {
+    if (info.tracking != null) {
+      info.tracking.onCommandStarted(info.lastCommand, transaction.isOpen());
     }
-    while (nextCommand < size && state.startsCommands() && !mustPause()) {
-      if (!router.start(this, input, nextCommand)) {
-        awaitsReplies = !awaitsPublishPermit;
-        break;
-      }
-      nextCommand++;
-      if (info.tracking != null) {
-        info.tracking.onCommandStarted(info.lastCommand, transaction.isOpen());
-      }
-      if (replyMode == ReplyMode.SKIP) {
-        replyMode = ReplyMode.ON;
-      } else if (replyMode == ReplyMode.SKIP_NEXT) {
-        replyMode = ReplyMode.SKIP;
-      }
-      if (closeAfterCommand) {
-        closeAfterReplies();
-      }
-    }
-    if (reads != null) {
-      reads.onBatchStarted();
-    }
-    if (nextCommand < size && state.startsCommands()) {
-      return false;
-    }
-    batch = null;
-    nextCommand = 0;
-    return true;
-  }
-
-  private boolean mustPause() {
-    return awaitsReplies || awaitsPublishPermit || replies.isFull() || !output.hasRoom();
-  }
-
-  /** Returns whether the current batch may publish on a shard; see {@link PublishOrder}. */
-  boolean hasPublishPermit(int shard) {
-    return publishPermits != null && publishPermits.get(shard);
-  }
-
-  /** Pauses the session until {@link #grantPublishPermit} is called. */
-  void awaitPublishPermit() {
-    awaitsPublishPermit = true;
-  }
-
-  /** Allows the current batch to publish on a shard, and resumes the session. */
-  void grantPublishPermit(int shard) {
-    if (publishPermits == null) {
-      publishPermits = new BitSet();
-    }
-    publishPermits.set(shard);
-    awaitsPublishPermit = false;
-    scheduleResume();
-  }
-
-  /** Resumes the session when the connection has room for replies again. */
-  public void onWritable() {
-    scheduleResume();
-  }
-
-  private void scheduleResume() {
-    if (batch != null && !resumeScheduled && state != SessionState.CLOSED) {
-      resumeScheduled = true;
-      core.resumeLater(this);
-    }
-  }
-
-  /** Continues an EXEC or a paused batch. Called at the end of a loop iteration. */
-  void resume() {
-    resumeScheduled = false;
-    if (continuation != null) {
-      Runnable task = continuation;
-      continuation = null;
-      task.run();
-    }
-    if (batch != null && !mustPause() && runBatch()) {
-      if (protocolError != null) {
-        closeWithProtocolError();
-      } else {
-        output.setReading(true);
-      }
-    }
-  }
-
-  /** Runs the rest of an EXEC at the end of this loop iteration, even if the session closes. */
-  void continueLater(Runnable task) {
-    continuation = task;
-    core.resumeLater(this);
-  }
-
-  /** Starts a command whose reply goes to a collector instead of the client, in any reply mode. */
-  void runCaptured(Runnable command, ReplyCollector collector) {
-    capture = collector;
-    try {
-      command.run();
-    } finally {
-      capture = null;
-    }
+    output.advanceReplyMode();
     if (closeAfterCommand) {
       closeAfterReplies();
     }
   }
 
-  // ---- commands in flight
+  /** Resumes the session when the connection has room for replies again. */
+  public void onWritable() {
+    input.scheduleResume();
+  }
+
+  /** Starts a command whose reply goes to a collector instead of the client, in any reply mode. */
+  void runCaptured(Runnable command, ReplyCollector collector) {
+    output.runCaptured(command, collector);
+    if (closeAfterCommand) {
+      closeAfterReplies();
+    }
+  }
 
   /** Registers a new command and reserves the next position in the reply order for it. */
   public PendingCommand begin(Kind kind, int requestBytes) {
@@ -417,17 +282,8 @@ public final class ProxySession implements SessionReads.Client {
     pending.db = db;
     byte[] preface = preface();
     pending.length = preface == null ? requestBytes : preface.length + requestBytes;
-    if (capture == null) {
-      pending.muted = isMuted();
-      replies.expect(pending);
-    } else {
-      pending.gather = capture;
-    }
+    output.expect(pending);
     return pending;
-  }
-
-  private boolean isMuted() {
-    return replyMode == ReplyMode.OFF || replyMode == ReplyMode.SKIP;
   }
 
   @Override
@@ -440,22 +296,9 @@ public final class ProxySession implements SessionReads.Client {
     return info.tracking == null ? null : info.tracking.preface();
   }
 
-  // ---- replies
-
   /** Sends a reply generated by the proxy, after all earlier replies. Clears the buffer. */
   public void reply(ReplyBuffer reply) {
-    if (capture != null) {
-      capture.onPart(0, reply.bytes(), 0, reply.size());
-    } else if (replies.isEmpty()) {
-      if (!isMuted()) {
-        replies.append(reply.bytes(), 0, reply.size());
-      }
-    } else {
-      PendingCommand placeholder = begin(Kind.READ, 0);
-      replies.hold(placeholder, reply.bytes(), 0, reply.size());
-      enforceOutputLimit();
-    }
-    reply.clear();
+    output.reply(reply);
   }
 
   /** Returns whether the session belongs to the given event loop. */
@@ -469,26 +312,7 @@ public final class ProxySession implements SessionReads.Client {
 
   /** Sends a push message immediately, in any reply mode. */
   public void push(byte[] bytes, int from, int to) {
-    if (state.deliversReplies()) {
-      output.append(bytes, from, to);
-      if (exceedsPushLimit(output.queuedBytes())) {
-        output.close();
-      }
-    }
-  }
-
-  /** Sends a push message after the replies to all earlier commands. Clears the buffer. */
-  void pushAfterReplies(ReplyBuffer frame) {
-    if (replies.isEmpty()) {
-      push(frame.bytes(), 0, frame.size());
-    } else {
-      PendingCommand placeholder = core.pool().take(this, Kind.READ);
-      placeholder.length = 0;
-      replies.expect(placeholder);
-      replies.hold(placeholder, frame.bytes(), 0, frame.size());
-      enforceOutputLimit();
-    }
-    frame.clear();
+    output.push(bytes, from, to);
   }
 
   /** Sends an error reply after all earlier replies. The text starts with the error prefix. */
@@ -519,38 +343,16 @@ public final class ProxySession implements SessionReads.Client {
 
   private void afterReply() {
     if (replies.isEmpty()) {
-      awaitsReplies = false;
+      input.onAllAnswered();
       transaction.onAllAnswered();
       if (!state.startsCommands()) {
         finishClosing();
         unlistIfFinished();
       }
     }
-    if (batch != null && !mustPause()) {
-      scheduleResume();
-    }
-    enforceOutputLimit();
+    input.resumeIfPossible();
+    output.enforceOutputLimit();
   }
-
-  /** Applies {@code client-output-buffer-limit pubsub} to unread messages. */
-  boolean exceedsPushLimit(long bytes) {
-    return outputWatch.exceeded(core.outputLimits().pubsub(), bytes, 0, core.nowMs());
-  }
-
-  private void enforceOutputLimit() {
-    long bytes = replies.heldBytes() + output.queuedBytes();
-    ReaderLimit limit = core.outputLimits().normal();
-    boolean isExceeded =
-        isSubscriber()
-            ? exceedsPushLimit(bytes)
-            : limit.isSet() && outputWatch.exceeded(limit, bytes, 0, core.nowMs())
-                || limit.hardBytes() == 0 && bytes > MAX_OUTPUT_BYTES;
-    if (isExceeded && state.deliversReplies()) {
-      output.close();
-    }
-  }
-
-  // ---- handoff to another process
 
   /** Returns whether {@link SessionSnapshot} can describe the session once it is quiescent. */
   public boolean supportsHandoff() {
@@ -560,8 +362,8 @@ public final class ProxySession implements SessionReads.Client {
         && !info.isTracking()
         && state.startsCommands()
         && !closeAfterCommand
-        && protocolError == null
-        && replyMode == ReplyMode.ON;
+        && !input.hasProtocolError()
+        && output.replyMode() == ReplyMode.ON;
   }
 
   /** Returns whether the client has no open transaction, watched keys or blocked command. */
@@ -569,19 +371,9 @@ public final class ProxySession implements SessionReads.Client {
     return blockedCommands == 0 && transaction.isIdle();
   }
 
-  // ---- closing
-
   /** Reports a protocol error after the replies to earlier commands, then closes the session. */
   public void onProtocolError(String message) {
-    protocolError = message;
-    if (batch == null) {
-      closeWithProtocolError();
-    }
-  }
-
-  private void closeWithProtocolError() {
-    error("ERR " + protocolError);
-    closeAfterReplies();
+    input.onProtocolError(message);
   }
 
   /** Starts no more commands, and closes the connection after all replies have been sent. */
@@ -595,7 +387,7 @@ public final class ProxySession implements SessionReads.Client {
   /** Closes the connection immediately. */
   public void closeNow() {
     stopStartingCommands();
-    output.close();
+    socket.close();
   }
 
   private void stopStartingCommands() {
@@ -607,7 +399,7 @@ public final class ProxySession implements SessionReads.Client {
   /** Completes the close after the last reply. */
   private void finishClosing() {
     if (state == SessionState.CLOSING) {
-      output.closeAfterOutput();
+      socket.closeAfterOutput();
     } else if (state == SessionState.DRAINING) {
       releaseResources();
     }
@@ -630,7 +422,7 @@ public final class ProxySession implements SessionReads.Client {
 
   private void closeBlockedClient() {
     releaseResources();
-    output.closeAfterOutput();
+    socket.closeAfterOutput();
   }
 
   @Override
@@ -682,20 +474,20 @@ public final class ProxySession implements SessionReads.Client {
    */
   public void onClosed() {
     info.gone = true;
-    if (!inputEnded || batch == null && replies.isEmpty()) {
+    if (!inputEnded || !isPaused() && replies.isEmpty()) {
       releaseResources();
       return;
     }
     if (state.deliversReplies()) {
       transitionTo(state.startsCommands() ? SessionState.DISCONNECTED : SessionState.DRAINING);
     }
-    scheduleResume();
+    input.scheduleResume();
   }
 
   /** Enters CLOSED and releases everything held for the client. It may run more than once. */
   private void releaseResources() {
     transitionTo(SessionState.CLOSED);
-    batch = null;
+    input.discard();
     if (blockedCommands > 0) {
       core.cancelClientWaits(this);
     }

@@ -28,14 +28,14 @@ public final class PublishOrder {
    * permit covers the client's whole batch.
    */
   public boolean mayPublish(ProxySession session, int shard) {
-    if (session.hasPublishPermit(shard)) {
+    if (session.input.hasPublishPermit(shard)) {
       return true;
     }
     List<? extends SiblingLoop> others = shell.siblingLoops();
     if (others.isEmpty() && core.shard(shard).subscriptions().isSettled()) {
       return true;
     }
-    session.awaitPublishPermit();
+    session.input.awaitPublishPermit();
     roundOf(shard).clients.add(session);
     shell.scheduleFlush();
     return false;
@@ -94,7 +94,7 @@ public final class PublishOrder {
 
     private void settled() {
       if (--missing == 0) {
-        clients.forEach(client -> client.grantPublishPermit(shard));
+        clients.forEach(client -> client.input.grantPublishPermit(shard));
         tasks.forEach(Runnable::run);
       }
     }

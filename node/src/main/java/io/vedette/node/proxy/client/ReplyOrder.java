@@ -137,8 +137,4 @@ final class ReplyOrder {
     }
     heldBytes = 0;
   }
-
-  boolean isClosed() {
-    return closed;
-  }
 }

@@ -42,9 +42,6 @@ final class ForwardedTransaction {
   private static final long FIRST_PAUSE_MS = 2;
   private static final long MAX_PAUSE_MS = 50;
   private static final long NEVER = Long.MAX_VALUE;
-  private static final String EARLIER_RELEASE =
-      ProxyCommands.AGAIN
-          + " The cross-shard command was not executed: a master runs an earlier release.";
 
   private enum State {
     WAITING,
@@ -218,8 +215,6 @@ final class ForwardedTransaction {
       submit(
           core.shardNamed(error.substring(ProxyCommands.REDIRECT.length() + 1))
               .orElseGet(this::shardOfFirstKey));
-    } else if (kind == ShardError.UNSUPPORTED) {
-      retry(EARLIER_RELEASE);
     } else if (kind.isRetryable(true) && !hasWaitedForMaster) {
       retry(error);
     } else if (kind.isRetryable(commands.writes()) && !hasWaitedForMaster) {

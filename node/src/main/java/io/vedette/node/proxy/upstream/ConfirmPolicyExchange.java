@@ -77,7 +77,7 @@ final class ConfirmPolicyExchange {
       return isAccepted;
     }
     String query = QUERIES.get(answeredCount++);
-    // A plain Redis server knows no VEDETTE command, and earlier releases know only some.
+    // A plain Redis server knows no VEDETTE command, and release 0.4 lacks LIMITS and HANDOVER.
     if (!isAccepted && ShardError.of(bytes, from, to) != ShardError.UNSUPPORTED) {
       return false;
     }

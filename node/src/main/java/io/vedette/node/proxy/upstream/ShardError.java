@@ -35,7 +35,7 @@ public enum ShardError {
   UNKNOWN(Retry.IF_READ, "UNKNOWN "),
   UNBLOCKED(Retry.IF_READ, "UNBLOCKED"),
 
-  /** The shard runs an earlier release, or is a plain Redis server. */
+  /** The shard runs release 0.4, or is a plain Redis server. */
   UNSUPPORTED(Retry.NEVER, "ERR unknown "),
   EXEC_ABORT(Retry.NEVER, "EXECABORT"),
   /** Any other error, or no error. */

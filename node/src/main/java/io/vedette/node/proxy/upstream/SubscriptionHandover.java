@@ -18,7 +18,7 @@ final class SubscriptionHandover {
 
   private final UpstreamContext core;
 
-  /** Whether the connected master reports handovers, which earlier releases do not. */
+  /** Whether the connected master reports handovers, which release 0.4 does not. */
   private boolean isSupported;
 
   /** Whether the connected master has sent its last message. */

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.pubsub;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 import io.vedette.store.channel.PubSubFrames;
+import io.vedette.store.channel.PubSubHelp;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
@@ -14,18 +15,6 @@ import java.util.List;
 
 /** Implements SUBSCRIBE, PUBLISH, PUBSUB and related commands. */
 public final class PubSubCommands {
-  public static final List<String> HELP =
-      List.of(
-          "CHANNELS [<pattern>]",
-          "    Return the channels that have subscribers and match <pattern> (default: all).",
-          "NUMPAT",
-          "    Return the number of patterns that have subscribers.",
-          "NUMSUB [<channel> ...]",
-          "    Return the number of subscribers of each channel, excluding pattern subscriptions.",
-          "SHARDCHANNELS [<pattern>]",
-          "    Return the shard channels that have subscribers and match <pattern> (default: all).",
-          "SHARDNUMSUB [<shardchannel> ...]",
-          "    Return the number of subscribers of each shard channel.");
 
   private final PubSub pubSub;
 
@@ -51,7 +40,7 @@ public final class PubSubCommands {
         .register(
             "pubsub|numpat", x -> x.reply().integer(pubSub.index().names(ChannelKind.PATTERN)))
         .register("vedette|hearers", PubSubCommands::setSubscriberCount)
-        .register("pubsub|help", HelpText.handler(HELP.toArray(String[]::new)));
+        .register("pubsub|help", HelpText.handler(PubSubHelp.LINES.toArray(String[]::new)));
   }
 
   private void subscribe(Execution x, ChannelKind kind) {

@@ -29,8 +29,6 @@ import java.util.Set;
  * it while no client uses tracking. Confined to the shard's thread.
  */
 public final class CacheInvalidation implements ChangeListener {
-  /** The channel on which a RESP2 REDIRECT target receives invalidations. */
-  public static final String CHANNEL = "__redis__:invalidate";
 
   /** The maximum number of keys evicted from the tracking table in one step. */
   private static final int FORGOTTEN_AT_ONCE = 1000;
@@ -273,7 +271,7 @@ public final class CacheInvalidation implements ChangeListener {
     }
     frame.array(3);
     frame.bulk("message");
-    frame.bulk(CHANNEL);
+    frame.bulk(TrackingReplies.INVALIDATION_CHANNEL);
     return true;
   }
 

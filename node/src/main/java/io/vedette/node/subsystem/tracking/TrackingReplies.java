@@ -12,6 +12,9 @@ import java.util.List;
  * Null stands for a client without tracking.
  */
 public final class TrackingReplies {
+  /** The channel on which a RESP2 REDIRECT target receives invalidations. */
+  public static final String INVALIDATION_CHANNEL = "__redis__:invalidate";
+
   private TrackingReplies() {}
 
   /**

@@ -111,7 +111,7 @@ class QueuedCommandsTest {
     client.session.push(frame.bytes(), 0, frame.size());
     frame.clear();
     frame.simple("behind");
-    client.session.pushAfterReplies(frame);
+    client.session.output.pushAfterReplies(frame);
     proxy.link(0).reply(":7");
     assertThat(client.replies()).isEqualTo("+now|*2|+OK|:7|+behind");
   }

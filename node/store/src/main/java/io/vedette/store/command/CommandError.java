@@ -6,6 +6,10 @@ import java.util.Locale;
 
 /** Thrown by a command handler to send an error reply to the client. */
 public final class CommandError extends ErrorReply {
+  /** SELECT's error for integers of more than 32 bits. */
+  public static final String BEYOND_INT =
+      "ERR value is out of range, value must between -2147483648 and 2147483647";
+
   private static final long serialVersionUID = 1L;
 
   public static final CommandError SYNTAX = new CommandError("ERR syntax error");

@@ -5,6 +5,7 @@ import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.wire.SentinelDirectory;
+import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.proxy.ProxyAccess;
 import io.vedette.node.proxy.ProxyConfig;
@@ -96,7 +97,8 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
             0,
             1,
             CpuList.ANY,
-            SimClusterLayout.zoneOf(host()));
+            SimClusterLayout.zoneOf(host()),
+            DatabaseSettings::nameOf);
     sessions.clear();
     topology = Topology.none();
     isFlushScheduled = false;

@@ -1,11 +1,11 @@
 package io.vedette.node.proxy.upstream;
 
 /** Accounts for one upstream connection's share of the {@link FailoverBufferLimit}. */
-final class FailoverBuffer {
+final class FailoverBufferQuota {
   private final FailoverBufferLimit parking;
   private long bytes;
 
-  FailoverBuffer(FailoverBufferLimit parking) {
+  FailoverBufferQuota(FailoverBufferLimit parking) {
     this.parking = parking;
   }
 
