@@ -74,7 +74,7 @@ public final class BackgroundScheduler {
     }
   }
 
-  sealed interface Message extends SubsystemMessage {
+  public sealed interface Message extends SubsystemMessage {
     @Override
     default boolean accessesData() {
       return true;
@@ -94,7 +94,7 @@ public final class BackgroundScheduler {
   private boolean isTimerArmed;
   private long creditNs;
 
-  BackgroundScheduler(ShardClock clock, ShardRuntime.Timer timer, MessageRouter messages) {
+  public BackgroundScheduler(ShardClock clock, ShardRuntime.Timer timer, MessageRouter messages) {
     this.clock = clock;
     this.timer = timer;
     messages.register(Message.class, this::on);
@@ -126,7 +126,7 @@ public final class BackgroundScheduler {
     }
   }
 
-  boolean hasWork() {
+  public boolean hasWork() {
     return !queue.isEmpty();
   }
 
@@ -135,7 +135,7 @@ public final class BackgroundScheduler {
    *
    * @return whether any slice ran
    */
-  boolean afterClientWork(long startedNs) {
+  public boolean afterClientWork(long startedNs) {
     long nowNs = clock.monotonicNs();
     double share = 0;
     for (Job job : queue) {

@@ -98,7 +98,7 @@ public final class BlockedClientHandler {
   }
 
   /** Blocks a proxied command without blocking the shared connection. */
-  void blockProxied(
+  public void blockProxied(
       Session connection,
       long id,
       CommandBatch batch,
@@ -113,7 +113,7 @@ public final class BlockedClientHandler {
   }
 
   /** Blocks a direct client, including its later commands. */
-  void blockClient(
+  public void blockClient(
       Session session, CommandBatch batch, int command, CommandSpec spec, KeyWait wait) {
     boolean muted = session.replyMode() != ReplyMode.ON;
     BlockedClient client =
@@ -135,19 +135,19 @@ public final class BlockedClientHandler {
   }
 
   /** Expires overdue offers. Call {@link #serve} afterward. */
-  void tick() {
+  public void tick() {
     blocked.offers().tick(clock.monotonicMs());
     blocked.signalPolled();
     retryLockedOut();
   }
 
   /** Whether {@link #serve} has something to do. */
-  boolean hasWork() {
+  public boolean hasWork() {
     return blocked.hasReady() && !serving;
   }
 
   /** Serves the clients whose keys are ready. Call it after each command or transaction. */
-  void serve() {
+  public void serve() {
     if (copy.holdsCommands() || copy.holdsWrites()) {
       return;
     }
@@ -161,7 +161,7 @@ public final class BlockedClientHandler {
   }
 
   /** Makes the next {@link #serve} retry the clients that waited for a lock. */
-  void retryLockedOut() {
+  public void retryLockedOut() {
     if (!lockedOut.isEmpty()) {
       lockedOut.forEach(blocked::signalKeysOf);
       lockedOut.clear();
@@ -285,7 +285,7 @@ public final class BlockedClientHandler {
   }
 
   /** Handles {@link ShardMessage.BlockTimeout}, unless its timer has been replaced. */
-  void onTimeout(long deadlineMs) {
+  public void onTimeout(long deadlineMs) {
     if (deadlineMs == armedForMs) {
       endOverdue();
     }

@@ -143,21 +143,21 @@ public final class ClientInputQueue {
   }
 
   /** Returns the batch whose commands are next, or null. */
-  CommandBatch current() {
+  public CommandBatch current() {
     return batches.peek();
   }
 
   /** Returns the index of the next command in {@link #current}. */
-  int nextCommand() {
+  public int nextCommand() {
     return nextCommand;
   }
 
-  void advance() {
+  public void advance() {
     nextCommand++;
   }
 
   /** Removes and recycles the current batch. */
-  void finish() {
+  public void finish() {
     CommandBatch batch = batches.poll();
     session.inputBytes(session.inputBytes() - batch.receivedBytes());
     // The commands that were handed over count as executed.
@@ -166,7 +166,7 @@ public final class ClientInputQueue {
   }
 
   /** Returns the protocol error that follows the batches, or null. */
-  String violation() {
+  public String violation() {
     return violation;
   }
 }

@@ -63,19 +63,19 @@ public final class ClientPause {
   }
 
   /** Ends the pause if it has expired. */
-  void tick() {
+  public void tick() {
     if (active && clock.monotonicMs() >= untilMs) {
       end();
     }
   }
 
   /** Whether all commands of clients wait. */
-  boolean holdsAll() {
+  public boolean holdsAll() {
     return active && all;
   }
 
   /** Returns whether writes and Pub/Sub messages are paused. */
-  boolean holdsWrites() {
+  public boolean holdsWrites() {
     return active;
   }
 }

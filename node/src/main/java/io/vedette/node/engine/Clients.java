@@ -64,7 +64,7 @@ public final class Clients {
     leaving.accept(session);
   }
 
-  void onConnected(ClientInputQueue client) {
+  public void onConnected(ClientInputQueue client) {
     stats.recordConnection();
     String refusal = refusal(client.session());
     if (refusal != null) {
@@ -93,7 +93,7 @@ public final class Clients {
    *
    * @param nowMs Unix time
    */
-  void closeIdleAndSlow(long nowMs) {
+  public void closeIdleAndSlow(long nowMs) {
     for (ClientInputQueue client : List.copyOf(byId.values())) {
       Session session = client.session();
       boolean idle =
@@ -109,13 +109,13 @@ public final class Clients {
   }
 
   /** Closes the client's connection if it is over its hard limit for replies. */
-  void closeIfTooSlow(ClientInputQueue client, long nowMs) {
+  public void closeIfTooSlow(ClientInputQueue client, long nowMs) {
     if (isTooSlow(client, nowMs)) {
       client.session().socket().abort();
     }
   }
 
-  boolean isOverHardLimit(Session session, long bytes) {
+  public boolean isOverHardLimit(Session session, long bytes) {
     long hardBytes = limitOf(session).hardBytes();
     return hardBytes > 0 && bytes > hardBytes;
   }
@@ -139,7 +139,7 @@ public final class Clients {
   }
 
   /** Marks the connection as closed and returns the client. Its pending commands still run. */
-  ClientInputQueue onDisconnected(ClientInputQueue client) {
+  public ClientInputQueue onDisconnected(ClientInputQueue client) {
     client.closed();
     if (!client.hasEnded() || client.isGone() || client.isDone()) {
       forget(client);
@@ -152,7 +152,7 @@ public final class Clients {
    * Removes a client that has ended its input or must close, once its commands have run. It stays
    * listed until its replies are sent, but gets no new messages.
    */
-  void leaveIfDone(ClientInputQueue client) {
+  public void leaveIfDone(ClientInputQueue client) {
     boolean leaves = client.hasEnded() || client.session().closeAfterReply();
     if (!leaves || client.isGone() || !client.isDone()) {
       return;
@@ -176,7 +176,7 @@ public final class Clients {
   /**
    * Closes the session's connection if it is over its hard limit, or too long over its soft one.
    */
-  void closeIfTooSlow(Session session, long nowMs) {
+  public void closeIfTooSlow(Session session, long nowMs) {
     ClientInputQueue client = byId.get(session.id());
     if (client != null) {
       closeIfTooSlow(client, nowMs);
@@ -257,7 +257,7 @@ public final class Clients {
   }
 
   /** Returns the clients that have pending work and are not blocked. */
-  List<ClientInputQueue> stalled() {
+  public List<ClientInputQueue> stalled() {
     return byId.values().stream().filter(ClientInputQueue::isStalled).toList();
   }
 
@@ -298,7 +298,7 @@ public final class Clients {
   }
 
   /** Returns the session with this ID; null if it can no longer receive messages. */
-  Session session(long id) {
+  public Session session(long id) {
     ClientInputQueue client = byId.get(id);
     return client == null || client.isGone() ? null : client.session();
   }
@@ -309,7 +309,7 @@ public final class Clients {
   }
 
   /** All connections as CLIENT shows them: clients, and the master; in order of their ids. */
-  Collection<Session> connections() {
+  public Collection<Session> connections() {
     if (master == null) {
       return sessions();
     }

@@ -76,7 +76,7 @@ public final class CommandInvoker {
   }
 
   /** Returns whether data has changed since the previous call, and clears the flag. */
-  boolean takeWrote() {
+  public boolean takeWrote() {
     boolean taken = wrote;
     wrote = false;
     return taken;
@@ -86,26 +86,26 @@ public final class CommandInvoker {
    * Returns and resets the stream offset up to which the replies since the previous call expose
    * unconfirmed changes; {@link Durability#NOTHING} if they expose none.
    */
-  long takeExposedOffset() {
+  public long takeExposedOffset() {
     long taken = shown;
     shown = Durability.NOTHING;
     return taken;
   }
 
-  void shown(long now) {
+  public void shown(long now) {
     shown = now;
   }
 
-  void wrote(boolean now) {
+  public void wrote(boolean now) {
     wrote = now;
   }
 
-  CommandObserver observer() {
+  public CommandObserver observer() {
     return observer;
   }
 
   /** Whether a write is being executed. */
-  boolean isWriting() {
+  public boolean isWriting() {
     return writing;
   }
 
@@ -222,7 +222,7 @@ public final class CommandInvoker {
   }
 
   /** Counts and logs an effect that was computed on another shard and applied here. */
-  void logApplied(int database, CommandBatch batch, int command) {
+  public void logApplied(int database, CommandBatch batch, int command) {
     stats.recordChanges(1);
     int start = batch.rawStart(command);
     stream.append(database, batch.bytes(), start, batch.rawEnd(command) - start);
@@ -246,7 +246,7 @@ public final class CommandInvoker {
   }
 
   /** Returns the expiry of keys that clients wrote to this replica, which no master will delete. */
-  ReplicaExpiry replicaExpiry() {
+  public ReplicaExpiry replicaExpiry() {
     return replicaExpiry;
   }
 }

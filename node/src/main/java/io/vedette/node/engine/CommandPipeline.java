@@ -53,15 +53,15 @@ public final class CommandPipeline implements Subsystem {
     return blocking;
   }
 
-  ReplyRecorder replyRecorder() {
+  public ReplyRecorder replyRecorder() {
     return replyRecorder;
   }
 
-  CommandPreconditions preconditions() {
+  public CommandPreconditions preconditions() {
     return preconditions;
   }
 
-  TransactionHooks transactions() {
+  public TransactionHooks transactions() {
     return transactions;
   }
 

@@ -62,7 +62,7 @@ public final class CommandPreconditions {
   }
 
   /** Whether the command may append to the replication log if it is executed now. */
-  static boolean mayReplicate(Session session, CommandSpec spec) {
+  public static boolean mayReplicate(Session session, CommandSpec spec) {
     Transaction transaction = session.transaction();
     if (spec == null || transaction == null) {
       return spec != null && spec.mayReplicate();
@@ -71,7 +71,7 @@ public final class CommandPreconditions {
   }
 
   /** Whether the command may return data without being a write. Scripts and EXEC may. */
-  static boolean mayReadKeys(CommandSpec spec) {
+  public static boolean mayReadKeys(CommandSpec spec) {
     return spec != null && (spec.has(CommandFlag.READONLY) || spec.runsScript());
   }
 
@@ -128,7 +128,7 @@ public final class CommandPreconditions {
   /**
    * Returns the error for a queued command that its user is no longer permitted to run, or null.
    */
-  String refusalAtExec(CommandSpec spec, Session session, CommandBatch batch, int command) {
+  public String refusalAtExec(CommandSpec spec, Session session, CommandBatch batch, int command) {
     AclDenial denial = access.denial(session, spec, batch, command);
     if (denial == null) {
       return null;

@@ -8,13 +8,13 @@ import java.nio.charset.StandardCharsets;
  * request with commands in its body to an internal port. A {@code POST} or {@code Host:} command
  * closes the connection.
  */
-final class CrossProtocolDetector {
+public final class CrossProtocolDetector {
   private static final byte[] POST = "post".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] HOST = "host:".getBytes(StandardCharsets.US_ASCII);
 
   private CrossProtocolDetector() {}
 
-  static boolean isSuspected(CommandBatch batch, int command) {
+  public static boolean isSuspected(CommandBatch batch, int command) {
     return is(POST, batch, command) || is(HOST, batch, command);
   }
 

@@ -12,7 +12,7 @@ import java.util.List;
  * Propagates expired keys and hash fields from a master as explicit deletions. Replicas and the
  * append-only file keep them until they receive the deletion.
  */
-final class ExpiryPropagation implements ExpiryListener {
+public final class ExpiryPropagation implements ExpiryListener {
   private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] DELETE_FIELDS = "HDEL".getBytes(StandardCharsets.US_ASCII);
@@ -22,7 +22,7 @@ final class ExpiryPropagation implements ExpiryListener {
   private final KeyspaceEvents events;
   private final TransactionHooks.Rollback speculation;
 
-  ExpiryPropagation(
+  public ExpiryPropagation(
       Keyspace keyspace,
       WriteStream stream,
       KeyspaceEvents events,

@@ -59,7 +59,7 @@ public final class HeldReplies {
   // ---- queries
 
   /** Whether any client's replies may have to wait for a confirmation. */
-  boolean isConfirming() {
+  public boolean isConfirming() {
     return confirmation.isOn();
   }
 
@@ -71,7 +71,8 @@ public final class HeldReplies {
    * @param shown the offset up to which the reply exposes other clients' changes
    * @param writtenOffset the end offset of the last write
    */
-  ConfirmPolicy requiredPolicy(Session client, boolean wrote, long shown, long writtenOffset) {
+  public ConfirmPolicy requiredPolicy(
+      Session client, boolean wrote, long shown, long writtenOffset) {
     if (!confirmation.isOn()) {
       return ConfirmPolicy.NO;
     }
@@ -89,12 +90,12 @@ public final class HeldReplies {
    * Returns the offset that a reply must wait for. The parameters are those of {@link
    * #requiredPolicy}.
    */
-  static long offset(boolean wrote, long shown, long writtenOffset) {
+  public static long offset(boolean wrote, long shown, long writtenOffset) {
     return wrote ? writtenOffset : Math.min(shown, writtenOffset);
   }
 
   /** Whether the log is fsynced on this copy up to the offset. */
-  boolean isDurable(long offset) {
+  public boolean isDurable(long offset) {
     return durableOffset >= offset;
   }
 
@@ -108,7 +109,7 @@ public final class HeldReplies {
   // ---- hold
 
   /** Holds the buffered replies until the log is safe up to the offset. */
-  void hold(
+  public void hold(
       ClientInputQueue client,
       ReplyBuffer reply,
       long offset,
@@ -119,7 +120,7 @@ public final class HeldReplies {
   }
 
   /** Holds a reply until the log is safe up to the offset. */
-  void hold(
+  public void hold(
       ClientInputQueue client,
       byte[] reply,
       int length,

@@ -9,7 +9,7 @@ import io.vedette.store.keyspace.Database;
  * than the cache, each lookup causes several cache misses; prefetching lets the misses of many
  * lookups overlap.
  */
-final class KeyPrefetcher {
+public final class KeyPrefetcher {
   /** Keys per prefetch: a power of two, small enough to stay in the CPU cache. */
   private static final int KEYS = 16;
 
@@ -28,14 +28,14 @@ final class KeyPrefetcher {
   private int touched;
 
   /** Called before each command. Periodically prefetches the keys of the next commands. */
-  void reached(CommandBatch batch, int command, Database data) {
+  public void reached(CommandBatch batch, int command, Database data) {
     if ((command & KEYS - 1) == 0 && batch.size() - command > 1 && data.size() >= MIN_SIZE) {
       touch(batch, command, Math.min(batch.size(), command + KEYS), data);
     }
   }
 
   /** Prefetches each command's first argument, which is harmless if it is not a key. */
-  void touch(CommandBatch batch, int from, int until, Database data) {
+  public void touch(CommandBatch batch, int from, int until, Database data) {
     for (int i = from; i < until; i++) {
       if (batch.argumentCount(i) > 1) {
         add(batch, i, 1, data);
@@ -45,7 +45,7 @@ final class KeyPrefetcher {
   }
 
   /** Prefetches the keys of a variadic command. */
-  void touch(CommandSpec spec, CommandBatch batch, int command, Database data) {
+  public void touch(CommandSpec spec, CommandBatch batch, int command, Database data) {
     if (spec.lastKey() != -1 || data.size() < MIN_SIZE) {
       return;
     }

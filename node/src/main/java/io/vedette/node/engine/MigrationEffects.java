@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
  * migrating slots. After a write that also depends on keys in other slots, it appends the resulting
  * values of the migrating keys. Replicas apply these too, which does not change their data.
  */
-final class MigrationEffects {
+public final class MigrationEffects {
   private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
 
   private final Keyspace keyspace;
@@ -29,19 +29,19 @@ final class MigrationEffects {
   /** Null unless slots are migrating away. */
   private SlotStreamFilter slots;
 
-  MigrationEffects(Keyspace keyspace, Commands commands, WriteStream stream) {
+  public MigrationEffects(Keyspace keyspace, Commands commands, WriteStream stream) {
     this.keyspace = keyspace;
     this.commands = commands;
     this.stream = stream;
   }
 
   /** Sets the slots that are migrating away; empty for none. */
-  void setMigratingSlots(SlotSet leaving) {
+  public void setMigratingSlots(SlotSet leaving) {
     slots = leaving.isEmpty() ? null : new SlotStreamFilter(leaving);
   }
 
   /** Whether an importing shard reads the stream and needs these additional records. */
-  boolean hasImporter() {
+  public boolean hasImporter() {
     return slots != null && stream.isMaster();
   }
 
@@ -68,7 +68,7 @@ final class MigrationEffects {
    *
    * @param effects the replicated effects; null if the command was replicated verbatim
    */
-  void explain(Execution x, ReplyBuffer effects) {
+  public void explain(Execution x, ReplyBuffer effects) {
     if (effects == null) {
       explain(x.session().db(), x.batch(), x.commandIndex(), x.spec());
     } else if (x.spec().keysIn(x.batch(), x.commandIndex(), 0).length > 1
@@ -92,7 +92,7 @@ final class MigrationEffects {
   }
 
   /** Appends the values of the migrating keys if the command also uses other slots. */
-  void explain(int database, CommandBatch batch, int command, CommandSpec spec) {
+  public void explain(int database, CommandBatch batch, int command, CommandSpec spec) {
     if (!spec.isWrite() || slots.share(batch, command, spec) != SlotStreamFilter.Share.MIXED) {
       return;
     }

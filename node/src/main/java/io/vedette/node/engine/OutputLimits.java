@@ -33,13 +33,13 @@ public record OutputLimits(ReaderLimit normal, ReaderLimit replica, ReaderLimit 
    * Returns the limit of a proxy's subscription connection. The proxy applies {@link #pubsub} to
    * each of its clients, so a burst or a large message closes only their connections.
    */
-  ReaderLimit sharedPubsub() {
+  public ReaderLimit sharedPubsub() {
     long hardBytes = pubsub.hardBytes() == 0 ? 0 : Math.max(pubsub.hardBytes(), SHARED_BYTES);
     return new ReaderLimit(hardBytes, pubsub.softBytes(), pubsub.softMs());
   }
 
   /** The limit of a connection; a replica's applies to its stream, a master's link has none. */
-  ReaderLimit of(ClientKind kind) {
+  public ReaderLimit of(ClientKind kind) {
     return switch (kind) {
       case NORMAL -> normal;
       case PUBSUB -> pubsub;

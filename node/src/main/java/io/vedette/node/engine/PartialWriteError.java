@@ -31,7 +31,7 @@ public final class PartialWriteError extends Error {
    *
    * @throws PartialWriteError if it may have changed data
    */
-  static String answerTo(CommandSpec spec, Throwable failure) {
+  public static String answerTo(CommandSpec spec, Throwable failure) {
     if (spec.isWrite()) {
       throw of(spec.name(), failure);
     }

@@ -39,7 +39,7 @@ public final class ProxiedUsers {
         }
       };
 
-  ProxiedUsers(Commands commands) {
+  public ProxiedUsers(Commands commands) {
     this.commands = commands;
   }
 
@@ -47,7 +47,8 @@ public final class ProxiedUsers {
    * Returns the command to execute. A wrapper is replaced by its inner command, which runs as the
    * named user.
    */
-  CommandSpec effectiveCommand(CommandSpec spec, Session session, CommandBatch batch, int command) {
+  public CommandSpec effectiveCommand(
+      CommandSpec spec, Session session, CommandBatch batch, int command) {
     if (!isWrapper(spec) || session.proxy() == null) {
       return spec;
     }

@@ -40,12 +40,12 @@ public final class PushMessages {
   }
 
   /** Sets the client whose commands are running; null for none. */
-  void running(Session session) {
+  public void running(Session session) {
     running = session;
   }
 
   /** Returns the client whose command is being executed, or null. */
-  Session running() {
+  public Session running() {
     return unblocking != null ? unblocking : running;
   }
 
@@ -53,22 +53,22 @@ public final class PushMessages {
    * Holds back the messages that a blocked client's command causes until {@link #sendDeferred}, so
    * that they follow its reply.
    */
-  void beginDeferring(Session blocked) {
+  public void beginDeferring(Session blocked) {
     unblocking = blocked;
   }
 
   /** Called before the reply is sent, because a reply to a proxy is itself a push message. */
-  void endDeferring() {
+  public void endDeferring() {
     unblocking = null;
   }
 
-  void sendDeferred() {
+  public void sendDeferred() {
     for (DeferredPush next = deferred.poll(); next != null; next = deferred.poll()) {
       push(next.session, next.bytes, 0, next.bytes.length);
     }
   }
 
-  boolean isRunning(Session session) {
+  public boolean isRunning(Session session) {
     return session == running;
   }
 
@@ -102,7 +102,7 @@ public final class PushMessages {
   }
 
   /** Appends the running client's push messages to its reply. */
-  void appendOwn(ReplyBuffer reply) {
+  public void appendOwn(ReplyBuffer reply) {
     if (!own.isEmpty()) {
       reply.raw(own.bytes(), 0, own.size());
       own.clear();
@@ -110,12 +110,12 @@ public final class PushMessages {
   }
 
   /** Returns whether a batch of replies exceeds the client's hard output limit. */
-  boolean isOverLimit(Session session, long bytes) {
+  public boolean isOverLimit(Session session, long bytes) {
     return bytes > WATCHED_BYTES && clients.isOverHardLimit(session, bytes);
   }
 
   /** Handles {@link ShardMessage.FlushPushes}. */
-  void flush() {
+  public void flush() {
     List<Session> sessions = unflushed;
     unflushed = new ArrayList<>();
     for (Session session : sessions) {

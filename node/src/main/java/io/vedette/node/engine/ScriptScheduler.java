@@ -122,7 +122,7 @@ public final class ScriptScheduler {
   }
 
   /** Handles {@link ShardMessage.ResumeScript}. */
-  void resume() {
+  public void resume() {
     spare = core.switchContext(spare);
     core.enter(client.session());
     client.session().markActive(clock.wallMs());

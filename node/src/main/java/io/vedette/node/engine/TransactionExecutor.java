@@ -10,14 +10,14 @@ import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
 
 /** Queues the commands after MULTI and executes them atomically for EXEC. */
-final class TransactionExecutor {
+public final class TransactionExecutor {
   private final CommandPreconditions preconditions;
   private final CommandInvoker invoker;
   private final TransactionHooks.Rollback speculation;
   private final WriteStream stream;
   private final CopyStats stats;
 
-  TransactionExecutor(CommandPipeline pipeline, WriteStream stream, CopyStats stats) {
+  public TransactionExecutor(CommandPipeline pipeline, WriteStream stream, CopyStats stats) {
     this.preconditions = pipeline.preconditions();
     this.invoker = pipeline.invoker();
     this.speculation = pipeline.transactions().rollback();
@@ -25,7 +25,7 @@ final class TransactionExecutor {
     this.stats = stats;
   }
 
-  static void queue(
+  public static void queue(
       Session session, CommandBatch batch, int command, CommandSpec spec, ReplyBuffer reply) {
     try {
       session.transaction().queue(spec, batch, command);
@@ -42,7 +42,7 @@ final class TransactionExecutor {
     }
   }
 
-  void run(Transaction transaction, Execution execution) {
+  public void run(Transaction transaction, Execution execution) {
     CommandBatch outerBatch = execution.batch();
     int outerCommand = execution.commandIndex();
     CommandSpec outerSpec = execution.spec();

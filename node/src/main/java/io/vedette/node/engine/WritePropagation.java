@@ -7,20 +7,21 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 
 /** Appends the changes of an executed command to the replication log. */
-final class WritePropagation {
+public final class WritePropagation {
   private final WriteStream stream;
   private final Commands commands;
   private final MigrationEffects migrationEffects;
   private final ReplyBuffer encoded = new ReplyBuffer();
 
-  WritePropagation(WriteStream stream, Commands commands, MigrationEffects migrationEffects) {
+  public WritePropagation(
+      WriteStream stream, Commands commands, MigrationEffects migrationEffects) {
     this.stream = stream;
     this.commands = commands;
     this.migrationEffects = migrationEffects;
   }
 
   /** Appends the command's effects, or the command itself if it has no explicit effects. */
-  void append(Execution execution) {
+  public void append(Execution execution) {
     Session session = execution.session();
     if (migrationEffects.hasImporter() && migrationEffects.isSplitMove(execution)) {
       migrationEffects.appendMove(execution);

@@ -44,12 +44,12 @@ public final class FamilyLatencies {
   }
 
   /** Counts all calls of a command. */
-  void count(CommandSpec spec, LatencyHistograms times) {
+  public void count(CommandSpec spec, LatencyHistograms times) {
     times.addTo(of(spec).counts, spec, HIGHEST_NS);
   }
 
   /** Adds the total execution time of a command. */
-  void took(CommandSpec spec, long nanos) {
+  public void took(CommandSpec spec, long nanos) {
     of(spec).nanos += nanos;
   }
 

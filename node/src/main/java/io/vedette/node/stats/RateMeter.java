@@ -21,7 +21,7 @@ public final class RateMeter {
     return Arrays.stream(perSecond).sum() / SAMPLES;
   }
 
-  void reset() {
+  public void reset() {
     Arrays.fill(perSecond, 0);
     sampled = 0;
   }

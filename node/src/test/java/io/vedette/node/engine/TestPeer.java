@@ -5,14 +5,14 @@ import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 
 /** A fake client connection that records its output and whether it was closed. */
-final class TestPeer implements ClientSocket {
-  final ClientInputQueue client;
-  String sent = "";
-  long untaken;
-  boolean closed;
-  boolean aborted;
+public final class TestPeer implements ClientSocket {
+  public final ClientInputQueue client;
+  public String sent = "";
+  public long untaken;
+  public boolean closed;
+  public boolean aborted;
 
-  TestPeer(long id, String address) {
+  public TestPeer(long id, String address) {
     client = new ClientInputQueue(new Session(id, address, "127.0.0.1:6379", 0, this), batch -> {});
   }
 

@@ -7,16 +7,16 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Which arguments neither SLOWLOG nor MONITOR shows, since they are or may be passwords. */
-final class SecretArguments {
+public final class SecretArguments {
   /** The placeholder for a secret argument. */
-  static final String REDACTED = "(redacted)";
+  public static final String REDACTED = "(redacted)";
 
   private static final Set<String> SETTINGS =
       Set.of("requirepass", "masterauth", "masteruser", "primaryauth", "primaryuser");
 
   private SecretArguments() {}
 
-  static boolean isSecret(CommandSpec spec, CommandBatch batch, int command, int argument) {
+  public static boolean isSecret(CommandSpec spec, CommandBatch batch, int command, int argument) {
     return switch (spec.name()) {
       case "auth" -> argument > 0;
       case "acl|setuser" -> argument > 1;
