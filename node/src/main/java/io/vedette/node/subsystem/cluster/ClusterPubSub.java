@@ -46,7 +46,7 @@ final class ClusterPubSub {
               + " bytes; use SPUBLISH for larger ones");
     }
     // A master's replicas get the message through the replication stream.
-    String only = replication.isMaster() ? "" : membership.node().name();
+    String only = replication.isReplica() ? membership.node().name() : "";
     Published message =
         new Published(membership.node().control(), membership.shard(), only, channel, payload);
     return () ->

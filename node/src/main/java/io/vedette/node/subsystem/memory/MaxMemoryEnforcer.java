@@ -207,7 +207,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   }
 
   private void evict() {
-    boolean replica = !stream.isMaster();
+    boolean replica = stream.isReplica();
     if (replica && settings.replicaIgnores || !replica && !keyspace.expiryPolicy().mayDelete()) {
       // Eviction is left to the master, or the replication log accepts no writes now.
       relieved();

@@ -103,7 +103,7 @@ public final class CopyShutdown {
   }
 
   private boolean replicasHaveAll() {
-    return !replication.isMaster() || replication.replicas().allHave(offset);
+    return replication.isReplica() || replication.replicas().allHave(offset);
   }
 
   /** Advances to the next step if possible. Call it after every message. */

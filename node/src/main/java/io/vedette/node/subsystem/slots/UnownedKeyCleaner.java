@@ -78,7 +78,7 @@ public final class UnownedKeyCleaner {
 
   /** Whether this copy may delete keys on its own and write that to the stream. */
   private boolean mayDelete() {
-    return stream.isMaster()
+    return !stream.isReplica()
         && copy.keyspace().expiryPolicy().mayDelete()
         && !scriptPaused.getAsBoolean();
   }

@@ -126,7 +126,7 @@ public final class TransactionSubsystem implements Subsystem {
         .register("vedette|locks", KeyReservations::announce)
         .register("vedette|reserve", reservations::reserve)
         .register("vedette|release", reservations::release);
-    new LegacyProxyCommands(context, participant).register(copy.commands());
+
     copy.messages().register(ProcessQueue.class, _ -> process());
     copy.clients().onLeave(input::onClosed);
     copy.clients().onLeave(context.watches::onClosed);
@@ -143,7 +143,7 @@ public final class TransactionSubsystem implements Subsystem {
   }
 
   private static byte[] login(Replication replication) {
-    return replication.handshake(0, SlotSet.NONE, "").login();
+    return replication.settings().handshake(replication.runId(), 0, SlotSet.NONE, "").login();
   }
 
   @Override
