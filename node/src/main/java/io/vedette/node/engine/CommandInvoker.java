@@ -20,6 +20,12 @@ import io.vedette.store.keyspace.ReplicaExpiry;
  * thread.
  */
 public final class CommandInvoker {
+  /** The error that replaces a reply that is too large. */
+  public static final String TOO_LARGE =
+      "ERR the command was executed, but its reply exceeds "
+          + ReplyBuffer.MAX_REPLY_BYTES
+          + " bytes or the available memory";
+
   /** The clock is read again after a timed command that takes at least this long. */
   private static final long SLOW_NS = 1_000_000;
 
@@ -70,7 +76,7 @@ public final class CommandInvoker {
   }
 
   /** Returns whether data has changed since the previous call, and clears the flag. */
-  boolean takeWrote() {
+  public boolean takeWrote() {
     boolean taken = wrote;
     wrote = false;
     return taken;
@@ -80,26 +86,26 @@ public final class CommandInvoker {
    * Returns and resets the stream offset up to which the replies since the previous call expose
    * unconfirmed changes; {@link Durability#NOTHING} if they expose none.
    */
-  long takeExposedOffset() {
+  public long takeExposedOffset() {
     long taken = shown;
     shown = Durability.NOTHING;
     return taken;
   }
 
-  void shown(long now) {
+  public void shown(long now) {
     shown = now;
   }
 
-  void wrote(boolean now) {
+  public void wrote(boolean now) {
     wrote = now;
   }
 
-  CommandObserver observer() {
+  public CommandObserver observer() {
     return observer;
   }
 
   /** Whether a write is being executed. */
-  boolean isWriting() {
+  public boolean isWriting() {
     return writing;
   }
 
@@ -216,7 +222,7 @@ public final class CommandInvoker {
   }
 
   /** Counts and logs an effect that was computed on another shard and applied here. */
-  void logApplied(int database, CommandBatch batch, int command) {
+  public void logApplied(int database, CommandBatch batch, int command) {
     stats.recordChanges(1);
     int start = batch.rawStart(command);
     stream.append(database, batch.bytes(), start, batch.rawEnd(command) - start);
@@ -240,7 +246,7 @@ public final class CommandInvoker {
   }
 
   /** Returns the expiry of keys that clients wrote to this replica, which no master will delete. */
-  ReplicaExpiry replicaExpiry() {
+  public ReplicaExpiry replicaExpiry() {
     return replicaExpiry;
   }
 }
