@@ -1,6 +1,5 @@
 package io.vedette.store.keyspace;
 
-
 /** Deletes and reports the expired keys of one database, as far as the expiry policy allows. */
 final class KeyExpiry {
   private final Keyspace keyspace;
