@@ -21,6 +21,7 @@
     <module>protocol/http</module>
     <module>node/store</module>
     <module>node/lua</module>
+    <module>node/proxy</module>
     <module>node</module>
     <module>sentinel/backup</module>
     <module>sentinel</module>

@@ -13,7 +13,7 @@ class LayerTest {
             "java.util.Arrays",
             "io.vedette.store.keyspace.Segment",
             "io.vedette.store.type.string.GetCommands",
-            "io.vedette.node.engine.CommandInvoker");
+            "io.vedette.node.engine.execution.CommandInvoker");
     assertThat(Layer.of(classes, false)).isEqualTo(Layer.KEY_SPACE);
   }
 
@@ -35,7 +35,7 @@ class LayerTest {
   void everyClassOfTheCommandPathIsOfSomeLayer() {
     for (String name :
         List.of(
-            io.vedette.node.engine.ShardCore.class.getName(),
+            io.vedette.node.engine.dispatch.ShardCore.class.getName(),
             io.vedette.node.log.ReplicationLog.class.getName(),
             io.vedette.store.keyspace.Database.class.getName(),
             io.vedette.transport.ReceiveBuffers.class.getName())) {

@@ -19,6 +19,7 @@ final class PurePackages {
           "io.vedette.protocol.command",
           "io.vedette.protocol.confirm",
           "io.vedette.protocol.slot",
+          "io.vedette.protocol.stats",
           "io.vedette.protocol.topology",
           "io.vedette.protocol.psync",
           "io.vedette.protocol.rdb",

@@ -1,7 +1,7 @@
 package io.vedette.node.copy;
 
-import io.vedette.node.engine.CommandPipeline;
 import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.execution.CommandPipeline;
 import io.vedette.node.subsystem.acl.AccessSubsystem;
 import io.vedette.node.subsystem.aof.AofSubsystem;
 import io.vedette.node.subsystem.client.ClientSubsystem;

@@ -1,11 +1,11 @@
 package io.vedette.node.copy;
 
 import io.vedette.control.message.CopyRole;
-import io.vedette.node.engine.CopyState;
-import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.SlotGuard;
 import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.admission.CopyState;
+import io.vedette.node.engine.admission.SlotGuard;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.aof.AppendOnlyFile;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
 import io.vedette.node.subsystem.control.CopyRoleController;

@@ -8,7 +8,10 @@ public interface CopyHost {
   /** Called when the copy has loaded its files and starts serving. */
   void onServing();
 
-  /** The copy has handled {@link ShardMessage.Retire}, so its port may close. */
+  /**
+   * The copy has handled {@link io.vedette.node.engine.runtime.ShardMessage.Retire}, so its port
+   * may close.
+   */
   void onRetired();
 
   /** Reports a fatal error with a message for the operator. */

@@ -1,5 +1,8 @@
 package io.vedette.node.engine;
 
+import io.vedette.node.engine.client.ClientInputQueue;
+import io.vedette.node.engine.client.Clients;
+import io.vedette.node.engine.reply.PushMessages;
 import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import java.util.Collection;

@@ -1,6 +1,16 @@
 package io.vedette.node.engine;
 
 import io.vedette.auth.login.Authenticator;
+import io.vedette.node.engine.admission.CopyState;
+import io.vedette.node.engine.admission.CrossProtocolWarning;
+import io.vedette.node.engine.client.ClientPolicy;
+import io.vedette.node.engine.client.Clients;
+import io.vedette.node.engine.reply.HeldReplies;
+import io.vedette.node.engine.reply.PushMessages;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
+import io.vedette.node.engine.runtime.MessageRouter;
+import io.vedette.node.engine.runtime.ShardClock;
+import io.vedette.node.engine.runtime.ShardRuntime;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.store.command.Commands;

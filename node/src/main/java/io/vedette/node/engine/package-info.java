@@ -1,14 +1,18 @@
 /**
- * The command execution engine of a shard copy. It runs clients' commands against the keyspace,
- * appends writes to the replication stream and sends the replies, all on one thread.
+ * The command execution engine of a shard copy, which runs on one thread. A command passes through
+ * the subpackages in this order:
  *
- * <p>Start with {@link io.vedette.node.engine.ShardMessageHandler}, which receives every message,
- * and follow a command through {@link io.vedette.node.engine.ShardCore}, {@link
- * io.vedette.node.engine.CommandPreconditions} and {@link io.vedette.node.engine.CommandInvoker}.
- * {@link io.vedette.node.engine.HeldReplies} delays replies until their writes are durable or
- * confirmed.
+ * <ol>
+ *   <li>{@code socket} parses it.
+ *   <li>{@code client} queues it.
+ *   <li>{@code dispatch} decides when it runs.
+ *   <li>{@code admission} checks whether it may run.
+ *   <li>{@code execution} calls its handler; {@code blocking} tracks it if it waits for keys.
+ *   <li>{@code propagation} appends its writes to the replication stream.
+ *   <li>{@code reply} holds its reply until the writes are durable or confirmed.
+ * </ol>
  *
- * <p>Every other feature is a {@link io.vedette.node.engine.Subsystem}, which the engine knows only
- * through interfaces. Subsystems share a {@link io.vedette.node.engine.ShardCopyContext}.
+ * <p>Every other feature is a {@link io.vedette.node.engine.Subsystem}. This package defines the
+ * lifecycle of subsystems and the {@link io.vedette.node.engine.ShardCopyContext} that they share.
  */
 package io.vedette.node.engine;

@@ -11,9 +11,9 @@ import java.util.List;
  *
  * <p>An offset counts the bytes written since the history began. Bytes stay in memory while they
  * are within the last {@code backlogBytes} or a {@link LogReader} still needs them; {@link
- * ReaderLimit} bounds a reader's lag. With no readers and {@linkplain #keepsBacklog no backlog},
- * bytes are only counted. Memory chunks are reused, so an append is only a copy. Large values are
- * shared instead of copied.
+ * io.vedette.store.client.ReaderLimit} bounds a reader's lag. With no readers and {@linkplain
+ * #keepsBacklog no backlog}, bytes are only counted. Memory chunks are reused, so an append is only
+ * a copy. Large values are shared instead of copied.
  *
  * <p>The log inserts {@code SELECT} when the database changes, and {@code MULTI} and {@code EXEC}
  * around the writes of a transaction. Confined to the shard's thread.

@@ -2,7 +2,7 @@ package io.vedette.node.metrics;
 
 import io.vedette.http.metrics.JvmMetrics;
 import io.vedette.http.metrics.MetricSet;
-import io.vedette.node.engine.BackgroundScheduler;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.stats.CommandStats;
 import io.vedette.node.stats.KeyCount;
 import io.vedette.node.stats.ReplicaPosition;

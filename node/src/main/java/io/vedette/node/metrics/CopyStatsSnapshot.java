@@ -1,14 +1,15 @@
 package io.vedette.node.metrics;
 
+import io.vedette.http.metrics.FamilyLatencies;
 import io.vedette.node.stats.CommandStats;
 import io.vedette.node.stats.HotKeys;
 import io.vedette.node.stats.KeyCount;
-import io.vedette.node.stats.LatencyHistograms;
 import io.vedette.node.stats.RecentStats;
 import io.vedette.node.stats.ReplicaPosition;
 import io.vedette.node.stats.SlowCommand;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.stats.LatencyHistograms;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;

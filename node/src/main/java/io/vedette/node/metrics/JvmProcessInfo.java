@@ -1,9 +1,9 @@
 package io.vedette.node.metrics;
 
-import io.vedette.node.machine.OsName;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.runtime.Release;
 import io.vedette.runtime.process.CpuTimes;
+import io.vedette.runtime.process.OsName;
 import io.vedette.runtime.service.Supervision;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.vedette.node.metrics;
 
-import io.vedette.node.engine.BackgroundScheduler;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.stats.RecentStats;
 import io.vedette.node.stats.SlowCommand;
 import io.vedette.runtime.config.ConfigTokenizer;

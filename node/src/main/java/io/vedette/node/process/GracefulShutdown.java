@@ -1,7 +1,7 @@
 package io.vedette.node.process;
 
-import io.vedette.node.engine.ShardInbox;
-import io.vedette.node.engine.ShardMessage;
+import io.vedette.node.engine.runtime.ShardInbox;
+import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.node.subsystem.shutdown.CopyShutdown;
 import io.vedette.node.subsystem.shutdown.ShutdownCoordinator;
 import io.vedette.node.subsystem.shutdown.ShutdownMessage;

@@ -1,6 +1,6 @@
 package io.vedette.node.process;
 
-import io.vedette.node.engine.ShardInbox;
+import io.vedette.node.engine.runtime.ShardInbox;
 import java.io.IOException;
 
 /**

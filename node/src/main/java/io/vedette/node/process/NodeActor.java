@@ -22,7 +22,7 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.wire.SentinelDirectory;
-import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.control.CopyControlMessage;
 import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;

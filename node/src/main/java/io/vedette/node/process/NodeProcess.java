@@ -26,7 +26,7 @@ import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.copy.DatabaseSettings;
-import io.vedette.node.engine.ShardActor;
+import io.vedette.node.engine.dispatch.ShardActor;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.proxy.ProxyActor;
 import io.vedette.node.subsystem.acl.AccessDirectives;

@@ -10,12 +10,12 @@ import io.vedette.node.copy.CopyEnvironment;
 import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.CopyHost;
 import io.vedette.node.engine.CopySettings;
-import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.ShardMessageHandler;
-import io.vedette.node.engine.ShardRunner;
-import io.vedette.node.engine.ShardRuntime;
+import io.vedette.node.engine.dispatch.ShardMessageHandler;
+import io.vedette.node.engine.dispatch.ShardRunner;
 import io.vedette.node.engine.loop.EventLoops;
+import io.vedette.node.engine.runtime.ShardClock;
+import io.vedette.node.engine.runtime.ShardRuntime;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.engine.socket.ShardPort;
 import io.vedette.node.metrics.JvmProcessInfo;
@@ -114,7 +114,7 @@ public final class ShardCopyLauncher {
 
   /**
    * Starts a copy. It serves clients before its actor starts; see {@link
-   * io.vedette.node.engine.ShardActor}.
+   * io.vedette.node.engine.dispatch.ShardActor}.
    *
    * @param loop the index of its event loop
    * @param port the port that it listens on and announces to masters

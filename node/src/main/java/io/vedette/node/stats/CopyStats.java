@@ -3,6 +3,8 @@ package io.vedette.node.stats;
 import io.vedette.auth.acl.DenialLog;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.stats.LatencyHistograms;
+import io.vedette.protocol.stats.RateMeter;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,11 +1,10 @@
 package io.vedette.node.stats;
 
+import io.vedette.protocol.stats.HumanSize;
 import java.util.Locale;
 
 /** Builds INFO output: {@code name:value} lines under section headings. */
 public final class InfoText implements StatsSink {
-  private static final long KIB = 1024;
-  private static final String[] UNITS = {"K", "M", "G", "T"};
 
   private final StringBuilder text = new StringBuilder(4096);
 
@@ -41,25 +40,11 @@ public final class InfoText implements StatsSink {
 
   @Override
   public InfoText size(String name, long bytes) {
-    return count(name, bytes).text(name + "_human", human(bytes));
+    return count(name, bytes).text(name + "_human", HumanSize.of(bytes));
   }
 
   @Override
   public String toString() {
     return text.toString();
-  }
-
-  /** Formats a size in human-readable form, such as {@code 1.50M}. */
-  public static String human(long bytes) {
-    if (bytes < KIB) {
-      return bytes + "B";
-    }
-    double value = bytes;
-    int unit = -1;
-    do {
-      value /= KIB;
-      unit++;
-    } while (value >= KIB && unit + 1 < UNITS.length);
-    return String.format(Locale.ROOT, "%.2f%s", value, UNITS[unit]);
   }
 }

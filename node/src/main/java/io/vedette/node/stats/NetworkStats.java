@@ -1,5 +1,6 @@
 package io.vedette.node.stats;
 
+import io.vedette.protocol.stats.RateMeter;
 import io.vedette.store.command.ClientKind;
 
 /**

@@ -1,6 +1,7 @@
 package io.vedette.node.stats;
 
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.stats.LatencyHistograms;
 import java.util.function.Supplier;
 
 /**

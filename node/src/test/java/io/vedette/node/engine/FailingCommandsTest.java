@@ -3,6 +3,9 @@ package io.vedette.node.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.node.engine.execution.CommandInvoker;
+import io.vedette.node.engine.propagation.PartialWriteError;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,7 @@ package io.vedette.node.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.engine.admission.DebugAccess;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

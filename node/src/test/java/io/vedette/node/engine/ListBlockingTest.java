@@ -2,6 +2,8 @@ package io.vedette.node.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.store.command.ClientUnblocker;
 import io.vedette.store.command.ProxySocket;
 import org.junit.jupiter.api.Test;

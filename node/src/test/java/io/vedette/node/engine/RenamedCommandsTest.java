@@ -2,6 +2,7 @@ package io.vedette.node.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.store.command.CommandRename;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,6 @@
 package io.vedette.node.engine;
 
+import io.vedette.node.engine.admission.CopyState;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
 import java.util.function.BooleanSupplier;

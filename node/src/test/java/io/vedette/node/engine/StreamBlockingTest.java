@@ -2,6 +2,7 @@ package io.vedette.node.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.engine.admission.DebugAccess;
 import org.junit.jupiter.api.Test;
 
 /** Tests blocking stream reads on a shard. */

@@ -1,5 +1,6 @@
 package io.vedette.node.engine;
 
+import io.vedette.node.engine.client.ClientInputQueue;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;

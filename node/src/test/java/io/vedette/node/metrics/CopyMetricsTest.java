@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.stats.CommandStats;
 import io.vedette.node.stats.KeyCount;
-import io.vedette.node.stats.LatencyHistograms;
 import io.vedette.node.stats.ReplicaPosition;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.stats.LatencyHistograms;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;

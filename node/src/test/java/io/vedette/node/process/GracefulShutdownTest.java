@@ -2,7 +2,7 @@ package io.vedette.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.ShardMessage;
+import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.node.subsystem.shutdown.ShutdownMessage;
 import io.vedette.node.subsystem.shutdown.ShutdownRequest;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import io.vedette.node.engine.ShardMessage;
+import io.vedette.node.engine.runtime.ShardMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

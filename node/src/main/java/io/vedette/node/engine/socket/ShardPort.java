@@ -6,7 +6,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
-import io.vedette.node.engine.ShardInbox;
+import io.vedette.node.engine.runtime.ShardInbox;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.Transport;

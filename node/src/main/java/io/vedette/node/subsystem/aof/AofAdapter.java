@@ -2,9 +2,9 @@ package io.vedette.node.subsystem.aof;
 
 import akka.actor.typed.DispatcherSelector;
 import io.vedette.control.LoopDispatchers;
-import io.vedette.node.engine.ChildActorsAdapter;
-import io.vedette.node.engine.ShardInbox;
-import io.vedette.node.engine.ShardRuntime;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.ShardInbox;
+import io.vedette.node.engine.runtime.ShardRuntime;
 import java.nio.file.Path;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.aof;
 
-import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.aof.AofManifest;
 
@@ -242,7 +242,7 @@ final class AofLifecycle {
     errorState.clearErrors();
   }
 
-  /** See {@link io.vedette.node.engine.Durability#historyReplaced}. */
+  /** See {@link io.vedette.node.engine.reply.Durability#historyReplaced}. */
   void historyReplaced() {
     if (state == State.OFF) {
       return;
@@ -254,7 +254,7 @@ final class AofLifecycle {
     }
   }
 
-  /** See {@link io.vedette.node.engine.Durability#historyChanged}. */
+  /** See {@link io.vedette.node.engine.reply.Durability#historyChanged}. */
   void historyChanged() {
     if (writer.isOpen() && state != State.ENDING) {
       writer.cut(new AofRotationPoint.NewHistory(log.offset(), context.history()));

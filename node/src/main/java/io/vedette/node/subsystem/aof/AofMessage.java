@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.aof;
 
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 
 /** A message to a shard copy's {@link AofSubsystem}. */
 sealed interface AofMessage extends SubsystemMessage permits AofTaskResult, AofMessage.WakeUp {

@@ -7,7 +7,7 @@ import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.aof;
 
 import io.vedette.control.message.DiskHealth;
-import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.aof.AofManifest;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.aof;
 
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.node.subsystem.snapshot.SnapshotTarget;
 import java.nio.file.Path;

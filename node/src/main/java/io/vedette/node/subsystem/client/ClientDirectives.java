@@ -1,9 +1,9 @@
 package io.vedette.node.subsystem.client;
 
 import io.vedette.auth.login.LoginDirectives;
-import io.vedette.node.engine.OutputLimits;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.runtime.config.Directive;
+import io.vedette.store.client.OutputLimits;
 import io.vedette.transport.CpuList;
 import java.util.List;
 

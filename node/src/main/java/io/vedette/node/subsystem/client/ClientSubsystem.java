@@ -2,14 +2,14 @@ package io.vedette.node.subsystem.client;
 
 import io.vedette.auth.acl.Users;
 import io.vedette.auth.login.LoginDirectives;
-import io.vedette.node.engine.ClientPause;
-import io.vedette.node.engine.ClientPolicy;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
-import io.vedette.node.engine.TransactionCommands;
+import io.vedette.node.engine.admission.ClientPause;
+import io.vedette.node.engine.admission.TransactionCommands;
 import io.vedette.node.engine.blocking.BlockedClients;
+import io.vedette.node.engine.client.ClientPolicy;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;

@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.client;
 
-import io.vedette.node.engine.OutputLimits;
-import io.vedette.node.log.ReaderLimit;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.DirectiveType;
 import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.store.client.OutputLimits;
+import io.vedette.store.client.ReaderLimit;
 import java.util.List;
 import java.util.Locale;
 

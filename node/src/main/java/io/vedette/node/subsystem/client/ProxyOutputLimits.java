@@ -1,9 +1,9 @@
 package io.vedette.node.subsystem.client;
 
-import io.vedette.node.engine.OutputLimits;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.client.OutputLimits;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ProxySocket;
 

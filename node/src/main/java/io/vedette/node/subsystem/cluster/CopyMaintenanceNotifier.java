@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.cluster;
 import io.vedette.auth.login.MaintenanceNotices;
 import io.vedette.auth.login.MaintenanceNotices.Cause;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.subsystem.slots.SlotMigrationState;
 import io.vedette.store.command.Session;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.cluster;
 
-import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;

@@ -1,12 +1,12 @@
 package io.vedette.node.subsystem.confirm;
 
 import io.vedette.auth.login.ClientReplies;
-import io.vedette.node.engine.Durability;
-import io.vedette.node.engine.HeldReplies;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
-import io.vedette.node.engine.WriteConfirmation;
+import io.vedette.node.engine.reply.Durability;
+import io.vedette.node.engine.reply.HeldReplies;
+import io.vedette.node.engine.reply.WriteConfirmation;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.replication.ReplicaQuorum;

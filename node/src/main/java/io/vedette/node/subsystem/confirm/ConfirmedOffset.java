@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.confirm;
 
-import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.replication.ReplicaProgress;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationMessage;

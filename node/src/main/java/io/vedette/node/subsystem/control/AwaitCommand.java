@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.control;
 
-import io.vedette.node.engine.ProxiedBlockedClients;
-import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.blocking.ElementOffers;
+import io.vedette.node.engine.execution.ProxiedBlockedClients;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.control;
 
 import io.vedette.control.message.ReplicaReport;
-import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.replication.MasterView;
 import io.vedette.node.subsystem.replication.ReplicaProgress;
 import io.vedette.node.subsystem.replication.Replication;

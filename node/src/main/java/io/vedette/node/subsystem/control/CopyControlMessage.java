@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.control;
 
 import io.vedette.control.message.ToMember;
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 
 /** A message for the {@link ControlSubsystem} of a shard copy. */
 public sealed interface CopyControlMessage extends SubsystemMessage {

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.control;
 
 import io.vedette.control.message.CopyRole;
-import io.vedette.node.engine.ProxiedBlockedClients;
-import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.execution.ProxiedBlockedClients;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitFsync;
 import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitReplicas;

@@ -1,9 +1,9 @@
 package io.vedette.node.subsystem.cut;
 
-import io.vedette.node.engine.InternalCommands;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.dispatch.InternalCommands;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.subsystem.replication.CutSnapshot;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.slots.SlotMigrationState;

@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.debug;
 
 import io.vedette.node.engine.CopyDescriptor;
-import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SnapshotMemory;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.node.subsystem.recovery.CopyRecovery;
 import io.vedette.node.subsystem.recovery.DataFiles;

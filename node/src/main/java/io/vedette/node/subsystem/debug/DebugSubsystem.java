@@ -1,11 +1,11 @@
 package io.vedette.node.subsystem.debug;
 
 import io.vedette.node.engine.CopyDescriptor;
-import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.engine.Subsystem;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.command.CommandCategory;

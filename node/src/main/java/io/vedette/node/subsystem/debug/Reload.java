@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.debug;
 
-import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.recovery.LoadRequest;
 import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.snapshot.RdbSaver;

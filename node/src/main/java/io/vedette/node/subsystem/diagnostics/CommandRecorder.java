@@ -1,13 +1,13 @@
 package io.vedette.node.subsystem.diagnostics;
 
-import io.vedette.node.engine.CommandObserver;
-import io.vedette.node.engine.CommandSampler;
-import io.vedette.node.stats.LatencyHistograms;
+import io.vedette.node.engine.execution.CommandObserver;
+import io.vedette.node.engine.execution.CommandSampler;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.stats.LatencyHistograms;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;

@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.diagnostics;
 
-import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;

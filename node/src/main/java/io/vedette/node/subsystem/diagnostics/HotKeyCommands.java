@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.diagnostics;
 
-import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.stats.HotKeys;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.resp.HelpReply;

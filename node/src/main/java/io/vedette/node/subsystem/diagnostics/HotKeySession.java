@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.diagnostics;
 
-import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.diagnostics;
 
-import io.vedette.node.stats.LatencyHistograms;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.stats.LatencyHistograms;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;

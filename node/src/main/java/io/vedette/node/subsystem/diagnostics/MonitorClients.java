@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.diagnostics;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.client.MonitorLine;
 import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import java.util.LinkedHashSet;

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.diagnostics;
 import io.vedette.node.stats.SlowCommand;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.client.SecretArguments;
 import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.drill;
 
-import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.drill.socket.NetworkPartition;
 import io.vedette.runtime.config.Directive;
 import io.vedette.transport.FaultPoints;

@@ -1,13 +1,13 @@
 package io.vedette.node.subsystem.memory;
 
-import io.vedette.node.engine.BackgroundScheduler;
-import io.vedette.node.engine.Clients;
-import io.vedette.node.engine.EvictionHook;
-import io.vedette.node.engine.PartialWriteError;
-import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SnapshotMemory;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.admission.EvictionHook;
+import io.vedette.node.engine.client.Clients;
+import io.vedette.node.engine.propagation.PartialWriteError;
+import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientKind;

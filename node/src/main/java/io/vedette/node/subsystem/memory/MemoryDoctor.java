@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.memory;
 
-import io.vedette.node.stats.InfoText;
+import io.vedette.protocol.stats.HumanSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,12 +28,12 @@ final class MemoryDoctor {
     }
     return now.dataset() < SMALL_BYTES
         ? "This instance holds only "
-            + InfoText.human(now.dataset())
+            + HumanSize.of(now.dataset())
             + " of data, too little to diagnose memory problems.\n"
         : "No memory problems found: "
-            + InfoText.human(now.dataset())
+            + HumanSize.of(now.dataset())
             + " of data, "
-            + InfoText.human(now.used())
+            + HumanSize.of(now.used())
             + " of heap in use.\n";
   }
 
@@ -49,15 +49,15 @@ final class MemoryDoctor {
     if (now.dataset() >= SMALL_BYTES && now.peak() > HIGH_PEAK * now.used()) {
       found.add(
           "Heap usage peaked at "
-              + InfoText.human(now.peak())
+              + HumanSize.of(now.peak())
               + " and is now "
-              + InfoText.human(now.used())
+              + HumanSize.of(now.used())
               + ". This is normal after data is deleted or garbage is collected.");
     }
     if (now.clientCount() > 0 && now.clients() / now.clientCount() > MANY_BYTES_PER_CLIENT) {
       found.add(
           "Client buffers hold "
-              + InfoText.human(now.clients() / now.clientCount())
+              + HumanSize.of(now.clients() / now.clientCount())
               + " on average. In CLIENT LIST, a large omem means that the client does not"
               + " read its replies. A large qbuf means that it has much unprocessed input. Use"
               + " client-output-buffer-limit to limit omem.");
@@ -65,14 +65,14 @@ final class MemoryDoctor {
     if (now.replicas() > MANY_BYTES_OF_REPLICAS) {
       found.add(
           "Replica connections hold "
-              + InfoText.human(now.replicas())
+              + HumanSize.of(now.replicas())
               + " of unsent data. Check lag in INFO replication to find the slow replica, and"
               + " check the network to it.");
     }
     long outside = now.resident() - now.committed();
     if (outside > Math.max(OUTSIDE_IN_ANY_CASE, MUCH_OUTSIDE * now.committed())) {
       found.add(
-          InfoText.human(outside)
+          HumanSize.of(outside)
               + " of process memory is outside the heap: network buffers, threads, compiled"
               + " code and garbage collector structures.");
     }

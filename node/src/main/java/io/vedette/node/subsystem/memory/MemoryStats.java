@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.memory;
 
-import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.store.command.ClientKind;

@@ -1,11 +1,11 @@
 package io.vedette.node.subsystem.memory;
 
 import io.vedette.node.engine.CopySettings;
-import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.machine.HeapSizer;
 import io.vedette.node.machine.ProcessMemoryLimit;
 import io.vedette.node.stats.InfoSection;

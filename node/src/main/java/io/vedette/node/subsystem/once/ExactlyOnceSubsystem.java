@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.once;
 
-import io.vedette.node.engine.InternalCommands;
-import io.vedette.node.engine.ReplyRecorder;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.dispatch.InternalCommands;
+import io.vedette.node.engine.execution.ReplyRecorder;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.transaction.PartialResult;

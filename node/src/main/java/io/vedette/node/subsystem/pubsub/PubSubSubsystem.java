@@ -1,11 +1,11 @@
 package io.vedette.node.subsystem.pubsub;
 
-import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.ShardRuntime;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.runtime.ShardClock;
+import io.vedette.node.engine.runtime.ShardRuntime;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;

@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.reads;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SubsystemDescriptor;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.subsystem.confirm.ConfirmDirectives;
 import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.protocol.reads.ReadFrom;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.reads;
 
 import io.vedette.control.message.CopyRole;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;

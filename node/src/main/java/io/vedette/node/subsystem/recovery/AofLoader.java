@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.recovery;
 
-import io.vedette.node.engine.AofReplayer;
 import io.vedette.node.engine.RecoveredAof;
 import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.execution.AofReplayer;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofException;

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.recovery;
 
-import io.vedette.node.engine.AofReplayer;
-import io.vedette.node.engine.ReplicationStreamExecutor;
-import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.execution.AofReplayer;
+import io.vedette.node.engine.execution.ReplicationStreamExecutor;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.aof.AofDirectives;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.node.subsystem.keyspace.CopyKeyspace;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.recovery;
 
-import io.vedette.node.engine.AofReplayer;
 import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.execution.AofReplayer;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.protocol.aof.AofManifest;
 import io.vedette.store.keyspace.ExpiryPolicy;

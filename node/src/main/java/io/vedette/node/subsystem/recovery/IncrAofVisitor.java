@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.recovery;
 
-import io.vedette.node.engine.AofReplayer;
+import io.vedette.node.engine.execution.AofReplayer;
 import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofException;
 import io.vedette.protocol.aof.AofVisitor;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.recovery;
 
 import io.vedette.node.engine.RecoveredState;
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 
 /** An event that the loader sends to the shard. {@link Done} and {@link Failed} are final. */
 public sealed interface LoadEvent extends SubsystemMessage {

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.recovery;
 
-import io.vedette.node.engine.AofReplayer;
+import io.vedette.node.engine.execution.AofReplayer;
 import io.vedette.store.keyspace.Keyspace;
 import java.util.function.Function;
 import java.util.function.LongSupplier;

@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.recovery;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
-import io.vedette.node.engine.ShardRuntime;
+import io.vedette.node.engine.runtime.ShardRuntime;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.log.ReplicationLog;
 
 /** Sends a replica's applied and fsynced offsets to its master. Confined to the shard's thread. */

@@ -1,9 +1,9 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.log.LogReader;
-import io.vedette.node.log.ReaderLimit;
 import io.vedette.offheap.PagedBytes;
+import io.vedette.store.client.ReaderLimit;
 import io.vedette.store.command.ClientSocket;
 
 /** The shard's view of one replica: its progress, and the address of its {@link ReplicaLink}. */

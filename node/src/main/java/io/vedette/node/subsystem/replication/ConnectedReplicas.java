@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.ChildActorsAdapter;
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 import java.util.function.Function;
 
 /** Opens replication connections for a copy that runs without actors, as in a simulation. */

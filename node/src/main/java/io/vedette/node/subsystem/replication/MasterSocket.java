@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.store.command.ClientSocket;
 
 /**

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.ShardInbox;
+import io.vedette.node.engine.runtime.ShardInbox;
 import io.vedette.node.log.LogReader;
 import io.vedette.protocol.psync.PsyncReply;
 import io.vedette.protocol.resp.ProtocolException;

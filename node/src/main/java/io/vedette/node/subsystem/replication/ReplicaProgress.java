@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.log.LogReader;
-import io.vedette.node.log.ReaderLimit;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.client.ReaderLimit;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.Voters;
 import java.util.Set;

@@ -2,9 +2,9 @@ package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ReloadableFiles;
-import io.vedette.node.engine.ReplicatedCommandExecutor;
 import io.vedette.node.engine.SnapshotMemory;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
+import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.resp.CommandText;

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.ChildActorsAdapter;
-import io.vedette.node.engine.ConnectionOwner;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.client.ConnectionOwner;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.WaitArguments;
 import io.vedette.protocol.topology.Endpoint;

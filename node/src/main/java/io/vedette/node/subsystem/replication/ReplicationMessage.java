@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.Optional;

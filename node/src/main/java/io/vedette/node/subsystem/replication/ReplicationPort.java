@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.ClientSocket;

@@ -1,11 +1,11 @@
 package io.vedette.node.subsystem.replication;
 
 import akka.actor.typed.DispatcherSelector;
-import io.vedette.node.engine.BackgroundScheduler;
-import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.ShardRuntime;
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.ShardRuntime;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.subsystem.aof.backlog.BacklogActor;
 import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.log.ReaderLimit;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.client.ReaderLimit;
 import java.util.function.UnaryOperator;
 
 /**

@@ -1,14 +1,14 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.CommandObserver;
 import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.RecoveredState;
-import io.vedette.node.engine.ReplicationStreamExecutor;
-import io.vedette.node.engine.ScriptScheduler;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.dispatch.ScriptScheduler;
+import io.vedette.node.engine.execution.CommandObserver;
+import io.vedette.node.engine.execution.ReplicationStreamExecutor;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;

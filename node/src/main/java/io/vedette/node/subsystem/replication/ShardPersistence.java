@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.replication.PersistenceReport.Mode;
 import io.vedette.node.subsystem.snapshot.SnapshotSaver;
 import io.vedette.protocol.resp.CommandText;

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.ReplicatedCommandExecutor;
+import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;

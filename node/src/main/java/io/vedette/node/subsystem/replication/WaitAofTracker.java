@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.reply.Durability;
 
 /**
  * Implements WAITAOF on a master: checks the fsynced offsets of this copy and its replicas, and

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.script;
 
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
-import io.vedette.node.engine.CopyState;
+import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.subsystem.transaction.KeyQuery;
 import io.vedette.node.subsystem.transaction.SpeculativeExecution;
 import io.vedette.protocol.command.CommandSpec;

@@ -14,6 +14,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.HelpText;
+import io.vedette.store.script.ScriptHelp;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;

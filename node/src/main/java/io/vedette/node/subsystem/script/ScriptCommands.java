@@ -14,6 +14,7 @@ import io.vedette.store.keyspace.CachedScript;
 import io.vedette.store.keyspace.ScriptCache;
 import io.vedette.store.script.ScriptFlag;
 import io.vedette.store.script.ScriptHeader;
+import io.vedette.store.script.ScriptHelp;
 import java.util.Set;
 
 /** Implements EVAL, its variants and SCRIPT. Confined to the shard's thread. */

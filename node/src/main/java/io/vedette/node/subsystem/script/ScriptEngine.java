@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.script;
 
 import io.vedette.auth.login.AccessGuard;
-import io.vedette.node.engine.CopyState;
-import io.vedette.node.engine.RunningScripts;
+import io.vedette.node.engine.admission.CopyState;
+import io.vedette.node.engine.dispatch.RunningScripts;
 import io.vedette.node.subsystem.transaction.SpeculativeExecution;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandSpec;

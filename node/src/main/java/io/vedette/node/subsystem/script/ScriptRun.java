@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.script;
 
-import io.vedette.node.engine.CopyState;
+import io.vedette.node.engine.admission.CopyState;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.script.ScriptFlag;

@@ -1,13 +1,13 @@
 package io.vedette.node.subsystem.script;
 
 import io.vedette.auth.login.AccessGuard;
-import io.vedette.node.engine.CommandInvoker;
-import io.vedette.node.engine.RunningScripts;
-import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.dispatch.RunningScripts;
+import io.vedette.node.engine.execution.CommandInvoker;
+import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.transaction.KeyIsolation;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.config.Directive;

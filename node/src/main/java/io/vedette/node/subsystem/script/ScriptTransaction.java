@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.script;
 
-import io.vedette.node.engine.CommandInvoker;
-import io.vedette.node.engine.CopyState;
-import io.vedette.node.engine.PartialWriteError;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.admission.CopyState;
+import io.vedette.node.engine.execution.CommandInvoker;
+import io.vedette.node.engine.propagation.PartialWriteError;
+import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.node.subsystem.transaction.KeyAccessGuard;
 import io.vedette.node.subsystem.transaction.SpeculativeExecution;

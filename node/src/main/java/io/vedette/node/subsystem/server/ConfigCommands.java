@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.server;
 
-import io.vedette.node.engine.DebugAccess;
+import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.InvalidValueException;

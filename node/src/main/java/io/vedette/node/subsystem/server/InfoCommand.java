@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.server;
 
-import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.InfoText;
 import io.vedette.node.stats.StatsSink;

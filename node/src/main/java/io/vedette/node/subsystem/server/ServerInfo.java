@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.server;
 
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.SlotGuard;
+import io.vedette.node.engine.admission.SlotGuard;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.stats.StatsSink;

@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.server;
 
-import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.SlotGuard;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.node.engine.admission.SlotGuard;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.stats.StatsSink;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.shutdown;
 
-import io.vedette.node.engine.Durability;
-import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.reply.Durability;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.shutdown;
 
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 
 /**
  * A message from the {@link ShutdownCoordinator} to a shard copy. The attempts to shut down a

@@ -1,9 +1,9 @@
 package io.vedette.node.subsystem.slots;
 
 import io.vedette.control.message.CopyRole;
-import io.vedette.node.engine.CopyState;
-import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.admission.CopyState;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.control.ClientEndpoint;
 import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.node.subsystem.control.EndpointDirectory;

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.slots;
 
-import io.vedette.node.engine.SlotGuard;
+import io.vedette.node.engine.admission.SlotGuard;
 import io.vedette.protocol.topology.SlotSet;
 
 /**

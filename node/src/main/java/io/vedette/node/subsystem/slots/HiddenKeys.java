@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.slots;
 
 import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.control.message.SlotMoveProgress.Stage;
-import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.replication.Checkpoint;
 import io.vedette.node.subsystem.replication.Replication;

@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.slots;
 
 import akka.actor.typed.DispatcherSelector;
-import io.vedette.node.engine.BackgroundScheduler;
-import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SnapshotMemory;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.subsystem.replication.MasterConnector;
 import io.vedette.node.subsystem.replication.MasterLink;
 import io.vedette.node.subsystem.replication.MasterTarget;

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.slots;
 
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.subsystem.replication.LinkEvent;
 
 /** An event of the link to the master that slots are imported from. */

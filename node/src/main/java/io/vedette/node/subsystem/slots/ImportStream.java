@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.slots;
 
-import io.vedette.node.engine.SlotStreamFilter;
+import io.vedette.node.engine.propagation.SlotStreamFilter;
 import io.vedette.node.subsystem.replication.SourcePersistence;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.command.CommandSpec;

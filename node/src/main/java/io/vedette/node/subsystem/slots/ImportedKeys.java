@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.slots;
 
-import io.vedette.node.engine.ChunkedWrite;
-import io.vedette.node.engine.KeyRestoreEffect;
-import io.vedette.node.engine.ReplicationStreamExecutor;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.execution.ReplicationStreamExecutor;
+import io.vedette.node.engine.propagation.ChunkedWrite;
+import io.vedette.node.engine.propagation.KeyRestoreEffect;
+import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;

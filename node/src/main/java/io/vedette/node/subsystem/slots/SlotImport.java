@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.slots;
 
 import io.vedette.control.message.SlotMoveProgress;
-import io.vedette.node.engine.BackgroundScheduler;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.subsystem.replication.LinkEvent;
 import io.vedette.node.subsystem.replication.MasterView;
 import io.vedette.node.subsystem.replication.PsyncDecision;

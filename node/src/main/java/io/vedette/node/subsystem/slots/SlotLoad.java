@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.slots;
 
-import io.vedette.node.engine.CommandSampler;
+import io.vedette.node.engine.execution.CommandSampler;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.slot.Slots;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.slots;
 
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.SlotGuard;
+import io.vedette.node.engine.admission.SlotGuard;
 import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;

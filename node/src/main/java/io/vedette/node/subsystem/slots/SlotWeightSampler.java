@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.slots;
 
 import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.SlotBands;
-import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.subsystem.diagnostics.CommandRecorder;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.protocol.topology.SlotSet;

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.slots;
 
-import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.SlotSweep;
 import java.nio.charset.StandardCharsets;

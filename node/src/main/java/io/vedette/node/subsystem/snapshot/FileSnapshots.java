@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.snapshot;
 
-import io.vedette.node.engine.BackgroundScheduler;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.protocol.rdb.RdbDraft;
 import io.vedette.protocol.rdb.RdbDraftSink;
 import io.vedette.store.snapshot.KeyspaceSnapshots;

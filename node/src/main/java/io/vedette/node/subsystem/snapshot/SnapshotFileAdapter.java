@@ -1,9 +1,9 @@
 package io.vedette.node.subsystem.snapshot;
 
 import akka.actor.typed.DispatcherSelector;
-import io.vedette.node.engine.BackgroundScheduler;
-import io.vedette.node.engine.ChildActorsAdapter;
-import io.vedette.node.engine.ShardRuntime;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.ShardRuntime;
 import io.vedette.protocol.rdb.RdbDraft;
 
 /**

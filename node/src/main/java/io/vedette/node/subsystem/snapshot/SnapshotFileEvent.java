@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.snapshot;
 
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.protocol.rdb.RdbDraft;
 
 /** The result of an operation on a {@link SnapshotFile}. */

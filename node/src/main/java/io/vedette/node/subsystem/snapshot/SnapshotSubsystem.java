@@ -1,13 +1,13 @@
 package io.vedette.node.subsystem.snapshot;
 
-import io.vedette.node.engine.BackgroundScheduler;
 import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;

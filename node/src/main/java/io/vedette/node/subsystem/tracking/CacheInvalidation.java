@@ -1,12 +1,13 @@
 package io.vedette.node.subsystem.tracking;
 
-import io.vedette.node.engine.ShardInbox;
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.runtime.ShardInbox;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.client.TrackingReplies;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ServerContext;

@@ -1,5 +1,7 @@
 package io.vedette.node.subsystem.tracking;
 
+import io.vedette.store.client.TrackingOptions;
+import io.vedette.store.client.TrackingReplies;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.replication.ReplicaProgress;
 import io.vedette.node.subsystem.replication.ReplicaQuorum;
 import io.vedette.node.subsystem.replication.Replication;

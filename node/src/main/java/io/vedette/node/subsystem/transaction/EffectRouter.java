@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.CommandPreconditions;
-import io.vedette.node.engine.ElementMove;
-import io.vedette.node.engine.KeyRestoreEffect;
+import io.vedette.node.engine.admission.CommandPreconditions;
+import io.vedette.node.engine.propagation.ElementMove;
+import io.vedette.node.engine.propagation.KeyRestoreEffect;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.RespArrayBuilder;

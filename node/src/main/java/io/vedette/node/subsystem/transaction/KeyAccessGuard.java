@@ -1,9 +1,9 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.TransactionHooks;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.admission.CopyState;
+import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.TransactionHooks;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.subsystem.pubsub.HeldMessages;
 import io.vedette.store.transaction.LockQueue;
 

@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.ClientInputQueue;
-import io.vedette.node.engine.Clients;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.TransactionHooks;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.client.ClientInputQueue;
+import io.vedette.node.engine.client.Clients;
+import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;

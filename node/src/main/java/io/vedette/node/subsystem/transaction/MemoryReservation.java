@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.EvictionHook;
+import io.vedette.node.engine.admission.EvictionHook;
 import io.vedette.store.command.CommandError;
 
 /**

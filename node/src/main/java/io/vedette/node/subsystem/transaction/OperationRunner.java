@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.InternalCommands;
+import io.vedette.node.engine.dispatch.InternalCommands;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RespArrayBuilder;

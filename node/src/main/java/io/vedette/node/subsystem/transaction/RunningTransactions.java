@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.WriteConfirmation;
+import io.vedette.node.engine.reply.WriteConfirmation;
 import io.vedette.node.subsystem.transaction.PeerMessage.Acknowledged;
 import io.vedette.node.subsystem.transaction.PeerMessage.Inquire;
 import io.vedette.node.subsystem.transaction.TransactionBatch.Member;

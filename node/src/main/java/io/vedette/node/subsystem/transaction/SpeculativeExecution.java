@@ -1,9 +1,9 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.TransactionHooks;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.admission.CopyState;
+import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.log.BufferedEffects;
 import io.vedette.node.subsystem.pubsub.HeldMessages;
 import io.vedette.protocol.command.CommandSpec;

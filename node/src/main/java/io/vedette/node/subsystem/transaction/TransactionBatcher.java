@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.auth.acl.Account;
-import io.vedette.node.engine.ElementMove;
+import io.vedette.node.engine.propagation.ElementMove;
 import io.vedette.node.subsystem.transaction.TransactionBatch.Member;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.TransactionRequest;

@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.Durability;
-import io.vedette.node.engine.EvictionHook;
-import io.vedette.node.engine.InternalCommands;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.admission.EvictionHook;
+import io.vedette.node.engine.dispatch.InternalCommands;
+import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.confirm.ConfirmDirectives;
 import io.vedette.node.subsystem.cut.CutHolds;
 import io.vedette.node.subsystem.replication.ConnectedReplicas;

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.CommandPreconditions;
-import io.vedette.node.engine.InternalCommands;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.admission.CommandPreconditions;
+import io.vedette.node.engine.dispatch.InternalCommands;
+import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.subsystem.transaction.PeerMessage.Acknowledged;
 import io.vedette.node.subsystem.transaction.PeerMessage.Commit;
 import io.vedette.node.subsystem.transaction.PeerMessage.Committed;

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.ElementMove;
+import io.vedette.node.engine.propagation.ElementMove;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.transaction.DatabaseKey;

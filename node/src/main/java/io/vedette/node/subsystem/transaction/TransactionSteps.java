@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.auth.acl.Account;
-import io.vedette.node.engine.InternalCommands;
-import io.vedette.node.engine.ProxiedUsers;
+import io.vedette.node.engine.admission.ProxiedUsers;
+import io.vedette.node.engine.dispatch.InternalCommands;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;

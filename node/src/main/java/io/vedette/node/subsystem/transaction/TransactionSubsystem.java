@@ -1,13 +1,13 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.Durability;
-import io.vedette.node.engine.EvictionHook;
-import io.vedette.node.engine.InternalCommands;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
-import io.vedette.node.engine.SubsystemMessage;
-import io.vedette.node.engine.WriteConfirmation;
+import io.vedette.node.engine.admission.EvictionHook;
+import io.vedette.node.engine.dispatch.InternalCommands;
+import io.vedette.node.engine.reply.Durability;
+import io.vedette.node.engine.reply.WriteConfirmation;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.cut.CutHolds;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.CommandPreconditions;
-import io.vedette.node.engine.KeyRestoreEffect;
+import io.vedette.node.engine.admission.CommandPreconditions;
+import io.vedette.node.engine.propagation.KeyRestoreEffect;
 import io.vedette.node.subsystem.transaction.PeerMessage.Prepare;
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbFormat;

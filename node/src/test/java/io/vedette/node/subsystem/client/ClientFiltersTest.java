@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.engine.admission.DebugAccess;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;

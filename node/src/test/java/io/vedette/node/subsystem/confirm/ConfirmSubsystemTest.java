@@ -3,8 +3,8 @@ package io.vedette.node.subsystem.confirm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.metrics.CopyStatsSnapshot;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;

@@ -9,7 +9,7 @@ import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.ReplicaReport;
-import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;

@@ -2,15 +2,16 @@ package io.vedette.node.subsystem.diagnostics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
-import io.vedette.node.stats.LatencyHistograms;
+import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.protocol.stats.LatencyHistograms;
+import io.vedette.store.client.SecretArguments;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -2,10 +2,10 @@ package io.vedette.node.subsystem.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.DebugAccess;
-import io.vedette.node.engine.OutputLimits;
 import io.vedette.node.engine.ShardRig;
-import io.vedette.node.log.ReaderLimit;
+import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.store.client.OutputLimits;
+import io.vedette.store.client.ReaderLimit;
 import org.junit.jupiter.api.Test;
 
 class PubSubTest {

@@ -3,8 +3,8 @@ package io.vedette.node.subsystem.reads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.lease.HeartbeatResponder;
-import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.subsystem.control.CopyReplication;
 import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.protocol.topology.CopyLocation;

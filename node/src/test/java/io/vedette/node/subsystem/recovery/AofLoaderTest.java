@@ -3,11 +3,11 @@ package io.vedette.node.subsystem.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vedette.node.engine.AofReplayer;
 import io.vedette.node.engine.RecoveredAof;
 import io.vedette.node.engine.RecoveredState;
-import io.vedette.node.engine.ReplicationStreamExecutor;
-import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.execution.AofReplayer;
+import io.vedette.node.engine.execution.ReplicationStreamExecutor;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofBlock;

@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.ReplicationStreamExecutor;
-import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.execution.ReplicationStreamExecutor;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;

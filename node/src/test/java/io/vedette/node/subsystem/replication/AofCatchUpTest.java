@@ -2,9 +2,9 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.ChildActorsAdapter;
-import io.vedette.node.engine.NullSocket;
-import io.vedette.node.engine.ReplicatedCommandExecutor;
+import io.vedette.node.engine.client.NullSocket;
+import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.node.subsystem.aof.backlog.BacklogEvent;

@@ -2,14 +2,14 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.DebugAccess;
-import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ReloadableFiles;
-import io.vedette.node.engine.ReplicatedCommandExecutor;
-import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.SnapshotMemory.Room;
+import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
+import io.vedette.node.engine.reply.Durability;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.shutdown.CopyShutdown;
 import io.vedette.node.subsystem.shutdown.ShutdownRequest;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
-import io.vedette.node.engine.ShardMessage;
+import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.subsystem.replication.ReplicaLinkMessage.Close;

@@ -3,9 +3,9 @@ package io.vedette.node.subsystem.replication;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.subsystem.replication.PersistenceReport.Mode;
 import io.vedette.node.subsystem.snapshot.FakeSnapshotSaver;
 import io.vedette.protocol.psync.MasterEpoch;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.ChildActorsAdapter;
-import io.vedette.node.engine.ReplicatedCommandExecutor;
+import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.log.ReaderLimit;
+import io.vedette.store.client.ReaderLimit;
 import io.vedette.store.type.Types;
 import java.util.HexFormat;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.NullSocket;
+import io.vedette.node.engine.client.NullSocket;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbException;

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.ReplicatedCommandExecutor;
+import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.offheap.PagedBytes;

@@ -2,9 +2,9 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.DebugAccess;
-import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
 import io.vedette.protocol.psync.MasterEpoch;
 import io.vedette.protocol.resp.CommandBatch;

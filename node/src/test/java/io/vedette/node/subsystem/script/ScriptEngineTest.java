@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.protocol.rdb.Crc64;
 import io.vedette.protocol.rdb.FunctionPayload;
 import io.vedette.protocol.slot.Slots;

@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.subsystem.debug.DebugCommands;
 import io.vedette.node.subsystem.shutdown.ProcessCommands;
 import io.vedette.node.subsystem.shutdown.ShutdownRequest;

@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.shutdown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.recovery.RecoverySubsystem;
 import java.util.ArrayList;

@@ -6,8 +6,8 @@ import static io.vedette.node.subsystem.replication.SourcePersistence.UNKNOWN;
 import static io.vedette.node.subsystem.slots.MigratingKeysRig.out;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardRig.Connection;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.snapshot.FakeSnapshotSaver;
 import io.vedette.node.subsystem.snapshot.SnapshotSaver;
 import java.lang.reflect.Proxy;

@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.slots;
 
 import io.vedette.control.lease.HeartbeatResponder;
 import io.vedette.control.message.HealthCheck;
-import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.subsystem.control.ClusterDirectives;
 import io.vedette.node.subsystem.control.ClusteredReplication;
 import io.vedette.node.subsystem.control.CopyRoleController;

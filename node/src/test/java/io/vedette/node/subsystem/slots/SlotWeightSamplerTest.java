@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.SlotBand;
-import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotSet;
 import java.nio.charset.StandardCharsets;

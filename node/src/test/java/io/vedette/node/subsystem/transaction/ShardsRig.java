@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.proxy.ProxyHarness;
 import io.vedette.node.proxy.ProxyHarness.FakeLink;
 import io.vedette.node.proxy.upstream.BufferedRequest;

@@ -1,7 +1,7 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.node.engine.ClientInputQueue;
-import io.vedette.node.engine.ShardMessage;
+import io.vedette.node.engine.client.ClientInputQueue;
+import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.Session;

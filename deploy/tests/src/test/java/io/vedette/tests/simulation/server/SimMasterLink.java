@@ -1,7 +1,7 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.node.engine.ChildActorsAdapter;
-import io.vedette.node.engine.SubsystemMessage;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.subsystem.replication.LinkEvent;
 import io.vedette.node.subsystem.replication.MasterHandshake;
 import io.vedette.node.subsystem.replication.MasterInput;

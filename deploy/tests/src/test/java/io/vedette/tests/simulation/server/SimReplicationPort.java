@@ -1,6 +1,6 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.node.engine.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReader;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReaderAccess;
 import io.vedette.node.subsystem.aof.backlog.BacklogEvent;

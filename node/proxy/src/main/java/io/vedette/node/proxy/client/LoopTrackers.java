@@ -1,0 +1,245 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.node.proxy.upstream.ReplyCollector;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.client.TrackingReplies;
+import io.vedette.store.command.TrackingMode;
+import io.vedette.store.command.TrackingMode.Mode;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Delivers client-side cache invalidations to the clients of an event loop that use CLIENT
+ * TRACKING.
+ *
+ * <p>The shards record which keys each client has read. They send an invalidation on the connection
+ * that carried the read, so it arrives after the reply that it invalidates. When a connection is
+ * lost, the shard's records are lost too, and every tracking client is told to flush its cache. The
+ * class does no I/O.
+ */
+public final class LoopTrackers {
+  private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] EVERYTHING = "*0\r\n".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] HEAD =
+      (">3\r\n$7\r\n" + ProxyCommands.CHANGED_PUSH + "\r\n:").getBytes(StandardCharsets.US_ASCII);
+
+  private final ProxyCore core;
+  private final Map<Long, ProxySession> byId = new HashMap<>();
+
+  LoopTrackers(ProxyCore core) {
+    this.core = core;
+  }
+
+  /**
+   * Enables tracking for a client, or changes its options.
+   *
+   * @param target the REDIRECT target; null for the client itself
+   * @return false if the reply is sent later, after all shards have confirmed
+   */
+  boolean startTracking(ProxySession session, TrackingMode choice, ProxyClientInfo target) {
+    ClientTracking tracking = new ClientTracking(session.info().id(), choice, target);
+    byId.put(session.info().id(), session);
+    int shards = core.routing().shards();
+    boolean isAnswered = choice.mode != Mode.BCAST || shards == 0;
+    if (!isAnswered) {
+      PendingCommand place = session.begin(Kind.READ, 0);
+      Registration registration = new Registration(session, place, shards);
+      byte[] request = tracking.registration(false);
+      for (int i = 0; i < shards; i++) {
+        PendingCommand part = core.pool().take(session, Kind.READ);
+        part.gather = registration;
+        part.part = i;
+        part.db = session.db();
+        UpstreamConnection upstream = session.sharedUpstream(core.shard(i));
+        upstream.markTracking();
+        upstream.add(part, request, 0, request.length);
+      }
+    }
+    session.info().tracking = tracking;
+    return isAnswered;
+  }
+
+  private final class Registration implements ReplyCollector {
+    private final ProxySession session;
+    private final PendingCommand place;
+    private int missing;
+    private byte[] error;
+
+    Registration(ProxySession session, PendingCommand place, int parts) {
+      this.session = session;
+      this.place = place;
+      this.missing = parts;
+    }
+
+    @Override
+    public void onPart(int index, byte[] bytes, int from, int to) {
+      if (bytes[from] == '-') {
+        error = Arrays.copyOfRange(bytes, from, to);
+      }
+      if (--missing == 0) {
+        if (error != null) {
+          stopTracking(session);
+        }
+        core.answer(place, error == null ? OK : error);
+      }
+    }
+  }
+
+  public void stopTracking(ProxySession session) {
+    if (session.info().tracking != null) {
+      session.info().tracking = null;
+      byId.remove(session.info().id());
+      for (int i = 0; i < core.routing().shards(); i++) {
+        core.shard(i).sendOnAllConnections(handoff(session));
+      }
+    }
+  }
+
+  private static byte[] handoff(ProxySession session) {
+    String id = Long.toString(session.info().id());
+    return CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.UNTRACK, id);
+  }
+
+  /** Moves tracking to the upstream connections for the client's new RESP version. */
+  public void onUpstreamsChanged(ProxySession session, int oldProtocol) {
+    for (int i = 0; i < core.routing().shards(); i++) {
+      removeUpstream(session, core.shard(i).upstream(oldProtocol, session.policyAt(core.shard(i))));
+      addUpstream(session, session.sharedUpstream(core.shard(i)));
+    }
+  }
+
+  /** Registers BCAST tracking again when the previous upstream connections are unknown. */
+  void onUpstreamsChanged(ProxySession session) {
+    if (session.info().tracking != null && session.info().tracking.mode == Mode.BCAST) {
+      for (int i = 0; i < core.routing().shards(); i++) {
+        core.shard(i).sendOnAllConnections(handoff(session));
+        addUpstream(session, session.sharedUpstream(core.shard(i)));
+      }
+    }
+  }
+
+  /** Called when the client starts to read through this upstream connection. */
+  void addUpstream(ProxySession session, UpstreamConnection upstream) {
+    ClientTracking tracking = session.info().tracking;
+    if (tracking != null && tracking.mode == Mode.BCAST) {
+      upstream.markTracking();
+      upstream.addInternal(Kind.PROBE, tracking.registration(true));
+    }
+  }
+
+  /** Called when the client stops using this connection. Keys read on it stay tracked. */
+  void removeUpstream(ProxySession session, UpstreamConnection upstream) {
+    ClientTracking tracking = session.info().tracking;
+    if (tracking != null && tracking.mode == Mode.BCAST) {
+      upstream.addInternalIfConnected(handoff(session));
+    }
+  }
+
+  /** Registers the tracking clients again on a new socket. */
+  void onUpstreamConnected(UpstreamConnection upstream) {
+    for (ProxySession session : byId.values()) {
+      if (session.sharedUpstream(upstream.shard()) == upstream
+          || session.transaction.has(upstream)) {
+        addUpstream(session, upstream);
+      }
+    }
+  }
+
+  /** Invalidates all client caches after a connection with tracked keys is lost. */
+  void onUpstreamLost() {
+    for (ProxySession session : List.copyOf(byId.values())) {
+      tell(session, EVERYTHING, 0, EVERYTHING.length);
+    }
+  }
+
+  /** Handles an invalidation push frame; returns false for any other frame. */
+  boolean onPush(byte[] bytes, int from, int to) {
+    int idLine = from + HEAD.length - 1;
+    if (to <= idLine || !Arrays.equals(bytes, from, idLine + 1, HEAD, 0, HEAD.length)) {
+      return false;
+    }
+    ProxySession session = byId.get(ReplyBytes.numberOf(bytes, idLine));
+    if (session != null) {
+      tell(session, bytes, ReplyBytes.afterLine(bytes, idLine), to);
+    }
+    return true;
+  }
+
+  /** Whether the client caches the result of its next command. */
+  public boolean cachesNextRead(ProxySession session) {
+    return session.info().tracking != null && session.info().tracking.wantsReads();
+  }
+
+  /** Invalidates a client's whole cache. */
+  public void invalidateAll(ProxySession session) {
+    tell(session, EVERYTHING, 0, EVERYTHING.length);
+  }
+
+  /** Invalidates these keys in a client's cache. */
+  public void invalidateKeys(ProxySession session, List<byte[]> keys) {
+    if (!keys.isEmpty()) {
+      byte[] array = CommandText.ofBytes(keys.toArray(byte[][]::new));
+      tell(session, array, 0, array.length);
+    }
+  }
+
+  /** Sends an invalidation for a RESP array of keys; an empty array means all keys. */
+  private void tell(ProxySession reader, byte[] keys, int from, int to) {
+    ClientTracking tracking = reader.info().tracking;
+    ProxyClientInfo target = tracking == null ? null : tracking.target;
+    if (target == null) {
+      sendInvalidation(reader, keys, from, to, false);
+    } else if (target.gone) {
+      tracking.redirectBroken = true;
+      if (reader.protocol() == 3) {
+        ReplyBuffer frame = core.scratch();
+        frame.clear();
+        frame.pushFrame(2);
+        frame.bulk("tracking-redir-broken");
+        frame.integer(tracking.redirect);
+        reader.output.pushAfterReplies(frame);
+      }
+    } else if (target.session.runsOn(core)) {
+      sendInvalidation(target.session, keys, from, to, true);
+    } else {
+      byte[] copy = Arrays.copyOfRange(keys, from, to);
+      target.loop.execute(() -> sendInvalidation(target.session, copy, 0, copy.length, true));
+    }
+  }
+
+  /**
+   * Sends an invalidation to a RESP3 client.
+   *
+   * @param forAnother whether the client is a REDIRECT target, which may also be a RESP2 subscriber
+   */
+  private static void sendInvalidation(
+      ProxySession client, byte[] keys, int from, int to, boolean forAnother) {
+    ReplyBuffer frame = new ReplyBuffer();
+    frame.protocol(client.protocol());
+    if (client.protocol() == 3) {
+      frame.pushFrame(2);
+      frame.bulk("invalidate");
+    } else if (forAnother && client.isSubscriber()) {
+      frame.array(3);
+      frame.bulk("message");
+      frame.bulk(TrackingReplies.INVALIDATION_CHANNEL);
+    } else {
+      return;
+    }
+    if (keys[from + 1] == '0') {
+      frame.nullBulk();
+    } else {
+      frame.raw(keys, from, to - from);
+    }
+    client.output.pushAfterReplies(frame);
+  }
+}

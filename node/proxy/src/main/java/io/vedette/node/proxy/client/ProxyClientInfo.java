@@ -1,0 +1,151 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.auth.acl.User;
+import io.vedette.auth.login.ClientState;
+import io.vedette.auth.login.ClientStats;
+import io.vedette.protocol.reads.ReadFrom;
+import io.vedette.store.channel.ChannelKind;
+import io.vedette.store.channel.Subscriptions;
+import io.vedette.store.client.TrackingReplies;
+import java.util.concurrent.Executor;
+
+/**
+ * What CLIENT LIST shows of a client. Written by the client's event loop; read by any, which may
+ * see slightly older values.
+ */
+public final class ProxyClientInfo extends ClientState {
+  /** Closes the connection. Thread-safe. */
+  final Runnable kill;
+
+  final ClientWait wait;
+
+  final Executor loop;
+
+  volatile boolean gone;
+
+  /** Confined to the client's event loop. */
+  ProxySession session;
+
+  /** The CLIENT TRACKING settings; null while tracking is off. */
+  ClientTracking tracking;
+
+  /** The mode set with CLIENT READ-FROM; null for that of the user or the database. */
+  public ReadFrom readFrom;
+
+  public String lastCommand = "NULL";
+  int db;
+  int queuedCommands = -1;
+  int watchedKeys;
+  public int channels;
+  int patterns;
+  int shardChannels;
+
+  /** Whether the client is in MONITOR mode. */
+  volatile boolean monitors;
+
+  long inputBytes;
+  public long commands;
+
+  /**
+   * @param connectedAtMs monotonic milliseconds
+   * @param loop its event loop
+   */
+  public ProxyClientInfo(
+      long id,
+      String remoteAddress,
+      String localAddress,
+      long connectedAtMs,
+      Runnable kill,
+      Executor loop) {
+    super(id, remoteAddress, localAddress, connectedAtMs);
+    this.kill = kill;
+    this.loop = loop;
+    this.wait = new ClientWait(loop);
+  }
+
+  /** Whether its connection is closed. */
+  public boolean isGone() {
+    return gone;
+  }
+
+  void setSubscriptionCounts(Subscriptions to) {
+    channels = to.count(ChannelKind.CHANNEL);
+    patterns = to.count(ChannelKind.PATTERN);
+    shardChannels = to.count(ChannelKind.SHARD_CHANNEL);
+  }
+
+  public boolean isTracking() {
+    return tracking != null;
+  }
+
+  public boolean isMonitor() {
+    return monitors;
+  }
+
+  /** Whether it is blocked on keys, on any number of shards. */
+  public boolean isBlocked() {
+    return wait.isWaiting();
+  }
+
+  public boolean isWatching() {
+    return watchedKeys > 0;
+  }
+
+  public boolean isSubscriber() {
+    return channels + patterns + shardChannels > 0;
+  }
+
+  @Override
+  public void protocol(int version) {
+    int before = protocol();
+    if (version != before) {
+      session.transaction.breakWatch();
+      super.protocol(version);
+      session.onProtocolChanged(before);
+    }
+  }
+
+  @Override
+  public String type() {
+    return isSubscriber() ? PUBSUB : NORMAL;
+  }
+
+  @Override
+  protected boolean isInTransaction() {
+    return queuedCommands >= 0;
+  }
+
+  @Override
+  protected boolean hasForbiddenSubscription(User user) {
+    return session.subscriptions.overhears(user);
+  }
+
+  @Override
+  protected ClientStats stats() {
+    return new ClientStats(
+        -1,
+        db,
+        channels,
+        patterns,
+        shardChannels,
+        queuedCommands,
+        0,
+        0,
+        0,
+        0,
+        0,
+        lastCommand,
+        TrackingReplies.redirect(tracking));
+  }
+
+  @Override
+  protected String flags() {
+    ClientTracking choice = tracking;
+    return (isSubscriber() ? "P" : "")
+        + (monitors ? "O" : "")
+        + (isInTransaction() ? "x" : "")
+        + (isBlocked() ? "b" : "")
+        + (choice == null ? "" : choice.letters())
+        + (isEvictable() ? "" : "e");
+  }
+}

@@ -1,0 +1,494 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.proxy.replica.ReplicaPool;
+import io.vedette.node.proxy.upstream.FailoverBufferLimit;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.ReplyCollector;
+import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.SocketOwner;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.UpstreamContext;
+import io.vedette.node.proxy.upstream.UpstreamSocket;
+import io.vedette.protocol.reads.ReadFrom;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.store.channel.ChannelKind;
+import io.vedette.store.channel.ChannelName;
+import io.vedette.store.client.OutputLimits;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The proxy logic of one event loop. It holds the shards with their upstream connections, and the
+ * state that sessions and upstream connections share. It does no I/O: input, time and topologies
+ * arrive as method calls, and output goes through {@link Shell} and the socket interfaces.
+ *
+ * <p>Work is batched while the loop handles its reads. At the end of the iteration, {@link #flush}
+ * sends the commands of each upstream connection in one write and resumes paused sessions.
+ */
+public final class ProxyCore implements UpstreamContext {
+  /** The services that the core needs from its event loop. */
+  public interface Shell extends SiblingLoop, ReplicaPool.Loop {
+    /** Opens a socket to the owner's target and reports the outcome to the owner. */
+    UpstreamSocket connect(SocketOwner upstream);
+
+    /** Schedules a call of {@link ProxyCore#flush} at the end of this loop iteration. */
+    @Override
+    void scheduleFlush();
+
+    /** Schedules a call of {@link ProxyCore#tick} in a few milliseconds. */
+    void scheduleTick();
+
+    /** Returns the client sessions of this loop. */
+    Iterable<ProxySession> sessions();
+
+    /** Returns the other event loops that serve clients. */
+    List<? extends SiblingLoop> siblingLoops();
+
+    /** Queues a task on this loop. May be called from any thread. */
+    void execute(Runnable task);
+
+    /** Returns the wall clock time in Unix microseconds. */
+    long wallMicros();
+
+    /** Returns a random number from 0 (inclusive) to the bound (exclusive). */
+    int randomBelow(int bound);
+  }
+
+  private static final long NS_PER_MS = 1_000_000;
+  private static final byte[] NULL_ARRAY_2 = "*-1\r\n".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] NULL_3 = "_\r\n".getBytes(StandardCharsets.US_ASCII);
+
+  private final Shell shell;
+  private final FailoverBufferLimit parking;
+  private final PendingCommand.Pool pool = new PendingCommand.Pool();
+  private final ReplyBuffer scratch = new ReplyBuffer();
+  private final ReplyBuffer request = new ReplyBuffer();
+  private final LoopSubscribers subscribers = new LoopSubscribers(this);
+  private final LoopTrackers trackers = new LoopTrackers(this);
+
+  private final PublishOrder publishOrder;
+  private final ReplicaPool replicas;
+  private final LoopMaintenanceNotifier maintenance;
+
+  private final KnownShards shards = new KnownShards(this);
+  private final MisroutedCommandRouter misroutedRouter = new MisroutedCommandRouter(this);
+  private final CrossShardScripts crossShardScripts = new CrossShardScripts();
+  private ShardResolver shardResolver;
+  private CrossShardExecutor across;
+
+  private List<UpstreamConnection> dirty = new ArrayList<>();
+  private List<UpstreamConnection> flushing = new ArrayList<>();
+  private boolean subscriptionsAreDirty;
+  private List<ProxySession> paused = new ArrayList<>();
+  private final ReplyLatencies replyLatencies = new ReplyLatencies();
+  private long nowNs;
+  private long nowMs;
+  private long lastWaitId;
+
+  /** Counts the changes to users' confirmation policies and read modes. */
+  private int policies;
+
+  private boolean closesSubscribersOnLoss;
+  private boolean hasMissedMessages;
+
+  public ProxyCore(FailoverBufferLimit parking, Shell shell) {
+    this.parking = parking;
+    this.shell = shell;
+    this.publishOrder = new PublishOrder(this, shell);
+    this.replicas = new ReplicaPool(this, shell);
+    this.maintenance = new LoopMaintenanceNotifier(this, shell);
+  }
+
+  @Override
+  public FailoverBufferLimit bufferLimit() {
+    return parking;
+  }
+
+  @Override
+  public PendingCommand.Pool pool() {
+    return pool;
+  }
+
+  /** Returns a shared buffer for one reply at a time. The caller must clear it first. */
+  public ReplyBuffer scratch() {
+    return scratch;
+  }
+
+  /**
+   * Returns a shared buffer for one request to a shard at a time. The caller must clear it first.
+   */
+  public ReplyBuffer request() {
+    return request;
+  }
+
+  /** Returns this loop's Pub/Sub subscribers. */
+  public LoopSubscribers subscribers() {
+    return subscribers;
+  }
+
+  public LoopMaintenanceNotifier maintenance() {
+    return maintenance;
+  }
+
+  /** Returns this loop's connections to replicas. */
+  public ReplicaPool replicas() {
+    return replicas;
+  }
+
+  /** Whether a client's {@code read-from} differs from {@code master} on any shard. */
+  boolean mayReadFromReplicas(ProxySession session) {
+    if (session.info().readFrom != null) {
+      return session.info().readFrom != ReadFrom.MASTER;
+    }
+    return knowsPolicies()
+        && shards
+            .all()
+            .map(ShardState::readSettings)
+            .anyMatch(
+                settings -> settings != null && session.readFrom(settings) != ReadFrom.MASTER);
+  }
+
+  /** Returns the component that decides when a client may publish. */
+  public PublishOrder publishOrder() {
+    return publishOrder;
+  }
+
+  /** Runs a task once the shard has confirmed all current subscriptions or is unreachable. */
+  void onceSubscribed(int shard, Runnable task) {
+    if (shard < shards.size()) {
+      shards.get(shard).subscriptions().onceSettled(task);
+    } else {
+      task.run();
+    }
+  }
+
+  /** Returns this loop's clients that use client-side caching. */
+  public LoopTrackers trackers() {
+    return trackers;
+  }
+
+  /** Encodes a command, which may have arrived inline, as RESP in the shared request buffer. */
+  public ReplyBuffer request(CommandBatch batch, int command) {
+    request.clear();
+    append(request, batch, command);
+    return request;
+  }
+
+  /** Writes a command as RESP. */
+  public static void append(ReplyBuffer to, CommandBatch batch, int command) {
+    int arguments = batch.argumentCount(command);
+    to.array(arguments);
+    for (int i = 0; i < arguments; i++) {
+      to.bulk(batch, command, i);
+    }
+  }
+
+  /** Sets the resolver that finds the shard of commands that were already accepted. */
+  public void shardResolver(ShardResolver who) {
+    shardResolver = who;
+  }
+
+  ShardResolver shardResolver() {
+    return shardResolver;
+  }
+
+  /** Returns all keys that the commands name, including duplicates. */
+  public List<byte[]> keysOf(CommandBatch commands) {
+    return shardResolver.keysOf(commands);
+  }
+
+  /** Sets the executor for commands whose keys belong to several shards. */
+  public void across(CrossShardExecutor who) {
+    across = who;
+  }
+
+  public CrossShardExecutor across() {
+    return across;
+  }
+
+  /** Returns the scripts that are known to access more keys than they declare. */
+  public CrossShardScripts crossShardScripts() {
+    return crossShardScripts;
+  }
+
+  /** Returns a counter that changes whenever keys may have moved to another shard. */
+  public int handovers() {
+    return shards.handovers();
+  }
+
+  public SlotRouting routing() {
+    return shards.routing();
+  }
+
+  public ShardState shard(int index) {
+    return shards.get(index);
+  }
+
+  KnownShards shards() {
+    return shards;
+  }
+
+  /** Returns the shard with that name; empty if the topology has none. */
+  public Optional<ShardState> shardNamed(String name) {
+    return shards.named(name);
+  }
+
+  @Override
+  public long nowMs() {
+    return nowMs;
+  }
+
+  /** Sets the current time. Call it before anything else in a loop iteration. */
+  public void updateClock(long monotonicNs) {
+    nowNs = monotonicNs;
+    nowMs = monotonicNs / NS_PER_MS;
+  }
+
+  long nowNs() {
+    return nowNs;
+  }
+
+  /** Returns the reply latency statistics. */
+  public ReplyLatencies replyLatencies() {
+    return replyLatencies;
+  }
+
+  @Override
+  public long nextWaitId() {
+    return ++lastWaitId;
+  }
+
+  /**
+   * Applies a topology if it is newer. Upstream connections and blocked commands are redirected to
+   * the new masters.
+   */
+  public void onTopology(Topology topology) {
+    if (!topology.version().isNewerThan(routing().topology().version())) {
+      return;
+    }
+    maintenance.onTopology(routing().topology(), topology);
+    replicas.onTopology(topology);
+    shards.applyTopology(topology, shell.sessions());
+    subscribers.onTopology();
+    shell.scheduleFlush();
+    shell.scheduleTick();
+  }
+
+  @Override
+  public boolean isRoutedCorrectly(UpstreamConnection upstream, CommandBatch request) {
+    return misroutedRouter.isRoutedCorrectly(upstream, request);
+  }
+
+  @Override
+  public boolean needsTransaction(CommandBatch request) {
+    return shardResolver().needsTransaction(request);
+  }
+
+  @Override
+  public void reroute(UpstreamConnection upstream, PendingCommand misrouted) {
+    if (misrouted.client instanceof ProxySession session && session.reads() != null) {
+      session.reads().onUntrackedCommand();
+    }
+    misroutedRouter.reroute(upstream, misrouted);
+  }
+
+  @Override
+  public UpstreamSocket connect(SocketOwner upstream) {
+    return shell.connect(upstream);
+  }
+
+  /** Runs a task after a delay; returns an action that cancels it. */
+  public Runnable after(long delayMs, Runnable task) {
+    return shell.after(delayMs, task);
+  }
+
+  @Override
+  public int randomBelow(int bound) {
+    return shell.randomBelow(bound);
+  }
+
+  /** Returns the wall clock time in Unix microseconds. */
+  public long wallMicros() {
+    return shell.wallMicros();
+  }
+
+  @Override
+  public void flushSubscriptions() {
+    subscriptionsAreDirty = true;
+    shell.scheduleFlush();
+  }
+
+  @Override
+  public void scheduleTick() {
+    shell.scheduleTick();
+  }
+
+  @Override
+  public void markDirty(UpstreamConnection upstream) {
+    if (!upstream.dirty) {
+      upstream.dirty = true;
+      dirty.add(upstream);
+      shell.scheduleFlush();
+    }
+  }
+
+  /** Resumes a paused session at the end of this loop iteration. */
+  void resumeLater(ProxySession session) {
+    paused.add(session);
+    shell.scheduleFlush();
+  }
+
+  /**
+   * Ends a loop iteration: resumes paused sessions and sends each upstream connection's queued
+   * commands.
+   */
+  public void flush() {
+    if (!paused.isEmpty()) {
+      List<ProxySession> resuming = paused;
+      paused = new ArrayList<>();
+      for (ProxySession session : resuming) {
+        session.input.resume();
+      }
+    }
+    List<UpstreamConnection> upstreams = dirty;
+    dirty = flushing;
+    flushing = upstreams;
+    for (int i = 0; i < upstreams.size(); i++) {
+      UpstreamConnection upstream = upstreams.get(i);
+      upstream.dirty = false;
+      upstream.flush();
+    }
+    upstreams.clear();
+    replicas.flush();
+    if (subscriptionsAreDirty) {
+      subscriptionsAreDirty = false;
+      shards.flushSubscriptions();
+    }
+    publishOrder.flush();
+  }
+
+  /** Connects to all masters ahead of the first command; returns whether all connections are up. */
+  public boolean connect() {
+    return shards.connect();
+  }
+
+  /** Returns the database's {@code client-output-buffer-limit}, as the first shard reports it. */
+  OutputLimits outputLimits() {
+    return routing().shards() == 0 ? OutputLimits.DEFAULT : shard(0).outputLimits();
+  }
+
+  /** Sends heartbeats on idle upstream connections; returns the delay until the next call. */
+  public long probe() {
+    return shards.probe();
+  }
+
+  /**
+   * Does periodic work: upstream connections reconnect and time out commands that waited too long.
+   */
+  public void tick() {
+    closeSubscribersAfterLoss();
+    if (subscribers.tick() | maintenance.tick() | replicas.tick() | shards.tick()) {
+      shell.scheduleTick();
+    }
+  }
+
+  /** Cancels the blocked commands of a client that has disconnected. */
+  void cancelClientWaits(ProxySession gone) {
+    gone.info().wait.onClientDisconnected();
+    shards.cancelClientWaits(gone);
+  }
+
+  @Override
+  public void answer(PendingCommand pending, byte[] bytes, int from, int to) {
+    ReplyCollector gather = pending.gather;
+    if (pending.isOwn()) {
+      pool.give(pending);
+    } else if (gather != null) {
+      int part = pending.part;
+      pool.give(pending);
+      gather.onPart(part, bytes, from, to);
+    } else {
+      pending.client.onReply(pending, bytes, from, to);
+    }
+  }
+
+  @Override
+  public void answer(PendingCommand pending, byte[] reply) {
+    answer(pending, reply, 0, reply.length);
+  }
+
+  @Override
+  public void fail(PendingCommand pending, String error) {
+    answer(pending, ("-" + error + "\r\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Override
+  public byte[] nullArray(int protocol) {
+    return protocol == 3 ? NULL_3 : NULL_ARRAY_2;
+  }
+
+  @Override
+  public void policiesChanged() {
+    policies++;
+  }
+
+  /** Whether any user's confirmation policy or read mode has ever differed from the default. */
+  public boolean knowsPolicies() {
+    return policies > 0;
+  }
+
+  /**
+   * Returns a counter that changes whenever some users' commands may need other upstream
+   * connections.
+   */
+  int policies() {
+    return policies;
+  }
+
+  @Override
+  public void onUpstreamConnected(UpstreamConnection upstream) {
+    trackers.onUpstreamConnected(upstream);
+  }
+
+  @Override
+  public void onUpstreamLost() {
+    trackers.onUpstreamLost();
+  }
+
+  /** Sets whether subscribers are disconnected when they may have missed messages. */
+  public void setClosesSubscribersOnLoss(boolean closes) {
+    closesSubscribersOnLoss = closes;
+  }
+
+  @Override
+  public void onMessagesMissed() {
+    hasMissedMessages = closesSubscribersOnLoss;
+    scheduleTick();
+  }
+
+  /** Runs outside the connection's callbacks, because closing a client changes subscriptions. */
+  private void closeSubscribersAfterLoss() {
+    if (hasMissedMessages) {
+      hasMissedMessages = false;
+      List<ProxySession> all = new ArrayList<>();
+      shell.sessions().forEach(all::add);
+      all.stream()
+          .filter(session -> !session.subscriptions.isEmpty())
+          .forEach(ProxySession::closeNow);
+    }
+  }
+
+  @Override
+  public boolean handleInvalidation(byte[] bytes, int from, int to) {
+    return trackers.onPush(bytes, from, to);
+  }
+
+  @Override
+  public void deliver(ChannelKind kind, ChannelName name, byte[] bytes, int from, int to) {
+    subscribers.deliver(kind, name, bytes, from, to);
+  }
+}

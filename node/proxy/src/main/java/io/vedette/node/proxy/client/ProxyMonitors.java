@@ -1,0 +1,59 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.client.MonitorLine;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Implements MONITOR in the proxy: sends the commands of all of this proxy's clients, on any event
+ * loop, to the monitoring clients. Thread-safe.
+ */
+public final class ProxyMonitors {
+  private final List<ProxyClientInfo> watching = new CopyOnWriteArrayList<>();
+
+  public void add(ProxyClientInfo client) {
+    if (!client.monitors) {
+      client.monitors = true;
+      watching.add(client);
+    }
+  }
+
+  public void remove(ProxyClientInfo client) {
+    if (client.monitors) {
+      client.monitors = false;
+      watching.remove(client);
+    }
+  }
+
+  public boolean isEmpty() {
+    return watching.isEmpty();
+  }
+
+  /**
+   * Sends a started command to the monitors.
+   *
+   * @param core the core of the calling event loop
+   * @param db the database that was selected before the command
+   */
+  public void feed(
+      ProxyCore core,
+      CommandSpec spec,
+      ProxyClientInfo by,
+      int db,
+      CommandBatch batch,
+      int command) {
+    if (!MonitorLine.isShown(spec) && !spec.runsScript()) {
+      return;
+    }
+    byte[] line = MonitorLine.of(spec, db, by.remoteAddress(), batch, command, core.wallMicros());
+    for (ProxyClientInfo client : watching) {
+      if (client.session.runsOn(core)) {
+        client.session.push(line, 0, line.length);
+      } else {
+        client.loop.execute(() -> client.session.push(line, 0, line.length));
+      }
+    }
+  }
+}

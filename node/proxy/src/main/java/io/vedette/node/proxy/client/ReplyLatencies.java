@@ -1,0 +1,48 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.http.metrics.FamilyLatencies;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Samples the latency of commands that shards answer, from reading the command to reading its
+ * reply. After at least {@value #EVERY} commands, the last command of a batch is timed, and the
+ * sample counts for all commands since the previous sample. It uses the event loop's existing
+ * timestamps. Confined to the event loop.
+ */
+public final class ReplyLatencies {
+  static final int EVERY = 16;
+
+  private final Map<String, CommandSpec> specs = new HashMap<>();
+  private final FamilyLatencies times = new FamilyLatencies();
+  private int untold;
+
+  /**
+   * Counts sent commands and starts a sample if one is due. Blocking commands are not timed.
+   *
+   * @param last the newest unanswered command, or null
+   */
+  void onCommandsSent(int commands, PendingCommand last, String command, long nowNs) {
+    untold += commands;
+    if (untold >= EVERY && last != null && !last.answered && !last.mayWait()) {
+      last.timed(command, untold, nowNs);
+      untold = 0;
+    }
+  }
+
+  /** Records the latency of a sampled command. */
+  void onReply(PendingCommand pending, long nowNs) {
+    CommandSpec spec = specs.computeIfAbsent(pending.command(), CommandTable.standard()::find);
+    if (spec != null) {
+      times.add(spec, nowNs - pending.begunNs(), pending.standsFor());
+    }
+    pending.timed("", 0, 0);
+  }
+
+  public void addTo(FamilyLatencies to) {
+    to.add(times);
+  }
+}

@@ -1,0 +1,142 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.ReplyCollector;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.client.ReaderLimit;
+import io.vedette.store.command.ReplyMode;
+
+/**
+ * Directs the replies and push messages of a {@link ProxySession}: to the client through its {@link
+ * ReplyOrder}, to the collector of an EXEC, or nowhere after CLIENT REPLY OFF. It disconnects a
+ * client that exceeds its output buffer limit.
+ */
+final class SessionOutput {
+  /**
+   * Limit on buffered reply bytes, whether they wait for earlier replies or for the client to read
+   * them. It is well above the share of one client in {@link
+   * io.vedette.transport.OutputBackpressure}.
+   */
+  static final long MAX_OUTPUT_BYTES = 256L << 20;
+
+  private final ProxySession session;
+  private final ProxyCore core;
+  private final ReplyOrder replies;
+  private final ClientOutput output;
+  private final ReaderLimit.Watch outputWatch = new ReaderLimit.Watch();
+  private ReplyMode replyMode = ReplyMode.ON;
+
+  /** Receives the reply of the deferred command that is being started; null at all other times. */
+  private ReplyCollector capture;
+
+  SessionOutput(ProxySession session, ReplyOrder replies, ClientOutput output) {
+    this.session = session;
+    this.core = session.core();
+    this.replies = replies;
+    this.output = output;
+  }
+
+  ReplyMode replyMode() {
+    return replyMode;
+  }
+
+  void replyMode(ReplyMode mode) {
+    replyMode = mode;
+  }
+
+  /** Suppresses the reply to the next command, unless replies are already off. */
+  void skipNextReply() {
+    if (replyMode != ReplyMode.OFF) {
+      replyMode = ReplyMode.SKIP_NEXT;
+    }
+  }
+
+  /** Applies CLIENT REPLY SKIP after a command has started. */
+  void advanceReplyMode() {
+    if (replyMode == ReplyMode.SKIP) {
+      replyMode = ReplyMode.ON;
+    } else if (replyMode == ReplyMode.SKIP_NEXT) {
+      replyMode = ReplyMode.SKIP;
+    }
+  }
+
+  private boolean isMuted() {
+    return replyMode == ReplyMode.OFF || replyMode == ReplyMode.SKIP;
+  }
+
+  void runCaptured(Runnable command, ReplyCollector collector) {
+    capture = collector;
+    try {
+      command.run();
+    } finally {
+      capture = null;
+    }
+  }
+
+  /** Decides where the reply to a new command goes. */
+  void expect(PendingCommand pending) {
+    if (capture == null) {
+      pending.muted = isMuted();
+      replies.expect(pending);
+    } else {
+      pending.gather = capture;
+    }
+  }
+
+  void reply(ReplyBuffer reply) {
+    if (capture != null) {
+      capture.onPart(0, reply.bytes(), 0, reply.size());
+    } else if (replies.isEmpty()) {
+      if (!isMuted()) {
+        replies.append(reply.bytes(), 0, reply.size());
+      }
+    } else {
+      PendingCommand placeholder = session.begin(Kind.READ, 0);
+      replies.hold(placeholder, reply.bytes(), 0, reply.size());
+      enforceOutputLimit();
+    }
+    reply.clear();
+  }
+
+  void push(byte[] bytes, int from, int to) {
+    if (session.state().deliversReplies()) {
+      output.append(bytes, from, to);
+      if (exceedsPushLimit(output.queuedBytes())) {
+        output.close();
+      }
+    }
+  }
+
+  /** Sends a push message after the replies to all earlier commands. Clears the buffer. */
+  void pushAfterReplies(ReplyBuffer frame) {
+    if (replies.isEmpty()) {
+      push(frame.bytes(), 0, frame.size());
+    } else {
+      PendingCommand placeholder = core.pool().take(session, Kind.READ);
+      placeholder.length = 0;
+      replies.expect(placeholder);
+      replies.hold(placeholder, frame.bytes(), 0, frame.size());
+      enforceOutputLimit();
+    }
+    frame.clear();
+  }
+
+  /** Applies {@code client-output-buffer-limit pubsub} to unread messages. */
+  boolean exceedsPushLimit(long bytes) {
+    return outputWatch.exceeded(core.outputLimits().pubsub(), bytes, 0, core.nowMs());
+  }
+
+  void enforceOutputLimit() {
+    long bytes = replies.heldBytes() + output.queuedBytes();
+    ReaderLimit limit = core.outputLimits().normal();
+    boolean isExceeded =
+        session.isSubscriber()
+            ? exceedsPushLimit(bytes)
+            : limit.isSet() && outputWatch.exceeded(limit, bytes, 0, core.nowMs())
+                || limit.hardBytes() == 0 && bytes > MAX_OUTPUT_BYTES;
+    if (isExceeded && session.state().deliversReplies()) {
+      output.close();
+    }
+  }
+}

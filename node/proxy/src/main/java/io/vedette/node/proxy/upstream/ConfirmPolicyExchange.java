@@ -1,0 +1,126 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.confirm.UserPoliciesType;
+import io.vedette.protocol.reads.ReadSettings;
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.store.client.OutputLimits;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Exchanges write confirmation policies between an upstream connection and its shard. The shard
+ * reports which users have their own policy, in the handshake and after each change. The connection
+ * sets the policy for all of its commands, and also announces that it retries commands whose keys
+ * are locked. The shard reports its {@link ReadSettings} and {@link OutputLimits} in the same way
+ * as the policies, and takes part in the {@link HandoverCheck}.
+ */
+final class ConfirmPolicyExchange {
+
+  private static final byte[] POLICIES_PUSH =
+      (">2\r\n$7\r\n" + ProxyCommands.CONFIRM_PUSH + "\r\n").getBytes(StandardCharsets.US_ASCII);
+
+  private static final byte[] READ_SETTINGS_PUSH =
+      (">2\r\n$8\r\n" + ProxyCommands.READ_FROM_PUSH + "\r\n").getBytes(StandardCharsets.US_ASCII);
+
+  private static final byte[] LIMITS_PUSH =
+      ReplyBytes.ascii(">2\r\n$6\r\n" + ProxyCommands.LIMITS_PUSH + "\r\n");
+
+  /** The subcommands of every handshake, in the order of their replies. */
+  private static final List<String> QUERIES =
+      List.of(
+          ProxyCommands.LOCKS,
+          ProxyCommands.CONFIRM,
+          ProxyCommands.READ_FROM,
+          ProxyCommands.LIMITS,
+          ProxyCommands.HANDOVER);
+
+  private final ShardState shard;
+
+  /** Null if the connection is for clients with the default policy. */
+  private final ConfirmPolicy policy;
+
+  private int answeredCount;
+  private HandoverCheck.Report presented;
+
+  ConfirmPolicyExchange(ShardState shard, ConfirmPolicy policy) {
+    this.shard = shard;
+    this.policy = policy;
+  }
+
+  /** Writes the handshake commands and returns their number. */
+  int write(ReplyBuffer out) {
+    answeredCount = 0;
+    presented = shard.handovers.toVerify();
+    for (String query : QUERIES) {
+      boolean hasPosition = query.equals(ProxyCommands.HANDOVER) && presented != null;
+      out.raw(
+          hasPosition
+              ? CommandText.of(ProxyCommands.VEDETTE, query, presented.position())
+              : CommandText.of(ProxyCommands.VEDETTE, query));
+    }
+    if (policy == null) {
+      return QUERIES.size();
+    }
+    out.raw(CommandText.of("CLIENT", "CONFIRM", policy.word()));
+    return QUERIES.size() + 1;
+  }
+
+  /** Handles the next handshake reply and returns whether the connection is usable. */
+  boolean onReply(byte[] bytes, int from, int to) {
+    boolean isAccepted = bytes[from] != '-';
+    if (answeredCount == QUERIES.size()) {
+      return isAccepted;
+    }
+    String query = QUERIES.get(answeredCount++);
+    // A plain Redis server knows no VEDETTE command, and release 0.4 lacks LIMITS and HANDOVER.
+    if (!isAccepted && ShardError.of(bytes, from, to) != ShardError.UNSUPPORTED) {
+      return false;
+    }
+    boolean isText = bytes[from] == '$';
+    if (query.equals(ProxyCommands.CONFIRM) && isText) {
+      shard.users(policies(bytes, from));
+    } else if (query.equals(ProxyCommands.READ_FROM)) {
+      shard.setReadSettings(isText ? ReadSettings.parse(ReplyBytes.textOf(bytes, from)) : null);
+    } else if (query.equals(ProxyCommands.LIMITS) && isText) {
+      shard.setOutputLimits(OutputLimits.parse(ReplyBytes.textOf(bytes, from)));
+    } else if (query.equals(ProxyCommands.HANDOVER)) {
+      shard.handovers.onVerdict(presented, bytes[from] == ':' && bytes[from + 1] == '1');
+    }
+    return true;
+  }
+
+  /** Handles a push message with policies or settings; returns false for any other message. */
+  boolean onPush(byte[] bytes, int from, int to) {
+
+    if (ReplyBytes.startsWith(READ_SETTINGS_PUSH, bytes, from, to)) {
+      shard.setReadSettings(
+          ReadSettings.parse(ReplyBytes.textOf(bytes, from + READ_SETTINGS_PUSH.length)));
+      return true;
+    }
+    if (ReplyBytes.startsWith(LIMITS_PUSH, bytes, from, to)) {
+      shard.setOutputLimits(
+          OutputLimits.parse(ReplyBytes.textOf(bytes, from + LIMITS_PUSH.length)));
+      return true;
+    }
+    if (!ReplyBytes.startsWith(POLICIES_PUSH, bytes, from, to)) {
+      return false;
+    }
+    shard.users(policies(bytes, from + POLICIES_PUSH.length));
+    return true;
+  }
+
+  private static Map<String, ConfirmPolicy> policies(byte[] bytes, int from) {
+    String text = ReplyBytes.textOf(bytes, from);
+    try {
+      return UserPoliciesType.CONFIRM.parse(List.of(text.split(" ")), Map.of());
+    } catch (InvalidValueException e) {
+      throw new IllegalStateException(
+          "cannot parse the write confirmation policies that the shard accepted: " + text, e);
+    }
+  }
+}

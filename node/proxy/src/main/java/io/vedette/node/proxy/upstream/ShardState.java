@@ -1,0 +1,358 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.reads.ReadSettings;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.store.client.OutputLimits;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** One event loop's state for one shard: the current master and the upstream connections to it. */
+public final class ShardState {
+  /** The maximum number of dedicated WATCH connections per shard and event loop. */
+  static final int MAX_WATCH_CONNECTIONS = 4096;
+
+  /**
+   * How long an idle WATCH connection is kept. Each new one starts a write sequence on the master.
+   */
+  static final long WATCH_IDLE_MS = 30_000;
+
+  private record IdleUpstream(UpstreamConnection upstream, long sinceMs) {}
+
+  /** The prefix of the error that the proxy generates when a copy is unreachable. */
+  public static final String UNREACHED = "-UNREACHED ";
+
+  private final UpstreamContext core;
+  private final String name;
+  private final int index;
+  private final UpstreamConnection[] usual = new UpstreamConnection[2];
+
+  /** All shared connections: one per RESP version and confirmation policy in use. */
+  private UpstreamConnection[] shared;
+
+  /** The most recently used comes first, so that a surplus ages at the end. */
+  private final ArrayDeque<IdleUpstream> idleWatchUpstreams = new ArrayDeque<>();
+
+  private final Set<UpstreamConnection> watchUpstreams = new LinkedHashSet<>();
+  private final SubscriptionConnection subscriptions;
+  private final List<DirectRequest> questions = new ArrayList<>();
+  private ShardTarget target;
+  private ReadSettings readSettings;
+  private OutputLimits outputLimits = OutputLimits.DEFAULT;
+
+  /** The per-user write confirmation policies, as reported by the master. */
+  private Map<String, ConfirmPolicy> users = Map.of();
+
+  /**
+   * Incremented when the master changes or a connection is lost. WAIT cannot confirm writes of an
+   * earlier generation, unless {@link HandoverCheck} covers them.
+   */
+  long generation = 1;
+
+  final HandoverCheck handovers = new HandoverCheck();
+
+  public ShardState(UpstreamContext core, String name, int index) {
+    this.core = core;
+    this.name = name;
+    this.index = index;
+    usual[0] = new UpstreamConnection(core, this, 2, null);
+    usual[1] = new UpstreamConnection(core, this, 3, null);
+    shared = usual;
+    subscriptions = new SubscriptionConnection(core, this);
+  }
+
+  public String name() {
+    return name;
+  }
+
+  /** Returns the shard's index in the topology. */
+  public int index() {
+    return index;
+  }
+
+  /** Returns the current master; null while it is unknown. */
+  public ShardTarget target() {
+    return target;
+  }
+
+  public void target(ShardTarget now) {
+    if (now.equals(target)) {
+      return;
+    }
+    boolean isReappointed = now.isProcessOf(target);
+    long previousEpoch = target == null ? 0 : target.epoch();
+    target = now;
+    if (isReappointed) {
+      onNewEpoch();
+      return;
+    }
+    generation++;
+    handovers.onMasterChanged(previousEpoch, generation);
+    for (UpstreamConnection upstream : shared) {
+      upstream.onMasterChanged();
+    }
+    for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+      upstream.onMasterChanged();
+    }
+    subscriptions.onMasterChanged();
+    if (handovers.toVerify() != null) {
+      // Without a connection, the next handover would go unreported.
+      usual[0].connect();
+    }
+  }
+
+  /** Handles a new epoch with the same master, which keeps its connections and writes. */
+  private void onNewEpoch() {
+    for (UpstreamConnection upstream : shared) {
+      upstream.onNewEpoch();
+    }
+    for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+      upstream.onNewEpoch();
+    }
+    subscriptions.onNewEpoch();
+  }
+
+  /** Reroutes waiting commands after slots have moved to other shards. */
+  public void onSlotsLeft() {
+    while (!idleWatchUpstreams.isEmpty()) {
+      dropWatchUpstream(idleWatchUpstreams.remove().upstream);
+    }
+    for (UpstreamConnection upstream : shared) {
+      upstream.onSlotsLeft();
+    }
+    for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+      upstream.watch().markBroken();
+      upstream.onSlotsLeft();
+    }
+  }
+
+  /** Returns the shared connection for a RESP version and the default policy. */
+  public UpstreamConnection upstream(int protocol) {
+    return usual[protocol - 2];
+  }
+
+  /**
+   * Returns the shared connection for a RESP version and a policy. Each policy has its own, so that
+   * slow confirmations do not delay other clients.
+   *
+   * @param policy null for the default policy
+   */
+  public UpstreamConnection upstream(int protocol, ConfirmPolicy policy) {
+    if (policy == null) {
+      return usual[protocol - 2];
+    }
+    for (UpstreamConnection upstream : shared) {
+      if (upstream.protocol() == protocol && upstream.policy() == policy) {
+        return upstream;
+      }
+    }
+    UpstreamConnection upstream = new UpstreamConnection(core, this, protocol, policy);
+    shared = Arrays.copyOf(shared, shared.length + 1);
+    shared[shared.length - 1] = upstream;
+    return upstream;
+  }
+
+  /** Stores the per-user confirmation policies that the master has reported. */
+  void users(Map<String, ConfirmPolicy> now) {
+    if (!now.equals(users)) {
+      users = now;
+      core.policiesChanged();
+    }
+  }
+
+  /** Returns a user's write confirmation policy; null for the default. */
+  public ConfirmPolicy policyOf(String user) {
+    return users.get(user);
+  }
+
+  /** Returns the master's settings; null until it reports them, or if its release has none. */
+  public ReadSettings readSettings() {
+    return readSettings;
+  }
+
+  /** Stores the master's settings, and notifies the sessions if a user's mode has changed. */
+  void setReadSettings(ReadSettings now) {
+    ReadSettings before = readSettings;
+    readSettings = now;
+    if (now != null && now.changesModesOf(before)) {
+      core.policiesChanged();
+    }
+  }
+
+  /** Returns the master's {@code client-output-buffer-limit}. */
+  public OutputLimits outputLimits() {
+    return outputLimits;
+  }
+
+  void setOutputLimits(OutputLimits now) {
+    outputLimits = now;
+  }
+
+  /** Whether any user has a policy. */
+  public boolean hasPolicies() {
+    return !users.isEmpty();
+  }
+
+  /** Returns the shared Pub/Sub connection. */
+  public SubscriptionConnection subscriptions() {
+    return subscriptions;
+  }
+
+  /**
+   * An upstream connection for one client that watches keys; null when too many have one.
+   *
+   * @param policy as for {@link #upstream(int, ConfirmPolicy)}
+   */
+  public UpstreamConnection takeWatchUpstream(int protocol, ConfirmPolicy policy) {
+    for (Iterator<IdleUpstream> idle = idleWatchUpstreams.iterator(); idle.hasNext(); ) {
+      UpstreamConnection upstream = idle.next().upstream;
+      if (upstream.protocol() == protocol && upstream.policy() == policy) {
+        idle.remove();
+        return upstream;
+      }
+    }
+    if (watchUpstreams.size() >= MAX_WATCH_CONNECTIONS) {
+      return null;
+    }
+    UpstreamConnection upstream = new UpstreamConnection(core, this, protocol, policy);
+    watchUpstreams.add(upstream);
+    return upstream;
+  }
+
+  /** Takes back a connection that has no watched keys and no commands in flight. */
+  public void returnWatchUpstream(UpstreamConnection upstream) {
+    boolean isClean = !upstream.watch().isBroken();
+    upstream.watch().reset();
+    if (isClean) {
+      idleWatchUpstreams.addFirst(new IdleUpstream(upstream, core.nowMs()));
+    } else {
+      dropWatchUpstream(upstream);
+    }
+  }
+
+  /** Closes a WATCH connection, which clears its watched keys on the shard. */
+  public void dropWatchUpstream(UpstreamConnection upstream) {
+    watchUpstreams.remove(upstream);
+    upstream.close(UpstreamErrors.parkedTooLong(name, 0));
+  }
+
+  /** Commands in flight or parked, over all upstream connections. */
+  int load() {
+    int load = 0;
+    for (UpstreamConnection upstream : shared) {
+      load += upstream.inFlightCount() + upstream.unsentCount();
+    }
+    for (UpstreamConnection upstream : watchUpstreams) {
+      load += upstream.inFlightCount() + upstream.unsentCount();
+    }
+    return load;
+  }
+
+  /** Whether commands wait because no master takes them. */
+  public boolean awaitsMaster() {
+    for (UpstreamConnection upstream : shared) {
+      if (upstream.isWaitingForMaster()) {
+        return true;
+      }
+    }
+    return !watchUpstreams.isEmpty()
+        && watchUpstreams.stream().anyMatch(UpstreamConnection::isWaitingForMaster);
+  }
+
+  /** Sends an internal request on every connected upstream connection. */
+  public void sendOnAllConnections(byte[] request) {
+    for (UpstreamConnection upstream : shared) {
+      upstream.addInternalIfConnected(request);
+    }
+    for (UpstreamConnection upstream : watchUpstreams) {
+      upstream.addInternalIfConnected(request);
+    }
+  }
+
+  /** Cancels the blocked commands of a client that has disconnected. */
+  public void cancelClientWaits(Requester gone) {
+    for (UpstreamConnection upstream : shared) {
+      upstream.cancelWaits(gone);
+    }
+  }
+
+  /** Connects ahead of the first command; returns whether the connections are up. */
+  public boolean connect() {
+    boolean all = true;
+    for (UpstreamConnection upstream : usual) {
+      all &= upstream.connect();
+    }
+    return all;
+  }
+
+  /** Sends heartbeats on idle connections; returns the delay until the next call. */
+  public long probe() {
+    while (!idleWatchUpstreams.isEmpty()
+        && core.nowMs() - idleWatchUpstreams.getLast().sinceMs >= WATCH_IDLE_MS) {
+      dropWatchUpstream(idleWatchUpstreams.removeLast().upstream);
+    }
+    long pauseMs = Long.MAX_VALUE;
+    for (UpstreamConnection upstream : shared) {
+      pauseMs = Math.min(pauseMs, upstream.probe());
+    }
+    return pauseMs;
+  }
+
+  /**
+   * Sends a request to a master or replica over a dedicated connection.
+   *
+   * @param protocol the RESP version, 2 or 3
+   * @param requester gets the reply, or {@link #UNREACHED} followed by the reason
+   */
+  public void ask(Endpoint copy, int protocol, byte[] request, Consumer<byte[]> requester) {
+    DirectRequest question = new DirectRequest(core, this, copy, protocol, request, requester);
+    questions.add(question);
+    question.ask();
+  }
+
+  /** Does periodic work; returns whether it needs another tick. */
+  public boolean tick() {
+    boolean again = subscriptions.tick();
+    if (!questions.isEmpty()) {
+      questions.removeAll(List.copyOf(questions).stream().filter(each -> !each.tick()).toList());
+      again |= !questions.isEmpty();
+    }
+    for (UpstreamConnection upstream : shared) {
+      again |= tick(upstream);
+    }
+    if (!watchUpstreams.isEmpty()) {
+      for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+        again |= tick(upstream);
+      }
+    }
+    return again;
+  }
+
+  private static boolean tick(UpstreamConnection upstream) {
+    if (upstream.needsTick()) {
+      upstream.tick();
+    }
+    return upstream.needsTick();
+  }
+
+  /**
+   * Handles the removal of the shard. Keep calling {@link #tick} until the commands in flight have
+   * finished.
+   */
+  public void retire(String error) {
+    for (UpstreamConnection upstream : shared) {
+      upstream.retire(error);
+    }
+    for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+      upstream.retire(error);
+    }
+    subscriptions.close();
+  }
+}

@@ -1,8 +1,0 @@
-package io.vedette.node.engine;
-
-/** Sends messages to a shard copy from any thread. */
-@FunctionalInterface
-public interface ShardInbox {
-  /** Enqueues a message in order, without blocking. */
-  void tell(ShardMessage message);
-}

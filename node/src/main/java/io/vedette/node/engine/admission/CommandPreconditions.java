@@ -1,0 +1,249 @@
+package io.vedette.node.engine.admission;
+
+import io.vedette.auth.acl.AclDenial;
+import io.vedette.auth.acl.DenialLog;
+import io.vedette.auth.login.AccessGuard;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.ProxySocket;
+import io.vedette.store.command.Session;
+import io.vedette.store.command.SubscriberRules;
+import io.vedette.store.command.Transaction;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/**
+ * Checks whether a command may be executed or queued, in Redis's order: the command exists, its
+ * arity is correct, DEBUG is enabled, the client is authenticated, the command is allowed in a
+ * transaction, the copy accepts writes, its data may be served, and loading has finished.
+ */
+public final class CommandPreconditions {
+  private static final int SHOWN_BYTES = 128;
+  private static final String NOAUTH = "NOAUTH Authentication required.";
+
+  /** The error for a command that may allocate memory when {@code maxmemory} is exceeded. */
+  public static final String OOM = "OOM command not allowed when used memory > 'maxmemory'.";
+
+  private static final String NO_MULTI = "ERR Command not allowed inside a transaction";
+  private static final String PERMISSION_REVOKED =
+      "NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC"
+          + " call. This command is no longer allowed for the following reason: ";
+  private static final String LOADING = "LOADING Redis is loading the dataset in memory";
+
+  /** PING is refused after a disk error too, so that monitoring notices the failure. */
+  private static final String PING = "ping";
+
+  private static final String PROTECTED =
+      "ERR DEBUG command not allowed. If the enable-debug-command option is set to \"local\", you"
+          + " can run it from a local connection, otherwise you need to set this option in the"
+          + " configuration file, and then restart the server.";
+
+  private final Commands commands;
+  private final CopyState copy;
+  private final DebugAccess debugAccess;
+  private final AccessGuard access;
+  private final SlotGuard slots;
+
+  /** Creates the checks for one copy. */
+  public CommandPreconditions(
+      Commands commands,
+      CopyState copy,
+      DebugAccess debugAccess,
+      AccessGuard access,
+      SlotGuard slots) {
+    this.commands = commands;
+    this.copy = copy;
+    this.debugAccess = debugAccess;
+    this.access = access;
+    this.slots = slots;
+  }
+
+  /** Whether the command may append to the replication log if it is executed now. */
+  public static boolean mayReplicate(Session session, CommandSpec spec) {
+    Transaction transaction = session.transaction();
+    if (spec == null || transaction == null) {
+      return spec != null && spec.mayReplicate();
+    }
+    return spec.name().equals(Transaction.EXEC) && transaction.mayReplicate();
+  }
+
+  /** Whether the command may return data without being a write. Scripts and EXEC may. */
+  public static boolean mayReadKeys(CommandSpec spec) {
+    return spec != null && (spec.has(CommandFlag.READONLY) || spec.runsScript());
+  }
+
+  /** Returns the error that refuses the command, including its prefix, or null if it may run. */
+  public String refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
+    int arguments = batch.argumentCount(command);
+    if (spec == null) {
+      return unknownCommand(batch, command);
+    }
+    if (session.proxy() != null && session.proxy().mustShakeHands(spec)) {
+      return session.proxy().stale();
+    }
+    if (!spec.accepts(arguments)) {
+      return "ERR wrong number of arguments for '" + spec.name() + "' command";
+    }
+    if (arguments > 1 && spec.isContainer()) {
+      return unknownSubcommand(spec, batch, command);
+    }
+    if (commands.handler(spec) == null) {
+      return unknownCommand(batch, command);
+    }
+    if (spec.has(CommandFlag.PROTECTED) && !debugAccess.allows(session)) {
+      return PROTECTED;
+    }
+    if (session.mustLogIn() && !spec.has(CommandFlag.NO_AUTH)) {
+      return NOAUTH;
+    }
+    Transaction transaction = session.transaction();
+    if (transaction != null && spec.has(CommandFlag.NO_MULTI)) {
+      return NO_MULTI;
+    }
+    AclDenial denial = access.checkAndLog(session, spec, batch, command);
+    if (denial != null) {
+      return denial.toClient(session.account().user().name());
+    }
+    if (session.kind() == ClientKind.MASTER) {
+      return null;
+    }
+    String misrouted = routingRefusal(spec, session, batch, command);
+    return misrouted == null ? refusalByCopy(spec, session, transaction) : misrouted;
+  }
+
+  /** Returns the error for a command that another copy must serve, or null. */
+  private String routingRefusal(
+      CommandSpec spec, Session session, CommandBatch batch, int command) {
+    ProxySocket proxy = session.proxy();
+    if (proxy == null) {
+      return slots.isOn() ? slots.refusal(spec, session, batch, command) : null;
+    }
+    // A proxy either knows the current slot owners or is refused because of its stale epoch.
+    return proxy.readGate() == null ? null : proxy.readGate().refusal(spec, batch, command);
+  }
+
+  /**
+   * Returns the error for a queued command that its user is no longer permitted to run, or null.
+   */
+  public String refusalAtExec(CommandSpec spec, Session session, CommandBatch batch, int command) {
+    AclDenial denial = access.denial(session, spec, batch, command);
+    if (denial == null) {
+      return null;
+    }
+    access.logDenial(session, denial, DenialLog.Context.MULTI);
+    return PERMISSION_REVOKED + lost(denial);
+  }
+
+  private static String lost(AclDenial denial) {
+    return switch (denial.reason()) {
+      case COMMAND -> "no permission to execute the command or subcommand";
+      case KEY -> "no permission to touch the specified keys";
+      case CHANNEL -> "no permission to access one of the channels used as arguments";
+    };
+  }
+
+  private String refusalByCopy(CommandSpec spec, Session session, Transaction transaction) {
+    // EXEC is checked against the commands that it will execute.
+    Transaction executed =
+        transaction != null && spec.name().equals(Transaction.EXEC) ? transaction : null;
+    if (copy.lacksMemory() && needsMemory(spec, transaction, executed)) {
+      return OOM;
+    }
+    boolean writes = spec.isWrite() || executed != null && executed.writes();
+    String diskRefusal = copy.diskRefusal();
+    if (diskRefusal != null && (writes || spec.name().equals(PING))) {
+      return diskRefusal;
+    }
+    if (writes || session.proxy() != null && mayWrite(spec, executed)) {
+      // A proxy can resend only a request that was refused as a whole, so such a refusal must come
+      // before a script starts. Any other refusal reaches the script at its first write.
+      String refusal = copy.writeRefusal(session);
+      if (refusal != null && (writes || ProxySocket.isRetried(refusal))) {
+        return refusal;
+      }
+    }
+    if (spec.has(CommandFlag.PUBLISHES) || executed != null && executed.publishes()) {
+      String refusal = copy.publishRefusal();
+      if (refusal != null) {
+        return refusal;
+      }
+    }
+    if (session.kind() == ClientKind.PUBSUB) {
+      String refusal = SubscriberRules.refusal(spec, session);
+      if (refusal != null) {
+        return refusal;
+      }
+    }
+    // On a replica, a script's own flags decide whether it may read stale data.
+    if (!spec.has(CommandFlag.STALE)
+        || executed != null && !executed.allHave(CommandFlag.STALE)
+        || runsScript(spec, executed) && !copy.isReplica()) {
+      String refusal = copy.readRefusal(session);
+      if (refusal != null) {
+        return refusal;
+      }
+    }
+    String fenced = mayReadKeys(spec) ? copy.fencedReadRefusal(session) : null;
+    if (fenced != null) {
+      return fenced;
+    }
+    if (!copy.isLoading()) {
+      return null;
+    }
+    boolean allowed =
+        spec.has(CommandFlag.LOADING)
+            && (executed == null || executed.allHave(CommandFlag.LOADING));
+    return allowed ? null : LOADING;
+  }
+
+  /** Whether a command that is not a write may change data: a script, or PFCOUNT with its cache. */
+  private static boolean mayWrite(CommandSpec spec, Transaction executed) {
+    if (executed != null) {
+      return executed.runsScript() || executed.anyHas(CommandFlag.MAY_REPLICATE);
+    }
+    return spec.has(CommandFlag.READONLY) ? spec.has(CommandFlag.MAY_REPLICATE) : spec.runsScript();
+  }
+
+  private static boolean runsScript(CommandSpec spec, Transaction executed) {
+    return executed != null ? executed.runsScript() : spec.runsScript();
+  }
+
+  /** Whether the command may allocate memory. Queuing any command in a transaction does. */
+  private static boolean needsMemory(
+      CommandSpec spec, Transaction transaction, Transaction executed) {
+    return spec.has(CommandFlag.DENYOOM)
+        || executed != null && executed.anyHas(CommandFlag.DENYOOM)
+        || transaction != null && !TransactionCommands.runsAtOnce(spec);
+  }
+
+  private static String unknownSubcommand(CommandSpec container, CommandBatch batch, int command) {
+    return String.format(
+        Locale.ROOT,
+        "ERR unknown subcommand '%s'. Try %s HELP.",
+        shown(batch, command, 1),
+        container.name().toUpperCase(Locale.ROOT));
+  }
+
+  private static String unknownCommand(CommandBatch batch, int command) {
+    StringBuilder text = new StringBuilder("ERR unknown command '");
+    text.append(shown(batch, command, 0)).append("', with args beginning with: ");
+    int shownBytes = 0;
+    for (int i = 1; i < batch.argumentCount(command) && shownBytes < SHOWN_BYTES; i++) {
+      int from = batch.offset(command, i);
+      int length = Math.min(batch.length(command, i), SHOWN_BYTES - shownBytes);
+      String argument = new String(batch.bytes(), from, length, StandardCharsets.UTF_8);
+      text.append('\'').append(argument).append("' ");
+      shownBytes += length + 3;
+    }
+    return text.toString();
+  }
+
+  private static String shown(CommandBatch batch, int command, int argument) {
+    int length = Math.min(batch.length(command, argument), SHOWN_BYTES);
+    return new String(
+        batch.bytes(), batch.offset(command, argument), length, StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,118 @@
+package io.vedette.node.engine.admission;
+
+import io.vedette.store.command.Session;
+
+/**
+ * Reports which operations a shard copy may currently perform for clients. Called for every
+ * command, so it must be cheap. Confined to the shard's thread.
+ */
+public interface CopyState {
+  /** Whether this copy follows a master, or is supposed to. */
+  boolean isReplica();
+
+  /** Whether a data set is being loaded, so that there is nothing to serve yet. */
+  boolean isLoading();
+
+  /**
+   * Returns the error with which reads are refused ({@code MASTERDOWN ...}), or null if they are
+   * allowed.
+   *
+   * @param client the requesting client; null for one with default settings
+   */
+  String readRefusal(Session client);
+
+  /**
+   * Returns the error with which a fenced master refuses to return keys to this client, or null.
+   * Unlike {@link #readRefusal}, it does not apply to PSYNC, which the successor may still need.
+   */
+  default String fencedReadRefusal(Session client) {
+    return null;
+  }
+
+  /**
+   * Returns the error with which clients' writes are refused ({@code READONLY ...}, {@code
+   * NOREPLICAS ...}), or null if they are accepted.
+   *
+   * @param client the requesting client; null for one with default settings
+   */
+  String writeRefusal(Session client);
+
+  /**
+   * Like {@link #writeRefusal}, for a request that is already running. It may use the last part of
+   * the lease, because refusing it there would leave a transaction partly executed.
+   */
+  default String admittedWriteRefusal(Session client) {
+    return writeRefusal(client);
+  }
+
+  /**
+   * Returns the error with which publishing is refused, or null if it is allowed. Messages enter
+   * the replication log, so a master that must not write must not publish either.
+   */
+  default String publishRefusal() {
+    return null;
+  }
+
+  /**
+   * Returns the error with which writes and PING are refused after a disk error ({@code MISCONF
+   * ...}), or null.
+   */
+  default String diskRefusal() {
+    return null;
+  }
+
+  /** Whether commands that allocate memory must be refused. */
+  default boolean lacksMemory() {
+    return false;
+  }
+
+  /** Whether all commands are temporarily postponed. */
+  default boolean holdsCommands() {
+    return false;
+  }
+
+  /** Whether writes are temporarily postponed instead of being executed or refused. */
+  default boolean holdsWrites() {
+    return false;
+  }
+
+  /**
+   * Whether commands that a fenced master would refuse wait for the handover to finish, so that
+   * clients can be redirected to the new master. Proxies do not need this, because they find the
+   * new master themselves.
+   */
+  default boolean awaitsSuccessor() {
+    return false;
+  }
+
+  /**
+   * Whether nothing may be appended to the replication log now, not even the deletion of expired
+   * keys. A master that is fenced or has no lease leaves their deletion to its successor.
+   */
+  default boolean keepsExpired() {
+    return holdsCommands() || holdsWrites() || publishRefusal() != null;
+  }
+
+  /** Whether replies to writes wait until the writes are durable. */
+  default boolean holdsReplies() {
+    return false;
+  }
+
+  /** Whether this copy's shard owns all slots, and therefore every key. */
+  default boolean ownsAllSlots() {
+    return true;
+  }
+
+  /** Whether this copy's shard owns the slot. */
+  default boolean owns(int slot) {
+    return true;
+  }
+
+  /**
+   * Whether writes may be acknowledged right now. False if the lease has expired since they were
+   * executed, because another copy may be the master by now.
+   */
+  default boolean mayAcknowledge() {
+    return true;
+  }
+}

@@ -1,0 +1,58 @@
+package io.vedette.node.engine.admission;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.Session;
+
+/**
+ * Rejects commands from directly connected clients for keys that another shard owns. Called for
+ * every command, so it must be cheap. Confined to the shard's thread.
+ */
+public interface SlotGuard {
+  /** A guard that accepts every key. */
+  SlotGuard NONE =
+      new SlotGuard() {
+        @Override
+        public boolean isOn() {
+          return false;
+        }
+
+        @Override
+        public boolean redirectsClients() {
+          return false;
+        }
+
+        @Override
+        public String refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
+          return null;
+        }
+
+        @Override
+        public String moved(CommandSpec spec, CommandBatch batch, int command) {
+          return null;
+        }
+      };
+
+  /** Returns the server mode that INFO and HELLO report. */
+  default String mode() {
+    return redirectsClients() ? "cluster" : "standalone";
+  }
+
+  /** Returns whether the guard can reject any command. */
+  boolean isOn();
+
+  /**
+   * Returns whether clients use the Redis Cluster protocol. They follow redirections and stay
+   * connected when the copy's role changes.
+   */
+  boolean redirectsClients();
+
+  /**
+   * Returns an error such as {@code MOVED <slot> <host:port>}, or null if the command may run here.
+   * For EXEC, it checks all queued commands.
+   */
+  String refusal(CommandSpec spec, Session session, CommandBatch batch, int command);
+
+  /** Returns the MOVED error for the first key that another shard owns; null if there is none. */
+  String moved(CommandSpec spec, CommandBatch batch, int command);
+}

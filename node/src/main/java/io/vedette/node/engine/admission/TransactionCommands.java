@@ -1,0 +1,126 @@
+package io.vedette.node.engine.admission;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.Session;
+import io.vedette.store.command.Transaction;
+import java.util.Set;
+
+/**
+ * Implements MULTI, EXEC, DISCARD, WATCH and UNWATCH, and the effect of a rejected command on an
+ * open transaction.
+ */
+public final class TransactionCommands {
+  private static final String EXEC = Transaction.EXEC;
+  private static final String GENERAL_CODE = "ERR ";
+
+  /** Commands that a transaction does not queue. */
+  private static final Set<String> AT_ONCE =
+      Set.of(EXEC, "discard", "multi", "watch", "quit", "reset");
+
+  private TransactionCommands() {}
+
+  public static void register(Commands commands) {
+    commands
+        .register("multi", TransactionCommands::multi)
+        .register(EXEC, TransactionCommands::exec)
+        .register("discard", TransactionCommands::discard)
+        .register("watch", TransactionCommands::watch)
+        .register("unwatch", TransactionCommands::unwatch);
+  }
+
+  /** Whether the command is executed even between MULTI and EXEC. */
+  public static boolean runsAtOnce(CommandSpec spec) {
+    return AT_ONCE.contains(spec.name());
+  }
+
+  /**
+   * Fails any open transaction after a rejected command, and returns the error to send.
+   *
+   * @param spec the rejected command; null if unknown
+   * @param error the message, including its prefix
+   */
+  public static String recordRejection(CommandSpec spec, Session session, String error) {
+    Transaction transaction = session.transaction();
+    if (spec != null && spec.name().equals(EXEC)) {
+      end(session);
+      if (leadsElsewhere(error)) {
+        return error;
+      }
+      String reason = error.startsWith(GENERAL_CODE) ? error.substring(4) : error;
+      return "EXECABORT Transaction discarded because of: " + reason;
+    }
+    if (transaction != null) {
+      transaction.abort();
+    }
+    return error;
+  }
+
+  /** Proxies and clients of Redis Cluster read from the error where or when to retry. */
+  private static boolean leadsElsewhere(String error) {
+    return error.startsWith(ProxyCommands.LOCKED)
+        || error.startsWith("MOVED ")
+        || error.startsWith("CROSSSLOT ")
+        || error.startsWith("CLUSTERDOWN ");
+  }
+
+  private static void multi(Execution x) {
+    if (x.session().transaction() != null) {
+      throw new CommandError("ERR MULTI calls can not be nested");
+    }
+    x.session().transaction(new Transaction());
+    x.reply().ok();
+  }
+
+  private static void exec(Execution x) {
+    Session session = x.session();
+    Transaction transaction = session.transaction();
+    if (transaction == null) {
+      throw new CommandError("ERR EXEC without MULTI");
+    }
+    boolean broken = session.watches().isBroken();
+    end(session);
+    if (transaction.isAborted()) {
+      throw new CommandError("EXECABORT Transaction discarded because of previous errors.");
+    }
+    if (broken) {
+      x.reply().nullArray();
+    } else {
+      x.transactions().run(transaction);
+    }
+  }
+
+  private static void discard(Execution x) {
+    if (x.session().transaction() == null) {
+      throw new CommandError("ERR DISCARD without MULTI");
+    }
+    end(x.session());
+    x.reply().ok();
+  }
+
+  private static void watch(Execution x) {
+    if (x.session().transaction() != null) {
+      throw new CommandError("ERR WATCH inside MULTI is not allowed");
+    }
+    // Once a watched key has changed, EXEC fails whatever else is watched.
+    if (!x.session().watches().isBroken()) {
+      for (int i = 1; i < x.argumentCount(); i++) {
+        x.session().watches().add(x.db(), x.copy(i));
+      }
+    }
+    x.reply().ok();
+  }
+
+  private static void unwatch(Execution x) {
+    x.session().watches().clear();
+    x.reply().ok();
+  }
+
+  private static void end(Session session) {
+    session.transaction(null);
+    session.watches().clear();
+  }
+}

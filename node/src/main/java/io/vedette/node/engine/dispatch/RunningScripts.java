@@ -1,0 +1,22 @@
+package io.vedette.node.engine.dispatch;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+
+/**
+ * Lets {@link ScriptScheduler} inspect and control the running script. Confined to the shard's
+ * thread.
+ */
+public interface RunningScripts {
+  /** Sets an action that runs periodically during a long script and may pause it. */
+  void onInterval(Runnable action);
+
+  /** Returns whether the running script has exceeded {@code busy-reply-threshold}. */
+  boolean isBusy();
+
+  /** Returns the error for a command during a script; null if the command may run. */
+  String busyRefusal(CommandSpec spec, CommandBatch batch, int command);
+
+  /** Returns whether the called script or function is declared as read-only. */
+  boolean isReadOnlyCall(CommandSpec spec, CommandBatch batch, int command);
+}

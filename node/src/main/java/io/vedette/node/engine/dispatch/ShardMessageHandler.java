@@ -1,0 +1,149 @@
+package io.vedette.node.engine.dispatch;
+
+import io.vedette.node.engine.CopyHost;
+import io.vedette.node.engine.CopyStartup;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.client.ClientInputQueue;
+import io.vedette.node.engine.client.Clients;
+import io.vedette.node.engine.execution.BlockedClientHandler;
+import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.runtime.BackgroundScheduler;
+import io.vedette.node.engine.runtime.ShardMessage;
+import io.vedette.node.engine.runtime.SubsystemMessage;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Dispatches each {@link ShardMessage} to {@link ShardCore} or a subsystem, which make the
+ * decisions. Confined to the shard's thread.
+ */
+public final class ShardMessageHandler {
+  private static final int TICKS_A_SECOND = 10;
+
+  private final ShardCopyContext copy;
+  private final CopyHost host;
+  private final ShardCore core;
+  private final BlockedClientHandler blocking;
+  private final ScriptScheduler scriptScheduler;
+  private final DeferredDuringScript deferredMessages = new DeferredDuringScript();
+  private final Clients clients;
+  private final WriteStream stream;
+  private final List<Subsystem> subsystems;
+  private final Runnable[] behindEach;
+  private int ticksToCheck = TICKS_A_SECOND;
+
+  /** Starts a copy whose subsystems are installed and connected. */
+  public ShardMessageHandler(
+      ShardCopyContext copy,
+      ShardCore core,
+      BlockedClientHandler blocking,
+      ScriptScheduler scriptScheduler,
+      WriteStream stream,
+      CopyHost host,
+      CopyStartup start) {
+    this.copy = copy;
+    this.host = host;
+    this.core = core;
+    this.blocking = blocking;
+    this.scriptScheduler = scriptScheduler;
+    this.clients = copy.clients();
+    this.stream = stream;
+    this.subsystems = copy.subsystems();
+    this.behindEach =
+        subsystems.stream()
+            .map(Subsystem::afterMessageHook)
+            .filter(Objects::nonNull)
+            .toArray(Runnable[]::new);
+    start.begin();
+    endTurn();
+  }
+
+  void on(ShardMessage message) {
+    try {
+      if (waitsForScript(message)) {
+        deferredMessages.add(message);
+        stream.holdStream(deferredMessages.isFull());
+      } else {
+        handle(message);
+      }
+      while (!deferredMessages.isEmpty() && !scriptScheduler.isPaused()) {
+        ShardMessage next = deferredMessages.remove();
+        stream.holdStream(deferredMessages.isFull());
+        handle(next);
+      }
+    } catch (RuntimeException | Error e) {
+      // Stopping only the copy would leave its port open and its clients waiting forever.
+      host.fail(e);
+    }
+  }
+
+  private boolean waitsForScript(ShardMessage message) {
+    return scriptScheduler.isPaused()
+        && switch (message) {
+          case SubsystemMessage addressed -> addressed.accessesData();
+          case ShardMessage.Ended ended -> scriptScheduler.isRunningFor(ended.client());
+          case ShardMessage.Disconnected gone -> scriptScheduler.isRunningFor(gone.client());
+          default -> false;
+        };
+  }
+
+  private void handle(ShardMessage message) {
+    BackgroundScheduler background = copy.background();
+    boolean earnsSlices = background.hasWork() && !(message instanceof BackgroundScheduler.Message);
+    long startedNs = earnsSlices ? copy.clock().monotonicNs() : 0;
+    dispatch(message);
+    if (earnsSlices && !scriptScheduler.isPaused() && background.afterClientWork(startedNs)) {
+      core.serveWoken();
+      endTurn();
+    }
+  }
+
+  private void dispatch(ShardMessage message) {
+    switch (message) {
+      case ShardMessage.Input input -> run(input.client());
+      case ShardMessage.Writable writable -> run(writable.client());
+      case SubsystemMessage addressed -> copy.messages().dispatch(addressed);
+      case ShardMessage.Connected connected -> clients.onConnected(connected.client());
+      case ShardMessage.Ended ended -> run(ended.client().ended());
+      case ShardMessage.Disconnected gone -> run(clients.onDisconnected(gone.client()));
+      case ShardMessage.BlockTimeout timeout -> blocking.onTimeout(timeout.deadlineMs());
+      case ShardMessage.ResumeScript _ -> scriptScheduler.resume();
+      case ShardMessage.FlushPushes _ -> copy.pushes().flush();
+      case ShardMessage.ActorStarted _ -> copy.ports().children().start();
+      case ShardMessage.Retire _ -> {
+        subsystems.forEach(Subsystem::retire);
+        host.onRetired();
+      }
+      case ShardMessage.Tick _ -> {
+        core.tick();
+        if (--ticksToCheck <= 0) {
+          ticksToCheck = TICKS_A_SECOND;
+          clients.closeIdleAndSlow(copy.clock().wallMs());
+        }
+        subsystems.forEach(Subsystem::tick);
+      }
+    }
+    core.serveWoken();
+    endTurn();
+  }
+
+  private void endTurn() {
+    for (Runnable each : behindEach) {
+      each.run();
+    }
+  }
+
+  private void run(ClientInputQueue client) {
+    core.run(client);
+    clients.closeIfTooSlow(client, copy.clock().wallMs());
+    clients.leaveIfDone(client);
+  }
+
+  /** Resumes all postponed clients. */
+  void resumeStalled() {
+    for (ClientInputQueue client : clients.stalled()) {
+      copy.ports().inbox().tell(new ShardMessage.Input(client));
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.vedette.node.engine.dispatch;
+
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.ShardInbox;
+import io.vedette.node.engine.runtime.ShardMessage;
+import io.vedette.node.engine.runtime.ShardRuntime;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Runs a shard copy on the event loop of its port, so that messages and socket I/O share one
+ * thread. Messages run as event loop tasks until the actor system has started, and through {@link
+ * ShardActor} afterwards. This lets the copy serve earlier.
+ */
+public final class ShardRunner implements ShardInbox {
+  private static final long TICK_EVERY_NS = 100_000_000;
+
+  private final ScheduledExecutorService loop;
+  private final ChildActorsAdapter children;
+  private volatile ShardInbox way = this::tellLoop;
+  // Confined to the shard's thread.
+  private ShardMessageHandler handler;
+  private boolean isActor;
+
+  /**
+   * Starts a copy.
+   *
+   * @param loop the event loop of its port
+   * @param assembly builds the copy on its thread
+   * @param failed called if building it fails
+   * @param actorWanted called when a task needs the copy's actor to start
+   */
+  public ShardRunner(
+      ScheduledExecutorService loop,
+      Function<ShardRuntime, ShardMessageHandler> assembly,
+      Consumer<Throwable> failed,
+      Runnable actorWanted) {
+    this.loop = loop;
+    this.children = new ChildActorsAdapter(actorWanted);
+    loop.execute(
+        () -> {
+          try {
+            begin(assembly);
+          } catch (RuntimeException | Error e) {
+            failed.accept(e);
+          }
+        });
+  }
+
+  private void begin(Function<ShardRuntime, ShardMessageHandler> assembly) {
+    ShardRuntime ports =
+        new ShardRuntime(
+            children,
+            loop,
+            this,
+            client -> tell(new ShardMessage.Input(client)),
+            () -> handler.resumeStalled(),
+            this::schedule);
+    handler = assembly.apply(ports);
+    awaitTick();
+  }
+
+  /** All copies of a loop tick at the same moments, so that it is woken once for them. */
+  private void awaitTick() {
+    long inNs = TICK_EVERY_NS - Math.floorMod(System.nanoTime(), TICK_EVERY_NS);
+    loop.schedule(this::tick, inNs, TimeUnit.NANOSECONDS);
+  }
+
+  private void tick() {
+    tell(ShardMessage.Tick.INSTANCE);
+    awaitTick();
+  }
+
+  private Runnable schedule(long delayMs, ShardMessage message) {
+    Future<?> due = loop.schedule(() -> tell(message), delayMs, TimeUnit.MILLISECONDS);
+    return () -> due.cancel(false);
+  }
+
+  @Override
+  public void tell(ShardMessage message) {
+    way.tell(message);
+  }
+
+  /** A message that was sent just before the actor started is forwarded to the actor. */
+  private void tellLoop(ShardMessage message) {
+    loop.execute(
+        () -> {
+          if (isActor) {
+            way.tell(message);
+          } else {
+            handler.on(message);
+          }
+        });
+  }
+
+  ChildActorsAdapter children() {
+    return children;
+  }
+
+  /** Routes all further messages through the copy's actor. Called on the shard's thread. */
+  ShardMessageHandler handOver(ShardInbox actor) {
+    // Messages that are already queued on the loop come first.
+    loop.execute(
+        () -> {
+          way = actor;
+          isActor = true;
+          actor.tell(ShardMessage.ActorStarted.INSTANCE);
+        });
+    return handler;
+  }
+}

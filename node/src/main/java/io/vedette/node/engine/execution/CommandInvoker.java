@@ -1,0 +1,261 @@
+package io.vedette.node.engine.execution;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.TransactionHooks;
+import io.vedette.node.engine.propagation.MigrationEffects;
+import io.vedette.node.engine.propagation.PartialWriteError;
+import io.vedette.node.engine.propagation.WritePropagation;
+import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.reply.Durability;
+import io.vedette.node.engine.reply.WriteConfirmation;
+import io.vedette.node.engine.runtime.ShardClock;
+import io.vedette.node.stats.CopyStats;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ErrorReply;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.Session;
+import io.vedette.store.command.Tracker;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.ReplicaExpiry;
+
+/**
+ * Executes a command: runs its handler, turns a failure into an error reply, and appends its
+ * changes to the replication log. Commands of clients, transactions, unblocked clients and scripts
+ * all pass through here. The caller must have checked the preconditions. Confined to the shard's
+ * thread.
+ */
+public final class CommandInvoker {
+  /** The error that replaces a reply that is too large. */
+  public static final String TOO_LARGE =
+      "ERR the command was executed, but its reply exceeds "
+          + ReplyBuffer.MAX_REPLY_BYTES
+          + " bytes or the available memory";
+
+  /** The clock is read again after a timed command that takes at least this long. */
+  private static final long SLOW_NS = 1_000_000;
+
+  private final Keyspace keyspace;
+  private final Commands commands;
+  private final WriteStream stream;
+  private final CopyStats stats;
+  private final CommandObserver observer;
+  private final ShardClock clock;
+  private final WriteConfirmation confirmation;
+  private final MigrationEffects leaving;
+  private final WritePropagation propagation;
+  private final ReplicaExpiry replicaExpiry;
+  private final TransactionHooks.Guard guard;
+  private final TransactionHooks.Rollback speculation;
+
+  /** Whether the running command is a write. */
+  private boolean writing;
+
+  private boolean wrote;
+
+  /** The stream offset up to which replies expose unconfirmed changes. */
+  private long shown = Durability.NOTHING;
+
+  CommandInvoker(
+      ShardCopyContext copy,
+      WriteStream stream,
+      CommandObserver observer,
+      WriteConfirmation confirmation,
+      TransactionHooks transactions) {
+    this.keyspace = copy.keyspace();
+    this.commands = copy.commands();
+    this.stream = stream;
+    this.stats = copy.stats();
+    this.observer = observer;
+    this.clock = copy.clock();
+    this.confirmation = confirmation;
+    this.leaving = new MigrationEffects(keyspace, commands, stream);
+    this.propagation = new WritePropagation(stream, commands, leaving);
+    this.replicaExpiry = new ReplicaExpiry(keyspace);
+    this.guard = transactions.guard();
+    this.speculation = transactions.rollback();
+  }
+
+  /** Sets the slots that another shard's master is importing from the stream; empty for none. */
+  public void leaving(SlotSet slots) {
+    leaving.setMigratingSlots(slots);
+  }
+
+  /** Returns whether data has changed since the previous call, and clears the flag. */
+  public boolean takeWrote() {
+    boolean taken = wrote;
+    wrote = false;
+    return taken;
+  }
+
+  /**
+   * Returns and resets the stream offset up to which the replies since the previous call expose
+   * unconfirmed changes; {@link Durability#NOTHING} if they expose none.
+   */
+  public long takeExposedOffset() {
+    long taken = shown;
+    shown = Durability.NOTHING;
+    return taken;
+  }
+
+  public void shown(long now) {
+    shown = now;
+  }
+
+  public void wrote(boolean now) {
+    wrote = now;
+  }
+
+  public CommandObserver observer() {
+    return observer;
+  }
+
+  /** Whether a write is being executed. */
+  public boolean isWriting() {
+    return writing;
+  }
+
+  /**
+   * Executes a command and updates client tracking, statistics and monitors.
+   *
+   * @param replicates whether its changes are propagated to replicas and the AOF
+   */
+  public void call(
+      Execution x,
+      Session session,
+      CommandBatch batch,
+      int command,
+      CommandSpec spec,
+      long nowMs,
+      boolean replicates) {
+    boolean timed = observer.shouldTime(spec);
+    long startedNs = timed ? clock.monotonicNs() : 0;
+    long repliedBytes = timed ? x.reply().totalBytes() : 0;
+    execute(x, session, batch, command, spec, nowMs);
+    Tracker tracker = session.client().tracker();
+    if (tracker != null) {
+      tracker.onExecuted(x);
+    }
+    boolean waits = x.waiting() != null;
+    if (timed && !waits) {
+      long tookNs = clock.monotonicNs() - startedNs;
+      observer.recordDuration(spec, session, batch, command, nowMs, tookNs);
+      observer.recordKeys(x, tookNs, x.reply().totalBytes() - repliedBytes);
+      if (tookNs >= SLOW_NS && x.mayBlock()) {
+        // Deadlines of later commands count from now. Inside a transaction, time is frozen.
+        keyspace.advanceTo(clock.wallMs());
+      }
+    }
+    if (observer.isMonitored()) {
+      observer.feedMonitors(spec, session, batch, command, clock.wallMs() * 1000);
+    }
+    if (!waits) {
+      stats.recordCall(spec);
+      if (observer.isNextSampled()) {
+        observer.recordSample(spec, batch, command);
+      }
+    }
+    if (replicates) {
+      propagateChanges(x);
+    } else if (count(x)) {
+      speculation.tryForward(x);
+    }
+  }
+
+  /** Records the completion of a blocked command. Its duration counts from the client's request. */
+  void recordUnblocked(Session session, CommandBatch batch, CommandSpec spec, long tookNs) {
+    stats.recordBlockedCall(spec, tookNs);
+    if (observer.shouldTime(spec)) {
+      observer.recordDuration(spec, session, batch, 0, clock.wallMs(), tookNs);
+    }
+  }
+
+  /** Shows a script's calling command to monitors, ahead of the commands that the script runs. */
+  public void monitorCaller(Execution x) {
+    if (observer.isMonitored()) {
+      observer.feedMonitorsWithCaller(x, clock.wallMs() * 1000);
+    }
+  }
+
+  /** Runs a command's handler and appends its reply, which may be an error. */
+  void execute(
+      Execution x, Session session, CommandBatch batch, int command, CommandSpec spec, long nowMs) {
+    x.begin(batch, command, spec, session, nowMs);
+    int before = x.reply().size();
+    writing = spec.isWrite();
+    boolean isGuarded = guard.isNeeded(spec);
+    if (isGuarded) {
+      guard.enter(session, spec);
+    }
+    try {
+      commands.handler(spec).execute(x);
+    } catch (ErrorReply e) {
+      fail(x, before, e.getMessage());
+    } catch (RuntimeException | VirtualMachineError e) {
+      fail(x, before, PartialWriteError.answerTo(spec, e));
+    }
+    writing = false;
+    if (isGuarded) {
+      guard.exit();
+    }
+    // A command that changed data needs no check: its reply is held as a write anyway.
+    if (confirmation.isOn() && spec.touchesData() && x.changes() == 0) {
+      shown = Math.max(shown, confirmation.offsetExposedBy(spec, batch, command));
+    }
+  }
+
+  /**
+   * Replaces everything written to the reply buffer after position {@code before} with an error.
+   */
+  void fail(Execution x, int before, String error) {
+    ReplyBuffer reply = x.reply();
+    reply.truncate(before);
+    reply.error(error);
+    stats.failed(x.spec(), error);
+  }
+
+  /**
+   * Counts the changes of the executed command and propagates them to replicas.
+   *
+   * @return whether it changed data
+   */
+  boolean propagateChanges(Execution x) {
+    boolean changed = count(x);
+    if (changed ? !speculation.tryForward(x) : x.isReplicated() && stream.hasEverHadReplicas()) {
+      propagation.append(x);
+    }
+    return changed;
+  }
+
+  /** Counts and logs an effect that was computed on another shard and applied here. */
+  public void logApplied(int database, CommandBatch batch, int command) {
+    stats.recordChanges(1);
+    int start = batch.rawStart(command);
+    stream.append(database, batch.bytes(), start, batch.rawEnd(command) - start);
+    if (leaving.hasImporter()) {
+      leaving.explain(database, batch, command, commands.resolve(batch, command));
+    }
+  }
+
+  private boolean count(Execution x) {
+    if (x.changes() == 0) {
+      return false;
+    }
+    stats.recordChanges(x.changes());
+    wrote = true;
+    if (stream.isReplica()) {
+      for (int key : x.spec().keysIn(x.batch(), x.commandIndex(), 0)) {
+        replicaExpiry.onKeyWritten(x.session().db(), x.bytes(), x.offset(key), x.length(key));
+      }
+    }
+    return true;
+  }
+
+  /** Returns the expiry of keys that clients wrote to this replica, which no master will delete. */
+  public ReplicaExpiry replicaExpiry() {
+    return replicaExpiry;
+  }
+}

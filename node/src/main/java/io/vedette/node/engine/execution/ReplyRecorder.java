@@ -1,0 +1,189 @@
+package io.vedette.node.engine.execution;
+
+import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.store.command.ProxySocket;
+import io.vedette.store.reply.BatchRecord;
+import io.vedette.store.reply.NumberedCommands;
+import io.vedette.store.reply.NumberedCommands.Deferred;
+import io.vedette.store.reply.RecordedReply;
+import io.vedette.store.reply.ReplyRecords;
+import io.vedette.store.reply.ReplyTable;
+import io.vedette.store.reply.WriteSequence;
+import java.util.List;
+
+/**
+ * Records the replies of the commands that proxies have numbered, in the {@link ReplyTable} and in
+ * the replication stream. Consecutive writes of a connection form a batch, which shares one {@code
+ * MULTI} block with its record, so every copy has both or neither. Confined to the shard's thread.
+ */
+public final class ReplyRecorder {
+  /** A batch ends at this size, because a replica buffers it before applying it. */
+  private static final int MAX_BATCH_BYTES = 32 * 1024;
+
+  private final ReplyTable table;
+  private final WriteStream stream;
+  private final CommandInvoker invoker;
+  private final BatchRecord batchRecord = new BatchRecord();
+  private final ReplyBuffer encoded = new ReplyBuffer();
+
+  /** The connection whose writes are in the log without their record yet; null if there is none. */
+  private NumberedCommands batchSource;
+
+  private long batchOffset;
+
+  ReplyRecorder(ReplyTable table, WriteStream stream, CommandInvoker invoker) {
+    this.table = table;
+    this.stream = stream;
+    this.invoker = invoker;
+  }
+
+  /** Starts a generation. The reply of the running command waits for confirmation like a write. */
+  public WriteSequence resume(long id, long generation, long previous) {
+    append(ReplyRecords.resumed(id, generation, previous));
+    invoker.wrote(true);
+    return table.resume(id, generation, previous);
+  }
+
+  /** Drops a sequence on all copies. */
+  public void expire(long id) {
+    append(ReplyRecords.expired(id));
+    table.remove(id);
+  }
+
+  /**
+   * Whether a command may run inside a batch. It must only access keys: other commands may pause,
+   * read the log or take a snapshot. A write without a number is too large for a batch.
+   */
+  public static boolean joinsBatch(CommandSpec spec, boolean isNumbered) {
+    return spec != null
+        && !spec.keySpecs().isEmpty()
+        && !spec.runsScript()
+        && (spec.isWrite() ? isNumbered : spec.has(CommandFlag.READONLY));
+  }
+
+  /** Called before a numbered command runs; one of the {@code end} methods must follow. */
+  public void begin() {
+    if (batchSource == null) {
+      batchOffset = stream.log().offset();
+      stream.log().beginGroup();
+    }
+  }
+
+  /** Logs the record of the open batch. Must precede any reply and any other client's command. */
+  public void endBatch() {
+    if (batchSource != null) {
+      endGroup(batchSource);
+    }
+  }
+
+  /**
+   * Called after the running command of a connection.
+   *
+   * @param start the size of the buffer before the reply, including large values
+   * @param joinsBatch whether the record may wait for {@link #endBatch}
+   */
+  public void end(NumberedCommands commands, ReplyBuffer replies, long start, boolean joinsBatch) {
+    boolean hasWrites = stream.log().hasGroupWrites();
+    if (hasWrites || !commands.isRepeatable()) {
+      keep(commands, replies, start);
+    }
+    if (hasWrites && joinsBatch && stream.log().offset() - batchOffset < MAX_BATCH_BYTES) {
+      batchSource = commands;
+    } else {
+      endGroup(commands);
+    }
+  }
+
+  /** Called after a blocked command has run again. The buffer holds only its reply, if any. */
+  public void end(Deferred command, ReplyBuffer reply) {
+    NumberedCommands source = command.source();
+    if (stream.log().hasGroupWrites() && !reply.isEmpty()) {
+      keep(source, command.number(), source.deferredPosition(), reply, 0);
+    }
+    endGroup(source);
+  }
+
+  /** Keeps the reply of a connection's running command without writing to the stream. */
+  public void keep(NumberedCommands commands, ReplyBuffer replies, long start) {
+    long number = commands.current();
+    if (number != NumberedCommands.NONE) {
+      keep(commands, number, number, replies, start);
+    }
+  }
+
+  private static void keep(
+      NumberedCommands commands, long number, long position, ReplyBuffer replies, long start) {
+    long length = replies.totalBytes() - start;
+    if (replies.isOverfull() || length > RecordedReply.MAX_BYTES) {
+      commands.keep(number, position, RecordedReply.NO_REPLY, 0, 0);
+      return;
+    }
+    byte[] bytes = replies.hasLargeValues() ? replies.toByteArray() : replies.bytes();
+    if (!isRetried(bytes, (int) start, (int) length)) {
+      commands.keep(number, position, bytes, (int) start, (int) length);
+    }
+  }
+
+  private static boolean isRetried(byte[] bytes, int offset, int length) {
+    return length > 0
+        && bytes[offset] == '-'
+        && ProxySocket.isRetried(RespArrayBuilder.text(bytes, offset + 1, length - 1));
+  }
+
+  private void endGroup(NumberedCommands commands) {
+    batchSource = null;
+    if (stream.log().hasGroupWrites()) {
+      log(commands);
+    }
+    stream.log().endGroup();
+  }
+
+  /** Records that a cross-shard transaction commits, inside its transaction of the stream. */
+  public void recordCommit(Deferred command, byte[] reply) {
+    command.source().keep(command.number(), RecordedReply.UNSENT, reply, 0, reply.length);
+    log(command.source());
+  }
+
+  /**
+   * Replaces the record of {@link #recordCommit} with the result.
+   *
+   * @param mayWrite whether the stream is writable; if not, the replicas keep the earlier record
+   */
+  public void recordResult(long id, RecordedReply result, boolean mayWrite) {
+    if (mayWrite) {
+      append(ReplyRecords.executed(id, NumberedCommands.NONE, List.of(result)));
+    }
+    if (!stream.isReplica()) {
+      table.add(id, result);
+    }
+  }
+
+  /** Records a reply in a sequence that has only one generation, which starts on demand. */
+  public void record(long id, long acknowledged, RecordedReply reply) {
+    if (table.get(id) == null) {
+      append(ReplyRecords.resumed(id, 1, 0));
+      table.resume(id, 1, 0);
+    }
+    append(ReplyRecords.executed(id, acknowledged, List.of(reply)));
+    table.acknowledge(id, acknowledged);
+    table.add(id, reply);
+  }
+
+  private void log(NumberedCommands commands) {
+    batchRecord.drain(commands, table, encoded);
+    append(encoded.bytes(), encoded.size());
+    encoded.clear();
+  }
+
+  private void append(byte[] command) {
+    append(command, command.length);
+  }
+
+  private void append(byte[] command, int length) {
+    stream.append(Math.max(0, stream.log().selectedDatabase()), command, 0, length);
+  }
+}

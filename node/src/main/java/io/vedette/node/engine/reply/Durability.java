@@ -1,0 +1,88 @@
+package io.vedette.node.engine.reply;
+
+/**
+ * The interface between replication and the shard copy's append-only file: the durable offset,
+ * fsync requests and disk errors. Confined to the shard's thread.
+ */
+public interface Durability {
+  /** The durable offset while nothing is known to be durable. */
+  long NOTHING = -1;
+
+  /** The implementation for a copy without an append-only file. */
+  Durability NONE =
+      new Durability() {
+        @Override
+        public boolean isEnabled() {
+          return false;
+        }
+
+        @Override
+        public long durableOffset() {
+          return NOTHING;
+        }
+
+        @Override
+        public String writeRefusal() {
+          return null;
+        }
+
+        @Override
+        public long unwrittenBytes() {
+          return 0;
+        }
+
+        @Override
+        public boolean canSync() {
+          return false;
+        }
+
+        @Override
+        public boolean holdsWrites() {
+          return false;
+        }
+
+        @Override
+        public void requestSync(long offset) {
+          // There is nothing to fsync, and no offset is ever reported as durable.
+        }
+
+        @Override
+        public void historyChanged() {
+          // Nothing is written.
+        }
+
+        @Override
+        public void historyReplaced() {
+          // Nothing is written.
+        }
+      };
+
+  /** Whether the copy keeps an append-only file ({@code appendonly}). */
+  boolean isEnabled();
+
+  /**
+   * Returns the highest replication offset that is durable on this copy; negative if none is known.
+   */
+  long durableOffset();
+
+  /** Whether a future fsync can be expected to advance {@link #durableOffset}. */
+  boolean canSync();
+
+  /** Whether the disk is so far behind, in bytes or time, that writes must wait (backpressure). */
+  boolean holdsWrites();
+
+  /** Returns the error with which clients' writes are refused, including its prefix, or null. */
+  String writeRefusal();
+
+  /** Returns the number of stream bytes that have not been written yet. */
+  long unwrittenBytes();
+
+  /** Requests an fsync, because a caller waits for the log to be durable up to the offset. */
+  void requestSync(long offset);
+
+  /** Called when the stream continues in another history or epoch from the log's current end. */
+  void historyChanged();
+
+  /** Called just before the log restarts with another history. */
+  void historyReplaced();
+}

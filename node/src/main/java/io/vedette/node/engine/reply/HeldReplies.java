@@ -1,0 +1,330 @@
+package io.vedette.node.engine.reply;
+
+import io.vedette.node.engine.client.ClientInputQueue;
+import io.vedette.node.engine.reply.HeldReplyQueue.Held;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.OrderedSocket;
+import io.vedette.store.command.Session;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Holds replies until the writes they depend on are safe: fsynced locally under {@code appendfsync
+ * always}, and confirmed as {@link WriteConfirmation} requires. One fsync or replica acknowledgment
+ * releases all the replies that it covers. A reply never waits for another policy's requirements.
+ * Confined to the shard's thread.
+ */
+public final class HeldReplies {
+  /** How much longer a reply to a proxy with exactly-once writes waits. */
+  private static final long GRACE_MS = 1_500;
+
+  /** A proxy recognizes this beginning, and asks the same or the next master for the outcome. */
+  private static final String UNRESOLVED = "UNKNOWN The command was executed, but ";
+
+  private static final String FINAL = "UNKNOWN This command was executed, but ";
+
+  private final HeldReplyQueue[] queues =
+      Arrays.stream(ConfirmPolicy.values()).map(HeldReplyQueue::new).toArray(HeldReplyQueue[]::new);
+  private final BooleanSupplier mayAcknowledge;
+  private final Consumer<ClientInputQueue> resume;
+  private WriteConfirmation confirmation = WriteConfirmation.NONE;
+  private long durableOffset = Durability.NOTHING;
+
+  /** The time accumulated by {@link #advanceTime}, so that holding a reply reads no clock. */
+  private long nowMs;
+
+  /**
+   * @param mayAcknowledge whether a write may be acknowledged right now
+   * @param resume resumes a client whose commands may have been waiting
+   */
+  public HeldReplies(BooleanSupplier mayAcknowledge, Consumer<ClientInputQueue> resume) {
+    this.mayAcknowledge = mayAcknowledge;
+    this.resume = resume;
+  }
+
+  /** Sets the source of write confirmations. */
+  public void setConfirmation(WriteConfirmation now) {
+    confirmation = now;
+  }
+
+  private HeldReplyQueue of(ConfirmPolicy policy) {
+    return queues[policy.ordinal()];
+  }
+
+  // ---- queries
+
+  /** Whether any client's replies may have to wait for a confirmation. */
+  public boolean isConfirming() {
+    return confirmation.isOn();
+  }
+
+  /**
+   * Returns the policy that must be satisfied before a reply is sent; {@link ConfirmPolicy#NO} if
+   * it need not wait.
+   *
+   * @param wrote whether the client's commands changed data
+   * @param shown the offset up to which the reply exposes other clients' changes
+   * @param writtenOffset the end offset of the last write
+   */
+  public ConfirmPolicy requiredPolicy(
+      Session client, boolean wrote, long shown, long writtenOffset) {
+    if (!confirmation.isOn()) {
+      return ConfirmPolicy.NO;
+    }
+    if (shown != Durability.NOTHING) {
+      ConfirmPolicy ofReads = confirmation.readPolicy(client);
+      if (!of(ofReads).isConfirmed(Math.min(shown, writtenOffset))) {
+        return ofReads;
+      }
+    }
+    ConfirmPolicy ofWrites = wrote ? confirmation.writePolicy(client) : ConfirmPolicy.NO;
+    return of(ofWrites).isConfirmed(writtenOffset) ? ConfirmPolicy.NO : ofWrites;
+  }
+
+  /**
+   * Returns the offset that a reply must wait for. The parameters are those of {@link
+   * #requiredPolicy}.
+   */
+  public static long offset(boolean wrote, long shown, long writtenOffset) {
+    return wrote ? writtenOffset : Math.min(shown, writtenOffset);
+  }
+
+  /** Whether the log is fsynced on this copy up to the offset. */
+  public boolean isDurable(long offset) {
+    return durableOffset >= offset;
+  }
+
+  /**
+   * Whether push messages about other clients' writes are held until those writes are confirmed.
+   */
+  boolean holdsPushes() {
+    return confirmation.pushPolicy() != ConfirmPolicy.NO;
+  }
+
+  // ---- hold
+
+  /** Holds the buffered replies until the log is safe up to the offset. */
+  public void hold(
+      ClientInputQueue client,
+      ReplyBuffer reply,
+      long offset,
+      boolean untilDurable,
+      ConfirmPolicy policy) {
+    byte[] all = reply.hasLargeValues() ? reply.toByteArray() : reply.bytes();
+    hold(client, all, (int) reply.totalBytes(), offset, untilDurable, policy);
+  }
+
+  /** Holds a reply until the log is safe up to the offset. */
+  public void hold(
+      ClientInputQueue client,
+      byte[] reply,
+      int length,
+      long offset,
+      boolean untilDurable,
+      ConfirmPolicy policy) {
+    HeldReplyQueue queue = of(policy);
+    try {
+      OrderedSocket.Part part = client.session().replies().hold(reply, 0, length);
+      queue.add(new Held(client, part, offset, untilDurable, nowMs));
+    } catch (OutOfMemoryError e) {
+      // As when its socket runs out of memory: disconnect this client, do not stop the process.
+      client.session().socket().abort();
+      return;
+    }
+    request(queue);
+  }
+
+  /**
+   * Holds a push message caused by the running command until that command's writes are confirmed.
+   */
+  void holdPush(ClientInputQueue client, byte[] bytes, int offset, int length) {
+    byte[] push = new byte[length];
+    System.arraycopy(bytes, offset, push, 0, length);
+    hold(client, push, length, HeldReplyQueue.OPEN, false, confirmation.pushPolicy());
+  }
+
+  /**
+   * Assigns an offset to the held push messages, now that the commands run so far are in the log.
+   *
+   * @param writtenOffset the end offset of the last write
+   */
+  public void settle(long writtenOffset) {
+    for (HeldReplyQueue queue : queues) {
+      if (queue.settle(writtenOffset)) {
+        request(queue);
+        release(queue);
+      }
+    }
+  }
+
+  private void request(HeldReplyQueue queue) {
+    if (queue.isAwaited()) {
+      confirmation.request(queue.policy);
+    }
+  }
+
+  // ---- release
+
+  /** Called when the log is fsynced on this copy up to the offset. */
+  public void onDurable(long offset) {
+    durableOffset = offset;
+    for (HeldReplyQueue queue : queues) {
+      release(queue);
+    }
+  }
+
+  /** Called when the log is confirmed up to the offset under this policy. */
+  public void onConfirmed(ConfirmPolicy policy, long offset) {
+    of(policy).confirmed(offset);
+    release(of(policy));
+  }
+
+  /** Whether any reply awaits confirmation under this policy. */
+  public boolean isAwaited(ConfirmPolicy policy) {
+    return of(policy).isAwaited();
+  }
+
+  private void release(HeldReplyQueue queue) {
+    if (!queue.hasSafe(durableOffset)) {
+      return;
+    }
+    boolean may = mayAcknowledge.getAsBoolean();
+    while (queue.hasSafe(durableOffset)) {
+      Held next = queue.poll();
+      // This includes a client that has ended its input, because it may still read replies.
+      if (may) {
+        next.client.session().replies().release(next.reply);
+      } else {
+        next.client.session().socket().abort();
+      }
+      goOn(next.client);
+    }
+  }
+
+  private void goOn(ClientInputQueue client) {
+    if (client.current() != null && !client.isBlocked()) {
+      resume.accept(client);
+    }
+  }
+
+  /**
+   * Moves held replies to another policy.
+   *
+   * @param whose selects the clients whose replies are moved
+   */
+  public void move(ConfirmPolicy from, ConfirmPolicy to, Predicate<Session> whose) {
+    of(from).move(of(to), whose, nowMs);
+    release(of(from));
+    release(of(to));
+    request(of(to));
+  }
+
+  // ---- failure
+
+  /** Disconnects, without a reply, the clients that wait for an fsync that may never succeed. */
+  public void drop() {
+    durableOffset = Durability.NOTHING;
+    for (HeldReplyQueue queue : queues) {
+      queue.takeUndurable().forEach(held -> held.client.session().socket().abort());
+    }
+  }
+
+  /** Advances the clock that measures how long replies have been held. */
+  public void advanceTime(long ms) {
+    nowMs += ms;
+  }
+
+  /** Whether a reply has awaited confirmation under this policy for at least {@code longestMs}. */
+  public boolean isLate(ConfirmPolicy policy, long longestMs) {
+    return of(policy).hasWaitedSince(nowMs - longestMs);
+  }
+
+  /** Returns whether {@link #refuseLate} has entries to handle. */
+  public boolean hasTimedOut(ConfirmPolicy policy, long longestMs) {
+    return of(policy).hasOverdue() || isLate(policy, longestMs);
+  }
+
+  /**
+   * Handles the entries that have awaited confirmation for too long. A reply becomes an error. A
+   * subscriber's message waits on, because it must neither be lost nor show an unconfirmed write.
+   * Other push messages, such as invalidations, are sent.
+   *
+   * <p>A proxy with exactly-once writes resolves a timeout by reconnecting, which disturbs all
+   * clients of its connection. While this master has its lease, their replies wait longer instead.
+   *
+   * @param reason what was not met; it completes the error
+   * @return the number of held entries that timed out
+   */
+  public int refuseLate(ConfirmPolicy policy, long longestMs, String reason) {
+    HeldReplyQueue queue = of(policy);
+    int late = 0;
+    while (isLate(policy, longestMs)) {
+      Held held = queue.pollLate();
+      late += held.isLate ? 0 : 1;
+      held.isLate = true;
+      Session session = held.client.session();
+      if (held.isPush ? session.kind() == ClientKind.PUBSUB : isNumbered(held)) {
+        queue.addOverdue(held);
+      } else {
+        refuse(held, UNRESOLVED + reason, true);
+      }
+    }
+    if (queue.hasOverdue()) {
+      boolean hasLease = mayAcknowledge.getAsBoolean();
+      for (Held held : queue.takeOverdueReplies(hasLease ? nowMs - longestMs - GRACE_MS : nowMs)) {
+        refuse(held, (hasLease ? FINAL : UNRESOLVED) + reason, !hasLease);
+      }
+    }
+    return late;
+  }
+
+  private static boolean isNumbered(Held held) {
+    return held.client.session().numberedCommands() != null;
+  }
+
+  /**
+   * Replaces every reply that awaits confirmation with an error, because no more confirmations will
+   * arrive.
+   */
+  public void refuseAll(String error) {
+    List<Held> all =
+        Stream.of(queues)
+            .filter(queue -> queue.policy != ConfirmPolicy.NO)
+            .flatMap(queue -> queue.takeAll().stream())
+            .toList();
+    all.forEach(held -> refuse(held, error, true));
+  }
+
+  private void refuse(Held held, String error, boolean isResolvable) {
+    Session session = held.client.session();
+    if (!held.isPush) {
+      session.replies().refuse(held.reply, error, isResolvable && isNumbered(held));
+    } else if (session.kind() == ClientKind.PUBSUB) {
+      // The message may describe a lost write, and only a closed connection reports a gap.
+      session.socket().abort();
+    } else {
+      session.replies().release(held.reply);
+    }
+    goOn(held.client);
+  }
+
+  /** Returns the number of held replies. */
+  public int size() {
+    int size = 0;
+    for (HeldReplyQueue queue : queues) {
+      size += queue.size();
+    }
+    return size;
+  }
+
+  /** Returns the number of held replies that await confirmation. */
+  public int unconfirmed() {
+    return size() - of(ConfirmPolicy.NO).size();
+  }
+}

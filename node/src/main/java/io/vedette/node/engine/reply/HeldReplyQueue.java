@@ -1,0 +1,205 @@
+package io.vedette.node.engine.reply;
+
+import io.vedette.node.engine.client.ClientInputQueue;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.store.command.OrderedSocket;
+import io.vedette.store.command.Session;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Queues the replies that wait for one confirmation policy, in write order. With {@link
+ * ConfirmPolicy#NO}, they wait only for the local disk. The size is bounded by {@link
+ * OrderedSocket#MAX_HELD_BYTES} for each client.
+ */
+final class HeldReplyQueue {
+  /** The placeholder offset of an entry whose write is not in the log yet. */
+  static final long OPEN = Long.MAX_VALUE;
+
+  /** A held reply or push message. */
+  static final class Held {
+    final ClientInputQueue client;
+    final OrderedSocket.Part reply;
+    final boolean untilDurable;
+    final boolean isPush;
+
+    /** Whether the timeout has been counted. */
+    boolean isLate;
+
+    private long sinceMs;
+    private long offset;
+
+    Held(
+        ClientInputQueue client,
+        OrderedSocket.Part reply,
+        long offset,
+        boolean untilDurable,
+        long sinceMs) {
+      this.client = client;
+      this.reply = reply;
+      this.offset = offset;
+      this.untilDurable = untilDurable;
+      this.sinceMs = sinceMs;
+      this.isPush = offset == OPEN;
+    }
+  }
+
+  final ConfirmPolicy policy;
+  private final ArrayDeque<Held> waiting = new ArrayDeque<>(0);
+
+  /** Entries that have timed out and still wait. They precede all of {@link #waiting}. */
+  private final ArrayDeque<Held> overdue = new ArrayDeque<>(0);
+
+  private long confirmedOffset;
+
+  /** The highest offset for which a held reply awaits confirmation. */
+  private long wantedOffset = Durability.NOTHING;
+
+  /** Entries whose offset is {@link #OPEN}; they are the last ones. */
+  private int open;
+
+  HeldReplyQueue(ConfirmPolicy policy) {
+    this.policy = policy;
+    this.confirmedOffset = policy == ConfirmPolicy.NO ? Long.MAX_VALUE : Durability.NOTHING;
+  }
+
+  void confirmed(long offset) {
+    confirmedOffset = offset;
+  }
+
+  boolean isConfirmed(long offset) {
+    return offset <= confirmedOffset;
+  }
+
+  /** Whether any held reply awaits confirmation. */
+  boolean isAwaited() {
+    return wantedOffset > confirmedOffset;
+  }
+
+  void add(Held held) {
+    waiting.add(held);
+    if (held.offset == OPEN) {
+      open++;
+    } else {
+      wantedOffset = Math.max(wantedOffset, held.offset);
+    }
+  }
+
+  /**
+   * Assigns the offset to all open entries, whose writes are now in the log; returns whether there
+   * were any.
+   */
+  boolean settle(long writtenOffset) {
+    if (open == 0) {
+      return false;
+    }
+    Iterator<Held> latest = waiting.descendingIterator();
+    while (open > 0) {
+      Held held = latest.next();
+      if (held.offset == OPEN) {
+        held.offset = writtenOffset;
+        open--;
+      }
+    }
+    wantedOffset = Math.max(wantedOffset, writtenOffset);
+    return true;
+  }
+
+  /** Returns whether the oldest entry can be released. */
+  boolean hasSafe(long durableOffset) {
+    Held next = overdue.isEmpty() ? waiting.peek() : overdue.peek();
+    return next != null
+        && (!next.untilDurable || next.offset <= durableOffset)
+        && isConfirmed(next.offset);
+  }
+
+  /** Returns whether the oldest entry that is not overdue was held at or before this time. */
+  boolean hasWaitedSince(long ms) {
+    Held next = waiting.peek();
+    return next != null && next.sinceMs <= ms;
+  }
+
+  /** Removes the oldest entry. */
+  Held poll() {
+    return overdue.isEmpty() ? pollLate() : overdue.poll();
+  }
+
+  boolean hasOverdue() {
+    return !overdue.isEmpty();
+  }
+
+  /** Keeps holding an entry from {@link #pollLate}. */
+  void addOverdue(Held held) {
+    overdue.add(held);
+  }
+
+  /** Removes the overdue replies, but no push messages, that have waited since this time. */
+  List<Held> takeOverdueReplies(long sinceMs) {
+    Predicate<Held> isTaken = held -> !held.isPush && held.sinceMs <= sinceMs;
+    List<Held> taken = overdue.stream().filter(isTaken).toList();
+    overdue.removeIf(isTaken);
+    return taken;
+  }
+
+  private void mergeOverdue() {
+    while (!overdue.isEmpty()) {
+      waiting.addFirst(overdue.pollLast());
+    }
+  }
+
+  /** Removes the oldest entry that is not overdue. */
+  Held pollLate() {
+    Held first = waiting.poll();
+    if (first.offset == OPEN) {
+      open--;
+    }
+    return first;
+  }
+
+  List<Held> takeAll() {
+    mergeOverdue();
+    List<Held> all = List.copyOf(waiting);
+    waiting.clear();
+    open = 0;
+    wantedOffset = Durability.NOTHING;
+    return all;
+  }
+
+  /** Removes and returns the entries that wait for a local fsync. */
+  List<Held> takeUndurable() {
+    mergeOverdue();
+    List<Held> taken = waiting.stream().filter(held -> held.untilDurable).toList();
+    waiting.removeIf(held -> held.untilDurable);
+    return taken;
+  }
+
+  /** Moves the selected clients' replies to another queue and restarts their timeouts. */
+  void move(HeldReplyQueue to, Predicate<Session> whose, long nowMs) {
+    mergeOverdue();
+    to.mergeOverdue();
+    List<Held> moved = waiting.stream().filter(held -> whose.test(held.client.session())).toList();
+    waiting.removeIf(held -> whose.test(held.client.session()));
+    for (Held held : moved.reversed()) {
+      held.sinceMs = nowMs;
+      if (held.offset != OPEN) {
+        to.waiting.addFirst(held);
+        to.wantedOffset = Math.max(to.wantedOffset, held.offset);
+      }
+    }
+    for (Held held : moved) {
+      if (held.offset == OPEN) {
+        open--;
+        to.add(held);
+      }
+    }
+    if (waiting.isEmpty()) {
+      wantedOffset = Durability.NOTHING;
+    }
+  }
+
+  int size() {
+    return overdue.size() + waiting.size();
+  }
+}

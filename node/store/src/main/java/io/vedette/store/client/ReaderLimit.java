@@ -1,0 +1,46 @@
+package io.vedette.store.client;
+
+/**
+ * Limits the lag of a log reader: never more than {@code hardBytes}, and more than {@code
+ * softBytes} for at most {@code softMs}. 0 means no limit. Corresponds to Redis's {@code
+ * client-output-buffer-limit replica 256mb 64mb 60}.
+ */
+public record ReaderLimit(long hardBytes, long softBytes, long softMs) {
+  /** Redis's default for replicas. */
+  public static final ReaderLimit REPLICA = new ReaderLimit(256L << 20, 64L << 20, 60_000);
+
+  /** Whether there is any limit. */
+  public boolean isSet() {
+    return hardBytes > 0 || softBytes > 0;
+  }
+
+  /** Returns the limit at which a reader is halfway to being disconnected. */
+  public ReaderLimit half() {
+    return new ReaderLimit(hardBytes / 2, softBytes, softMs / 2);
+  }
+
+  /** Tracks how long a reader has exceeded the soft limit. */
+  public static final class Watch {
+    private static final long NOT_OVER = -1;
+    private long overSinceMs = NOT_OVER;
+
+    /**
+     * Whether the reader lags so much that it must be disconnected.
+     *
+     * @param backlogBytes a lower bound for the hard limit, since the backlog is kept anyway
+     */
+    public boolean exceeded(ReaderLimit limit, long lagBytes, long backlogBytes, long nowMs) {
+      if (limit.hardBytes > 0 && lagBytes > Math.max(limit.hardBytes, backlogBytes)) {
+        return true;
+      }
+      if (limit.softBytes <= 0 || lagBytes <= Math.max(limit.softBytes, backlogBytes)) {
+        overSinceMs = NOT_OVER;
+        return false;
+      }
+      if (overSinceMs == NOT_OVER) {
+        overSinceMs = nowMs;
+      }
+      return nowMs - overSinceMs > limit.softMs;
+    }
+  }
+}

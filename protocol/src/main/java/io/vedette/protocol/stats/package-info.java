@@ -1,0 +1,2 @@
+/** The sizes, rates and latency histograms that INFO reports. */
+package io.vedette.protocol.stats;
