@@ -168,7 +168,7 @@ run() {
     server | node | proxy)
       # Lua scripts recurse on the event loop's stack, and large scripts must be JIT-compiled too.
       jvm+=(-Xss8m -XX:-DontCompileHugeMethods)
-      # The heap grows and shrinks with the data (see HeapSizer). An object that survives two collections is most likely
+      # The heap grows and shrinks with the data (see SoftHeapLimit). An object that survives two collections is most likely
       # stored data, so it is promoted early.
       jvm+=(-XX:+UseZGC -Xms8m -XX:ZUncommitDelay=3 -XX:+UnlockDiagnosticVMOptions -XX:ZTenuringThreshold=1)
       # By default ZGC waits until a tenth of the heap is used. A proxy stores no data, so frequent collections are cheap.

@@ -1,7 +1,7 @@
 package io.vedette.node;
 
 import io.vedette.node.copy.DatabaseSettings;
-import io.vedette.node.machine.HeapSizer;
+import io.vedette.node.machine.SoftHeapLimit;
 import io.vedette.node.process.NodeProcess;
 import io.vedette.node.process.ServerProcess;
 import io.vedette.node.proxy.ProxyGuardian;
@@ -43,7 +43,7 @@ public final class NodeMain {
         case "node" -> NodeProcess.start(rest);
         case "proxy" -> {
           ProxyGuardian.start(rest, DatabaseSettings::nameOf);
-          HeapSizer.begin();
+          SoftHeapLimit.begin();
         }
         default -> throw new ConfigException("usage: server|node|proxy ...");
       }

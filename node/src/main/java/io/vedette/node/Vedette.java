@@ -82,7 +82,7 @@ public final class Vedette implements AutoCloseable {
                   loops,
                   config,
                   Optional.empty(),
-                  MemorySubsystem.ofGuest(),
+                  MemorySubsystem.ofEmbeddedServer(),
                   end,
                   new NodeHttpRoutes()),
               QUIET,

@@ -24,7 +24,7 @@ public final class VedetteOptions {
   private static final String LOOPBACK = "127.0.0.1";
 
   /** Directives that affect the whole process, which belongs to the embedding application. */
-  private static final List<Directive<?>> OF_THE_PROCESS =
+  private static final List<Directive<?>> PROCESS_DIRECTIVES =
       Stream.concat(
               TlsDirectives.all().stream(),
               Stream.of(
@@ -80,7 +80,7 @@ public final class VedetteOptions {
     } catch (ConfigException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    for (Directive<?> directive : OF_THE_PROCESS) {
+    for (Directive<?> directive : PROCESS_DIRECTIVES) {
       if (config.isGiven(directive)) {
         throw new IllegalArgumentException(refusal(directive));
       }

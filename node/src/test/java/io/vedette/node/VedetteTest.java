@@ -58,7 +58,7 @@ class VedetteTest {
   }
 
   @Test
-  void endsAloneWhenAClientSaysShutdown() {
+  void shutdownStopsOnlyTheServer() {
     try (Vedette redis = Vedette.start();
         Jedis client = client(redis)) {
       assertThatThrownBy(() -> client.sendCommand(() -> "SHUTDOWN".getBytes()))
@@ -94,7 +94,7 @@ class VedetteTest {
   }
 
   @Test
-  void saysWhyItCannotStart(@TempDir Path directory) throws IOException {
+  void reportsWhyItCannotStart(@TempDir Path directory) throws IOException {
     assertThatThrownBy(() -> Vedette.with("maxmemory", "much").start())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("maxmemory");

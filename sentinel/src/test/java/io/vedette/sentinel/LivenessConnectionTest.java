@@ -104,7 +104,7 @@ class LivenessConnectionTest {
   }
 
   @Test
-  void aRefusalIsKnownInEveryLanguage() {
+  void recognizesARefusalInEveryLocale() {
     ConnectException refused = new ConnectException("Verbindungsaufbau abgelehnt");
     assertThat(ReconnectingConnection.isRefusal(refused, 1)).isTrue();
     assertThat(ReconnectingConnection.isRefusal(refused, TimeUnit.SECONDS.toNanos(1))).isFalse();

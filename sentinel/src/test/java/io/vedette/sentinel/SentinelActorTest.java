@@ -166,7 +166,7 @@ class SentinelActorTest {
   }
 
   @Test
-  void speaksOfATopologyOnlyWhenItIsInTheJournal() throws Exception {
+  void announcesATopologyOnlyAfterPersistingIt() throws Exception {
     recovered();
     long empty = journal().toFile().length();
     announceTwoNodes();

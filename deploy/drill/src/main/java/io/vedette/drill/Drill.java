@@ -50,7 +50,7 @@ public final class Drill {
   private static final int SENTINEL_CLIENTS = 2;
 
   /** Clients that stay on the old master. Its replies must still meet the guarantees. */
-  private static final int STAYING_CLIENTS = 2;
+  private static final int PINNED_CLIENTS = 2;
 
   /** A cluster may just have had another drill. */
   private static final Duration READY_TIMEOUT = Duration.ofSeconds(10);
@@ -211,7 +211,7 @@ public final class Drill {
     List<List<Integer>> proxyShards = shardsOfProxyClients(before);
     long intervalNanos =
         1_000_000_000L
-            * (proxyShards.size() + SENTINEL_CLIENTS + STAYING_CLIENTS)
+            * (proxyShards.size() + SENTINEL_CLIENTS + PINNED_CLIENTS)
             / options.ratePerSecond();
     WriteLog viaProxy = WriteLog.ofClients("via the proxy", proxyShards.size());
     WriteLog viaSentinels =
@@ -226,7 +226,7 @@ public final class Drill {
             keys,
             _ -> List.of(options.shard()));
     WriteLog atOldMaster =
-        WriteLog.ofClients("at the old master", isForProxies ? 0 : STAYING_CLIENTS);
+        WriteLog.ofClients("at the old master", isForProxies ? 0 : PINNED_CLIENTS);
     List<PinnedClient> stayingClients = staying(atOldMaster, oldMaster, access, keys);
     List<Consumer<SentinelEventRecorder.Event>> reconnecting =
         List.of(

@@ -124,7 +124,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
                             + ", chaos, restore"));
     DrillOptions options = new DrillOptions(wanted, shard, rate, seconds, confirm);
     output.requireWritable();
-    DrillReport report = wanted.isOfPower() ? withoutPower(options) : inUse(options);
+    DrillReport report = wanted.isPowerLoss() ? withoutPower(options) : inUse(options);
     output.write(
         DrillText.of(report), report.stats(), () -> DrillPage.of(report, ZonedDateTime.now()));
     return report.green() ? 0 : 1;

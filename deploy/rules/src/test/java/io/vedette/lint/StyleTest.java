@@ -123,7 +123,7 @@ class StyleTest {
   }
 
   @Test
-  void everyPackageSaysWhatItIsFor() {
+  void everyPackageIsDocumented() {
     Set<String> described = packagesOf(source -> source.simpleName().equals("package-info"));
     Set<String> undescribed = packagesOf(source -> !source.isTest());
     undescribed.removeAll(described);

@@ -32,7 +32,7 @@ class HostTest {
   }
 
   @Test
-  void errorsOfTheHostKeepTheirValueAndTellTheirPlace() {
+  void hostErrorsKeepTheirValueAndLocation() {
     LuaTable value = new LuaTable();
     value.set("err", LuaString.of("ERR no"));
     define(

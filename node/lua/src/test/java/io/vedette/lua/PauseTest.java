@@ -35,7 +35,7 @@ class PauseTest {
         "local function deep(n) if n == 0 then return work(300000) end return (deep(n - 1)) end"
             + " return deep(100) == 45000150000"
       })
-  void pausesAndGoesOn(String script) {
+  void pausesAndResumes(String script) {
     TestEnvironment lua = new TestEnvironment(SCOPE::pause);
     LuaFunction function = lua.compile(WORK + script);
     Object[][] results = new Object[1][];

@@ -154,7 +154,7 @@ public final class ReplicationHistory {
   }
 
   /** Returns the ID of the history in which the byte after an offset was written. */
-  public String idBehind(long offsetBytes) {
+  public String idAfter(long offsetBytes) {
     return parts(Long.MAX_VALUE).stream()
         .filter(part -> part.endBytes > offsetBytes)
         .findFirst()

@@ -96,9 +96,9 @@ public final class ReplicationLog {
   private Group group = Group.NONE;
 
   /** The start and end offsets of the latest run of control commands, which change no data. */
-  private long asideFrom;
+  private long controlRunStart;
 
-  private long asideTo = -1;
+  private long controlRunEnd = -1;
 
   /**
    * @param backlogBytes how many bytes are kept for partial resyncs ({@code repl-backlog-size})
@@ -118,7 +118,7 @@ public final class ReplicationLog {
   }
 
   private void begin(long offsetBytes) {
-    asideTo = -1;
+    controlRunEnd = -1;
     while (head != null) {
       drop(head);
       head = head.next;
@@ -148,7 +148,7 @@ public final class ReplicationLog {
 
   /** Returns the end offset of the last write. Only control commands follow it. */
   public long writtenOffset() {
-    return asideTo == offset() ? asideFrom : offset();
+    return controlRunEnd == offset() ? controlRunStart : offset();
   }
 
   /** Returns the offset of the oldest byte that is still in memory. */
@@ -294,9 +294,9 @@ public final class ReplicationLog {
    * heartbeat.
    */
   public void appendControl(byte[] bytes) {
-    asideFrom = writtenOffset();
+    controlRunStart = writtenOffset();
     appendRaw(bytes, 0, bytes.length);
-    asideTo = offset();
+    controlRunEnd = offset();
   }
 
   /**

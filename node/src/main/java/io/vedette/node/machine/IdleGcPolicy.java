@@ -13,9 +13,9 @@ final class IdleGcPolicy {
    * The number of checks between forced collections. No collection is forced if the garbage would
    * build up again in that time, because a busy process collects anyway.
    */
-  static final int PAUSE_LOOKS = 30;
+  static final int MIN_CHECKS_BETWEEN_GCS = 30;
 
-  private int looksToPause;
+  private int checksUntilNextGc;
 
   /** The data size at the last collection. */
   private long formerDataBytes;
@@ -33,17 +33,17 @@ final class IdleGcPolicy {
    */
   boolean isDue(long rateBytes, long usedBytes, long dataBytes) {
     boolean areMostGone = formerDataBytes - 2 * dataBytes > MIN_BYTES;
-    looksToPause = areMostGone ? 0 : Math.max(0, looksToPause - 1);
+    checksUntilNextGc = areMostGone ? 0 : Math.max(0, checksUntilNextGc - 1);
     keptBytes = Math.min(keptBytes, usedBytes - dataBytes);
     long garbageBytes = usedBytes - dataBytes - keptBytes;
-    return looksToPause == 0
-        && garbageBytes > rateBytes * PAUSE_LOOKS
+    return checksUntilNextGc == 0
+        && garbageBytes > rateBytes * MIN_CHECKS_BETWEEN_GCS
         && garbageBytes > Math.max(MIN_BYTES, dataBytes / 8);
   }
 
   /** Records the memory in use after a collection. */
   void collected(long usedBytes, long dataBytes) {
-    looksToPause = PAUSE_LOOKS;
+    checksUntilNextGc = MIN_CHECKS_BETWEEN_GCS;
     formerDataBytes = dataBytes;
     keptBytes = usedBytes - dataBytes;
   }

@@ -54,7 +54,7 @@ public final class ProcessMemoryLimit {
   }
 
   /** Returns the limit that the launcher has found for this process. */
-  public static ProcessMemoryLimit ofThisProcess(HeapSizer heap) {
+  public static ProcessMemoryLimit ofThisProcess(SoftHeapLimit heap) {
     return new ProcessMemoryLimit(
         Long.getLong(PROPERTY, 0), ProcessMemoryLimit::measure, heap::requestCollection);
   }

@@ -283,7 +283,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
         Tick.ANNOUNCE,
         Duration.ofMillis(intervalMs - Math.floorMod(nowMs + TIMER_ROUNDING_MS, intervalMs)));
     if (!trouble.isEmpty()) {
-      startOrTell(newest, false);
+      startOrUpdate(newest, false);
     }
     announce();
     if (!topology.isNone() && topology.shardsOn(identity.name()).isEmpty() && stay.isOver()) {
@@ -308,7 +308,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
     sentinels.follow(topology);
     directory.onTopology(topology);
     topologyListener.accept(topology);
-    startOrTell(update, isFirst);
+    startOrUpdate(update, isFirst);
     announce();
   }
 
@@ -318,13 +318,13 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
    * @param mustStart whether a copy that cannot start stops the node. Otherwise the node reports
    *     the error and retries
    */
-  private void startOrTell(TopologyUpdate update, boolean mustStart) throws IOException {
+  private void startOrUpdate(TopologyUpdate update, boolean mustStart) throws IOException {
     trouble = "";
     List<Integer> started = new ArrayList<>();
     for (int i = 0; i < topology.shards().size(); i++) {
       Shard shard = topology.shards().get(i);
       try {
-        if (shard.copy(identity.name()).isPresent() && startOrTell(shard, i, update)) {
+        if (shard.copy(identity.name()).isPresent() && startOrUpdate(shard, i, update)) {
           started.add(i);
         }
       } catch (IOException | RuntimeException e) {
@@ -353,7 +353,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   }
 
   /** Returns whether it has started a new copy, whose port may not be open yet. */
-  private boolean startOrTell(Shard shard, int index, TopologyUpdate update) throws IOException {
+  private boolean startOrUpdate(Shard shard, int index, TopologyUpdate update) throws IOException {
     if (!copies.containsKey(shard.name())) {
       copies.put(shard.name(), starter.start(getContext(), shard, index, update));
       return true;

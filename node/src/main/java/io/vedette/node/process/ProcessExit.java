@@ -15,7 +15,7 @@ final class ProcessExit implements GracefulShutdown.Exit {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   /** Preallocated, so that it can be written when memory is exhausted. */
-  private static final byte[] LAST_WORDS =
+  private static final byte[] FATAL_ERROR_MESSAGE =
       "vedette: exiting after a fatal error (out of memory or internal error); check the log\n"
           .getBytes(StandardCharsets.US_ASCII);
 
@@ -38,7 +38,7 @@ final class ProcessExit implements GracefulShutdown.Exit {
   @Override
   public void fail(Throwable cause) {
     try {
-      STANDARD_ERROR.write(LAST_WORDS, 0, LAST_WORDS.length);
+      STANDARD_ERROR.write(FATAL_ERROR_MESSAGE, 0, FATAL_ERROR_MESSAGE.length);
       LOG.error("Exiting after a fatal error", cause);
     } finally {
       Runtime.getRuntime().halt(1);

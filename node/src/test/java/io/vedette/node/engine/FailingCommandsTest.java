@@ -54,7 +54,7 @@ class FailingCommandsTest {
   }
 
   @Test
-  void whoWaitsIsAnsweredAsWell() {
+  void aBlockedClientAlsoGetsAReply() {
     AtomicBoolean fails = new AtomicBoolean();
     rig.commands.after(
         "xread",

@@ -19,7 +19,7 @@ class GroupBlockingTest {
   }
 
   @Test
-  void givesEachEntryToOneOfThoseWhoWait() {
+  void deliversEachEntryToOneBlockedConsumer() {
     assertThat(first.send("XREADGROUP GROUP g a COUNT 1 BLOCK 0 STREAMS s >")).isEmpty();
     assertThat(second.send("XREADGROUP GROUP g b BLOCK 0 STREAMS s >")).isEmpty();
     assertThat(writer.send("XINFO CONSUMERS s g")).contains("$1 a", "$1 b");
@@ -38,7 +38,7 @@ class GroupBlockingTest {
   }
 
   @Test
-  void hearsThatTheGroupOrTheStreamIsGone() {
+  void unblocksWhenTheGroupOrStreamIsDeleted() {
     first.send("XREADGROUP GROUP g a BLOCK 0 STREAMS s >");
     writer.send("XGROUP DESTROY s g");
     assertThat(first.take()).startsWith("-NOGROUP No such key 's' or consumer group 'g'");
@@ -64,7 +64,7 @@ class GroupBlockingTest {
   }
 
   @Test
-  void changesOfAGroupAreNoneToWhoWatchesTheStream() {
+  void groupChangesDoNotBreakAWatch() {
     writer.send("XADD s 1-0 f v");
     first.send("WATCH s");
     second.send("XREADGROUP GROUP g a STREAMS s >");

@@ -37,7 +37,7 @@ class HeldCommandsTest {
   }
 
   @Test
-  void whoReadsAtAMasterThatMustNotWriteIsAnsweredAndChangesNothing() {
+  void aMasterThatMustNotWriteServesReadsWithoutSideEffects() {
     client.send("PFADD h a");
     rig.state.publishRefusal = "READONLY The lease of this master has expired.";
     rig.state.mayAcknowledge = false;
@@ -51,7 +51,7 @@ class HeldCommandsTest {
   }
 
   @Test
-  void everybodyWaitsForASaveInTheForeground() {
+  void aForegroundSaveBlocksAllClients() {
     rig.state.holdsCommands = true;
     assertThat(client.send("ECHO a")).isEmpty();
     rig.state.holdsCommands = false;
@@ -68,7 +68,7 @@ class HeldCommandsTest {
   }
 
   @Test
-  void aReplicaIsHeardMeanwhileUnlessItWrites() {
+  void aReplicaIsStillServedUnlessItWrites() {
     client.client.session().kind(ClientKind.REPLICA);
     rig.state.holdsCommands = true;
     assertThat(client.send("ECHO a")).isEqualTo("$1 a");
@@ -87,7 +87,7 @@ class HeldCommandsTest {
   }
 
   @Test
-  void whoWaitsIsNotServedDuringAPause() {
+  void aBlockedClientIsNotServedDuringAPause() {
     ShardRig.Connection waiting = waitingForAnExpiredTarget();
     long offset = rig.replication.offset();
     client.sendRaw("MULTI\r\nRPUSH src a\r\nCLIENT PAUSE 1000 WRITE\r\nEXEC\r\n");
@@ -101,7 +101,7 @@ class HeldCommandsTest {
   }
 
   @Test
-  void whoWaitedDeletesWhatHasExpiredAsAnyWriteDoes() {
+  void anUnblockedCommandDeletesExpiredKeys() {
     ShardRig.Connection waiting = waitingForAnExpiredTarget();
     long offset = rig.replication.offset();
     // The lease expires after the write was admitted.
@@ -123,7 +123,7 @@ class HeldCommandsTest {
   }
 
   @Test
-  void aScriptThatSaysThatItOnlyReadsIsCalledWhileWritesArePaused() {
+  void aReadOnlyScriptRunsWhileWritesArePaused() {
     client.send("SET k v");
     client.send("CLIENT PAUSE 1000 WRITE");
     assertThat(eval("#!lua flags=no-writes\nreturn redis.call('get', 'k')")).isEqualTo("$1 v");

@@ -176,7 +176,7 @@ class ListBlockingTest {
   }
 
   @Test
-  void forgetsWhoIsGone() {
+  void forgetsDisconnectedClients() {
     first.send("BLPOP k 0");
     second.send("BLPOP k 0");
     first.close();
@@ -186,7 +186,7 @@ class ListBlockingTest {
   }
 
   @Test
-  void givesNothingToWhoIsKilled() {
+  void doesNotServeAKilledClient() {
     first.send("BLPOP k 0");
     first.closesLate = true;
     long id = first.client.session().id();
@@ -196,7 +196,7 @@ class ListBlockingTest {
   }
 
   @Test
-  void sendsEverybodyAwayWhenTheCopyFollowsAMaster() {
+  void unblocksAllClientsWhenTheCopyBecomesAReplica() {
     first.send("BLPOP k 0");
     rig.blocking.roleChanged(false);
     assertThat(first.take()).startsWith("-UNBLOCKED force unblock");

@@ -179,7 +179,7 @@ public final class ShardRig {
     memoryPart =
         new MemorySubsystem(
             copy,
-            MemorySubsystem.ofGuest(),
+            MemorySubsystem.ofEmbeddedServer(),
             process(),
             replication,
             Durability.NONE,
@@ -194,7 +194,7 @@ public final class ShardRig {
             copy, replication, access, slotGuard, observation, confirm, isolation.hooks());
     calls = serving.invoker();
     blocking = serving.blocking();
-    ShardClock hasty = new HastyClock();
+    ShardClock hasty = new AutoAdvancingClock();
     ScriptSubsystem script =
         new ScriptSubsystem(copy, replication, access, calls, isolation, hasty);
     state.lacksMemory = memory::isFull;
@@ -530,7 +530,7 @@ public final class ShardRig {
   }
 
   /** Advances on every read, so that a script's time slice ends in tests too. */
-  private final class HastyClock implements ShardClock {
+  private final class AutoAdvancingClock implements ShardClock {
     private long looks;
 
     @Override

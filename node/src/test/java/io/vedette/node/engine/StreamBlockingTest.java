@@ -13,7 +13,7 @@ class StreamBlockingTest {
   private final ShardRig.Connection writer = rig.connect();
 
   @Test
-  void givesTheSameEntryToAllWhoWait() {
+  void deliversAnEntryToAllBlockedClients() {
     writer.send("XADD s 1-1 f old");
     assertThat(first.send("XREAD BLOCK 0 STREAMS s $")).isEmpty();
     assertThat(second.send("XREAD BLOCK 0 STREAMS none s 0 1-1")).isEmpty();

@@ -56,8 +56,8 @@ class ReplicationHistoryTest {
     assertThat(present.sharedBytes(old.path(25), 22)).isEqualTo(20);
     present.branch(D, 30);
     assertThat(present.sharedBytes(old.path(25), 40)).isEqualTo(20);
-    assertThat(old.idBehind(20)).isEqualTo(A);
-    assertThat(old.idBehind(25)).isEqualTo(B);
+    assertThat(old.idAfter(20)).isEqualTo(A);
+    assertThat(old.idAfter(25)).isEqualTo(B);
     assertThat(present.sharedBytes(present.path(40), 40)).isEqualTo(40);
     assertThat(new ReplicationHistory(C).sharedBytes(old.path(25), 9)).isEqualTo(-1);
     assertThat(present.sharedBytes("nonsense," + A + ":x", 40)).isEqualTo(-1);

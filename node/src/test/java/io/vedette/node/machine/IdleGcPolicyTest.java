@@ -36,7 +36,7 @@ class IdleGcPolicyTest {
   @Test
   void thereAreNotMoreThanTwoAMinute() {
     garbage.collected(60 * MB, 10 * MB);
-    assertThat(looksUntilDue(1000, 10)).isEqualTo(IdleGcPolicy.PAUSE_LOOKS);
+    assertThat(looksUntilDue(1000, 10)).isEqualTo(IdleGcPolicy.MIN_CHECKS_BETWEEN_GCS);
   }
 
   @Test

@@ -35,7 +35,7 @@ class SurroundingsTest {
   @TempDir private Path directory;
 
   @Test
-  void tellsTheSystemLogAndTheServiceManager() throws Exception {
+  void notifiesSyslogAndTheServiceManager() throws Exception {
     assumeTrue(Epoll.isAvailable(), "nothing to hear messages with");
     Path socket = directory.resolve("log");
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
@@ -55,7 +55,7 @@ class SurroundingsTest {
   }
 
   @Test
-  void aWatchdogHearsThatAllThreadsGetOn() throws Exception {
+  void notifiesTheWatchdogWhileAllThreadsProgress() throws Exception {
     assumeTrue(Epoll.isAvailable(), "nothing to hear messages with");
     Path socket = directory.resolve("watchdog");
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
@@ -95,7 +95,7 @@ class SurroundingsTest {
   }
 
   @Test
-  void aLogThatIsNotThereIsToldNothing() {
+  void aMissingSyslogIsIgnored() {
     String nowhere = directory.resolve("nowhere").toString();
     assertThat(UnixDatagrams.send(nowhere, "hello")).isFalse();
     assertThat(UnixDatagrams.send("x".repeat(200), "hello")).isFalse();

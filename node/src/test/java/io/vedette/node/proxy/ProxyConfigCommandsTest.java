@@ -69,7 +69,7 @@ class ProxyConfigCommandsTest {
   }
 
   @Test
-  void whatOneNodeRefusesNoneDoes() {
+  void aSettingThatOneNodeRejectsIsAppliedNowhere() {
     client.send("CONFIG SET maxmemory 1gb");
     answer("a", "-ERR too much");
     assertThat(client.replies()).isEqualTo("-ERR too much");
@@ -78,7 +78,7 @@ class ProxyConfigCommandsTest {
   }
 
   @Test
-  void nodesThatCannotBeReachedHearOfItLater() {
+  void unreachableNodesGetTheSettingLater() {
     client.send("CONFIG SET maxmemory 1gb");
     answer("a", "+OK");
     assertThat(proxy.told).containsExactly(Map.entry("maxmemory", "1gb"));
@@ -100,7 +100,7 @@ class ProxyConfigCommandsTest {
   }
 
   @Test
-  void whatIsEachNodesOwnHasToReachThemAllNow() {
+  void nodeLocalChangesRequireAllNodes() {
     client.send("CONFIG SET Slave-Priority 7");
     proxy.accept();
     proxy.link(0).reply("+OK");
@@ -112,7 +112,7 @@ class ProxyConfigCommandsTest {
   }
 
   @Test
-  void aliasesAreToldByTheirProperNames() {
+  void aliasesArePublishedByCanonicalName() {
     client.send("CONFIG SET lua-time-limit 70 Set-Max-Intset-Entries 9");
     proxy.accept();
     proxy.link(0).reply("+OK");

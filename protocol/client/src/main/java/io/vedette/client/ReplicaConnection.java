@@ -43,7 +43,7 @@ public final class ReplicaConnection implements Closeable {
   }
 
   /** Asks for a snapshot, and the stream after it unless only the snapshot is wanted. */
-  public PsyncReply askForAll(boolean snapshotOnly) throws IOException {
+  public PsyncReply requestFullResync(boolean snapshotOnly) throws IOException {
     announce(snapshotOnly);
     requestSnapshot();
     return readReply();
@@ -102,7 +102,8 @@ public final class ReplicaConnection implements Closeable {
   }
 
   /** Requests a partial resync from the given replication ID and offset. */
-  public PsyncReply askToGoOn(String replicationId, long reachedBytes) throws IOException {
+  public PsyncReply requestPartialResync(String replicationId, long reachedBytes)
+      throws IOException {
     introduce();
     return ask(replicationId, reachedBytes + 1);
   }
@@ -131,7 +132,7 @@ public final class ReplicaConnection implements Closeable {
   }
 
   /** Sends a keepalive while the snapshot is being read. */
-  public synchronized void sayAlive() throws IOException {
+  public synchronized void sendKeepalive() throws IOException {
     client.send(EMPTY_LINE);
     client.flush();
   }

@@ -24,7 +24,7 @@ public record ProcessDescriptor(
   /** Registers the handler for joining hosts, which must know the cluster secret. */
   public static void registerQuery(
       PeerQueries queries, Supplier<CompletionStage<List<ProcessDescriptor>>> processes) {
-    queries.registerGuestHandler(
+    queries.registerConfidentialHandler(
         SUBJECT,
         () ->
             processes

@@ -34,7 +34,7 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
   private final ScheduledThreadPoolExecutor clock;
 
   /** Akka stops idle dispatchers with timers, which must also fire at shutdown. */
-  private final Set<Timer> ringOnClose = ConcurrentHashMap.newKeySet();
+  private final Set<Timer> fireOnClose = ConcurrentHashMap.newKeySet();
 
   public SchedulerAdapter(Config config, LoggingAdapter unused, ThreadFactory threads) {
     tickNs = config.getDuration("akka.scheduler.tick-duration", TimeUnit.NANOSECONDS);
@@ -59,7 +59,7 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
 
   private Timer start(Timer timer, FiniteDuration delay) {
     if (timer.task instanceof Scheduler.TaskRunOnClose) {
-      ringOnClose.add(timer);
+      fireOnClose.add(timer);
     }
     try {
       timer.set(System.nanoTime() + delay.toNanos());
@@ -80,7 +80,7 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
   @Override
   public void close() {
     clock.shutdownNow();
-    ringOnClose.forEach(Timer::fire);
+    fireOnClose.forEach(Timer::fire);
   }
 
   private final class Timer implements Cancellable {
@@ -111,7 +111,7 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
       if (intervalNs > 0) {
         executor.execute(this::runAndRepeat);
       } else if (state.compareAndSet(State.SET, State.RUNG)) {
-        ringOnClose.remove(this);
+        fireOnClose.remove(this);
         executor.execute(task);
       }
     }
@@ -132,7 +132,7 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
       if (!state.compareAndSet(State.SET, State.CANCELLED)) {
         return false;
       }
-      ringOnClose.remove(this);
+      fireOnClose.remove(this);
       Future<?> set = next;
       if (set != null) {
         set.cancel(false);

@@ -110,7 +110,7 @@ public final class SentinelDiscovery {
       boolean isAddress = member.indexOf(':') != member.lastIndexOf(':') && !member.contains("]:");
       if (isAddress || member.indexOf(':') < 0) {
         String host = isAddress ? "[" + member.replaceAll("[\\[\\]]", "") + "]" : member;
-        ControlDirectives.USUAL_PORTS.forEach(port -> addresses.add(host + ":" + port));
+        ControlDirectives.DEFAULT_CONTROL_PORTS.forEach(port -> addresses.add(host + ":" + port));
       } else {
         addresses.add(member);
       }

@@ -22,7 +22,7 @@ public record SharedConfiguration(String host, Path directory, List<String> line
 
   /** Serves the file's current content to joining hosts, which must know the cluster secret. */
   public static void registerQuery(PeerQueries queries, String host, Optional<Path> file) {
-    queries.registerGuestHandler(
+    queries.registerConfidentialHandler(
         SUBJECT,
         () -> {
           if (file.isEmpty()) {

@@ -42,7 +42,7 @@ class SchedulerAdapterTest {
   }
 
   @Test
-  void aTimerRingsNoSoonerThanAskedAndCannotBeCancelledThen() throws Exception {
+  void aTimerNeverFiresEarlyAndCannotBeCancelledAfterwards() throws Exception {
     long setNs = System.nanoTime();
     Cancellable timer = pass(SOON);
     assertThat(System.nanoTime() - setNs).isGreaterThanOrEqualTo(SOON.toNanos());
@@ -69,7 +69,7 @@ class SchedulerAdapterTest {
   }
 
   @Test
-  void theEndRingsOnlyThoseThatAskForItAndTakesNoNewOnes() {
+  void closeFiresOnlyRunOnCloseTimersAndRejectsNewOnes() {
     List<String> rung = new ArrayList<>();
     timers.scheduleOnce(NEVER, () -> rung.add("plain"), HERE);
     timers.scheduleOnce(NEVER, (Scheduler.TaskRunOnClose) () -> rung.add("on close"), HERE);

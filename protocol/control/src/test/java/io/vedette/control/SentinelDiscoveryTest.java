@@ -61,7 +61,7 @@ class SentinelDiscoveryTest {
   }
 
   @Test
-  void anyMemberTellsAndIsNotNeededAgain() throws Exception {
+  void discoversFromAnyMemberAndRemembersTheResult() throws Exception {
     openMember().close();
     try (ControlTransport _ = openMember()) {
       assertThat(search(SECRET, "db")).isEqualTo(SENTINELS);
@@ -70,7 +70,7 @@ class SentinelDiscoveryTest {
   }
 
   @Test
-  void whoeverIsRefusedHearsWhy() throws Exception {
+  void aRefusalIncludesItsReason() throws Exception {
     try (ControlTransport _ = openMember()) {
       assertThatThrownBy(() -> search("fedcba9876543210fedcba9876543210", "db"))
           .hasMessageContaining(member.toString())

@@ -117,7 +117,7 @@ class WebClientsTest {
   }
 
   @Test
-  void whatIsForwardedOrSentByAForeignPageIsNotOfThisMachine() {
+  void forwardedAndCrossSiteRequestsAreNotLocal() {
     EmbeddedChannel client = connect(HERE);
     assertThat(ask(client, "GET /who HTTP/1.1", "X-Forwarded-For: " + THERE)).contains("401");
     assertThat(ask(client, "GET /who HTTP/1.1", "Host: example.org")).contains("401");
@@ -160,7 +160,7 @@ class WebClientsTest {
   }
 
   @Test
-  void whoAsksNothingIsClosedForTheSakeOfOthers() {
+  void idleConnectionsAreClosedAtTheLimit() {
     EmbeddedChannel asking = connect(HERE);
     assertThat(ask(asking, "GET /never HTTP/1.1")).isEmpty();
     List<EmbeddedChannel> idle = new ArrayList<>();

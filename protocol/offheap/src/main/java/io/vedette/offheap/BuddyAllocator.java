@@ -194,9 +194,9 @@ final class BuddyAllocator {
   }
 
   /** Returns the resident size, and arms the growth callback for the given increase. */
-  synchronized long memoryBytes(long untoldBytes) {
+  synchronized long memoryBytes(long reportThresholdBytes) {
     long pages = usedPages + touchedFreePages;
-    reportedAtPages = pages + untoldBytes / PAGE_BYTES;
+    reportedAtPages = pages + reportThresholdBytes / PAGE_BYTES;
     return pages * PAGE_BYTES;
   }
 

@@ -15,10 +15,10 @@ public final class PageMemory {
   private static final long KEPT_BYTES = 8L << 20;
 
   /** The used size divided by this is retained in addition. */
-  private static final int KEPT_PART = 16;
+  private static final int KEPT_DIVISOR = 16;
 
   /** Growth below this size is not reported for heap sizing. */
-  private static final long UNTOLD_BYTES = 4L << 20;
+  private static final long REPORT_THRESHOLD_BYTES = 4L << 20;
 
   private static final long LOOK_EVERY_NS = 1_000_000_000;
 
@@ -71,7 +71,7 @@ public final class PageMemory {
     Runnable look = new PeriodicTask("off-heap memory release", this::look);
     Runnable notifyHeap =
         new PeriodicTask(
-            "heap sizing", () -> heap.reportOffHeapBytes(pool.memoryBytes(UNTOLD_BYTES)));
+            "heap sizing", () -> heap.reportOffHeapBytes(pool.memoryBytes(REPORT_THRESHOLD_BYTES)));
     long lookAt = System.nanoTime();
     while (true) {
       LockSupport.parkNanos(this, lookAt - System.nanoTime());
@@ -93,7 +93,7 @@ public final class PageMemory {
   }
 
   private void giveBackUnused() {
-    long kept = KEPT_BYTES + pool.usedBytes() / KEPT_PART;
+    long kept = KEPT_BYTES + pool.usedBytes() / KEPT_DIVISOR;
     for (Extent unused = pool.takeUnused(kept); unused != null; unused = pool.takeUnused(kept)) {
       SystemMemory.discard(unused.memory());
       pool.onDiscarded(unused);

@@ -17,7 +17,7 @@ final class SystemMemory {
   private static final int READ_AND_WRITE = 3;
 
   /** {@code MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE} of Linux. */
-  private static final int PRIVATE_WITHOUT_FILE = 0x4022;
+  private static final int ANONYMOUS_MAP_FLAGS = 0x4022;
 
   private static final int DONT_NEED = 4;
   private static final long FAILED = -1;
@@ -66,7 +66,7 @@ final class SystemMemory {
       MemorySegment mapped =
           (MemorySegment)
               MAP.invokeExact(
-                  MemorySegment.NULL, (long) bytes, READ_AND_WRITE, PRIVATE_WITHOUT_FILE, -1, 0L);
+                  MemorySegment.NULL, (long) bytes, READ_AND_WRITE, ANONYMOUS_MAP_FLAGS, -1, 0L);
       if (mapped.address() == FAILED) {
         throw new OutOfMemoryError("cannot allocate off-heap memory for large values");
       }

@@ -64,7 +64,7 @@ public final class AofScanner {
   private OpenTransactionStart closedHold;
 
   private boolean inTransaction;
-  private boolean pastWanted;
+  private boolean isPastTimeLimit;
 
   private long damagePosition;
   private String damage;
@@ -197,7 +197,7 @@ public final class AofScanner {
       damaged(start, "EXEC without MULTI");
       return;
     }
-    if (opens && !pastWanted) {
+    if (opens && !isPastTimeLimit) {
       hold = new OpenTransactionStart(start, streamOffset, parts.size());
     }
     parts.command(start, end, streamOffset, opens);
@@ -207,7 +207,7 @@ public final class AofScanner {
       inTransaction = true;
     } else if (skipper.kind() == CommandSkipper.Kind.EXEC) {
       inTransaction = false;
-      hold = pastWanted ? hold : null;
+      hold = isPastTimeLimit ? hold : null;
     }
     unitsSinceClosed += inTransaction ? 0 : 1;
   }
@@ -258,8 +258,8 @@ public final class AofScanner {
         parts.annotation(start, start + length, streamOffset);
       }
       case Timestamp time -> {
-        if (time.unixSeconds() > untilUnixSeconds && !pastWanted) {
-          pastWanted = true;
+        if (time.unixSeconds() > untilUnixSeconds && !isPastTimeLimit) {
+          isPastTimeLimit = true;
           hold = hold != null ? hold : new OpenTransactionStart(start, streamOffset, parts.size());
         }
         parts.annotation(start, start + length, streamOffset);
@@ -303,7 +303,7 @@ public final class AofScanner {
     closedHold = hold;
     unitsSinceClosed = 0;
     handOut();
-    stopped = pastWanted;
+    stopped = isPastTimeLimit;
     return true;
   }
 
@@ -315,7 +315,7 @@ public final class AofScanner {
         hold.handedOut(count);
       }
     }
-    stopped = stopped || pastWanted && form == Form.PLAIN;
+    stopped = stopped || isPastTimeLimit && form == Form.PLAIN;
   }
 
   private void damaged(long position, String what) {
@@ -328,7 +328,7 @@ public final class AofScanner {
    * after the last valid block then indicates corruption, not a torn write. This is checked only at
    * the end, because a complete value may contain any bytes.
    */
-  private void refuseSwallowedBlocks() {
+  private void checkForSkippedBlocks() {
     if (form == Form.CHECKSUMMED && damage == null && !stopped) {
       int from = (int) (closedAt - base);
       long found = BlockSearch.find(buffer, from, limit, closedAt, closedOffset);
@@ -339,7 +339,7 @@ public final class AofScanner {
   }
 
   /** A crash leaves at most one block without a checksum, and blocks are rarely this large. */
-  private void refuseForeignTail() {
+  private void checkTailLength() {
     boolean isLong = base + at - closedAt > MAX_OPEN_BLOCK_BYTES;
     if (form == Form.CHECKSUMMED && damage == null && unitsSinceClosed > 1 && isLong) {
       damaged(closedAt, "commands without checksums; did another server write to this file?");
@@ -348,8 +348,8 @@ public final class AofScanner {
 
   /** Returns the result. Call it at the end of the file, or when {@link #feed} returns false. */
   public AofScanResult finish() {
-    refuseSwallowedBlocks();
-    refuseForeignTail();
+    checkForSkippedBlocks();
+    checkTailLength();
     OpenTransactionStart cut = form == Form.PLAIN ? hold : closedHold;
     boolean holds = cut != null;
     long keep = form == Form.PLAIN ? base + at : closedAt;
@@ -371,7 +371,7 @@ public final class AofScanner {
   }
 
   private String tornBecause(boolean holds, boolean ended) {
-    if (holds && pastWanted) {
+    if (holds && isPastTimeLimit) {
       return "the remaining commands are past the requested stop point";
     }
     if (holds && ended) {

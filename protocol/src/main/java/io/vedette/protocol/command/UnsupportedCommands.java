@@ -17,11 +17,11 @@ public final class UnsupportedCommands {
   /** The reason given for rejecting stream deduplication. */
   public static final String NO_PRODUCERS = "idempotent stream producers are not implemented";
 
-  private static final Set<String> OF_PRODUCERS = Set.of("xcfgset", "xidmprecord");
+  private static final Set<String> PRODUCER_COMMANDS = Set.of("xcfgset", "xidmprecord");
   private static final Map<String, String> REASONS = new HashMap<>();
 
   static {
-    OF_PRODUCERS.forEach(name -> REASONS.put(name, NO_PRODUCERS));
+    PRODUCER_COMMANDS.forEach(name -> REASONS.put(name, NO_PRODUCERS));
     REASONS.put("module", "this server cannot load modules");
     REASONS.put("migrate", "use DUMP and RESTORE to copy keys to another server");
   }
@@ -38,7 +38,7 @@ public final class UnsupportedCommands {
   }
 
   /** Whether a replica can skip the command, because it changes no state that Vedette keeps. */
-  public static boolean isPassedOver(String name) {
-    return OF_PRODUCERS.contains(name);
+  public static boolean isSkippedInReplication(String name) {
+    return PRODUCER_COMMANDS.contains(name);
   }
 }

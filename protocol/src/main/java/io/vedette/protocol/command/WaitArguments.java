@@ -2,7 +2,7 @@ package io.vedette.protocol.command;
 
 /** Redis's error messages for invalid arguments of {@code WAIT} and {@code WAITAOF}. */
 public final class WaitArguments {
-  private static final int OF_WAITAOF = 3;
+  private static final int WAITAOF_ARGUMENTS = 3;
 
   private WaitArguments() {}
 
@@ -15,7 +15,7 @@ public final class WaitArguments {
    * @param nowMs the current time, to detect a deadline that overflows
    */
   public static String error(int index, int arguments, boolean isNumber, long number, long nowMs) {
-    boolean durable = arguments == OF_WAITAOF;
+    boolean durable = arguments == WAITAOF_ARGUMENTS;
     if (index == arguments - 1) {
       if (!isNumber) {
         return "ERR timeout is not an integer or out of range";

@@ -70,7 +70,7 @@ public final class RdbInput {
   }
 
   /** Whether enough bytes have arrived to retry the incomplete item. */
-  boolean worthTrying() {
+  boolean hasNeededBytes() {
     return limit - itemStart >= neededBytes;
   }
 

@@ -61,7 +61,7 @@ public final class RdbReader {
       return 0;
     }
     in.append(bytes, offset, length);
-    while (!complete && in.worthTrying()) {
+    while (!complete && in.hasNeededBytes()) {
       int start = in.position();
       itemFrom = start;
       try {

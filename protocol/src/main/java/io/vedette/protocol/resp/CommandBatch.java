@@ -53,14 +53,14 @@ public final class CommandBatch {
   private PagedBytes[] pages;
 
   private long pagedBytes;
-  private boolean sharesLong;
+  private boolean allowsLargeValues;
 
   /** The large value being received, or null. */
   private PagedBytes arriving;
 
   /** Enables receiving large values off-heap, for commands that are known to support it. */
   public CommandBatch enableLargeValues() {
-    sharesLong = true;
+    allowsLargeValues = true;
     return this;
   }
 
@@ -261,7 +261,7 @@ public final class CommandBatch {
   /** Starts receiving the next argument off-heap, if its command supports that. */
   void beginLargeValue() {
     int argument = partialArguments();
-    if (!sharesLong
+    if (!allowsLargeValues
         || argument == 0
         || !LargeArguments.mayBeShared(
             bytes, offsets[partialFirst], lengths[partialFirst], argument)) {
@@ -294,7 +294,7 @@ public final class CommandBatch {
     pagedBytes += value.length();
   }
 
-  private void forgetLong() {
+  private void releaseLargeValues() {
     if (arriving != null) {
       arriving.release();
       arriving = null;
@@ -373,7 +373,7 @@ public final class CommandBatch {
         pages[i] = null;
       }
     }
-    next.sharesLong |= sharesLong;
+    next.allowsLargeValues |= allowsLargeValues;
     next.arriving = arriving;
     arriving = null;
     argumentTotal = partialFirst;
@@ -385,7 +385,7 @@ public final class CommandBatch {
 
   /** Empties the batch, and shrinks its arrays if they take more than {@code keepBytes}. */
   public void clear(int keepBytes) {
-    forgetLong();
+    releaseLargeValues();
     limit = 0;
     position = 0;
     argumentTotal = 0;

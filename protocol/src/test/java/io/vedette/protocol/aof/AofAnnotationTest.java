@@ -38,7 +38,7 @@ class AofAnnotationTest {
   }
 
   @Test
-  void anythingElseIsNoAnnotationOfOurs() {
+  void rejectsUnknownAnnotations() {
     String checksum = "#VC:00000000000000ff:e9c6d914c4b8d9ca\r\n";
     for (String wrong :
         new String[] {

@@ -28,7 +28,7 @@ class AofReaderTest {
   }
 
   @Test
-  void aReserveIsNoPartOfTheFile() throws IOException {
+  void preallocatedSpaceIsNotContent() throws IOException {
     TestIncrAof increment = TestIncrAof.random(new Random(4), 3, 200);
     byte[] file = increment.file();
     for (int reserve : new int[] {0, 1, 2, 40, 511, 512, 70_000, 300_000}) {
@@ -42,7 +42,7 @@ class AofReaderTest {
   }
 
   @Test
-  void aBlockCutByTheReserveIsTorn() throws IOException {
+  void aBlockEndingInPaddingIsTorn() throws IOException {
     TestIncrAof increment = TestIncrAof.random(new Random(5), 3, 200);
     byte[] file = increment.file();
     int last = increment.blockEnds.lowerKey(file.length);
@@ -107,7 +107,7 @@ class AofReaderTest {
 
   /** The last persisted byte is a zero, which looks like file system padding. */
   @Test
-  void aZeroBeforeTheReserveHidesNoPowerCut() throws IOException {
+  void aZeroBeforePaddingDoesNotHideATornWrite() throws IOException {
     int zero = 3 * SECTOR - 1;
     int start = new String(twoBlocks("w".repeat(2000)).file(), ISO_8859_1).indexOf("www");
     assertThat(start).as("in the sector that is lost").isBetween(SECTOR, 2 * SECTOR);
@@ -134,7 +134,7 @@ class AofReaderTest {
   }
 
   @Test
-  void aFlippedBitBeforeAReserveIsDamage() throws IOException {
+  void aFlippedBitBeforePaddingIsCorruption() throws IOException {
     TestIncrAof increment =
         TestIncrAof.checksummed(5).command("SET", "a", "v".repeat(3000)).close();
     byte[] file = increment.file();

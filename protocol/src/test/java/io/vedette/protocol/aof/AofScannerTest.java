@@ -123,7 +123,7 @@ class AofScannerTest {
   }
 
   @Test
-  void megabytesWithoutChecksumsCameFromSomebodyElse() {
+  void aLongTailWithoutChecksumsIsCorruption() {
     TestIncrAof increment = TestIncrAof.checksummed(0);
     String value = "x".repeat(1 << 20);
     for (int i = 0; i < 17; i++) {
@@ -158,7 +158,7 @@ class AofScannerTest {
   }
 
   @Test
-  void aValueMayHoldAnIncrement() {
+  void aValueMayContainAnAofFile() {
     byte[] inner = TestIncrAof.checksummed(0).command("PING").close().file();
     String value = new String(inner, StandardCharsets.ISO_8859_1) + "x".repeat(3 << 20);
     TestIncrAof increment = TestIncrAof.checksummed(0).command("SET", "a", value).close();

@@ -61,7 +61,7 @@ class RdbPayloadTest {
   }
 
   @Test
-  void arePassedOnWholeInWhateverPiecesTheyCome() throws Exception {
+  void payloadsAreCompleteAtAnyChunkSize() throws Exception {
     byte[] rdb;
     try (var in = getClass().getResourceAsStream("/rdb/redis-7.0-all-types.rdb")) {
       rdb = in.readAllBytes();

@@ -118,7 +118,7 @@ class RdbReaderTest {
   }
 
   @Test
-  void passesOverWhatAClusterSaysOfItsSlots() throws RdbException {
+  void skipsClusterSlotInfo() throws RdbException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     RdbWriter writer = new RdbWriter(out::write, false);
     writer.writeHeader();
@@ -240,7 +240,7 @@ class RdbReaderTest {
   }
 
   @Test
-  void passesOverWhatMayBeIgnoredOfAKey() throws RdbException {
+  void skipsIgnorableKeyMetadata() throws RdbException {
     byte[] file = file("REDIS0013", "f3 01 01000400 020500 00 0161 0162 00 0163 0164");
     assertThat(read(file, 1).entries).containsExactly("0 a=b @-1", "0 c=d @-1");
   }

@@ -71,7 +71,7 @@ class ReplyScannerTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"?\r\n", "$\r\n", "$1x\r\n", "*99999999999\r\n", "$-2\r\n", "%2147483648\r\n"})
-  void whatIsNoReplyIsRefused(String bytes) {
+  void rejectsMalformedReplies(String bytes) {
     byte[] input = ascii(bytes);
     assertThatThrownBy(() -> new ReplyScanner().scan(input, 0, input.length))
         .isInstanceOf(ProtocolException.class);

@@ -16,7 +16,7 @@ import io.netty.channel.uring.IoUringIoHandle;
  */
 final class FairIoHandler implements IoHandler {
   /** IORING_CQE_F_BUFFER and IORING_CQE_F_MORE: a multishot receive has filled a buffer. */
-  private static final int RECEIVES_ON = 0b11;
+  private static final int MULTISHOT_BUFFER_FLAGS = 0b11;
 
   private static final byte IORING_OP_RECV = 27;
   private static final int ECANCELED = -125;
@@ -97,7 +97,10 @@ final class FairIoHandler implements IoHandler {
         onReceiveCanceled(unsafe.voidPromise().channel(), registration, event);
         return;
       }
-      int bytes = (completion.flags() & RECEIVES_ON) == RECEIVES_ON ? completion.res() : 0;
+      int bytes =
+          (completion.flags() & MULTISHOT_BUFFER_FLAGS) == MULTISHOT_BUFFER_FLAGS
+              ? completion.res()
+              : 0;
       socket.handle(registration, event);
       if (bytes > 0) {
         received(bytes);

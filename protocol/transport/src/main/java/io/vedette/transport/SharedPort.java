@@ -60,7 +60,7 @@ public final class SharedPort {
    * Directs all new connections to the newer of two listeners, so that the older one's accept queue
    * is empty when it closes. Does nothing with NIO, which does not expose file descriptors.
    */
-  public static void preferYounger(Channel listening) {
+  public static void preferNewerListener(Channel listening) {
     if (!(listening instanceof UnixChannel)) {
       return;
     }

@@ -86,12 +86,12 @@ public enum Transport {
    * Controls multishot polling in io_uring. It is edge-triggered, so a reset during a read would go
    * unnoticed and the connection would stay open.
    */
-  private static final String POLLS_ONCE_FOR_ALL = "io.netty.iouring.pollAddMultishotEnabled";
+  private static final String MULTISHOT_POLL_PROPERTY = "io.netty.iouring.pollAddMultishotEnabled";
 
   private static volatile boolean hasIoUringFailed;
 
   static {
-    for (String choice : List.of(RECORDED, POLLS_ONCE_FOR_ALL)) {
+    for (String choice : List.of(RECORDED, MULTISHOT_POLL_PROPERTY)) {
       if (System.getProperty(choice) == null) {
         System.setProperty(choice, "false");
       }

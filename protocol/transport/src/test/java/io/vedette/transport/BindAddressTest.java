@@ -31,7 +31,7 @@ class BindAddressTest {
   }
 
   @Test
-  void opensWhatIsThereAndWanted() throws Exception {
+  void bindsAvailableAddresses() throws Exception {
     List<String> opened = new ArrayList<>();
     BindAddress.Opener machine =
         host -> {

@@ -25,7 +25,7 @@ class DnsCacheEntryTest {
   }
 
   @Test
-  void theLastAddressServesOnWhenNobodyAnswers() {
+  void keepsTheLastAddressWhenDnsFails() {
     known.tryBeginLookup(0);
     known.onFound(FIRST, 0);
     known.tryBeginLookup(5_000);

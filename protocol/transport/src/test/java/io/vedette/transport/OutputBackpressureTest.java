@@ -8,7 +8,7 @@ class OutputBackpressureTest {
   private static final long MB = 1024 * 1024;
 
   @Test
-  void connectionsShareTheRoomUntilTheyGiveItBack() {
+  void connectionsHoldTheSharedBudgetUntilReleased() {
     OutputBackpressure room = new OutputBackpressure(10 * MB);
     OutputBackpressure.Share slow = room.share();
     OutputBackpressure.Share other = room.share();

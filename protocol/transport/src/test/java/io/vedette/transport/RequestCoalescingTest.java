@@ -17,7 +17,7 @@ class RequestCoalescingTest {
   }
 
   @Test
-  void aCrowdWaitsNoLongerThanIsAllowed() {
+  void pausesStayWithinTheLimitUnderLoad() {
     assertThat(pauseUs(10, request -> request % 1000)).isEqualTo(100);
     coalescing.setMaxPause(0);
     assertThat(pauseUs(10, request -> request % 1000)).isZero();
@@ -30,7 +30,7 @@ class RequestCoalescingTest {
   }
 
   @Test
-  void oneClientInAHurryEndsThePausesOfAll() {
+  void oneFastClientDisablesPauses() {
     assertThat(pauseUs(10, request -> request % 10 == 0 ? 0 : request % 1000)).isZero();
   }
 
@@ -40,13 +40,13 @@ class RequestCoalescingTest {
   }
 
   @Test
-  void aLoopSleepsWhenTheCrowdIsGone() {
+  void aLoopSleepsWhenTheLoadEnds() {
     assertThat(pauseUs(10, request -> request % 1000)).isPositive();
     assertThat(coalescing.endTurn()).isZero();
   }
 
   @Test
-  void whoComesLongAfterACrowdDoesNotWait() {
+  void aRequestLongAfterABurstIsNotDelayed() {
     assertThat(pauseUs(10, request -> request % 1000)).isPositive();
     coalescing.startTurn(nowNs + 1_000_000_000);
     coalescing.onRequests(heardNs[0]);

@@ -25,7 +25,7 @@ class SharedPortTest {
 
   @ParameterizedTest
   @EnumSource
-  void oneTakesThePlaceOfAnotherAndEverybodyIsServed(Transport transport) throws Exception {
+  void replacingAListenerLosesNoConnection(Transport transport) throws Exception {
     if (!transport.isAvailable()) {
       return;
     }
@@ -44,7 +44,7 @@ class SharedPortTest {
         }
         SharedPort.allow(port);
         Channel younger = next.bind(address).sync().channel();
-        SharedPort.preferYounger(younger);
+        SharedPort.preferNewerListener(younger);
         assertThat(countOf(process, address))
             .isGreaterThanOrEqualTo(transport == Transport.NIO ? 1 : CLIENTS);
         port.close().sync();

@@ -28,7 +28,7 @@ class SocketHandoffChannelTest {
   /** The receiving process reads what the client sent during the handoff. */
   @ParameterizedTest
   @EnumSource(names = {"IO_URING", "EPOLL"})
-  void aConnectionGoesOnInOtherHands(Transport transport) throws Exception {
+  void aConnectionSurvivesAHandoff(Transport transport) throws Exception {
     if (!transport.isAvailable()) {
       return;
     }
@@ -71,7 +71,7 @@ class SocketHandoffChannelTest {
   }
 
   @Test
-  void theEndIsToldFromNothing() throws Exception {
+  void distinguishesEndOfStreamFromNoInput() throws Exception {
     try (SocketHandoffChannel.Listener acceptor =
         SocketHandoffChannel.open(Transport.best()).orElseThrow()) {
       SocketHandoffChannel from = SocketHandoffChannel.to(acceptor.path());

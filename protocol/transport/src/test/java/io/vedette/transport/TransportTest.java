@@ -88,7 +88,7 @@ class TransportTest {
   /** Excludes io_uring, whose loops may exit with open sockets but stop only with the process. */
   @ParameterizedTest
   @EnumSource(names = {"EPOLL", "NIO"})
-  void aLoopThatIsToldToEndAmidItsTasksClosesItsSockets(Transport transport) throws Exception {
+  void shutdownDuringTasksClosesSockets(Transport transport) throws Exception {
     if (!transport.isAvailable()) {
       return;
     }

@@ -24,7 +24,7 @@ final class SentinelCommands {
       Set.of("subscribe", "unsubscribe", "psubscribe", "punsubscribe", "ping", "quit", "reset");
 
   /** Valkey's names of subcommands of SENTINEL. */
-  private static final Map<String, String> OF_VALKEY =
+  private static final Map<String, String> VALKEY_ALIASES =
       Map.of(
           "primary", "master",
           "primaries", "masters",
@@ -88,7 +88,7 @@ final class SentinelCommands {
     context.traffic().commands++;
     if (command != null && args.length > 1 && !command.subcommands().isEmpty()) {
       if (name.equals("sentinel")) {
-        args[1] = OF_VALKEY.getOrDefault(args[1].toLowerCase(Locale.ROOT), args[1]);
+        args[1] = VALKEY_ALIASES.getOrDefault(args[1].toLowerCase(Locale.ROOT), args[1]);
       }
       command = subcommands.get(name + "|" + args[1].toLowerCase(Locale.ROOT));
       if (command == null) {

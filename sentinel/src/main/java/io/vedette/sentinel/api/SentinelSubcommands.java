@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 final class SentinelSubcommands {
 
   /** Redis subcommands that do not apply, because the topology is decided by consensus. */
-  private static final List<String> NOT_HERE =
+  private static final List<String> UNSUPPORTED_SUBCOMMANDS =
       List.of("monitor", "remove", "set", "info-cache", "simulate-failure", "debug");
 
   private final ApiContext context;
@@ -60,7 +60,7 @@ final class SentinelSubcommands {
                 sub("pending-scripts", (s, args, out) -> out.array(0)),
                 sub("topology", this::topology),
                 sub("help", SentinelHelp::write)));
-    for (String name : NOT_HERE) {
+    for (String name : UNSUPPORTED_SUBCOMMANDS) {
       all.add(sub(name, (s, args, out) -> out.error(notHere(args[1]))));
     }
     return all;

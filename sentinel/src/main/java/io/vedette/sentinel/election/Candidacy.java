@@ -26,7 +26,7 @@ public final class Candidacy {
   private final Set<Endpoint> refused = new HashSet<>();
   private long rivalledMs;
   private long askedMs;
-  private long standsSinceMs = -1;
+  private long candidateSinceMs = -1;
 
   /**
    * @param request the vote request to send to the other sentinels
@@ -49,8 +49,8 @@ public final class Candidacy {
 
   /** Counts this sentinel's own vote once it is on disk. Vote requests are sent from now on. */
   void onOwnVote(long nowMs) {
-    if (standsSinceMs < 0) {
-      standsSinceMs = nowMs;
+    if (candidateSinceMs < 0) {
+      candidateSinceMs = nowMs;
       tally.grant(request.from());
     }
   }
@@ -87,11 +87,11 @@ public final class Candidacy {
   }
 
   /** Returns whether a sentinel with a lower address ran in the same epoch. */
-  boolean hasFormerRival() {
+  boolean hasLowerAddressRival() {
     return rivals.stream().anyMatch(rival -> rival.compareTo(request.from()) < 0);
   }
 
   boolean isOver(long nowMs) {
-    return standsSinceMs >= 0 && nowMs - standsSinceMs >= timeoutMs;
+    return candidateSinceMs >= 0 && nowMs - candidateSinceMs >= timeoutMs;
   }
 }

@@ -141,12 +141,12 @@ public final class Election {
         if (!ledger.isVoteDurable(ledger.state().votedEpoch())) {
           // The vote is not sent until it is on disk, so the candidate's time starts only then.
           transitionTo(new Following(Math.max(holdUntilMs, nowMs + YIELD_MS)));
-        } else if (needed && nowMs >= holdUntilMs && (own || mayStand(nowMs))) {
+        } else if (needed && nowMs >= holdUntilMs && (own || mayRunForElection(nowMs))) {
           transitionTo(new Waiting(nowMs + (own ? 0 : rankDelayMs(shards, nowMs))));
-          standWhenDue(needed, shards, nowMs, out);
+          runForElectionWhenDue(needed, shards, nowMs, out);
         }
       }
-      case Waiting _ -> standWhenDue(needed, shards, nowMs, out);
+      case Waiting _ -> runForElectionWhenDue(needed, shards, nowMs, out);
       case Candidate candidate -> {
         winWithMajority(nowMs, out);
         if (state == candidate) {
@@ -161,7 +161,7 @@ public final class Election {
     }
   }
 
-  private boolean mayStand(long nowMs) {
+  private boolean mayRunForElection(long nowMs) {
     return backoff.mayTry(nowMs) && !isLeaderAtWork(nowMs);
   }
 
@@ -188,12 +188,12 @@ public final class Election {
             .ifPresent(s -> out.emit("-failover-abort-not-elected", MemberNames.master(s)));
       }
       failedCandidacies++;
-      int pauseMs = candidate.candidacy().hasFormerRival() ? GIVE_WAY_MS : 0;
+      int pauseMs = candidate.candidacy().hasLowerAddressRival() ? GIVE_WAY_MS : 0;
       pauseMs += split ? 0 : random.nextInt(patient(RETRY_MS));
       transitionTo(new Following(nowMs + pauseMs));
       if (split) {
         transitionTo(new Waiting(nowMs));
-        standWhenDue(needed, shards, nowMs, out);
+        runForElectionWhenDue(needed, shards, nowMs, out);
       }
     } else if (shards.containsAll(candidate.shards())
         && candidate.candidacy().takeTurnToAsk(nowMs)) {
@@ -202,7 +202,7 @@ public final class Election {
     }
   }
 
-  private void standWhenDue(boolean needed, List<String> shards, long nowMs, Outbox out) {
+  private void runForElectionWhenDue(boolean needed, List<String> shards, long nowMs, Outbox out) {
     if (!(state instanceof Waiting(long standMs))) {
       return;
     }

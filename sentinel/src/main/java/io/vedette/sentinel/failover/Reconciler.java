@@ -157,7 +157,7 @@ public final class Reconciler {
     if (committed.isNone()) {
       return LeaderPlan.withoutShards(canPlace(nowMs), adoption);
     }
-    lookAtCopies(committed, nowMs);
+    planCopyChanges(committed, nowMs);
     List<Shard> failovers = new ArrayList<>();
     List<Shard> planned = new ArrayList<>();
     List<Shard> isolated = new ArrayList<>();
@@ -191,7 +191,7 @@ public final class Reconciler {
   }
 
   /** Planning reads the state of every copy, so it does not run at every tick. */
-  private void lookAtCopies(Topology committed, long nowMs) {
+  private void planCopyChanges(Topology committed, long nowMs) {
     long passedMs = nowMs - placedAtMs;
     if (committed == placedIn
         && passedMs < PLACE_MS

@@ -200,7 +200,7 @@ public final class Resharding {
       if (move.phase() == Phase.PLANNED
           && !busy.contains(move.from())
           && !busy.contains(move.to())
-          && hasItsCopies(topology, move)) {
+          && hasEnoughTargetVoters(topology, move)) {
         moves.set(i, move.in(Phase.COPYING));
         busy.add(move.from());
         busy.add(move.to());
@@ -225,7 +225,7 @@ public final class Resharding {
   }
 
   /** Slots move only to a shard that has as many voters as their current one. */
-  private boolean hasItsCopies(Topology topology, SlotMove move) {
+  private boolean hasEnoughTargetVoters(Topology topology, SlotMove move) {
     Shard from = topology.shard(move.from()).orElseThrow();
     Shard to = topology.shard(move.to()).orElseThrow();
     int wanted = Math.min(from.voters().members().size(), monitor.desiredState().replicas() + 1);
@@ -250,7 +250,8 @@ public final class Resharding {
   public List<SlotMove> ready(Topology topology) {
     return topology.moves().stream()
         .filter(move -> move.phase() == Phase.COPYING)
-        .filter(move -> isMasterWell(topology, move.from()) && isMasterWell(topology, move.to()))
+        .filter(
+            move -> isMasterHealthy(topology, move.from()) && isMasterHealthy(topology, move.to()))
         .filter(move -> hasNearlyAll(topology, move))
         .toList();
   }
@@ -264,7 +265,7 @@ public final class Resharding {
         .isPresent();
   }
 
-  private boolean isMasterWell(Topology topology, String shard) {
+  private boolean isMasterHealthy(Topology topology, String shard) {
     return report(topology, shard).filter(HealthReport::leaseHeld).isPresent();
   }
 

@@ -36,13 +36,13 @@ final class SlotPlan {
   private static final double MIN_GAIN = 0.2;
 
   /** The importance of slot counts relative to data and load. */
-  private static final double SLOTS_COUNT = 0.05;
+  private static final double SLOT_COUNT_FACTOR = 0.05;
 
   /** Lower slots must beat the gain of higher ones by this factor, which limits fragmentation. */
   private static final double BETTER = 2;
 
   /** Slots that fit nowhere are assigned in batches of a fair share divided by this number. */
-  private static final int HELPINGS = 8;
+  private static final int BATCHES_PER_SHARE = 8;
 
   /**
    * The preferred maximum size of a migration. The source buffers client writes during the copy and
@@ -81,7 +81,7 @@ final class SlotPlan {
         new double[] {
           weights.counts(Kind.BYTES) ? 1 : 0,
           weights.counts(Kind.COMMANDS) ? 1 : 0,
-          weights.areEqual() ? 1 : SLOTS_COUNT
+          weights.areEqual() ? 1 : SLOT_COUNT_FACTOR
         };
     this.before = over();
     Map<Integer, List<Piece>> over = new LinkedHashMap<>();
@@ -146,7 +146,9 @@ final class SlotPlan {
 
   /** Returns how many slots to assign at once to a shard without headroom; at least one. */
   private long helping(Piece piece, int shard) {
-    return weights.areEqual() ? piece.size() : Math.max(1, headroom(piece, shard, 0) / HELPINGS);
+    return weights.areEqual()
+        ? piece.size()
+        : Math.max(1, headroom(piece, shard, 0) / BATCHES_PER_SHARE);
   }
 
   /** Returns how many such slots a shard can take before any weight exceeds its fair share. */

@@ -46,7 +46,7 @@ public final class RedisSentinelMain {
   private static final int ID_BYTES = 20;
 
   /** The directives that identify the configuration file of a Vedette cluster's sentinel. */
-  private static final Set<String> OF_VEDETTE =
+  private static final Set<String> CLUSTER_DIRECTIVES =
       Set.of("name", "database", "control-port", "sentinels", "join");
 
   private final RedisSentinelSettings settings;
@@ -71,7 +71,7 @@ public final class RedisSentinelMain {
     List<ConfigLine> lines = new ArrayList<>(ConfigReader.readFile(file));
     lines.addAll(ConfigReader.readText("command line", commandLine.directives()));
     if (lines.stream()
-        .anyMatch(line -> line.problem() == null && OF_VEDETTE.contains(line.name()))) {
+        .anyMatch(line -> line.problem() == null && CLUSTER_DIRECTIVES.contains(line.name()))) {
       return Optional.empty();
     }
     // Must run before the directive classes are loaded, because they create loggers.

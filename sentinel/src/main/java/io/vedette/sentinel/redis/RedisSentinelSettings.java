@@ -24,7 +24,7 @@ final class RedisSentinelSettings {
   static final String USER = "user";
 
   /** Server directives that occur in Redis Sentinel's files, where they also have no effect. */
-  private static final List<String> OF_SERVERS =
+  private static final List<String> SERVER_ONLY_DIRECTIVES =
       List.of(
           "enable-debug-assert",
           "enable-debug-command",
@@ -75,7 +75,8 @@ final class RedisSentinelSettings {
     List<Directive<?>> all = new ArrayList<>(ServiceDirectives.ALL);
     all.addAll(List.of(PORT, BIND, DIR, PROTECTED_MODE, ACLLOG_MAX_LEN, Watchdog.EXIT));
     all.addAll(List.of(LoginDirectives.REQUIREPASS, LoginDirectives.MAXCLIENTS));
-    OF_SERVERS.forEach(name -> all.add(Directive.texts(name).noOp("applies only to servers")));
+    SERVER_ONLY_DIRECTIVES.forEach(
+        name -> all.add(Directive.texts(name).noOp("applies only to servers")));
     return TlsDirectives.with(all.toArray(Directive<?>[]::new));
   }
 

@@ -194,9 +194,9 @@ public final class ReconnectingConnection {
     // Back off if connections keep closing at once, as at a client limit. The first time, retry
     // immediately: a dying process may close its listener just after its connections.
     boolean isBrief = System.nanoTime() - openedNanos < TimeUnit.MILLISECONDS.toNanos(RETRY_MS);
-    boolean isHabit = isBrief && wasBrief;
+    boolean isRepeatedlyBrief = isBrief && wasBrief;
     wasBrief = isBrief;
-    if (isHabit) {
+    if (isRepeatedlyBrief) {
       loop.schedule(this::connect, RETRY_MS, TimeUnit.MILLISECONDS);
     } else {
       connect();

@@ -77,7 +77,7 @@ class SentinelApiTest {
   }
 
   @Test
-  void failoverTellsHowItGoes() throws IOException {
+  void failoverReportsItsResult() throws IOException {
     assertThat(client.call("SENTINEL FAILOVER shard-0")).isEqualTo("+OK");
     assertThat(fixture.sentinel.failedOver).isEqualTo("shard-0");
     fixture.sentinel.failoverAnswer = FailoverResult.IN_PROGRESS;
@@ -222,7 +222,7 @@ class SentinelApiTest {
   }
 
   @Test
-  void resp3SubscribersMayGoOnAsking() throws IOException {
+  void resp3SubscribersMayRunCommands() throws IOException {
     client.call("HELLO 3");
     assertThat(client.call("PSUBSCRIBE *")).isEqualTo(">[\"psubscribe\", \"*\", :1]");
     assertThat(client.call("SENTINEL MYID")).startsWith("\"bbb");
@@ -304,7 +304,7 @@ class SentinelApiTest {
   }
 
   @Test
-  void nothingButTheLoginIsForThoseWithoutThePassword() throws IOException {
+  void unauthenticatedClientsMayOnlyLogIn() throws IOException {
     List<String> open = new ArrayList<>();
     try (ApiFixture locked = new ApiFixture("secret", 100)) {
       for (String name : client.call("COMMAND LIST").replaceAll("[\\[\\]\"]", "").split(", ")) {

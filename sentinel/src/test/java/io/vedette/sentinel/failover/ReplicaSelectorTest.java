@@ -50,7 +50,7 @@ class ReplicaSelectorTest {
   }
 
   @Test
-  void nobodyWinsOverACopyThatHoldsMoreButMayNotBeChosen() {
+  void selectsNoCopyIfAnIneligibleOneIsAhead() {
     FenceAck ahead = sealed("a", true, 1, 200, 0);
     FenceAck behind = sealed("b", true, 1, 199, 100);
     assertThat(ReplicaSelector.select(List.of(ahead, behind))).isEmpty();

@@ -85,7 +85,7 @@ class TopologyAcceptorTest {
   }
 
   @Test
-  void aPromiseThatStandsAgainstAProposalIsNotRenewed() {
+  void aGrantThatBlocksAProposalIsNotRenewed() {
     promises.recordGrant(BEFORE, 10_500, 10_000);
     assertThat(accepts(Optional.empty(), 10_000)).isFalse();
     assertThat(promises.mayGrant(BEFORE, 6, 10_499)).isFalse();

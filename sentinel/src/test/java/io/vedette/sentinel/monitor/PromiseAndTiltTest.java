@@ -22,7 +22,7 @@ class PromiseAndTiltTest {
           List.of(new CopyLocation("node-1", ANY, ANY)));
 
   @Test
-  void aPromiseStandsUntilItRunsOutOrTheMasterIsDead() {
+  void aGrantHoldsUntilItExpiresOrTheMasterIsDead() {
     LeaseGrants promises = new LeaseGrants(0, 100);
     promises.recordGrant(SHARD, 5_000, 4_000);
     promises.recordGrant(SHARD, 4_500, 4_000);

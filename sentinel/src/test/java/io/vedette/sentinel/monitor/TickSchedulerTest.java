@@ -14,7 +14,7 @@ class TickSchedulerTest {
   }
 
   @Test
-  void whatHappensCutsTheSleepShortAndKeepsItAlertForAWhile() {
+  void anEventTemporarilyShortensTheTickInterval() {
     pace.ticked(10_003);
     pace.alert(10_050);
     assertThat(pace.dueMs()).isEqualTo(10_070);
@@ -25,14 +25,14 @@ class TickSchedulerTest {
   }
 
   @Test
-  void muchThatHappensPutsNoTickOff() {
+  void frequentEventsDoNotPostponeTicks() {
     pace.ticked(100);
     pace.alert(119);
     assertThat(pace.dueMs()).isEqualTo(120);
   }
 
   @Test
-  void aSleepThatWasWantedCountsAsSilenceAndNoMore() {
+  void onlyPlannedSleepCountsAsSilence() {
     AwakeClock awake = new AwakeClock(0);
     awake.expectSleep(200);
     assertThat(awake.at(150)).isEqualTo(150);

@@ -70,7 +70,7 @@ class MasterBalanceTest {
   }
 
   @Test
-  void whoMayNotTakeOverIsPassedOver() {
+  void skipsIneligibleReplicas() {
     Topology topology = topology(new int[] {0, 1, 2}, new int[] {0, 1, 2});
     assertThat(MasterBalance.next(topology, (shard, copy) -> copy.node().equals("n2")))
         .hasValueSatisfying(move -> assertThat(move.to().node()).isEqualTo("n2"));
@@ -78,7 +78,7 @@ class MasterBalanceTest {
   }
 
   @Test
-  void everyPlacementComesToRestSpread() {
+  void everyPlacementConvergesToBalance() {
     Random random = new Random(11);
     for (int round = 0; round < 500; round++) {
       int hosts = 2 + random.nextInt(6);

@@ -99,7 +99,7 @@ class SlotPlanTest {
   }
 
   @Test
-  void dataAndLoadAreCutInEqualPartsThoughTheyLieElsewhere() {
+  void balancesDataAndLoadInDifferentSlots() {
     Random random = new Random(1);
     for (int slot = 0; slot < SlotRange.SLOTS; slot++) {
       bytes[slot] = slot < 4_000 ? random.nextLong(2 * MB) : random.nextLong(MB / 50);
@@ -143,7 +143,7 @@ class SlotPlanTest {
   }
 
   @Test
-  void whatIsLargeMovesInParts() {
+  void splitsLargeMigrations() {
     Arrays.fill(bytes, MB / 8);
     bytes[16_000] = 300 * MB;
     Topology topology = topology(2, 1);

@@ -67,7 +67,7 @@ class BalancingSimTest {
   }
 
   @Test
-  void whatIsSkewedGetsEvenInFewMovesAndThenRests() {
+  void aSkewedClusterConvergesInFewMigrations() {
     for (long seed = 0; seed < SEEDS; seed++) {
       Cluster cluster = skewed(seed, AFTER_MS);
       int before = cluster.topology().handovers();
@@ -88,7 +88,7 @@ class BalancingSimTest {
   }
 
   @Test
-  void nobodyMovesUnaskedWhereThatIsSwitchedOffOrSomethingIsWrong() {
+  void doesNotRebalanceWhenDisabledOrUnhealthy() {
     Cluster off = skewed(1, 0);
     Topology before = off.topology();
     off.world.runFor(4 * AFTER_MS);
@@ -116,7 +116,7 @@ class BalancingSimTest {
   }
 
   @Test
-  void whatWouldNotFitIsRefusedWithTheFigures() {
+  void rejectsAReshardThatExceedsMemoryAndReportsSizes() {
     Cluster cluster = ready(4, 0);
     cluster.slotBytes = slot -> MB;
     cluster.roomBytes = 11_000L << 20;

@@ -123,7 +123,7 @@ class FailoverSimTest {
    * One leader stays active throughout, and its first fence requests arrive after they time out.
    */
   @Test
-  void nodesThatStandStillOneAfterTheOtherLeaveNoCopySealed() {
+  void successiveNodePausesLeaveNoCopyFenced() {
     for (long seed = 0; seed < 20; seed++) {
       Cluster cluster = sixShardsOfTwoCopies(seed);
       standStill(cluster, "shard-0", 0, 2_600);

@@ -150,7 +150,7 @@ class GrowthSimTest {
   }
 
   @Test
-  void aNodeThatLeavesIsRidOfItsCopiesWithoutLoss() {
+  void aLeavingNodeIsDrainedWithoutLoss() {
     for (long seed = 0; seed < 3 * SEEDS; seed++) {
       Cluster cluster = ready(seed, 4, SHARDS);
       SimNode node = cluster.masterNode("shard-" + seed % SHARDS);

@@ -27,7 +27,7 @@ class MetricsSimTest {
   }
 
   @Test
-  void tellsOfMastersReplicasAndFailovers() {
+  void reportsMastersReplicasAndFailovers() {
     cluster.startAll();
     assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
     cluster.world.runFor(1_500);

@@ -35,7 +35,7 @@ class OrdinaryTroubleSimTest {
   }
 
   @Test
-  void sentinelsThatGetToRunNowAndThenJudgeNobody() {
+  void starvedSentinelsMarkNoCopyDown() {
     for (long seed = 0; seed < SEEDS; seed++) {
       Cluster cluster = ready(seed);
       Topology before = cluster.topology();
@@ -105,7 +105,7 @@ class OrdinaryTroubleSimTest {
 
   /** The third sentinel died with the master, so that the two others need each other's votes. */
   @Test
-  void twoSentinelsThatStandAtOnceAgreeAtOnce() {
+  void twoSimultaneousCandidatesAgreeQuickly() {
     for (long seed = 0; seed < 100; seed++) {
       Cluster cluster = ready(seed);
       cluster.world.jitterMs = 1 + (int) (seed % 50);

@@ -58,7 +58,7 @@ class SpreadingSimTest {
   }
 
   @Test
-  void theySpreadWhenAllIsWellAndThenComeToRest() {
+  void mastersRebalanceWhenHealthyAndConverge() {
     for (long seed = 0; seed < SEEDS; seed++) {
       Cluster cluster = ready(seed, AFTER_MS);
       gatherMasters(cluster);

@@ -79,7 +79,7 @@ class ViewsSimTest {
   }
 
   @Test
-  void aFailoverIsToldInTheOrderThatClientsKnow() {
+  void failoverEventsHaveTheOrderThatClientsExpect() {
     start();
     sentinel().events.clear();
     cluster.masterNode("shard-1").crash();

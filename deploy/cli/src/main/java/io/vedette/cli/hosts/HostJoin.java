@@ -76,7 +76,7 @@ public final class HostJoin {
           said.isPresent()
               ? HostNames.parse(List.of(said.get())).getFirst()
               : ownAddress(members.getFirst());
-      Endpoint self = new Endpoint(host, ControlDirectives.USUAL_PORTS.getFirst());
+      Endpoint self = new Endpoint(host, ControlDirectives.DEFAULT_CONTROL_PORTS.getFirst());
       JoinQuery inquiry = new JoinQuery(self, admission());
       List<Endpoint> sentinels = new SentinelDiscovery(inquiry, Optional.empty()).find(members);
       List<ProcessDescriptor> processes =

@@ -41,7 +41,7 @@ final class CommandTranslator {
       send(DELETE, words[KEY]);
     } else if (name.equals("function")) {
       function(words);
-    } else if (!modules.skipsCommand(name) && !UnsupportedCommands.isPassedOver(name)) {
+    } else if (!modules.skipsCommand(name) && !UnsupportedCommands.isSkippedInReplication(name)) {
       send(words);
     }
   }

@@ -66,7 +66,7 @@ final class MasterFeed implements Closeable {
       ReplicaConnection connection = null;
       try {
         connection = new ReplicaConnection(master.address(), master.access());
-        PsyncReply reply = connection.askForAll(false);
+        PsyncReply reply = connection.requestFullResync(false);
         if (!(reply instanceof PsyncReply.FullResync start)) {
           ImportEndpoint.close(connection);
           throw new RefusedException(ReplicaConnection.reasonOf(reply));
@@ -130,7 +130,7 @@ final class MasterFeed implements Closeable {
       if (isStreaming) {
         connection.acknowledge(appliedOffset);
       } else {
-        connection.sayAlive();
+        connection.sendKeepalive();
       }
     } catch (IOException _) {
       // The receiving thread gets the error too.
@@ -240,7 +240,7 @@ final class MasterFeed implements Closeable {
   /** Holds the lock so that no heartbeat is sent in the middle of the handshake. */
   private synchronized PsyncReply requestRest(ReplicaConnection next) throws IOException {
     connection = next;
-    return next.askToGoOn(replicationId, receivedOffset);
+    return next.requestPartialResync(replicationId, receivedOffset);
   }
 
   @Override

@@ -64,7 +64,7 @@ class AofCheckTest {
   }
 
   @Test
-  void sameWordsAsRedisForATornFile() throws IOException {
+  void sameOutputAsRedisForATornFile() throws IOException {
     Path file =
         file("t.aof", bytes("*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n" + SET + SET.substring(0, 18)));
     assertThat(check(file, false, 0, "")).isFalse();
@@ -183,7 +183,7 @@ class AofCheckTest {
   }
 
   @Test
-  void whatIsNoAofIsRefused() throws IOException {
+  void aNonAofFileIsRejected() throws IOException {
     assertThat(check(file("g.aof", bytes("garbage")), false, 0, "")).isFalse();
     assertThat(printed.toString()).contains("format error");
     assertThat(check(file("bad.manifest", bytes("file a\n")), false, 0, "")).isFalse();

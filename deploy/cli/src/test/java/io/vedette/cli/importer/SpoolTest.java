@@ -16,7 +16,7 @@ class SpoolTest {
   @TempDir private Path directory;
 
   @Test
-  void givesBackWhatCameInItsOrder() throws Exception {
+  void returnsBytesInOrder() throws Exception {
     Random random = new Random(7);
     ByteArrayOutputStream in = new ByteArrayOutputStream();
     ByteArrayOutputStream out = new ByteArrayOutputStream();

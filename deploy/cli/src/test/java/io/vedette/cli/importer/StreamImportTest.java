@@ -136,7 +136,7 @@ class StreamImportTest {
   }
 
   @Test
-  void whatOneOfSeveralMastersDoesToAllItsKeysCannotBeCopied() {
+  void aGlobalWriteOnOneOfSeveralMastersIsRejected() {
     StreamImport copy = newImport(REFUSED, false, 0);
     byte[] stream = stream("FLUSHALL");
     assertThatThrownBy(() -> copy.take(stream, 0, stream.length)).hasMessageContaining("flushall");
@@ -149,7 +149,7 @@ class StreamImportTest {
   }
 
   @Test
-  void whatOnlyMastersMaySayOfStreamsIsLeftOut() throws Exception {
+  void masterOnlyStreamOptionsAreRemoved() throws Exception {
     assertThat(
             copied(
                 REFUSED,
@@ -167,7 +167,7 @@ class StreamImportTest {
   }
 
   @Test
-  void whatModulesWriteIsLeftOutOnlyIfWished() throws Exception {
+  void moduleWritesAreSkippedOnlyOnRequest() throws Exception {
     ModuleData skipped = new ModuleData(true, REFUSED.commands());
     assertThat(copied(skipped, "MULTI", "VADD v 1", "EXEC", "RENAME v w", "RESTORE u 0 \7"))
         .containsExactly("DEL w", "COPY v w", "DEL v", "DEL u");

@@ -55,7 +55,7 @@ class LostWriteCheckTest {
   }
 
   @Test
-  void whatWasDeletedShouldNotBeThere() {
+  void deletionsAreCheckedByAbsence() {
     assertThat(today(new Reply.Number(0), "DEL", "k")).isEqualTo(LostWriteStatus.SAME);
     assertThat(today(new Reply.Number(1), "DEL", "k")).isEqualTo(LostWriteStatus.DIFFERS);
     assertThat(today(many(null, "x"), "HDEL", "h", "a", "b")).isEqualTo(LostWriteStatus.DIFFERS);

@@ -86,7 +86,7 @@ class LostWritesReplayTest {
 
   /** The second write of each pair looks redundant, but is needed once the first is replayed. */
   @Test
-  void whatFollowsAPlayedWriteIsPlayedToo() throws IOException {
+  void writesAfterAReplayedWriteAreReplayedToo() throws IOException {
     data.put("h.count", "2");
     lose("HSET", "h", "added", "1");
     lose("HDEL", "h", "added");
@@ -108,7 +108,7 @@ class LostWritesReplayTest {
   }
 
   @Test
-  void whatWouldHaveExpiredStaysAway() throws IOException {
+  void expiredWritesAreNotReplayed() throws IOException {
     lose("HSET", "session", "user", "7");
     lose("PEXPIREAT", "session", "99999");
     lose("HSET", "session", "page", "home");

@@ -46,9 +46,9 @@ final class CertificateAuthority {
   private static final int SERIAL_BITS = 127;
 
   /** The X.509 key usage of a CA: keyCertSign and cRLSign. */
-  private static final byte[] MAY_SIGN = Der.bits(1, new byte[] {0x06});
+  private static final byte[] CA_KEY_USAGE = Der.bits(1, new byte[] {0x06});
 
-  private static final byte[] MAY_PROVE = Der.bits(7, new byte[] {(byte) 0x80});
+  private static final byte[] LEAF_KEY_USAGE = Der.bits(7, new byte[] {(byte) 0x80});
 
   private final SecureRandom random = new SecureRandom();
   private final Instant from = Instant.now().minus(CLOCKS_DIFFER);
@@ -113,7 +113,7 @@ final class CertificateAuthority {
         name,
         keys,
         validity.plus(EXTRA_VALIDITY),
-        List.of(isAuthority, extension("2.5.29.15", true, MAY_SIGN)));
+        List.of(isAuthority, extension("2.5.29.15", true, CA_KEY_USAGE)));
   }
 
   /**
@@ -124,7 +124,7 @@ final class CertificateAuthority {
   Signed sign(String subject, List<String> addresses) throws GeneralSecurityException {
     List<byte[]> extensions = new ArrayList<>();
     extensions.add(extension("2.5.29.19", true, Der.sequence()));
-    extensions.add(extension("2.5.29.15", true, MAY_PROVE));
+    extensions.add(extension("2.5.29.15", true, LEAF_KEY_USAGE));
     extensions.add(
         extension(
             "2.5.29.37",

@@ -34,7 +34,7 @@ public record ClusterOptions(
   private static final int MAX_SENTINELS = 15;
 
   /** Directives that the layout sets and the user cannot override. */
-  private static final Set<String> LAID_OUT =
+  private static final Set<String> LAYOUT_DIRECTIVES =
       Set.of(
           "name",
           "database",
@@ -53,7 +53,7 @@ public record ClusterOptions(
           "quorum");
 
   /** The TLS directives that {@code port 0} requires. */
-  private static final List<String> OF_CLOSED =
+  private static final List<String> REQUIRED_TLS_DIRECTIVES =
       List.of("tls-cert-file", "tls-key-file", "tls-ca-cert-file");
 
   private static final Setting CLOSED = new Setting("port", "0");
@@ -88,7 +88,7 @@ public record ClusterOptions(
     }
 
     /** Returns whether this is a TLS directive other than the port, which the layout chooses. */
-    boolean isOfTls() {
+    boolean isTlsSetting() {
       return directive.startsWith("tls-") && !directive.equals("tls-port");
     }
 
@@ -138,13 +138,13 @@ public record ClusterOptions(
     if (settings.contains(CLOSED)) {
       List<String> said = settings.stream().map(Setting::directive).toList();
       require(
-          said.containsAll(OF_CLOSED),
+          said.containsAll(REQUIRED_TLS_DIRECTIVES),
           "--set port=0 disables all non-TLS ports, so it requires "
-              + String.join(", ", OF_CLOSED));
+              + String.join(", ", REQUIRED_TLS_DIRECTIVES));
     }
     for (Setting setting : settings) {
       require(
-          setting.equals(CLOSED) || !LAID_OUT.contains(setting.directive()),
+          setting.equals(CLOSED) || !LAYOUT_DIRECTIVES.contains(setting.directive()),
           "--set " + setting.directive() + " is not allowed: 'up' manages this directive");
     }
   }

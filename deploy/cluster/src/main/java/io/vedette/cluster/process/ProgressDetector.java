@@ -18,10 +18,10 @@ public final class ProgressDetector {
   private static final double BUSY = 0.03;
 
   /** A CPU share that no idle process reaches, even with many copies on a slow machine. */
-  private static final double HARD_AT_WORK = 0.3;
+  private static final double HIGH_CPU_SHARE = 0.3;
 
   /** How long {@link #BUSY} counts as progress after new output or high CPU use. */
-  private static final int BENEFIT_OF_DOUBT_MS = 300_000;
+  private static final int BUSY_GRACE_MS = 300_000;
 
   private record Mark(long atMs, long cpuNs) {}
 
@@ -41,9 +41,9 @@ public final class ProgressDetector {
       return;
     }
     double share = (cpuNs - mark.cpuNs()) / (1e6 * (nowMs - mark.atMs()));
-    if (share >= HARD_AT_WORK) {
+    if (share >= HIGH_CPU_SHARE) {
       moved(nowMs);
-    } else if (share >= BUSY && nowMs - lastForCertainMs < BENEFIT_OF_DOUBT_MS) {
+    } else if (share >= BUSY && nowMs - lastForCertainMs < BUSY_GRACE_MS) {
       lastMs = nowMs;
     }
     marks.put(pid, new Mark(nowMs, cpuNs));

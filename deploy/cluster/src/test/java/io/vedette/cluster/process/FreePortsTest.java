@@ -15,7 +15,7 @@ class FreePortsTest {
 
   /** Probing is not enough, because the ports stay unbound until the processes start. */
   @Test
-  void whoChoosesAtTheSameMomentGetsOtherPorts() {
+  void concurrentSearchesGetDifferentPorts() {
     int wished = FreePorts.search().block(2);
     int port;
     try (PortReservations ours = new PortReservations();

@@ -41,12 +41,12 @@ class ClusterViewTest {
   }
 
   @Test
-  void whatWasTakenAwayIsNotMissed() {
+  void aRemovedProcessIsNotReported() {
     assertThat(missing(Condition.SILENT, Map.of(), SERVING, GONE)).isEmpty();
   }
 
   @Test
-  void whatHasADutyIsMissed() {
+  void aMissingRequiredProcessIsReported() {
     assertThat(missing(Condition.SILENT, Map.of(NODE, "node-4"), SERVING))
         .containsExactly("node-4 is unreachable from all sentinels (it shut down cleanly)");
     assertThat(missing(Condition.ENDED, Map.of(), SERVING)).hasSize(1);
@@ -54,7 +54,7 @@ class ClusterViewTest {
   }
 
   @Test
-  void aProxyThatIsHeardAndDoesNotServeIsMissed() {
+  void aReachableProxyThatDoesNotServeIsReported() {
     ProxyView waiting = new ProxyView(Address.local(4), "waiting for masters", false);
     assertThat(missing(Condition.RUNNING, Map.of(), SERVING, waiting)).hasSize(1);
   }

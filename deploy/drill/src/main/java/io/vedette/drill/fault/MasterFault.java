@@ -60,7 +60,7 @@ public enum MasterFault {
   }
 
   /** Returns whether hosts lose power, which requires a temporary cluster. */
-  public boolean isOfPower() {
+  public boolean isPowerLoss() {
     return this == POWER_LOSS || this == TOTAL_POWER_LOSS;
   }
 

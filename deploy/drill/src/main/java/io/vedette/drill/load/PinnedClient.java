@@ -25,7 +25,7 @@ public final class PinnedClient implements LoadThreads.Client {
   private static final long PAUSE_NANOS = 50_000_000;
 
   /** How long a stopping client waits for outstanding replies. */
-  private static final long FAREWELL_NANOS = 2_000_000_000;
+  private static final long DRAIN_TIMEOUT_NANOS = 2_000_000_000;
 
   /** A pending command: either a write or a read of a shared key. */
   private record Asked(Write write, int key, long callNanos) {}
@@ -120,7 +120,7 @@ public final class PinnedClient implements LoadThreads.Client {
 
   @Override
   public void finish() throws InterruptedException {
-    long untilNanos = now() + FAREWELL_NANOS;
+    long untilNanos = now() + DRAIN_TIMEOUT_NANOS;
     while (!pending.isEmpty() && reader.isAlive() && now() - untilNanos < 0) {
       LockSupport.parkNanos(PAUSE_NANOS);
     }

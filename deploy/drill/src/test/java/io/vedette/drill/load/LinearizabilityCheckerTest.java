@@ -15,7 +15,7 @@ class LinearizabilityCheckerTest {
   private final LinearizabilityChecker history = new LinearizabilityChecker();
 
   @Test
-  void aLostWriteHasNoExplanation() {
+  void aLostWriteIsAViolation() {
     history.wrote("a", 1, 2);
     history.wrote("b", 3, 4);
     history.read("b", 5, 6);
@@ -36,14 +36,14 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void whatNobodyWroteCannotBeRead() {
+  void readingAnUnwrittenValueIsAViolation() {
     history.read("a", 1, 2);
     assertThat(history.contradiction()).isPresent();
   }
 
   /** Compares the checker with a brute-force search of all orders. */
   @Test
-  void smallHistoriesAreJudgedRightly() {
+  void agreesWithBruteForceOnSmallHistories() {
     Random random = new Random(5);
     int explained = 0;
     for (int round = 0; round < 20_000; round++) {

@@ -68,7 +68,7 @@ class DrillPageTest {
   }
 
   @Test
-  void whatAServerSaidStaysText() {
+  void serverMessagesAreEscaped() {
     DrillReport report = report(3_000);
     proxy.pages().getFirst().errors.add(new ClientError(0, true, "ERR <script>alert('&')"));
     assertThat(DrillPage.of(report, NOON))

@@ -28,7 +28,7 @@ final class EventConsumer implements AutoCloseable {
   private static final Duration BLOCK = Duration.ofMillis(200);
 
   /** The idle time after which another consumer claims an entry. */
-  private static final Duration LEFT_LYING = Duration.ofMillis(500);
+  private static final Duration CLAIM_IDLE_TIME = Duration.ofMillis(500);
 
   /** The consumers' own record of their work. */
   static final class Account {
@@ -91,7 +91,7 @@ final class EventConsumer implements AutoCloseable {
                     stream,
                     new XAutoClaimArgs<String>()
                         .consumer(Consumer.from(GROUP, name))
-                        .minIdleTime(LEFT_LYING)
+                        .minIdleTime(CLAIM_IDLE_TIME)
                         .startId(claimCursor)
                         .count(BATCH)));
     claimCursor = claimed.getId();

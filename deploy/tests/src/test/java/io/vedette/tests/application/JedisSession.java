@@ -56,7 +56,7 @@ final class JedisSession implements AutoCloseable {
       close();
       throw e;
     } catch (JedisDataException e) {
-      if (!RetryableErrors.isPassing(e.getMessage())) {
+      if (!RetryableErrors.isTransient(e.getMessage())) {
         throw new AssertionError(e.getMessage(), e);
       }
       errors.incrementAndGet();

@@ -69,7 +69,7 @@ final class LettuceSession implements AutoCloseable {
     try {
       return action.apply(connection.sync());
     } catch (RedisCommandExecutionException e) {
-      if (!RetryableErrors.isPassing(e.getMessage())) {
+      if (!RetryableErrors.isTransient(e.getMessage())) {
         throw new AssertionError(e.getMessage(), e);
       }
       errors.incrementAndGet();

@@ -12,7 +12,7 @@ final class RetryableErrors {
   private RetryableErrors() {}
 
   /** Returns whether a retry may succeed. */
-  static boolean isPassing(String error) {
+  static boolean isTransient(String error) {
     return CODES.contains(error.split(" ", 2)[0]);
   }
 }

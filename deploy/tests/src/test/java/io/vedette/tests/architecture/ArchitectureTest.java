@@ -124,7 +124,7 @@ class ArchitectureTest {
   /** The import lint reads only source text, so every use of a library must be visible there. */
   @ParameterizedTest
   @ValueSource(strings = {"akka.", "io.netty."})
-  void whoUsesItNamesIt(String library) throws IOException {
+  void libraryUseIsVisibleInTheSource(String library) throws IOException {
     Set<String> users = new TreeSet<>();
     for (JavaClass type : CLASSES) {
       if (type.getDirectDependenciesFromSelf().stream()

@@ -51,7 +51,7 @@ class DirectivesTest {
     Set<String> all =
         Stream.of(SERVER, NODE, ProxyDirectives.ALL, SentinelSettings.DIRECTIVES)
             .flatMap(directives -> directives.all().stream())
-            .filter(directive -> !isOfAFamily(directive))
+            .filter(directive -> !isDocumentedAsGroup(directive))
             .map(Directive::name)
             .collect(Collectors.toCollection(TreeSet::new));
     all.removeAll(told);
@@ -59,7 +59,7 @@ class DirectivesTest {
   }
 
   /** Returns whether this is a no-op directive that the manual documents as part of a group. */
-  private static boolean isOfAFamily(Directive<?> directive) {
+  private static boolean isDocumentedAsGroup(Directive<?> directive) {
     return directive.noOpReason() != null
         && (directive.name().matches("(cluster|tls)-.*") || SERVER.find(directive.name()) == null);
   }
@@ -82,7 +82,7 @@ class DirectivesTest {
   }
 
   @Test
-  void theTablesSayWhichCanBeChanged() {
+  void theTablesMarkMutableDirectives() {
     Set<String> wrong = new TreeSet<>();
     for (String line : manual.lines().filter(text -> text.startsWith("| `")).toList()) {
       String[] cells = line.split(" \\| ");

@@ -74,7 +74,7 @@ class DashboardIT {
       };
 
   @Test
-  void showsWhatIsWrongAndTakesTextForText(@TempDir Path directory) throws Exception {
+  void showsProblemsAndEscapesText(@TempDir Path directory) throws Exception {
     ConfigSet config = new ConfigSet(Directives.of(WebDirectives.all()));
     config.put(WebDirectives.PORT, Servers.ports(1));
     WebRoutes routes = new WebRoutes();

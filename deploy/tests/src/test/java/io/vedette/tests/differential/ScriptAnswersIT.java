@@ -34,7 +34,7 @@ class ScriptAnswersIT {
   @ParameterizedTest
   @ValueSource(
       strings = {"calls", "values", "lua", "libraries", "functions", "rules", "running", "server"})
-  void answersAreAsTheTableSays(String name) throws IOException {
+  void repliesMatchTheTable(String name) throws IOException {
     AnswerTable table = AnswerTable.read("/scripts/" + name + ".txt");
     assertThat(table.steps()).hasSizeGreaterThan(30);
     assertThat(differences(table, redis.address(), false)).as("redis-server").isEmpty();

@@ -43,7 +43,7 @@ final class StreamGroupMix extends FormMix {
   private static final long IDLE_UNIT_MS = 1_000_000;
 
   /** Fields that Redis 7.0 lacks, or reports differently after deletions. */
-  private static final Set<String> UNTOLD =
+  private static final Set<String> IGNORED_FIELDS =
       Set.of("inactive", "active-time", "entries-read", "lag");
 
   private static final ReplyRule TIMES =
@@ -166,7 +166,7 @@ final class StreamGroupMix extends FormMix {
     List<RespReply> items = reply.items();
     for (int i = 0; i < items.size(); i++) {
       String name = items.get(i).text();
-      if (UNTOLD.contains(String.valueOf(name))) {
+      if (IGNORED_FIELDS.contains(String.valueOf(name))) {
         i++;
       } else if ("idle".equals(name)) {
         kept.add(items.get(i++));

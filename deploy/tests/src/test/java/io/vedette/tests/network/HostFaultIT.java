@@ -61,7 +61,7 @@ class HostFaultIT {
 
   @Test
   @Order(1)
-  void hostsThatStartTogetherAllHearEachOther() throws IOException {
+  void hostsThatStartTogetherAllConnect() throws IOException {
     List<Process> busy = new ArrayList<>();
     try {
       startBusy(busy);
@@ -83,14 +83,14 @@ class HostFaultIT {
   void operatorsWorkFromElsewhere() throws IOException {
     hosts.addOperator(3);
     // The new user reaches the processes asynchronously.
-    assertThat(Await.until(START, () -> isToldReady(1))).isTrue();
+    assertThat(Await.until(START, () -> isReportedReady(1))).isTrue();
     ExternalProgram.Output drill =
         hosts.vedette(2, "drill", "handover", "--seconds", "6", "--rate", "200");
     System.out.println(drill.text());
     assertThat(drill.status()).isZero();
   }
 
-  private static boolean isToldReady(int byHost) {
+  private static boolean isReportedReady(int byHost) {
     try {
       ExternalProgram.Output status = hosts.vedette(byHost, "status");
       return status.status() == 0
@@ -118,7 +118,8 @@ class HostFaultIT {
     try {
       startBusy(busy);
       while (System.nanoTime() - startedNanos < CALM.toNanos()) {
-        assertThat(hosts.askPatiently(hosts.proxy(1), write)).isEqualTo(new Reply.Text("OK"));
+        assertThat(hosts.callWithLongTimeout(hosts.proxy(1), write))
+            .isEqualTo(new Reply.Text("OK"));
         written++;
       }
     } finally {
@@ -126,13 +127,14 @@ class HostFaultIT {
     }
     assertThat(hosts.topology(1)).as("after %d large values", written).isEqualTo(before);
     tell("no failover while " + written + " values of 50 MiB were written", startedNanos);
-    assertThat(hosts.askPatiently(hosts.proxy(1), "DEL", "large")).isEqualTo(new Reply.Number(1));
+    assertThat(hosts.callWithLongTimeout(hosts.proxy(1), "DEL", "large"))
+        .isEqualTo(new Reply.Number(1));
     assertThat(Await.until(START, hosts::isWhole)).isTrue();
   }
 
   @Test
   @Order(4)
-  void aHostThatWasCutOffIsInStepSoonAfterwards() {
+  void aPartitionedHostResyncsQuickly() {
     int master = hosts.masterBySentinel(1);
     int other = master % TestHosts.COUNT + 1;
     hosts.cut(master);

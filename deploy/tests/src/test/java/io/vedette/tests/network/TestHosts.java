@@ -187,7 +187,7 @@ final class TestHosts implements AutoCloseable {
 
   /** Makes a user of the database, through one host's proxy, for {@link #vedette}. */
   void addOperator(int host) throws IOException {
-    askPatiently(
+    callWithLongTimeout(
         proxy(host), "ACL", "SETUSER", OPERATOR, "on", ">" + password, "~*", "&*", "+@all");
   }
 
@@ -242,7 +242,7 @@ final class TestHosts implements AutoCloseable {
   }
 
   /** Sends a command with a timeout that suits an overloaded machine. */
-  Reply askPatiently(Address at, String... command) throws IOException {
+  Reply callWithLongTimeout(Address at, String... command) throws IOException {
     return ask(at, TIMEOUT_MS, command);
   }
 
@@ -259,7 +259,7 @@ final class TestHosts implements AutoCloseable {
   /** Epoch and revision of the topology that this host's sentinel knows. */
   String topology(int host) throws IOException {
     Address sentinel = new Address(address(host), SENTINEL_PORT);
-    Map<String, Reply> told = askPatiently(sentinel, "SENTINEL", "TOPOLOGY").fields();
+    Map<String, Reply> told = callWithLongTimeout(sentinel, "SENTINEL", "TOPOLOGY").fields();
     return told.get("epoch").text() + "." + told.get("revision").text();
   }
 

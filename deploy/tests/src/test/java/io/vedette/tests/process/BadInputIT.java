@@ -52,7 +52,7 @@ class BadInputIT {
   }
 
   @Test
-  void randomBytesHurtNobody() throws IOException {
+  void randomBytesAreHarmless() throws IOException {
     long seed = Seed.choose();
     Random random = new Random(seed);
     for (int i = 0; i < 300; i++) {
@@ -73,7 +73,7 @@ class BadInputIT {
   }
 
   @Test
-  void commandsThatEndHalfwayHurtNobody() throws IOException {
+  void truncatedCommandsAreHarmless() throws IOException {
     byte[] command = ascii("*3\r\n$3\r\nSET\r\n$4\r\nhalf\r\n$5\r\nvalue\r\n");
     for (int length = 1; length < command.length; length++) {
       try (Socket socket = connect()) {
@@ -141,7 +141,7 @@ class BadInputIT {
   }
 
   @Test
-  void aClientThatNeverReadsHarmsNobody() throws IOException {
+  void aClientThatNeverReadsDoesNotAffectOthers() throws IOException {
     try (RespClient client = server.connect()) {
       client.call("SET", "large", "v".repeat(MB));
       long before = residentBytes();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Tests blocking commands on a server with a Redis replica, and through the proxy. */
 class BlockingIT {
   @Test
-  void aRealReplicaFollowsWhatWaitingClientsTook() throws IOException {
+  void blockingPopsReplicateToRedis() throws IOException {
     try (TestServer ours = TestServer.start("blocking-ours", "--enable-debug-command", "yes");
         RealRedis real = RealRedis.start("blocking-real", "--enable-debug-command", "yes");
         RespClient worker = RespClient.connect(ours.address(), TIMEOUT_MS);

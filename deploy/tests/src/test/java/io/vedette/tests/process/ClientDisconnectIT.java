@@ -52,7 +52,7 @@ class ClientDisconnectIT {
 
   @ParameterizedTest
   @EnumSource
-  void whatTheySentIsExecuted(Port port) throws IOException {
+  void commandsSentBeforeADisconnectAreExecuted(Port port) throws IOException {
     Address address = port.address.get();
     call(address, "DEL", "single");
     call(address, "DEL", "pipelined");
@@ -81,7 +81,7 @@ class ClientDisconnectIT {
 
   @ParameterizedTest
   @EnumSource
-  void whoGoesOnReadingGetsEveryReply(Port port) throws IOException {
+  void aClientThatKeepsReadingGetsEveryReply(Port port) throws IOException {
     try (Socket client = connect(port)) {
       client.setSoTimeout(TIMEOUT_MS);
       send(client, "ECHO abc\r\n".repeat(COMMANDS));
@@ -95,7 +95,7 @@ class ClientDisconnectIT {
   /** Closing a socket with unread replies resets the connection. */
   @ParameterizedTest
   @EnumSource
-  void whoLeavesWithoutReadingIsForgotten(Port port) throws IOException {
+  void aClientThatDisconnectsWithoutReadingIsRemoved(Port port) throws IOException {
     for (int i = 0; i < 8; i++) {
       try (Socket client = connect(port)) {
         send(client, "CLIENT SETNAME unread\r\n" + "SET unread 1\r\n".repeat(COMMANDS));
@@ -110,7 +110,7 @@ class ClientDisconnectIT {
 
   @ParameterizedTest
   @EnumSource
-  void nothingIsTakenForWhoHasLeft(Port port) throws IOException {
+  void nothingIsPoppedForADisconnectedClient(Port port) throws IOException {
     Address address = port.address.get();
     call(address, "DEL", "queue");
     call(address, "DEL", "before");

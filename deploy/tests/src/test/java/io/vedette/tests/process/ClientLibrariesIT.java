@@ -72,7 +72,7 @@ class ClientLibrariesIT {
   }
 
   @Test
-  void clientsHearOfChangesToWhatTheyKeep() {
+  void cachingClientsReceiveInvalidations() {
     CachingClients.walkWithLettuce(cluster.proxy());
     CachingClients.walkWithJedis(cluster.proxy());
     CachingClients.walkWithLettuce(cluster.masterOf(0));

@@ -253,7 +253,7 @@ class ClusterClientsIT {
   /** redis-cli requests the command documentation at startup. */
   @Test
   @Order(0)
-  void theirCommandsAreDocumented() throws IOException {
+  void clusterCommandsAreDocumented() throws IOException {
     assertThat(Servers.call(cluster.masterOf(0), "COMMAND", "DOCS").items())
         .contains(new Reply.Text("cluster"), new Reply.Text("clusterscan"));
   }

@@ -149,7 +149,7 @@ class ClusterFaultIT {
 
   @Test
   @Order(2)
-  void aNodeThatIsToldToEndHandsItsMastersOverFirst() throws Exception {
+  void aNodeHandsOverItsMastersOnShutdown() throws Exception {
     Running node = cluster.nodeOfMaster(0);
     SteadyWriter writer = SteadyWriter.start(cluster.proxy(), "farewell", WRITE_EVERY_NS);
     try {

@@ -107,10 +107,10 @@ class ClusterRestartIT {
 
   @Test
   @Order(0)
-  void tellsThoseWhoWatchWhatTheirFilesName() throws Exception {
+  void exportsAllReferencedMetrics() throws Exception {
     writeDurably("watched");
     assertNothingIsMissing();
-    MonitoringAssertions.awaitWhatTheFilesName(cluster.state().processes());
+    MonitoringAssertions.awaitReferencedMetrics(cluster.state().processes());
   }
 
   @Test

@@ -25,7 +25,7 @@ class ConfigurationIT {
   private static final Set<String> OWN_DEFAULTS = Set.of("repl-backlog-size");
 
   /** Directives that depend on how the test starts the servers. */
-  private static final Set<String> OF_THE_START =
+  private static final Set<String> STARTUP_DIRECTIVES =
       Set.of("bind", "port", "dir", "save", "logfile", "pidfile", "unixsocket", "unixsocketperm");
 
   @Test
@@ -79,7 +79,7 @@ class ConfigurationIT {
   }
 
   @Test
-  void listensWhereItIsToldAndKnowsAllOfRedissDirectives() throws IOException {
+  void listensAsConfiguredAndAcceptsAllRedisDirectives() throws IOException {
     Path directory = TestDirectory.of("configuration-addresses");
     Path socket = directory.resolve("redis.sock");
     try (TestServer ours =
@@ -101,7 +101,7 @@ class ConfigurationIT {
             .isEqualTo(Map.of("port", port, "maxclients", "10000"));
         assertThat(Servers.call(Address.local(next), "PING")).isEqualTo(new Reply.Text("PONG"));
         Map<String, String> defaults = directives(other, "*");
-        defaults.keySet().removeAll(OF_THE_START);
+        defaults.keySet().removeAll(STARTUP_DIRECTIVES);
         defaults.keySet().removeAll(OWN_DEFAULTS);
         assertThat(directives(client, "*")).containsAllEntriesOf(defaults);
         assertThat(client.call("CONFIG", "SET", "bind", "* -::*").text()).isEqualTo("OK");

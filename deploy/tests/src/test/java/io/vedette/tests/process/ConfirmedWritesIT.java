@@ -49,7 +49,7 @@ class ConfirmedWritesIT {
   }
 
   @Test
-  void whatASilentReplicaDoesNotConfirmIsAnErrorAndKeptFromReaders() throws IOException {
+  void anUnconfirmedWriteFailsAndIsHiddenFromReaders() throws IOException {
     Address at = master.address();
     try (TestServer replica = TestServer.start("confirmed-replica")) {
       follow(replica.address(), at);

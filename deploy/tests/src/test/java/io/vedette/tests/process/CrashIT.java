@@ -13,7 +13,7 @@ class CrashIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"always", "everysec"})
-  void whatSurvivesIsAPrefixWithAllThatWasPromised(String policy) throws Exception {
+  void recoversAPrefixWithAllDurableWrites(String policy) throws Exception {
     long seed = Seed.choose();
     System.out.println("CrashIT: -Dvedette.seed=" + seed);
     new Survival(TestDirectory.of("crash-" + policy), policy, seed).prove(RUNS, TestServer::kill);

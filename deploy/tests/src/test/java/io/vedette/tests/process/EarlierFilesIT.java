@@ -53,7 +53,7 @@ class EarlierFilesIT {
 
   /** The cluster used append-only files, but this {@code up} does not repeat that setting. */
   @Test
-  void upGoesOnWithAClusterOfAnEarlierRelease() throws IOException {
+  void upStartsAClusterOfAnEarlierRelease() throws IOException {
     withCluster(
         "f105a3e/cluster",
         (_, proxy) ->

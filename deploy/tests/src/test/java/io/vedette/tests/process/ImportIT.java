@@ -69,7 +69,7 @@ class ImportIT {
 
   /** The snapshot takes 2 s, so a lock's initial TTL has passed when it reaches the target. */
   @Test
-  void nothingExpiresUntilTheDatabaseIsInStep() throws Exception {
+  void nothingExpiresUntilTheTargetIsInSync() throws Exception {
     try (RealRedis redis =
             RealRedis.start(
                 "import-slow",
@@ -99,7 +99,7 @@ class ImportIT {
   }
 
   @Test
-  void whereNobodyMayFollowKeysAreCopiedOneByOne() throws Exception {
+  void scansKeysIfReplicationIsNotAllowed() throws Exception {
     try (RealRedis redis = RealRedis.start("import-scanned");
         TestServer server = TestServer.start("import-scanned-target");
         RespClient there = redis.connect();

@@ -222,7 +222,7 @@ class LocalClusterIT {
   }
 
   @Test
-  void aSecondUpSaysWhatRuns() {
+  void aSecondUpReportsTheRunningCluster() {
     assertThat(vedette("up").ofSuccess()).contains("running in", "already", "shard-0");
     assertThat(cluster.cluster().running().map(ClusterStateFile::processes))
         .contains(cluster.state().processes());

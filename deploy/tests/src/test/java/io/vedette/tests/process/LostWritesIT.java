@@ -45,7 +45,7 @@ class LostWritesIT {
   }
 
   @Test
-  void aServerThatReturnsKeepsWhatItAloneHad() throws IOException {
+  void aReturningServerSavesItsUnreplicatedWrites() throws IOException {
     try (TestServer old = TestServer.start("lost-old");
         TestServer next = TestServer.start("lost-next")) {
       loseSome(old, next);
@@ -56,7 +56,7 @@ class LostWritesIT {
 
   /** After the restart, the lost writes come only from the append-only file. */
   @Test
-  void soDoesOneThatWasKilled() throws IOException {
+  void aKilledServerSavesItsUnreplicatedWrites() throws IOException {
     try (TestServer old =
             TestServer.start("lost-killed", "--appendonly", "yes", "--appendfsync", "always");
         TestServer next = TestServer.start("lost-killed-next")) {
@@ -106,7 +106,7 @@ class LostWritesIT {
 
   /** Suspended replicas receive only what fits into the socket buffers; the rest is lost. */
   @Test
-  void aMasterThatWasReplacedKeepsExactlyWhatIsGone() throws IOException {
+  void aReplacedMasterSavesExactlyItsLostWrites() throws IOException {
     try (TestDeployment cluster =
         TestDeployment.start("lost-cluster", 1, "repl-backlog-size=64mb")) {
       Running old = cluster.nodeOfMaster(0);

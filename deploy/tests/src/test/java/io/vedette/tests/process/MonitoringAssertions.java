@@ -36,14 +36,14 @@ final class MonitoringAssertions {
    * Waits until all processes are ready and export every metric that the alert rules and the
    * dashboard use. A scrape omits the metrics of a slow node, so it is retried.
    */
-  static void awaitWhatTheFilesName(List<Running> processes) {
+  static void awaitReferencedMetrics(List<Running> processes) {
     await()
         .atMost(WAIT_TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .untilAsserted(() -> assertTellsWhatTheFilesName(processes));
+        .untilAsserted(() -> assertReferencedMetricsExist(processes));
   }
 
-  private static void assertTellsWhatTheFilesName(List<Running> processes)
+  private static void assertReferencedMetricsExist(List<Running> processes)
       throws IOException, InterruptedException {
     StringBuilder told = new StringBuilder();
     try (HttpClient client = HttpClient.newHttpClient()) {

@@ -150,7 +150,7 @@ class MultiShardBlockingIT {
 
   /** The clients half-close their connections, before and while they are blocked. */
   @Test
-  void whoSendsNothingMoreGetsWhatIsThereAndIsForgotten() throws IOException {
+  void aHalfClosedClientGetsAvailableDataAndIsRemoved() throws IOException {
     String wait = String.join(" ", pop("0")) + "\r\n";
     try (RespClient client = cluster.connect()) {
       client.require("LPUSH", "night", "job");

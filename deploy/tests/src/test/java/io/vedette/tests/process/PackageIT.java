@@ -165,7 +165,7 @@ class PackageIT {
   }
 
   @Test
-  void whatNeedsTheSourcesSaysSo() {
+  void commandsThatNeedTheSourcesReportIt() {
     for (String command : List.of("test", "package")) {
       RealTools.Output refused = unpacked.run(command);
       assertThat(refused.status()).isEqualTo(1);
@@ -176,7 +176,7 @@ class PackageIT {
 
   /** The packaged runtime contains only the modules that the build lists. */
   @Test
-  void theRuntimeHasWhatOurCodeAsksFor() {
+  void theRuntimeHasAllRequiredModules() {
     String java = System.getProperty("java.home");
     String asked =
         bash(

@@ -34,7 +34,7 @@ class PersistentClusterIT {
   }
 
   @Test
-  void upGoesOnWhereDownEnded() throws IOException {
+  void upRestoresTheStateSavedByDown() throws IOException {
     String port = Integer.toString(Servers.ports(1));
     succeed("up", "--port", port, "--nodes", "2", "--shards", "1", "--sentinels", "1");
     assertThat(Servers.call(proxy(), "SET", "kept", "1")).isEqualTo(new Reply.Text("OK"));

@@ -60,7 +60,7 @@ class PortAccessIT {
   private static final int OPEN_AT_A_TIME = 50;
 
   /** The handshake commands that proxies send to shard copies. */
-  private static final List<String> SPOKEN_BY_PROXIES = List.of("vedette|proxy");
+  private static final List<String> PROXY_HANDSHAKE_COMMANDS = List.of("vedette|proxy");
 
   @AutoClose private static TestDeployment cluster;
 
@@ -78,14 +78,14 @@ class PortAccessIT {
   }
 
   @Test
-  void everyCommandNeedsTheLeaveThatTheManualSays() throws IOException {
+  void everyCommandNeedsItsDocumentedPermission() throws IOException {
     try (RespClient proxy = connect(cluster.proxy())) {
       proxy.require("ACL", "SETUSER", "guest", "on", ">pw");
     }
     List<Map<String, String>> found = new ArrayList<>();
     for (Address port : ports()) {
       await().atMost(WAIT_TIMEOUT).until(() -> knows(port, "guest", "pw"));
-      found.add(whoMay(port));
+      found.add(accessLevels(port));
     }
     Map<String, List<String>> table = manual();
     List<String> wrong = new ArrayList<>();
@@ -102,7 +102,7 @@ class PortAccessIT {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
-  void whateverSomebodySaysOthersAreAnswered(int port) throws IOException {
+  void arbitraryCommandsLeaveThePortResponsive(int port) throws IOException {
     Address address = ports().get(port);
     CommandTable table = CommandTable.standard();
     Deque<RespClient> open = new ArrayDeque<>();
@@ -162,8 +162,8 @@ class PortAccessIT {
   }
 
   /** Maps each command to its access level, probed anonymously and as a user without rules. */
-  private static Map<String, String> whoMay(Address port) throws IOException {
-    List<String> names = new ArrayList<>(SPOKEN_BY_PROXIES);
+  private static Map<String, String> accessLevels(Address port) throws IOException {
+    List<String> names = new ArrayList<>(PROXY_HANDSHAKE_COMMANDS);
     try (RespClient client = connect(port)) {
       client.require("COMMAND", "LIST").items().forEach(name -> names.add(name.text()));
     }
@@ -233,7 +233,7 @@ class PortAccessIT {
   }
 
   @Test
-  void aScriptIsJudgedByItsCallersRulesBehindTheProxy() throws IOException {
+  void aProxiedScriptUsesItsCallersAclRules() throws IOException {
     try (RespClient admin = connect(cluster.proxy());
         RespClient ann = connect(cluster.proxy())) {
       admin.require("ACL", "SETUSER", "ann", "on", ">pw", "~a*", "+@all");

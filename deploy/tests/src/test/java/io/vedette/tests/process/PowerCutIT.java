@@ -15,7 +15,7 @@ class PowerCutIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"always", "everysec", "disk"})
-  void whatWasSyncedOutlivesThePower(String policy) throws Exception {
+  void fsyncedWritesSurviveAPowerLoss(String policy) throws Exception {
     Assumptions.assumeTrue(RUNS > 0, "cuts the power only with -Dvedette.powercut.runs=N");
     long seed = Seed.choose();
     System.out.println("PowerCutIT: -Dvedette.seed=" + seed);

@@ -50,7 +50,7 @@ class PowerLossIT {
   }
 
   @Test
-  void whatIsOnMostDisksOutlivesThePowerOfAllHosts() {
+  void majorityDiskWritesSurviveATotalPowerLoss() {
     assertGreen(MasterFault.TOTAL_POWER_LOSS, "majority-disk");
   }
 

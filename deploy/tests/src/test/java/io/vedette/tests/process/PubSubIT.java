@@ -20,7 +20,7 @@ class PubSubIT {
   private static final int IMPATIENT_SUBSCRIBERS = 50;
 
   @Test
-  void aReplicaOfEitherKindHearsWhatItsMasterPublishes() throws IOException {
+  void publishedMessagesReachRedisAndVedetteReplicas() throws IOException {
     try (TestServer ours = TestServer.start("pubsub-ours");
         RealRedis real = RealRedis.start("pubsub-real")) {
       hears(ours.address(), real.address());
@@ -85,21 +85,21 @@ class PubSubIT {
       subscriber.call("SSUBSCRIBE", "s");
       publisher.call("SPUBLISH", "s", "3");
       assertThat(words(subscriber.read())).containsExactly("smessage", "s", "3");
-      hearsWhatComesRightAfterAsking(cluster, publisher);
+      assertDeliveredRightAfterSubscribe(cluster, publisher);
 
       cluster.kill(cluster.nodeOfMaster(0));
       for (int shard = 0; shard < 2; shard++) {
         try (RespClient direct = newMaster(cluster, shard)) {
-          hearsAgain(direct, "b", "again " + shard, subscriber);
+          publishUntilReceived(direct, "b", "again " + shard, subscriber);
         }
       }
-      hearsAgain(publisher, "a", "last", subscriber);
+      publishUntilReceived(publisher, "a", "last", subscriber);
     }
   }
 
   /** Publishes without awaiting the SUBSCRIBE reply, with clients on any event loop. */
-  private static void hearsWhatComesRightAfterAsking(TestDeployment cluster, RespClient publisher)
-      throws IOException {
+  private static void assertDeliveredRightAfterSubscribe(
+      TestDeployment cluster, RespClient publisher) throws IOException {
     for (int i = 0; i < IMPATIENT_SUBSCRIBERS; i++) {
       try (RespClient subscriber = cluster.connect()) {
         subscriber.require("PING");
@@ -113,7 +113,7 @@ class PubSubIT {
   }
 
   /** Publishes until the subscriber receives it, because lost messages are not redelivered. */
-  private static void hearsAgain(
+  private static void publishUntilReceived(
       RespClient publisher, String channel, String message, RespClient subscriber)
       throws IOException {
     subscriber.setReadTimeoutMs(SILENCE_MS);

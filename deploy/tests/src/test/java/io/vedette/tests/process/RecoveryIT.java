@@ -76,7 +76,7 @@ class RecoveryIT {
 
   /** The only data file is a snapshot that still contains the key. */
   @Test
-  void whatRanOutWhileAMasterWasDownIsGoneFromItsReplicaToo() throws Exception {
+  void expiryDuringMasterDowntimeReachesTheReplica() throws Exception {
     try (TestServer first = TestServer.start("recovery-expired", "--enable-debug-command", "yes");
         TestServer replica = TestServer.start("recovery-expired-replica", AOF)) {
       follow(replica.address(), first.address());
@@ -152,7 +152,7 @@ class RecoveryIT {
 
   /** The replica misses far more than the 16 KiB backlog. */
   @Test
-  void whatMemoryNoLongerHoldsComesFromTheFiles() throws Exception {
+  void aResyncBeyondTheBacklogReadsTheAof() throws Exception {
     String[] small = aofAnd("--repl-backlog-size", "16kb");
     try (TestServer first = TestServer.start("recovery-backlog", small);
         TestServer ours = TestServer.start("recovery-backlog-replica", AOF);

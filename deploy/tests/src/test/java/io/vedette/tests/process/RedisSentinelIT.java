@@ -204,7 +204,7 @@ class RedisSentinelIT {
   }
 
   /** Which fields clients find for a master, a replica and a sentinel. */
-  private static List<Set<String>> fieldsToldBy(Address at) {
+  private static List<Set<String>> fieldsReportedBy(Address at) {
     try (Jedis sentinel = new Jedis(at.host(), at.port())) {
       return List.of(
           sentinel.sentinelMaster(MASTER).keySet(),
@@ -220,7 +220,7 @@ class RedisSentinelIT {
     AutoCloseable theirs = startTheirs(sentinelFile(1));
     startTheirs(sentinelFile(2));
     awaitAcquaintance();
-    assertThat(fieldsToldBy(sentinels.get(0))).isEqualTo(fieldsToldBy(sentinels.get(1)));
+    assertThat(fieldsReportedBy(sentinels.get(0))).isEqualTo(fieldsReportedBy(sentinels.get(1)));
     master.close();
     awaitSuccessor(firstPort);
     int successor = Integer.parseInt(mastersToldOf().iterator().next());

@@ -117,7 +117,7 @@ class ReplicationIT {
   }
 
   @Test
-  void whatKeepsAReplicaFromItsMasterStandsInTheLog() throws IOException {
+  void replicationLinkErrorsAreLogged() throws IOException {
     Address replica = vedette.address();
     try (RespClient master = redis.connect()) {
       master.call("SET", "a", "1");
@@ -158,7 +158,7 @@ class ReplicationIT {
   }
 
   @Test
-  void infoTellsOfTheReplica() throws IOException {
+  void infoReportsTheReplica() throws IOException {
     follow(redis.address(), vedette.address());
     assertThat(call(vedette.address(), "SET", "k", "v")).isEqualTo(new Reply.Text("OK"));
     await()

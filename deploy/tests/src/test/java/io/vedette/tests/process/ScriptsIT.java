@@ -115,7 +115,7 @@ class ScriptsIT {
   }
 
   @Test
-  void aLongScriptHoldsUpOnlyWhoNeedsItsData() throws IOException {
+  void aLongScriptDelaysOnlyCommandsThatNeedItsData() throws IOException {
     Address at = vedette.address();
     call(at, "CONFIG", "SET", "busy-reply-threshold", "100");
     try (RespClient running = connect(at)) {

@@ -126,7 +126,7 @@ class SecuredClusterIT {
 
   @Test
   @Order(1)
-  void whoeverHasNoCertificateIsNotHeard() throws Exception {
+  void aPeerWithoutACertificateIsRejected() throws Exception {
     for (ClusterMember member : members()) {
       Address at = member.address();
       assertThatThrownBy(

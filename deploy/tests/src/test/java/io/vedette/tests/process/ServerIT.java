@@ -39,7 +39,7 @@ class ServerIT {
   }
 
   @Test
-  void saysThatItIsReadyAndWhoItIs() {
+  void reportsReadinessAndIdentity() {
     server.awaitLog("Ready to accept connections");
     assertThat(server.log())
         .contains("Server initialized")

@@ -32,7 +32,7 @@ class StreamReplicationIT {
   private static final Set<String> OWN = Set.of("seen-time", "active-time", "radix-tree-nodes");
 
   /** Fields that Redis 7.0 does not replicate, even to Redis replicas. */
-  private static final Set<String> UNTOLD = Set.of("entries-read", "lag");
+  private static final Set<String> IGNORED_FIELDS = Set.of("entries-read", "lag");
 
   @AutoClose private static TestServer vedette;
   @AutoClose private static RealRedis redis;
@@ -65,13 +65,13 @@ class StreamReplicationIT {
   }
 
   @Test
-  void aRealRedisKnowsOfTheGroupsWhatVedetteDoes() throws IOException {
+  void consumerGroupsReplicateToRedis() throws IOException {
     assertFollows(vedette.address(), redis.address(), Set.of());
   }
 
   @Test
-  void vedetteKnowsOfTheGroupsWhatARealRedisDoes() throws IOException {
-    assertFollows(redis.address(), vedette.address(), UNTOLD);
+  void consumerGroupsReplicateFromRedis() throws IOException {
+    assertFollows(redis.address(), vedette.address(), IGNORED_FIELDS);
   }
 
   @Test

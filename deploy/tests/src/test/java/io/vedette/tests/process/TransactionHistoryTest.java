@@ -20,7 +20,7 @@ class TransactionHistoryTest {
 
   /** Transactions that overlap, executed one after the other; some answers are lost. */
   @Test
-  void whatHappenedInOneOrderHasAnExplanation() {
+  void acceptsASerialHistory() {
     Random random = new Random(3);
     for (int round = 0; round < 300; round++) {
       TransactionHistory one = new TransactionHistory();
@@ -52,7 +52,7 @@ class TransactionHistoryTest {
   }
 
   @Test
-  void whoSeesOnlyAPartIsFoundOut() {
+  void detectsAReadOfAPartialTransaction() {
     add(0, 9, Map.of("a", NOTHING, "b", NOTHING), Map.of("a", "1", "b", "1"));
     add(1, 8, Map.of("a", "1", "b", NOTHING), Map.of());
     assertThat(history.contradiction())
@@ -60,14 +60,14 @@ class TransactionHistoryTest {
   }
 
   @Test
-  void twoWhoEachMissTheOtherAreFoundOut() {
+  void detectsTransactionsThatMissEachOther() {
     add(0, 9, Map.of("a", NOTHING, "b", NOTHING), Map.of("a", "1"));
     add(1, 8, Map.of("a", NOTHING, "b", NOTHING), Map.of("b", "1"));
     assertThat(history.contradiction()).isPresent();
   }
 
   @Test
-  void anAnsweredWriteIsSeenByWhoCallsLater() {
+  void anAcknowledgedWriteIsVisibleToLaterCalls() {
     add(0, 1, Map.of("a", NOTHING), Map.of("a", "1"));
     add(2, 3, Map.of("a", NOTHING), Map.of());
     assertThat(history.contradiction()).isPresent();
@@ -83,7 +83,7 @@ class TransactionHistoryTest {
 
   /** The transaction got no reply, but another one read one of its writes. */
   @Test
-  void halfATransactionIsFoundOut() {
+  void detectsAPartlyAppliedTransaction() {
     add(0, NEVER, Map.of(), Map.of("a", "1", "b", "1"));
     add(2, 3, Map.of("a", "1"), Map.of("a", "2"));
     add(4, 5, Map.of("a", "2", "b", NOTHING), Map.of());

@@ -226,7 +226,7 @@ class TransfersIT {
   }
 
   @Test
-  void nobodySeesHalfATransfer() throws Exception {
+  void transfersAreAtomic() throws Exception {
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < CLIENTS; i++) {
       int seed = i;

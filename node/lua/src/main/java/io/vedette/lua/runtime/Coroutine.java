@@ -43,7 +43,7 @@ public final class Coroutine {
   }
 
   private void run(LuaFunction function) {
-    meter.goesOnHere();
+    meter.bindToCurrentThread();
     try {
       passed = LuaFunction.all(function.call(passed));
     } catch (StackOverflowError _) {

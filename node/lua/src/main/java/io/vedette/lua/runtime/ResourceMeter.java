@@ -70,7 +70,7 @@ public final class ResourceMeter {
   }
 
   /** Binds the meter to the calling thread, for a coroutine with its own thread. */
-  void goesOnHere() {
+  void bindToCurrentThread() {
     RUNNING.set(this);
   }
 

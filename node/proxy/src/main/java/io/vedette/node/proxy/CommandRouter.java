@@ -221,7 +221,7 @@ final class CommandRouter implements CommandDispatch {
     if (core.crossShardScripts().has(batch, command)) {
       return across(session, batch, command, spec);
     }
-    sendJudged(session, batch, command, spec, shard);
+    sendWithAclRules(session, batch, command, spec, shard);
     scripts.broadcastIfNeeded(batch, command, spec, shard, session);
     return true;
   }
@@ -249,7 +249,7 @@ final class CommandRouter implements CommandDispatch {
    * Sends the command with the permissions of a restricted user attached, because only the shard
    * sees which keys it accesses.
    */
-  private void sendJudged(
+  private void sendWithAclRules(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
     CommandBatch judged = ProxyUsers.wrapForAclCheck(session.info(), batch, command);
     if (judged == null) {
@@ -268,7 +268,7 @@ final class CommandRouter implements CommandDispatch {
     if (refusal != null) {
       session.error(refusal);
     } else if (SortPatterns.readsExternalKeys(batch, command)) {
-      sendJudged(session, batch, command, spec, shard);
+      sendWithAclRules(session, batch, command, spec, shard);
     } else {
       send(session, batch, command, spec, shard);
     }
@@ -276,7 +276,7 @@ final class CommandRouter implements CommandDispatch {
   }
 
   /** Whether an XREAD or XREADGROUP has the BLOCK option. */
-  private static boolean isToBlock(CommandBatch batch, int command) {
+  private static boolean hasBlockOption(CommandBatch batch, int command) {
     for (int i = 1; i < batch.argumentCount(command); i++) {
       String word = CommandErrors.text(batch, command, i, STREAMS.length() + 1);
       if (word.equalsIgnoreCase(STREAMS)) {
@@ -296,7 +296,7 @@ final class CommandRouter implements CommandDispatch {
   private boolean await(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     int shard = shardOf(batch, command, spec);
     if (shard == SlotRouting.CROSS) {
-      return spec.name().startsWith("xread") && !isToBlock(batch, command)
+      return spec.name().startsWith("xread") && !hasBlockOption(batch, command)
           ? across(session, batch, command, spec)
           : pops.begin(session, batch, command, spec);
     }

@@ -146,7 +146,7 @@ public final class ProxyPort implements AutoCloseable {
     ServerBootstrap bootstrap = listener();
     SharedPort.share(transport, bootstrap);
     listen(bootstrap);
-    channels.forEach(SharedPort::preferYounger);
+    channels.forEach(SharedPort::preferNewerListener);
   }
 
   private void listen(ServerBootstrap bootstrap) throws IOException {

@@ -142,10 +142,10 @@ final class TransactionRouter {
                 || spec.keysIn(batch, command, 0).length > 0);
     int shard =
         hasKeys ? CommandShard.of(core.routing(), batch, command, spec) : SlotRouting.ANY_SHARD;
-    boolean isJudgedThere =
+    boolean needsShardAclCheck =
         spec.runsScript() || route == Route.SORT && SortPatterns.readsExternalKeys(batch, command);
     CommandBatch judged =
-        isJudgedThere ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
+        needsShardAclCheck ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
     transaction.publishes |= route == Route.PUBLISH;
     transaction.callsScripts |= spec.runsScript();
     transaction.roams |= spec.runsScript() && core.crossShardScripts().has(batch, command);

@@ -54,7 +54,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   private int greetings;
 
   /** Whether the handshake is being repeated on an open socket. */
-  private boolean shakesAgain;
+  private boolean isRepeatingHandshake;
 
   private boolean refused;
   private boolean ready;
@@ -91,7 +91,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   @Override
   public void repeatHandshake() {
     ready = false;
-    shakesAgain = true;
+    isRepeatingHandshake = true;
     refused = false;
     target = upstream.target();
     ReplyBuffer lines = loop.core().request();
@@ -194,11 +194,11 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   }
 
   private void onHandshakeReply(int from, int end) {
-    boolean isOfUse =
+    boolean isUsable =
         handshakeReplies > greetings ? in[from] != '-' : upstream.onSetupReply(in, from, end);
-    if (!isOfUse && shakesAgain && ShardError.of(in, from, end).isUnavailable()) {
+    if (!isUsable && isRepeatingHandshake && ShardError.of(in, from, end).isUnavailable()) {
       refused = true;
-    } else if (!isOfUse) {
+    } else if (!isUsable) {
       String error = new String(in, from + 1, end - from - 3, StandardCharsets.UTF_8);
       LOG.info(
           "{} at {} rejected this proxy's connection: {}",

@@ -68,7 +68,7 @@ class CompatibilityTableTest {
   }
 
   @Test
-  void theProxyDoesWhatIsSaid() {
+  void theProxyBehavesAsDocumented() {
     RouteTable routes = new RouteTable(table);
     rows.forEach(
         (name, row) -> {

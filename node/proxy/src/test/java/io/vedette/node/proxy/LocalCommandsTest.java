@@ -146,7 +146,7 @@ class LocalCommandsTest {
 
   /** {@code redis-cli --rdb} and {@code --replica} show this error to the user. */
   @Test
-  void whoWantsASnapshotLearnsWhereTheMastersAre() {
+  void aSnapshotRequestIsReferredToTheMasters() {
     proxy.topology(topology(2, 1, 1));
     client.send("SYNC");
     assertThat(client.replies())
@@ -207,7 +207,7 @@ class LocalCommandsTest {
 
   /** Clients such as Redisson wait for the reported number of replicas. */
   @Test
-  void infoTellsTheReplicasOfTheShardThatHasFewest() {
+  void infoReportsTheLowestReplicaCount() {
     proxy.topology(topology(2, 1, 1));
     client.send("INFO replication");
     proxy.accept();

@@ -296,7 +296,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     public boolean ready;
 
     /** Whether the handshake is being repeated. */
-    public boolean shakesAgain;
+    public boolean isRepeatingHandshake;
 
     public boolean closed;
     private final StringBuilder received = new StringBuilder();
@@ -370,7 +370,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
 
     /** Rejects the handshake, as a master of a different epoch does. */
     public void refuse() {
-      if (shakesAgain) {
+      if (isRepeatingHandshake) {
         ready = true;
         upstream.onStillRefused(this);
         iterate();
@@ -402,7 +402,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     @Override
     public void repeatHandshake() {
       ready = false;
-      shakesAgain = true;
+      isRepeatingHandshake = true;
       target = upstream.target();
     }
 

@@ -34,7 +34,7 @@ class ProxyLoginTest {
   }
 
   @Test
-  void manyWordsFollowTheLogin() throws IOException {
+  void manyArgumentsFollowTheLogin() throws IOException {
     client.send("AUTH password\r\n" + ELEVEN_WORDS + LONG_WORD);
     assertThat(client.reply()).isEqualTo("+OK");
     assertThat(client.reply()).startsWith("-LOADING");
@@ -42,7 +42,7 @@ class ProxyLoginTest {
   }
 
   @Test
-  void aLongWordFollowsTheLogin() throws IOException {
+  void aLongArgumentFollowsTheLogin() throws IOException {
     client.send("AUTH password\r\n" + LONG_WORD);
     assertThat(client.reply()).isEqualTo("+OK");
     assertThat(client.reply()).hasSize(20_000);

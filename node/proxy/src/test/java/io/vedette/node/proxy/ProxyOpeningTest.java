@@ -26,7 +26,7 @@ class ProxyOpeningTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void nobodyWaitsForEver(int eventLoops) throws Exception {
+  void noClientWaitsForever(int eventLoops) throws Exception {
     for (long seed = 0; seed < OPENINGS; seed++) {
       try {
         open(eventLoops, new Random(seed));

@@ -68,7 +68,7 @@ class ProxyPortTest {
   }
 
   @Test
-  void tellsItsFiguresToThoseWhoWatch() throws Exception {
+  void reportsItsMetrics() throws Exception {
     try (SocketClient client = new SocketClient(proxy.port())) {
       assertThat(client.ask("SET foo 1")).isEqualTo("+OK");
       assertThat(proxy.readinessProblems()).isEmpty();

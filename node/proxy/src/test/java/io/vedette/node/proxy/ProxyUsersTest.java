@@ -59,7 +59,7 @@ class ProxyUsersTest {
   }
 
   @Test
-  void refusalsOfTheProxyAndOfShardsAreToldTogether() {
+  void proxyAndShardDenialsAreReportedTogether() {
     operator.send("ACL SETUSER anna on nopass ~a* +@all", "AUTH anna x", "GET b", "AUTH default x");
     operator.replies();
     operator.send("ACL LOG");
@@ -74,7 +74,7 @@ class ProxyUsersTest {
   }
 
   @Test
-  void changesAreToldAndHeard() {
+  void changesArePublishedAndReceived() {
     Map<String, String> told = new HashMap<>();
     proxy.users().setChangePublisher(told::put);
     operator.send("ACL SETUSER anna on nopass", "CONFIG SET requirepass new");
@@ -89,7 +89,7 @@ class ProxyUsersTest {
   }
 
   @Test
-  void whoeverGuessesIsNotAnsweredForLong() {
+  void passwordGuessingIsRateLimited() {
     operator.send("ACL SETUSER anna on >pw");
     operator.replies();
     for (int i = 0; i < 100; i++) {

@@ -41,7 +41,7 @@ class ScriptBroadcastTest {
   }
 
   @Test
-  void aShardThatLosesItsMasterIsToldAgain() {
+  void scriptsAreResentAfterAFailover() {
     client.send("EVAL s 1 foo");
     proxy.accept();
     proxy.link(0).received();
@@ -57,14 +57,14 @@ class ScriptBroadcastTest {
   }
 
   @Test
-  void scriptsOfTransactionsAreToldToo() {
+  void scriptsInTransactionsAreBroadcast() {
     client.send("MULTI", "EVAL s 1 foo", "EXEC");
     proxy.accept();
     assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s");
   }
 
   @Test
-  void whatWasForgottenIsToldAgain() {
+  void flushedScriptsAreBroadcastAgain() {
     client.send("EVAL s 1 foo", "SCRIPT FLUSH", "EVAL s 1 foo");
     proxy.accept();
     assertThat(proxy.link(0).received())

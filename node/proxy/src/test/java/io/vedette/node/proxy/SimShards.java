@@ -201,7 +201,7 @@ final class SimShards {
         connection.broken = false;
         link.accept();
       } else {
-        link.closed = !link.shakesAgain;
+        link.closed = !link.isRepeatingHandshake;
         link.refuse();
       }
       return;

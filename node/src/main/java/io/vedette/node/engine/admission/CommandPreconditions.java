@@ -81,7 +81,7 @@ public final class CommandPreconditions {
     if (spec == null) {
       return unknownCommand(batch, command);
     }
-    if (session.proxy() != null && session.proxy().mustShakeHands(spec)) {
+    if (session.proxy() != null && session.proxy().needsHandshake(spec)) {
       return session.proxy().stale();
     }
     if (!spec.accepts(arguments)) {

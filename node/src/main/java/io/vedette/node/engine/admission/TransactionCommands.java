@@ -47,7 +47,7 @@ public final class TransactionCommands {
     Transaction transaction = session.transaction();
     if (spec != null && spec.name().equals(EXEC)) {
       end(session);
-      if (leadsElsewhere(error)) {
+      if (isRedirectOrRetry(error)) {
         return error;
       }
       String reason = error.startsWith(GENERAL_CODE) ? error.substring(4) : error;
@@ -60,7 +60,7 @@ public final class TransactionCommands {
   }
 
   /** Proxies and clients of Redis Cluster read from the error where or when to retry. */
-  private static boolean leadsElsewhere(String error) {
+  private static boolean isRedirectOrRetry(String error) {
     return error.startsWith(ProxyCommands.LOCKED)
         || error.startsWith("MOVED ")
         || error.startsWith("CROSSSLOT ")

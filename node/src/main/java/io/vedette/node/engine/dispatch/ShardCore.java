@@ -171,13 +171,13 @@ public final class ShardCore {
   /** Makes this session the running client. */
   void enter(Session session) {
     pushes.running(session);
-    keyspace.notesAccess(session.touchesKeys());
+    keyspace.recordsAccess(session.touchesKeys());
   }
 
   /** Records that no client is running. */
   void leave() {
     pushes.running(null);
-    keyspace.notesAccess(true);
+    keyspace.recordsAccess(true);
   }
 
   /**

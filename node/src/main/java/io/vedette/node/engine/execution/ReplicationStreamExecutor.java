@@ -119,7 +119,7 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
 
   private CommandHandler handler(CommandSpec spec) {
     if (spec != null && spec.has(CommandFlag.ABSENT)) {
-      return UnsupportedCommands.isPassedOver(spec.name())
+      return UnsupportedCommands.isSkippedInReplication(spec.name())
           ? ReplicationStreamExecutor::skipProducerState
           : null;
     }

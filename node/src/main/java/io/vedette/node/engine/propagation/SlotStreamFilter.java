@@ -76,7 +76,7 @@ public final class SlotStreamFilter {
     if (out == 0) {
       return Share.ALL;
     }
-    return canBeCut(spec) ? Share.SOME : Share.MIXED;
+    return isSplittable(spec) ? Share.SOME : Share.MIXED;
   }
 
   /** Whether an argument is a key of these slots. */
@@ -100,7 +100,7 @@ public final class SlotStreamFilter {
   }
 
   /** Returns whether the command can be split by key, like DEL, UNLINK and MSET. */
-  private static boolean canBeCut(CommandSpec spec) {
+  private static boolean isSplittable(CommandSpec spec) {
     return spec.requestPolicy().equals("multi_shard");
   }
 

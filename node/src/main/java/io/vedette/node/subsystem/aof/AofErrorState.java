@@ -10,7 +10,7 @@ package io.vedette.node.subsystem.aof;
  */
 final class AofErrorState {
   /** The delay before a failed write is retried. */
-  static final long REWRITE_BLOCK_NS = 100_000_000;
+  static final long WRITE_RETRY_NS = 100_000_000;
 
   private static final long FIRST_RETRY_NS = 200_000_000;
   private static final long LONGEST_RETRY_NS = 1_000_000_000;
@@ -22,7 +22,7 @@ final class AofErrorState {
 
   void writeFailed(String reason, long nowNs) {
     error = reason;
-    retryAtNs = nowNs + REWRITE_BLOCK_NS;
+    retryAtNs = nowNs + WRITE_RETRY_NS;
   }
 
   void onWriteSucceeded() {

@@ -45,8 +45,8 @@ final class AofLifecycle {
   /** The log offset at startup. Later writes are not on disk until the first chain exists. */
   private long startOffset;
 
-  private long unkeptSinceNs = FsyncScheduler.NEVER;
-  private boolean isUnkeptForLong;
+  private long unpersistedSinceNs = FsyncScheduler.NEVER;
+  private boolean isFirstFileOverdue;
 
   /** Numbers the chains, to recognize results that belong to an abandoned one. */
   private long chainNumber;
@@ -323,13 +323,13 @@ final class AofLifecycle {
   /** Tracks how long writes have been unpersisted while the first file is being created. */
   void checkFirstWrites(long nowNs) {
     if (!isMakingFirst() || log.offset() == startOffset) {
-      unkeptSinceNs = FsyncScheduler.NEVER;
-    } else if (unkeptSinceNs == FsyncScheduler.NEVER) {
-      unkeptSinceNs = nowNs;
+      unpersistedSinceNs = FsyncScheduler.NEVER;
+    } else if (unpersistedSinceNs == FsyncScheduler.NEVER) {
+      unpersistedSinceNs = nowNs;
     }
-    isUnkeptForLong =
-        unkeptSinceNs != FsyncScheduler.NEVER
-            && nowNs - unkeptSinceNs > FsyncScheduler.HOLD_AFTER_NS;
+    isFirstFileOverdue =
+        unpersistedSinceNs != FsyncScheduler.NEVER
+            && nowNs - unpersistedSinceNs > FsyncScheduler.HOLD_AFTER_NS;
   }
 
   private boolean isMakingFirst() {
@@ -345,7 +345,7 @@ final class AofLifecycle {
   boolean holdsFirstWrites() {
     return isMakingFirst()
         && (settings.isForConfirmations
-            || isUnkeptForLong && settings.policy == FsyncPolicy.EVERYSEC);
+            || isFirstFileOverdue && settings.policy == FsyncPolicy.EVERYSEC);
   }
 
   boolean isOn() {

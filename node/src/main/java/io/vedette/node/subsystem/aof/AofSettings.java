@@ -29,7 +29,7 @@ public final class AofSettings {
   boolean refusesWhileHung;
 
   /** {@code no-appendfsync-on-rewrite}: suspends the fsync policy during a snapshot. */
-  public boolean restWhileSaving;
+  public boolean skipsFsyncWhileSaving;
 
   /** {@code auto-aof-rewrite-percentage}; 0 disables automatic rewrites. */
   public int rewritePercentage = 100;

@@ -88,7 +88,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
             AofDirectives.AUTO_AOF_REWRITE_MIN_SIZE,
             AofDirectives.AOF_TIMESTAMP_ENABLED),
         () -> {
-          own.restWhileSaving = settings.get(AofDirectives.NO_APPENDFSYNC_ON_REWRITE);
+          own.skipsFsyncWhileSaving = settings.get(AofDirectives.NO_APPENDFSYNC_ON_REWRITE);
           own.rewritePercentage = settings.get(AofDirectives.AUTO_AOF_REWRITE_PERCENTAGE);
           own.rewriteMinBytes = settings.get(AofDirectives.AUTO_AOF_REWRITE_MIN_SIZE);
           own.timestamps = settings.get(AofDirectives.AOF_TIMESTAMP_ENABLED);

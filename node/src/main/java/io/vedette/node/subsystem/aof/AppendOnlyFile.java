@@ -251,7 +251,7 @@ public final class AppendOnlyFile implements Durability {
   // ---- state
 
   private boolean isTimed() {
-    return !(settings.restWhileSaving && context.isSaving());
+    return !(settings.skipsFsyncWhileSaving && context.isSaving());
   }
 
   /** Whether the files on disk hold the log, except for the bytes that are still to be written. */

@@ -6,7 +6,7 @@ package io.vedette.node.subsystem.aof;
  */
 final class RetryThrottle {
   /** The number of consecutive failures after which attempts are throttled. */
-  static final int MAX_VAIN = 4;
+  static final int MAX_CONSECUTIVE_FAILURES = 4;
 
   /** While throttled, one in this many attempts is allowed. */
   static final int TRY_EVERY = 32;
@@ -16,7 +16,7 @@ final class RetryThrottle {
 
   /** Returns whether to make an attempt this time. */
   boolean isDue() {
-    return vain < MAX_VAIN || ++skipped % TRY_EVERY == 0;
+    return vain < MAX_CONSECUTIVE_FAILURES || ++skipped % TRY_EVERY == 0;
   }
 
   /** Records the result of an attempt. */

@@ -62,7 +62,7 @@ public final class ClientCommands {
     } else {
       throw CommandError.SYNTAX;
     }
-    x.keyspace().notesAccess(x.session().touchesKeys());
+    x.keyspace().recordsAccess(x.session().touchesKeys());
     x.reply().ok();
   }
 

@@ -90,7 +90,7 @@ public final class ConnectionCommands {
     session.wantsMaintenanceNotices(false);
     session.touchesKeys(true);
     session.readsReplicas(false);
-    x.keyspace().notesAccess(true);
+    x.keyspace().recordsAccess(true);
     session.replyMode(ReplyMode.ON);
     session.protocol(2);
     x.reply().protocol(2);

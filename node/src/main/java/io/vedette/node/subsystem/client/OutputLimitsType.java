@@ -13,7 +13,7 @@ import java.util.Locale;
  * does not name keep their limits.
  */
 final class OutputLimitsType implements DirectiveType<OutputLimits> {
-  private static final int WORDS_A_CLASS = 4;
+  private static final int ARGUMENTS_PER_CLASS = 4;
   private static final Directive<Long> SIZE = Directive.memory("size", 0, 0, Long.MAX_VALUE);
 
   @Override
@@ -22,13 +22,13 @@ final class OutputLimitsType implements DirectiveType<OutputLimits> {
     if (arguments.equals(List.of(""))) {
       return current;
     }
-    if (arguments.size() % WORDS_A_CLASS != 0) {
+    if (arguments.size() % ARGUMENTS_PER_CLASS != 0) {
       throw new InvalidValueException("Wrong number of arguments in buffer limit configuration.");
     }
     OutputLimits limits = current;
-    for (int i = 0; i < arguments.size(); i += WORDS_A_CLASS) {
+    for (int i = 0; i < arguments.size(); i += ARGUMENTS_PER_CLASS) {
       String kind = arguments.get(i).toLowerCase(Locale.ROOT);
-      ReaderLimit limit = limit(kind, arguments.subList(i + 1, i + WORDS_A_CLASS));
+      ReaderLimit limit = limit(kind, arguments.subList(i + 1, i + ARGUMENTS_PER_CLASS));
       limits =
           switch (kind) {
             case "normal" -> new OutputLimits(limit, limits.replica(), limits.pubsub());

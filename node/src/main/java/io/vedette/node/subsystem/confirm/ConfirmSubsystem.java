@@ -207,7 +207,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   /** Reevaluates the waiting replies, because the voters of {@link ReplicaQuorum} have changed. */
   public void onVotersChanged() {
     for (ConfirmedOffset each : thresholds) {
-      each.cancelQuestion();
+      each.cancelAckRequest();
     }
     heard();
     askWhereAwaited();
@@ -263,7 +263,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
     long maxLagMs = replication.settings().minReplicasMaxLagMs;
     for (ConfirmedOffset each : thresholds) {
       each.trackMissingReplicas(replica -> replica.isGood(maxLagMs, nowMs), passedMs);
-      concedeIfDue(each);
+      fallBackIfDue(each);
     }
     askWhereAwaited();
     for (ConfirmedOffset each : thresholds) {
@@ -284,7 +284,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   }
 
   /** Activates the fallback policy when it is due, and checks whether it is still needed. */
-  private void concedeIfDue(ConfirmedOffset wanted) {
+  private void fallBackIfDue(ConfirmedOffset wanted) {
     ConfirmPolicy policy = wanted.policy;
     if (fallbacks.isActive(policy)) {
       wanted.ask();

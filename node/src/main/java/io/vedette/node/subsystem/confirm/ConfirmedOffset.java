@@ -46,12 +46,12 @@ final class ConfirmedOffset {
 
   /** Clears the confirmed offset and cancels the pending request. */
   void reset() {
-    cancelQuestion();
+    cancelAckRequest();
     confirmedOffset = Durability.NOTHING;
     lackingForMs = 0;
   }
 
-  void cancelQuestion() {
+  void cancelAckRequest() {
     if (question != null) {
       Question former = question;
       question = null;

@@ -25,7 +25,7 @@ final class ProxyPolicyNotifier {
 
   private static void answer(Execution x, ShardCopyContext copy) {
     ProxySocket proxy = x.requireProxy();
-    proxy.hearsOfPolicies();
+    proxy.subscribeToPolicies();
     writeExactlyOnceIfChanged(copy, x.session(), x.reply());
     x.reply().bulk(policies(copy));
   }

@@ -40,7 +40,7 @@ public final class ProxyHandlers {
       ProxiedBlockedClients waits,
       ShardClock clock) {
     ProxyHandlers handlers = new ProxyHandlers(control, replication, clock);
-    commands.register("vedette|proxy", handlers::shakeHands);
+    commands.register("vedette|proxy", handlers::handleHandshake);
     commands.register("vedette|trunk", ProxyHandlers::becomeMux);
     commands.register("vedette|wait", handlers::await);
     commands.register("vedette|waitaof", handlers::awaitDurable);
@@ -49,8 +49,8 @@ public final class ProxyHandlers {
     commands.register("vedette|unblock", x -> handlers.endWait(x, waits));
   }
 
-  private void shakeHands(Execution x) {
-    if (x.session().proxy() != null && x.session().proxy().isFormer()) {
+  private void handleHandshake(Execution x) {
+    if (x.session().proxy() != null && x.session().proxy().wasDemoted()) {
       throw new CommandError("ERR this copy was demoted since the last handshake; reconnect");
     }
     String shard = x.text(3);

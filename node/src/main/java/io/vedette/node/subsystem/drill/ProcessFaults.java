@@ -30,7 +30,7 @@ final class ProcessFaults implements DrillCommand.Faults {
 
   @Override
   public void pause(long ms) {
-    soon("will pause for " + ms + " ms", () -> run(stopAndGoOn(ms)));
+    soon("will pause for " + ms + " ms", () -> run(stopAndResumeCommand(ms)));
   }
 
   @Override
@@ -48,7 +48,7 @@ final class ProcessFaults implements DrillCommand.Faults {
   private static void suspendNow(long ms, boolean wallClockToo) {
     SuspendedClocks clocks = SuspendedClocks.OF_PROCESS;
     clocks.fallAsleep(wallClockToo);
-    run(stopAndGoOn(ms));
+    run(stopAndResumeCommand(ms));
     long awakeNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms + STARTING_MS);
     while (System.nanoTime() - awakeNs < 0) {
       clocks.monotonicMs();
@@ -58,7 +58,7 @@ final class ProcessFaults implements DrillCommand.Faults {
   }
 
   /** Returns a shell command to stop and resume this process, which cannot resume itself. */
-  private static String stopAndGoOn(long ms) {
+  private static String stopAndResumeCommand(long ms) {
     long pid = ProcessHandle.current().pid();
     return String.format(
         Locale.ROOT, "kill -STOP %d; sleep %d.%03d; kill -CONT %d", pid, ms / 1000, ms % 1000, pid);

@@ -21,7 +21,7 @@ public final class CopyKeyspace {
   /** Creates an empty keyspace with the current settings. Thread-safe. */
   public static Keyspace empty(ConfigSet config) {
     int databases = config.get(ValueDirectives.DATABASES);
-    Keyspace keyspace = new Keyspace(databases, new Unforeseeable(), (database, key) -> {});
+    Keyspace keyspace = new Keyspace(databases, new LazySeededRandom(), (database, key) -> {});
     ValueDirectives.take(config, keyspace.limits());
     keyspace.dropped().reportTo(text -> LOG.warn("{}", text));
     return keyspace;
@@ -32,7 +32,7 @@ public final class CopyKeyspace {
    * created lazily, because that costs a tenth of the startup time and the hash seed alone does not
    * need it.
    */
-  private static final class Unforeseeable implements RandomGenerator {
+  private static final class LazySeededRandom implements RandomGenerator {
     private final SecureRandom seeds = new SecureRandom();
     private boolean asked;
     private RandomGenerator quick;

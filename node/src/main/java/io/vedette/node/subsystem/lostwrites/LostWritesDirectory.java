@@ -24,7 +24,7 @@ final class LostWritesDirectory {
   private static final int MAX_FILES = 100;
   private static final int BUFFER_BYTES = 64 * 1024;
   private static final String UNFINISHED = ".new";
-  private static final Duration LONG_AT_WORK = Duration.ofHours(1);
+  private static final Duration STALE_FILE_AGE = Duration.ofHours(1);
 
   private final Path directory;
   private final long maxBytes;
@@ -89,7 +89,7 @@ final class LostWritesDirectory {
   /** Deletes unfinished files left by a crash. Recent ones may still be in use. */
   private void sweep(Instant now) throws IOException {
     for (Path file : files(UNFINISHED)) {
-      if (Files.getLastModifiedTime(file).toInstant().isBefore(now.minus(LONG_AT_WORK))) {
+      if (Files.getLastModifiedTime(file).toInstant().isBefore(now.minus(STALE_FILE_AGE))) {
         Files.deleteIfExists(file);
       }
     }

@@ -56,7 +56,7 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
   private boolean isFollowing;
 
   /** The offset up to which other copies are known to have this copy's writes. */
-  private long othersHaveBytes;
+  private long replicatedOffset;
 
   private long writes;
   private long missingBytes;
@@ -75,7 +75,7 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
 
   @Override
   public void onStart(Optional<RecoveredState> data) {
-    othersHaveBytes = replication.offset();
+    replicatedOffset = replication.offset();
     tick();
   }
 
@@ -86,9 +86,9 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
         new OffsetTimeline.Moment(
             offset, replication.identity().database(), copy.clock().wallMs()));
     if (!replication.isReplica()) {
-      othersHaveBytes = Math.max(othersHaveBytes, replication.replicas().highestOffset());
+      replicatedOffset = Math.max(replicatedOffset, replication.replicas().highestOffset());
     } else if (replication.master().map(MasterView::isUp).orElse(false)) {
-      othersHaveBytes = offset;
+      replicatedOffset = offset;
       isFollowing = true;
     }
   }
@@ -101,8 +101,8 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
     // In a cluster, the master may have forgotten the shared history after many failovers. On a
     // standalone server, an unknown history means an unrelated dataset.
     boolean isOurs = isShared || descriptor.isMember();
-    long from = isShared ? sharedBytes : isFollowing ? log.offset() : othersHaveBytes;
-    othersHaveBytes = 0;
+    long from = isShared ? sharedBytes : isFollowing ? log.offset() : replicatedOffset;
+    replicatedOffset = 0;
     if (maxBytes == 0 || !isOurs || from >= log.offset()) {
       return;
     }
@@ -110,7 +110,7 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
         new LostWritesHeader(
             Instant.ofEpochMilli(copy.clock().wallMs()),
             replication.master().map(master -> master.endpoint().toString()).orElse(""),
-            replication.history().idBehind(from),
+            replication.history().idAfter(from),
             from,
             log.offset(),
             0,

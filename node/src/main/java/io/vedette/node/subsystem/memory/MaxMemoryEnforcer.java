@@ -31,7 +31,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
   /** More clients than this are measured less often, unless they have a limit of their own. */
-  private static final int CLIENTS_A_TICK = 500;
+  private static final int CLIENTS_PER_TICK = 500;
 
   private static final long MICROS_NS = 1000;
 
@@ -180,7 +180,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   /** Does periodic work. Call it about ten times a second. */
   public void tick() {
-    if (++ticksUnmeasured * CLIENTS_A_TICK >= clients.count() || settings.maxClientBytes > 0) {
+    if (++ticksUnmeasured * CLIENTS_PER_TICK >= clients.count() || settings.maxClientBytes > 0) {
       ticksUnmeasured = 0;
       clientBytes = measureClients();
     }

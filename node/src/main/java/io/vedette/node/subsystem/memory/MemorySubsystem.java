@@ -6,8 +6,8 @@ import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.reply.Durability;
-import io.vedette.node.machine.HeapSizer;
 import io.vedette.node.machine.ProcessMemoryLimit;
+import io.vedette.node.machine.SoftHeapLimit;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.stats.StatsSink;
@@ -66,14 +66,14 @@ public final class MemorySubsystem implements Subsystem {
 
   /** Starts managing the memory of this process, and returns the share of its copies. */
   public static MemoryShare ofThisProcess() {
-    HeapSizer heap = HeapSizer.begin();
+    SoftHeapLimit heap = SoftHeapLimit.begin();
     ProcessMemoryLimit limit = ProcessMemoryLimit.ofThisProcess(heap);
     PageMemory.setGrowthCheck(limit::checkOffHeap);
     return new MemoryShare(HeapCapacity.OF_THIS_PROCESS, limit, heap::dataChanged);
   }
 
   /** Returns the memory share for an embedded server, whose application manages the heap. */
-  public static MemoryShare ofGuest() {
+  public static MemoryShare ofEmbeddedServer() {
     return new MemoryShare(HeapCapacity.OF_THIS_PROCESS, ProcessMemoryLimit.none(), _ -> {});
   }
 

@@ -238,7 +238,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
 
   @Override
   public boolean hasListeners() {
-    return !index.isDeaf() || recent.isRecording();
+    return !index.hasNoListeners() || recent.isRecording();
   }
 
   @Override

@@ -29,7 +29,7 @@ final class AofManifestFile {
     try {
       AofManifest manifest =
           DataFiles.isThere(place.manifest()) ? read(place.manifest()) : AofManifest.empty();
-      if (DataFiles.isThere(place.singleFile()) && isTakenOver(place, manifest)) {
+      if (DataFiles.isThere(place.singleFile()) && needsAdoption(place, manifest)) {
         manifest = takeOver(place);
         observer.warning("Successfully migrated an old-style AOF into " + place.directory());
       }
@@ -48,7 +48,7 @@ final class AofManifestFile {
   }
 
   /** Whether to adopt the single file: the manifest is empty, or an adoption was interrupted. */
-  private static boolean isTakenOver(AofLocation place, AofManifest manifest) {
+  private static boolean needsAdoption(AofLocation place, AofManifest manifest) {
     if (!manifest.increments().isEmpty()) {
       return false;
     }

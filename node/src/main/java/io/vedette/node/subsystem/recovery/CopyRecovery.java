@@ -45,7 +45,7 @@ public final class CopyRecovery {
         isMember
             ? DataFiles.ofMember(rdb, aofPlace(dir, config), appendOnly)
             : new DataFiles(rdb, aof(dir, config), false);
-    if (files.leaveSnapshot()) {
+    if (files.ignoresSnapshot()) {
       LOG.warn(
           "{} is not loaded because appendonly is yes and there is no append only file."
               + " To keep its data, start with 'appendonly no', then run CONFIG SET appendonly"

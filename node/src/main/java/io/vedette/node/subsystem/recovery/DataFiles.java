@@ -79,7 +79,7 @@ public record DataFiles(
   }
 
   /** Whether a snapshot exists but is ignored. Accesses the disk. */
-  public boolean leaveSnapshot() {
+  public boolean ignoresSnapshot() {
     return !readsSnapshot() && !hasAof() && isThere(rdb);
   }
 

@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  */
 public final class LoaderActor {
   /** The interval between progress events. */
-  private static final long TELL_EVERY_NS = 50_000_000;
+  private static final long PROGRESS_INTERVAL_NS = 50_000_000;
 
   private LoaderActor() {}
 
@@ -69,7 +69,7 @@ public final class LoaderActor {
     @Override
     public void onProgress(long bytes) {
       long nowNs = System.nanoTime();
-      if (nowNs - toldNs >= TELL_EVERY_NS) {
+      if (nowNs - toldNs >= PROGRESS_INTERVAL_NS) {
         toldNs = nowNs;
         shard.accept(new LoadEvent.Progress(bytes, writerMemoryBytes));
       }

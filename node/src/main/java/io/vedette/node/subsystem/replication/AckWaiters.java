@@ -20,7 +20,7 @@ final class AckWaiters {
   /** The time after which an unanswered acknowledgment request is repeated. */
   static final int ASK_AGAIN_MS = 100;
 
-  private static final long NO_QUESTION = -1;
+  private static final long NO_REQUEST = -1;
   private static final long NOT_SEEN = -1;
 
   /** Counts the shard copies that have reached an offset. */
@@ -39,22 +39,22 @@ final class AckWaiters {
   }
 
   private final Holders holders;
-  private final boolean oneQuestionAtATime;
+  private final boolean oneRequestAtATime;
   private final List<Waiter> waiters = new ArrayList<>();
 
   /** Whether a waiter was added since the replicas were last asked to acknowledge. */
   private boolean mustAsk;
 
-  private long askedAtOffset = NO_QUESTION;
+  private long askedAtOffset = NO_REQUEST;
   private long questionSeenMs = NOT_SEEN;
 
   /**
-   * @param oneQuestionAtATime whether waiters that arrive during an unanswered acknowledgment
+   * @param oneRequestAtATime whether waiters that arrive during an unanswered acknowledgment
    *     request wait for the next request
    */
-  AckWaiters(Holders holders, boolean oneQuestionAtATime) {
+  AckWaiters(Holders holders, boolean oneRequestAtATime) {
     this.holders = holders;
-    this.oneQuestionAtATime = oneQuestionAtATime;
+    this.oneRequestAtATime = oneRequestAtATime;
   }
 
   /** Adds a waiter; {@link #FOREVER} means no deadline. */
@@ -69,7 +69,7 @@ final class AckWaiters {
 
   /** Returns whether to request acknowledgments now, and if so records the request's offset. */
   boolean takeAckRequest(long atOffset) {
-    if (!mustAsk || waiters.isEmpty() || oneQuestionAtATime && askedAtOffset != NO_QUESTION) {
+    if (!mustAsk || waiters.isEmpty() || oneRequestAtATime && askedAtOffset != NO_REQUEST) {
       return false;
     }
     mustAsk = false;
@@ -81,19 +81,19 @@ final class AckWaiters {
   /** Handles a replica's acknowledgment. */
   void onAck(long appliedOffset) {
     if (appliedOffset >= askedAtOffset) {
-      askedAtOffset = NO_QUESTION;
+      askedAtOffset = NO_REQUEST;
     }
   }
 
   /** Expires an acknowledgment request that has been unanswered for too long. */
   void tick(long nowMs) {
-    if (askedAtOffset == NO_QUESTION) {
+    if (askedAtOffset == NO_REQUEST) {
       return;
     }
     if (questionSeenMs == NOT_SEEN) {
       questionSeenMs = nowMs;
     } else if (nowMs - questionSeenMs >= ASK_AGAIN_MS) {
-      askedAtOffset = NO_QUESTION;
+      askedAtOffset = NO_REQUEST;
       mustAsk |= needReplicas();
     }
   }

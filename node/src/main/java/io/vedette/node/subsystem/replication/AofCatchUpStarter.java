@@ -19,7 +19,7 @@ final class AofCatchUpStarter {
   private Supplier<Optional<AofLocation>> files = Optional::empty;
 
   /** After a failed catch-up, replicas get full resyncs until this time. */
-  private long restUntilMs = Long.MIN_VALUE;
+  private long suspendedUntilMs = Long.MIN_VALUE;
 
   AofCatchUpStarter(ReplicationLog log, ReplicationPort port) {
     this.log = log;
@@ -38,7 +38,7 @@ final class AofCatchUpStarter {
    */
   boolean begin(ConnectedReplica member, long from, long nowMs) {
     Optional<AofLocation> place = files.get();
-    if (place.isEmpty() || nowMs < restUntilMs) {
+    if (place.isEmpty() || nowMs < suspendedUntilMs) {
       return false;
     }
     LogReader behind = log.read(log.firstOffset());
@@ -56,6 +56,6 @@ final class AofCatchUpStarter {
 
   /** Suspends catch-ups after a read error, which would probably recur. */
   void failed(long nowMs) {
-    restUntilMs = nowMs + REST_MS;
+    suspendedUntilMs = nowMs + REST_MS;
   }
 }

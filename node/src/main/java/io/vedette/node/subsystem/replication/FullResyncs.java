@@ -221,7 +221,7 @@ final class FullResyncs {
   }
 
   private void goOn(long nowMs) {
-    if (!transfer.canGoOn()) {
+    if (!transfer.allHaveCapacity()) {
       return;
     }
     if (transfer.slice()) {

@@ -106,7 +106,7 @@ final class SnapshotTransfer {
   }
 
   /** Whether every recipient has capacity for more. */
-  boolean canGoOn() {
+  boolean allHaveCapacity() {
     for (ConnectedReplica recipient : recipients) {
       if (!recipient.hasCapacity()) {
         return false;

@@ -53,9 +53,9 @@ final class FunctionCommands {
     if (!Decimal.isLong(x.bytes(), x.offset(2), x.length(2))) {
       throw new CommandError("ERR Bad number of keys provided");
     }
-    int behindKeys = ScriptRunner.behindKeys(x);
-    Object[] keys = ScriptRunner.keys(x, behindKeys);
-    Object[] arguments = ScriptRunner.arguments(x, behindKeys);
+    int keysEnd = ScriptRunner.keysEnd(x);
+    Object[] keys = ScriptRunner.keys(x, keysEnd);
+    Object[] arguments = ScriptRunner.arguments(x, keysEnd);
     runner.call(
         x,
         function,

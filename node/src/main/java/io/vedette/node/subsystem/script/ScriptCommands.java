@@ -78,9 +78,9 @@ final class ScriptCommands {
 
   private void eval(Execution x, boolean readOnly) {
     port.feedMonitors(x);
-    int behindKeys = ScriptRunner.behindKeys(x);
+    int keysEnd = ScriptRunner.keysEnd(x);
     CachedScript script = cache.findSource(x.bytes(), x.offset(1), x.length(1));
-    call(x, script != null ? script : add(x, 1, false), behindKeys, readOnly);
+    call(x, script != null ? script : add(x, 1, false), keysEnd, readOnly);
   }
 
   private void evalSha(Execution x, boolean readOnly) {
@@ -88,18 +88,18 @@ final class ScriptCommands {
     if (x.length(1) != DIGEST_LENGTH) {
       throw NO_SCRIPT;
     }
-    int behindKeys = ScriptRunner.behindKeys(x);
+    int keysEnd = ScriptRunner.keysEnd(x);
     CachedScript script = cache.find(x.bytes(), x.offset(1), x.length(1));
     if (script == null) {
       throw NO_SCRIPT;
     }
-    call(x, script, behindKeys, readOnly);
+    call(x, script, keysEnd, readOnly);
   }
 
-  private void call(Execution x, CachedScript script, int behindKeys, boolean readOnly) {
+  private void call(Execution x, CachedScript script, int keysEnd, boolean readOnly) {
     Compiled compiled = compile(script);
-    keys.become(ScriptRunner.keys(x, behindKeys));
-    arguments.become(ScriptRunner.arguments(x, behindKeys));
+    keys.become(ScriptRunner.keys(x, keysEnd));
+    arguments.become(ScriptRunner.arguments(x, keysEnd));
     try {
       runner.call(x, compiled, readOnly, world, LuaFunction.NOTHING);
     } finally {

@@ -49,7 +49,7 @@ final class ScriptRunner {
   }
 
   /** Returns the index of the first argument after the keys, as given by numkeys. */
-  static int behindKeys(Execution x) {
+  static int keysEnd(Execution x) {
     long keys = x.integer(2);
     if (keys > x.argumentCount() - FIRST_KEY) {
       throw new CommandError("ERR Number of keys can't be greater than number of args");
@@ -60,12 +60,12 @@ final class ScriptRunner {
     return FIRST_KEY + (int) keys;
   }
 
-  static Object[] keys(Execution x, int behindKeys) {
-    return texts(x, FIRST_KEY, behindKeys);
+  static Object[] keys(Execution x, int keysEnd) {
+    return texts(x, FIRST_KEY, keysEnd);
   }
 
-  static Object[] arguments(Execution x, int behindKeys) {
-    return texts(x, behindKeys, x.argumentCount());
+  static Object[] arguments(Execution x, int keysEnd) {
+    return texts(x, keysEnd, x.argumentCount());
   }
 
   private static Object[] texts(Execution x, int from, int to) {

@@ -93,29 +93,29 @@ final class HiddenKeys {
       deletion = null;
       cleaner.begin(toClean.stream().map(SlotMove::slots).reduce(SlotSet.NONE, SlotSet::with));
     }
-    cleanRest(epoch != cleanedEpoch);
+    cleanStaleKeys(epoch != cleanedEpoch);
     cleaned = names;
     cleanedEpoch = epoch;
     count();
   }
 
   /** Deletes stale keys, including those left by a removed shard of the same name. */
-  private void cleanRest(boolean isAppointed) {
+  private void cleanStaleKeys(boolean isAppointed) {
     SlotSet own = moving.shard().map(Shard::slots).orElse(SlotSet.NONE);
     boolean isMaster = !replication.isReplica() && moving.shard().isPresent();
     boolean begins =
         (isAppointed && own.isEmpty() || mayHaveStaleKeys) && copy.keyspace().size() > 0;
     if (rest != null && (!isMaster || rest.isDone())) {
-      stopRest();
+      stopStaleKeyCleanup();
     }
     if (isMaster && (begins || rest != null)) {
-      stopRest();
+      stopStaleKeyCleanup();
       rest = new UnownedKeyCleaner(copy, replication, scriptPaused);
       rest.begin(SlotSet.even(0, 1).without(own).without(moving.hidden()));
     }
   }
 
-  private void stopRest() {
+  private void stopStaleKeyCleanup() {
     if (rest == null) {
       return;
     }
@@ -171,7 +171,7 @@ final class HiddenKeys {
   /** Does periodic work, and recounts the keys if the data has been replaced. */
   void tick() {
     if (rest != null && rest.isDone()) {
-      stopRest();
+      stopStaleKeyCleanup();
     }
     checkForStaleData();
     if ((mayHaveStaleKeys || mayHaveMisplacedKeys) && moving.shard().isPresent()) {

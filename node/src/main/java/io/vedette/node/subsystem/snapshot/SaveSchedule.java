@@ -43,7 +43,7 @@ public final class SaveSchedule {
 
   /** Returns a save point that has been reached, if a save may start now. */
   public Optional<SavePoints.Point> due(long changes, long nowMs) {
-    if (inProgress || mustRest(nowMs)) {
+    if (inProgress || isInRetryDelay(nowMs)) {
       return Optional.empty();
     }
     return points.points().stream()
@@ -54,7 +54,7 @@ public final class SaveSchedule {
         .findFirst();
   }
 
-  private boolean mustRest(long nowMs) {
+  private boolean isInRetryDelay(long nowMs) {
     return !lastOk && tried && nowMs - begunMs <= RETRY_MS;
   }
 
@@ -65,7 +65,7 @@ public final class SaveSchedule {
 
   /** Whether a {@linkplain #schedule scheduled} save may begin now. */
   public boolean scheduledIsDue(long nowMs) {
-    return scheduled && !inProgress && !mustRest(nowMs);
+    return scheduled && !inProgress && !isInRetryDelay(nowMs);
   }
 
   /**

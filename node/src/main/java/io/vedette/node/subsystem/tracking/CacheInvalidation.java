@@ -32,7 +32,7 @@ import java.util.Set;
 public final class CacheInvalidation implements ChangeListener {
 
   /** The maximum number of keys evicted from the tracking table in one step. */
-  private static final int FORGOTTEN_AT_ONCE = 1000;
+  private static final int MAX_EVICTIONS_PER_STEP = 1000;
 
   /** Work that is postponed until the messages already in the copy's inbox are handled. */
   enum Message implements SubsystemMessage {
@@ -69,7 +69,7 @@ public final class CacheInvalidation implements ChangeListener {
       case BROADCAST -> broadcast();
       case TRIM_TABLE -> {
         forgetting = false;
-        forgetSurplus();
+        evictExcessKeys();
       }
     }
   }
@@ -77,7 +77,7 @@ public final class CacheInvalidation implements ChangeListener {
   /** Sets {@code tracking-table-max-keys}; 0 means no limit. */
   public void maxKeys(long now) {
     maxKeys = now;
-    forgetSurplus();
+    evictExcessKeys();
   }
 
   /** Returns the client's tracker, or a new inactive one. */
@@ -140,7 +140,7 @@ public final class CacheInvalidation implements ChangeListener {
       for (int key : spec.keysIn(x.batch(), x.commandIndex(), 0)) {
         keys.add(x.bytes(), x.offset(key), x.length(key), tracker);
       }
-      forgetSurplus();
+      evictExcessKeys();
     }
     if ((tracker.caching || tracker.isProxied())
         && x.mayBlock()
@@ -212,9 +212,9 @@ public final class CacheInvalidation implements ChangeListener {
   }
 
   /** Evicts random keys from an oversized table, and invalidates them for their readers. */
-  private void forgetSurplus() {
+  private void evictExcessKeys() {
     for (int i = 0; maxKeys > 0 && keys.size() > maxKeys; i++) {
-      if (i == FORGOTTEN_AT_ONCE) {
+      if (i == MAX_EVICTIONS_PER_STEP) {
         if (!forgetting) {
           forgetting = true;
           inbox.tell(Message.TRIM_TABLE);

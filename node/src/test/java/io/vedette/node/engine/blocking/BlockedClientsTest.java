@@ -58,7 +58,7 @@ class BlockedClientsTest {
   }
 
   @Test
-  void keepsThePlaceOfWhoFindsNothingForItself() {
+  void anUnservedClientKeepsItsQueuePosition() {
     unsatisfied.add("a");
     waits("a", 0, "x");
     waits("b", 0, "x");
@@ -74,7 +74,7 @@ class BlockedClientsTest {
   }
 
   @Test
-  void offersAKeyOnlyToWhoCanUseItsType() {
+  void offersAKeyOnlyToClientsWaitingForItsType() {
     waits("list", 0, new KeyWait(ValueType.LIST, 1, 1, 0), "x");
     waits("gone", 0, new KeyWait(ValueType.LIST, 1, 1, 0, true, false, null), "x");
     assertThat(blocked.keysAwaitedGone()).isEqualTo(1);
@@ -128,7 +128,7 @@ class BlockedClientsTest {
   }
 
   @Test
-  void forgetsWhoLeaves() {
+  void removesAClientThatDisconnects() {
     Session a = waits("a", 0, "x", "x", "y");
     waits("b", 0, "x");
     assertThat(blocked.keys()).isEqualTo(2);

@@ -49,7 +49,7 @@ class HeldRepliesTest {
   }
 
   @Test
-  void nobodyHearsOfWhatWasLost() {
+  void lostWritesAreNotRevealed() {
     TestPeer peer = new TestPeer(1, "here");
     hold(peer, "a", 10);
     held.drop();
@@ -83,7 +83,7 @@ class HeldRepliesTest {
   }
 
   @Test
-  void nobodyWaitsForWhatOthersNeed() {
+  void aClientDoesNotWaitForOtherClientsPolicies() {
     held.setConfirmation(new ByReplicas());
     TestPeer strict = new TestPeer(1, "here");
     TestPeer peer = new TestPeer(2, "here");
@@ -99,7 +99,7 @@ class HeldRepliesTest {
   }
 
   @Test
-  void whoWaitsForAnotherPolicyNowWaitsAnew() {
+  void aPolicyChangeRestartsTheWait() {
     held.setConfirmation(new ByReplicas());
     TestPeer moved = new TestPeer(1, "here");
     TestPeer left = new TestPeer(2, "here");

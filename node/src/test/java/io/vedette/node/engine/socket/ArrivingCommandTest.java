@@ -62,7 +62,7 @@ class ArrivingCommandTest {
   }
 
   @Test
-  void whoSendsTooMuchIsClosed() throws InvalidValueException {
+  void aClientThatSendsTooMuchIsClosed() throws InvalidValueException {
     rig.config.change(List.of("maxmemory-clients", "1mb"), false);
     receive(HALF_SET + "$9000000\r\n" + "x".repeat(SENT_BYTES));
     rig.tick();

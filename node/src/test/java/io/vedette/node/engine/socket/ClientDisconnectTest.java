@@ -38,7 +38,7 @@ class ClientDisconnectTest {
   }
 
   @Test
-  void whatItSentBeforeItLeftIsExecuted() {
+  void executesCommandsSentBeforeADisconnect() {
     receive("INCR a\r\n".repeat(3000));
     end();
     channel.close();
@@ -60,7 +60,7 @@ class ClientDisconnectTest {
   }
 
   @Test
-  void whoClosesOneHalfGetsAllRepliesAndThenTheEnd() {
+  void aHalfClosedClientGetsAllRepliesBeforeTheClose() {
     receive("PING\r\nMULTI\r\nINCR a\r\n");
     receive("PING\r");
     end();
@@ -74,7 +74,7 @@ class ClientDisconnectTest {
   }
 
   @Test
-  void nothingIsTakenForWhoWaitedWhenItLeft() {
+  void nothingIsPoppedForADisconnectedClient() {
     receive("SET a 1\r\nBLPOP q 0\r\nSET a 2\r\n");
     runShard();
     end();
@@ -101,7 +101,7 @@ class ClientDisconnectTest {
   }
 
   @Test
-  void whatStandsBehindALoginIsJudgedByItAndExecuted() {
+  void commandsPipelinedAfterALoginRunAuthenticated() {
     settings.passwordRequired = () -> true;
     rig.authenticator.password("secret");
     connect();
@@ -116,7 +116,7 @@ class ClientDisconnectTest {
   }
 
   @Test
-  void nothingMoreIsExecutedForWhoIsSentAway() {
+  void nothingRunsAfterTheServerClosesAClient() {
     rig.state.holdsWrites = true;
     receive("INCR a\r\n");
     runShard();

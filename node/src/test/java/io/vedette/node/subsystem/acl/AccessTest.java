@@ -48,7 +48,7 @@ class AccessTest {
   }
 
   @Test
-  void whatWasQueuedIsAskedAgain() {
+  void queuedCommandsAreCheckedAgain() {
     ann.send("MULTI");
     assertThat(ann.send("SET b 1")).startsWith("-NOPERM");
     assertThat(ann.send("EXEC")).startsWith("-EXECABORT");
@@ -97,7 +97,7 @@ class AccessTest {
   }
 
   @Test
-  void aProxySaysWhoseAScriptIs() {
+  void aProxyNamesTheUserOfAScript() {
     String set = "return redis.call('set','b','1')";
     String anns =
         eval(set).replace("*3\r\n", "*7\r\n" + words("VEDETTE", "FOR", "ann", "~a* +@all"));

@@ -35,7 +35,7 @@ class AofActorTest {
   }
 
   @Test
-  void anUnlistedFileGoesButWhoeverReadsOrHasLinkedItKeepsIt() throws IOException {
+  void deletingAnUnlistedFilePreservesReadersAndHardLinks() throws IOException {
     Path old =
         directory.resolve(AofManifest.empty().withNextIncrement(NAME).lastIncrement().get().name());
     Files.write(old, new byte[FILE_BYTES]);

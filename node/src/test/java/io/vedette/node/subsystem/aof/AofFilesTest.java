@@ -172,7 +172,7 @@ class AofFilesTest {
   }
 
   @Test
-  void saysWhyAFileCannotBeMade() throws Exception {
+  void reportsWhyAFileCannotBeCreated() throws Exception {
     Path inTheWay = Files.writeString(directory.resolve("file"), "");
     files = new AofFiles(inTheWay.resolve("sub"), NAME);
     AofTaskResult done = files.run(1, new AofTask.Prepare());

@@ -22,7 +22,7 @@ class AppendOnlyFileSimTest {
   private static final int STEPS = 400;
 
   @Test
-  void tellsTheTruth() {
+  void keepsItsDurabilityInvariants() {
     long first = Long.getLong("sim.seed", 1);
     long last = Long.getLong("sim.seed", SEEDS);
     int reachedOn = 0;

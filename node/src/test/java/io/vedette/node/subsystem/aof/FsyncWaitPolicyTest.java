@@ -20,7 +20,7 @@ class FsyncWaitPolicyTest {
 
   @Test
   void aSlowDiskIsNotWaitedForButTriedNowAndThen() {
-    for (int i = 0; i < RetryThrottle.MAX_VAIN; i++) {
+    for (int i = 0; i < RetryThrottle.MAX_CONSECUTIVE_FAILURES; i++) {
       assertThat(resting.isWorthwhile(1)).isTrue();
       resting.ended(false);
     }

@@ -62,7 +62,7 @@ class FullDiskTest {
 
   /** Until the first file exists, a crash would lose all writes, however old. */
   @Test
-  void aFirstFileThatIsLongInComingIsWaitedFor() {
+  void aSlowFirstFileCausesBackpressure() {
     settings.enabled = true;
     settings.policy = FsyncPolicy.EVERYSEC;
     aof.start();
@@ -89,7 +89,7 @@ class FullDiskTest {
   }
 
   @Test
-  void whoWaitsForAWriteThatFindsNoSpaceIsToldAtOnce() {
+  void aFullDiskFailsWaitingWritesAtOnce() {
     begin(FsyncPolicy.ALWAYS);
     int before = around.losses;
     fate = FakeAofDisk.Fate.CANNOT_WRITE;

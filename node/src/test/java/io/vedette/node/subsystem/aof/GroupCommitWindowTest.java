@@ -10,7 +10,7 @@ class GroupCommitWindowTest {
   private final GroupCommitWindow gathering = new GroupCommitWindow();
 
   @Test
-  void waitsUntilAllWhoWroteBeforeHaveWrittenAgain() {
+  void waitsForAllPreviousWriters() {
     gathering.begin(10, 2, 0);
 
     assertThat(gathering.waits(2, 0)).isTrue();
@@ -21,7 +21,7 @@ class GroupCommitWindowTest {
   }
 
   @Test
-  void endsWhenNobodyElseComes() {
+  void endsWhenNoMoreWritesArrive() {
     gathering.begin(10, 2, 0);
     assertThat(gathering.waits(5, 100 * US)).isTrue();
     assertThat(gathering.againAfterNs(100 * US)).isEqualTo(GroupCommitWindow.GAP_NS);
@@ -31,7 +31,7 @@ class GroupCommitWindowTest {
   }
 
   @Test
-  void endsAfterTheLongestTimeThoughSomebodyKeepsComing() {
+  void endsAtTheDeadlineDespiteNewWrites() {
     gathering.begin(1_000, 0, 0);
     int come = 0;
     long nowNs = 0;
@@ -43,7 +43,7 @@ class GroupCommitWindowTest {
   }
 
   @Test
-  void doesNotWaitForNobodyOrForOneAlone() {
+  void doesNotWaitForFewerThanTwoWriters() {
     gathering.begin(10, 10, 0);
     assertThat(gathering.isOn()).isFalse();
 
@@ -53,7 +53,7 @@ class GroupCommitWindowTest {
 
   @Test
   void seldomWaitsWhereItBringsFew() {
-    for (int i = 0; i < RetryThrottle.MAX_VAIN; i++) {
+    for (int i = 0; i < RetryThrottle.MAX_CONSECUTIVE_FAILURES; i++) {
       attempt(4);
     }
 
@@ -66,7 +66,7 @@ class GroupCommitWindowTest {
 
   @Test
   void waitsAgainAsSoonAsItPays() {
-    for (int i = 0; i < RetryThrottle.MAX_VAIN; i++) {
+    for (int i = 0; i < RetryThrottle.MAX_CONSECUTIVE_FAILURES; i++) {
       attempt(4);
     }
     while (!gathering.isOn()) {

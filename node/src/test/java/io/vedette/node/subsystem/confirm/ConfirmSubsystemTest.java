@@ -31,7 +31,7 @@ class ConfirmSubsystemTest {
   private final Replica second = new Replica(102);
 
   @Test
-  void aClientHearsOfAWriteWhenAReplicaHasIt() throws Exception {
+  void aWriteIsAcknowledgedWhenAReplicaHasIt() throws Exception {
     confirm("replica");
     assertThat(client.send("SET k a")).isEmpty();
     assertThat(client.send("PING")).as("behind it").isEmpty();
@@ -68,7 +68,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void whoReadsAllKeysWaitsForAllOfThem() throws Exception {
+  void aReadOfAllKeysWaitsForAllWrites() throws Exception {
     client.send("MSET k a l b");
     confirm("replica");
     client.send("SET k c");
@@ -115,7 +115,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void whoStoodStillDoesNotCountThatTime() throws Exception {
+  void aStallDoesNotCountTowardTheTimeout() throws Exception {
     confirm("replica");
     client.send("SET k a");
     rig.nowMs += 5_000;
@@ -160,7 +160,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void whoWaitsHearsThatTheMasterIsNoneAnyMore() throws Exception {
+  void waitingClientsAreNotifiedOfADemotion() throws Exception {
     confirm("replica");
     client.send("SET k a");
     rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
@@ -168,7 +168,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void subscribersHearOfWhatIsConfirmed() throws Exception {
+  void subscribersSeeConfirmedWrites() throws Exception {
     confirm("replica");
     other.send("SUBSCRIBE news");
     assertThat(client.send("PUBLISH news late")).isEmpty();
@@ -295,7 +295,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void whoNeedsNoReplicasWritesWithoutThem() throws Exception {
+  void aClientThatNeedsNoReplicasWritesWithoutThem() throws Exception {
     confirm("replica");
     client.send("CLIENT CONFIRM no");
     ConfirmSubsystem part = rig.confirm;
@@ -359,7 +359,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void whatIsNoPolicyIsRefused() {
+  void anInvalidPolicyIsRejected() {
     assertThat(client.send("CLIENT CONFIRM all"))
         .isEqualTo(
             "-ERR CLIENT CONFIRM argument must be one of the following: default, no,"

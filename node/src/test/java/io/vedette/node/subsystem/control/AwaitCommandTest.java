@@ -71,7 +71,7 @@ class AwaitCommandTest {
   }
 
   @Test
-  void whoDoesNotWaitMayTakeWhatIsOffered() {
+  void aNonBlockingClientMayTakeAnOfferedElement() {
     await(proxy, 1, "a");
     client.send("RPUSH a 1");
     assertThat(client.send("LPOP a")).isEqualTo("$1 1");
@@ -93,7 +93,7 @@ class AwaitCommandTest {
   }
 
   @Test
-  void aSilentProxyIsPassedOverUntilItIsHeard() {
+  void aSilentProxyIsSkippedUntilItResponds() {
     await(proxy, 1, "a");
     await(proxy, 2, "a");
     await(other, 3, "a");
@@ -113,7 +113,7 @@ class AwaitCommandTest {
   }
 
   @Test
-  void anEndedWaitIsToldSo() {
+  void theEndOfAWaitIsReported() {
     await(proxy, 1, "a b");
     assertThat(proxy.send("VEDETTE UNBLOCK 1 TIMEOUT")).isEqualTo("+OK >3 $4 wait :1 *-1");
     assertThat(rig.blocking.clients().keys()).isZero();

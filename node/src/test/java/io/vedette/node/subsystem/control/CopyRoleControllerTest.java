@@ -149,7 +149,7 @@ class CopyRoleControllerTest {
   }
 
   @Test
-  void aSealCutsAReplicasLinkAndFencesOlderTopologies() {
+  void aFenceDisconnectsAReplicaAndRejectsOlderTopologies() {
     copy.onTopology(appointing("node-2", 5), 0);
     FenceAck sealed = copy.onFence(fence(7, false));
     assertThat(sealed.epoch()).isEqualTo(7);
@@ -191,7 +191,7 @@ class CopyRoleControllerTest {
   }
 
   @Test
-  void anOlderSealIsAnsweredWithTheNewerPromise() {
+  void anOlderFenceIsAnsweredWithTheNewerPromise() {
     copy.onTopology(appointing("node-2", 5), 0);
     copy.onFence(fence(9, false));
     FenceAck refused = copy.onFence(fence(8, false));
@@ -201,7 +201,7 @@ class CopyRoleControllerTest {
 
   /** A leader fenced the copy to remove it from its shard, whose master keeps its epoch. */
   @Test
-  void whoIsNamedNoMoreForgetsAllAndMayFollowTheSameMasterLater() {
+  void aRemovedCopyResetsAndMayFollowTheSameMasterLater() {
     copy.onTopology(appointing("node-2", 5), 0);
     copy.onFence(fence(7, false));
     Shard shard = appointing("node-2", 5).shards().getFirst();

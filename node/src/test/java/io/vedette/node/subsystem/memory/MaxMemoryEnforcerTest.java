@@ -70,7 +70,7 @@ class MaxMemoryEnforcerTest {
   }
 
   @Test
-  void keysGoBeforeTheCommandAndReplicasHearIt() {
+  void evictionPrecedesTheCommandAndIsReplicated() {
     long before = rig.log.offset();
     set("maxmemory-policy", "allkeys-lru", "maxmemory", "50kb");
     assertThat(rig.memory.usedBytes()).isLessThanOrEqualTo(50 * 1024);
@@ -86,7 +86,7 @@ class MaxMemoryEnforcerTest {
   }
 
   @Test
-  void replicasHearOfLazyDeletionsWhatTheConfigurationSays() {
+  void replicatedDeletionsFollowTheLazyFreeSettings() {
     set("lazyfree-lazy-expire", "yes", "lazyfree-lazy-server-del", "yes");
     client.send("SADD s a b");
     client.send("SET x v PX 10");
@@ -101,7 +101,7 @@ class MaxMemoryEnforcerTest {
   }
 
   @Test
-  void subscribersHearIt() {
+  void evictionNotifiesSubscribers() {
     ShardRig.Connection subscriber = rig.connect();
     subscriber.send("SUBSCRIBE __keyevent@0__:evicted");
     set("notify-keyspace-events", "Ee", "maxmemory-policy", "allkeys-random", "maxmemory", "90kb");

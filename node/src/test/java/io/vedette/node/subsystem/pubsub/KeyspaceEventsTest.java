@@ -40,7 +40,7 @@ class KeyspaceEventsTest {
   }
 
   @Test
-  void tellsBothForms() {
+  void publishesKeyspaceAndKeyeventMessages() {
     select("KEA");
     client.send("SET k v");
     assertThat(subscriber.take())
@@ -50,7 +50,7 @@ class KeyspaceEventsTest {
   }
 
   @Test
-  void tellsOnlyWhatWasSelected() {
+  void publishesOnlySelectedEvents() {
     select("E$");
     client.send("SET k v EX 10");
     assertThat(events()).containsExactly("0 set k");
@@ -63,7 +63,7 @@ class KeyspaceEventsTest {
   }
 
   @Test
-  void tellsWhatHappensToHashesAndSets() {
+  void publishesHashAndSetEvents() {
     select("EA");
     client.send("HSET h f 1");
     client.send("HINCRBY h f 1");
@@ -90,7 +90,7 @@ class KeyspaceEventsTest {
   }
 
   @Test
-  void tellsOfNewAndOfMissedKeys() {
+  void publishesNewKeyAndKeyMissEvents() {
     select("Enm$");
     client.send("GET k");
     client.send("SET k v");
@@ -114,7 +114,7 @@ class KeyspaceEventsTest {
   }
 
   @Test
-  void tellsOfKeysWhoseTimeHasCome() {
+  void publishesExpiredEvents() {
     select("EA");
     client.send("SET k v PX 5");
     rig.nowMs += 10;

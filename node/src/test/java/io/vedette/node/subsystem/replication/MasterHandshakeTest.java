@@ -44,7 +44,7 @@ class MasterHandshakeTest {
   }
 
   @Test
-  void saysEverythingAfterTheFirstAnswerAndThenAsks() {
+  void pipelinesTheHandshakeAfterTheFirstReply() {
     MasterHandshake handshake = handshake("secret", 7, false);
     assertThat(sent(List.of(handshake.start()))).isEqualTo("*1 $4 PING ");
     assertThat(sent(handshake.onLine("-NOAUTH Authentication required.")))

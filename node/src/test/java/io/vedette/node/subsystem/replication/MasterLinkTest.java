@@ -63,7 +63,7 @@ class MasterLinkTest {
   }
 
   @Test
-  void whileItShakesHands() throws IOException {
+  void duringTheHandshake() throws IOException {
     try (ServerSocket master = master()) {
       start(endpoint(master), null, () -> null);
       try (Socket connection = master.accept()) {

@@ -16,7 +16,7 @@ class MasterSocketAdapterTest {
 
   /** Buffered input is processed all at once, which delays other work on the event loop. */
   @Test
-  void aMasterIsReadNoFasterThanItIsUnderstood() {
+  void readingFromTheMasterAppliesBackpressure() {
     int sent = 0;
     while (socket.config().isAutoRead()) {
       socket.writeInbound(Unpooled.wrappedBuffer(new byte[PIECE_BYTES]));

@@ -91,7 +91,7 @@ class ReplicaConnectionTest {
   }
 
   @Test
-  void aReplicaThatConnectsAnewReplacesItsEarlierConnection() {
+  void aReconnectingReplicaReplacesItsEarlierConnection() {
     ShardRig.Connection[] links = {operator, rig.connect()};
     for (ShardRig.Connection link : links) {
       assertThat(linkedSessions()).contains(2L).hasSize(link == operator ? 1 : 2);

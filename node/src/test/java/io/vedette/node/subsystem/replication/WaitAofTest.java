@@ -45,7 +45,7 @@ class WaitAofTest {
   }
 
   @Test
-  void aTimeoutTellsBothCounts() {
+  void aTimeoutReturnsBothCounts() {
     client.send("SET a 1");
     disk.durable = rig.log.offset();
     assertThat(client.send("WAITAOF 0 1 1000")).isEmpty();
@@ -65,7 +65,7 @@ class WaitAofTest {
   }
 
   @Test
-  void oneTimerIsEnoughForAllWhoWait() {
+  void allWaitersShareOneTimer() {
     client.send("SET a 1");
     rig.asked.clear();
     for (int i = 0; i < 3; i++) {
@@ -83,7 +83,7 @@ class WaitAofTest {
   }
 
   @Test
-  void aReplicaTellsOfEveryFsyncUntilAllThatWasAskedForIsDone() {
+  void aReplicaReportsEveryFsyncUpToTheRequestedOffset() {
     rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
     ReplicaRole following = rig.replication.replicaRole();
     following.onLink(
@@ -139,7 +139,7 @@ class WaitAofTest {
   }
 
   @Test
-  void aReplicaMayTakeBackWhatItSaidOfItsDisk() {
+  void aReplicaMayRetractItsFsyncedOffset() {
     ReplicaProgress replica = new ReplicaProgress(1, "127.0.0.1", 0);
     replica.startPartialResync(rig.log.read(0), 0);
     replica.acknowledged(new ReplicaAck(1, 90, 80), 100, 1);

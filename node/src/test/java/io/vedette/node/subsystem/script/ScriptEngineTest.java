@@ -127,7 +127,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void aPushServesWhoWaitsBehindTheScript() {
+  void aPushServesBlockedClientsAfterTheScript() {
     ShardRig.Connection waiting = rig.connect();
     assertThat(waiting.send("BLPOP list 0")).isEmpty();
     assertThat(eval("redis.call('rpush', 'list', 'x') return redis.call('llen', 'list')"))
@@ -216,7 +216,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void inAScriptNobodyWaits() {
+  void commandsInAScriptDoNotBlock() {
     client.send("RPUSH list a b");
     assertThat(eval("return redis.call('blpop', KEYS[1], 0)", "list")).isEqualTo("*2 $4 list $1 a");
     assertThat(eval("return redis.call('bzpopmin', KEYS[1], 0)", "none")).isEqualTo("$-1");
@@ -265,7 +265,7 @@ class ScriptEngineTest {
 
   /** The proxy retries the script with all keys, so this attempt must have no visible effect. */
   @Test
-  void aProxyHearsWhichKeysAScriptLacks() {
+  void missingScriptKeysAreReportedToTheProxy() {
     rig.state.foreignSlot = Slots.slotOf("far".getBytes(StandardCharsets.US_ASCII));
     ShardRig.Connection proxy = rig.connect();
     proxy.client.session().proxy(new ProxySocket("p"));

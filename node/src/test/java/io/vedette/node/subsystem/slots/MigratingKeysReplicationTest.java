@@ -194,7 +194,7 @@ class MigratingKeysReplicationTest {
   }
 
   @Test
-  void whoWaitsForAKeyIsToldThatItHasLeft() {
+  void aBlockedClientIsNotifiedWhenItsKeyMoves() {
     rig.leaving();
     Connection staying = rig.shard.connect();
     client.send("BLPOP " + in(0) + " 0");
@@ -223,7 +223,7 @@ class MigratingKeysReplicationTest {
   }
 
   @Test
-  void whoKeepsCopiesDropsThem() {
+  void clientSideCachesAreInvalidated() {
     rig.leaving();
     client.send("HELLO 3");
     client.send("CLIENT TRACKING ON");

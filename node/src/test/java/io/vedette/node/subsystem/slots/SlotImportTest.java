@@ -262,7 +262,7 @@ class SlotImportTest {
   }
 
   @Test
-  void nothingBeginsAnewWhileSlotsChangeHands() {
+  void nothingRestartsDuringASlotHandover() {
     assertThat(copying.promise(HISTORY, 101, 7)).isFalse();
     assertThat(copying.promise(HISTORY, 100, 7)).isTrue();
     copying.onFlushed();

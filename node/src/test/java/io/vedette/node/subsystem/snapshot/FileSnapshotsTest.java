@@ -236,7 +236,7 @@ class FileSnapshotsTest {
   }
 
   @Test
-  void anAbortTellsTheReasonAndRemovesTheFile() throws Exception {
+  void anAbortReportsTheReasonAndRemovesTheFile() throws Exception {
     fill(3_000, 300);
     begin();
     disk.slice();

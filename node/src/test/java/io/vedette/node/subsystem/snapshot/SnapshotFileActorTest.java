@@ -26,7 +26,7 @@ class SnapshotFileActorTest {
 
   /** An error that escapes from an actor would terminate the process. */
   @Test
-  void soIsAnError() {
+  void anErrorIsReportedAsAFailure() {
     SnapshotFileWriter writer =
         new SnapshotFileWriter(
             directory.resolve("dump.rdb"),
@@ -51,7 +51,7 @@ class SnapshotFileActorTest {
   }
 
   @Test
-  void whateverGoesWrongIsToldAndLeavesNoFile() {
+  void everyFailureIsReportedAndLeavesNoFile() {
     Path target = directory.resolve("dump.rdb");
     Path temporary = directory.resolve("temp-1-1.rdb");
     SnapshotFileWriter writer = new SnapshotFileWriter(target, temporary, SnapshotSettings.DEFAULT);

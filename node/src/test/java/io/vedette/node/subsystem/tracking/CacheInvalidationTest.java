@@ -34,7 +34,7 @@ class CacheInvalidationTest {
   }
 
   @Test
-  void aChangeIsToldOnceUntilTheKeyIsReadAgain() {
+  void aKeyIsInvalidatedOnceUntilItIsReadAgain() {
     reads("CLIENT TRACKING ON", "GET k");
     assertThat(heardAfter("SET k 1")).isEqualTo(OF_K);
     assertThat(heardAfter("SET k 2")).isEmpty();
@@ -43,7 +43,7 @@ class CacheInvalidationTest {
   }
 
   @Test
-  void noLoopSparesWhoChangedIt() {
+  void noLoopSkipsTheWriter() {
     reads("CLIENT TRACKING ON NOLOOP", "GET k");
     assertThat(reader.send("SET k 3")).isEqualTo("+OK");
     reads("GET k");
@@ -65,7 +65,7 @@ class CacheInvalidationTest {
   }
 
   @Test
-  void expiryAndFlushingAreTold() {
+  void expiryAndFlushingInvalidateKeys() {
     reads("CLIENT TRACKING ON");
     writer.send("SET k 1 PX 10");
     reads("GET k");
@@ -88,7 +88,7 @@ class CacheInvalidationTest {
 
   /** The redirect target's connection is still open, because its last reply is not sent yet. */
   @Test
-  void anEarThatSaidQuitIsGone() {
+  void quitBreaksARedirect() {
     ShardRig.Connection ear = rig.connect();
     ear.closesLate = true;
     reads("CLIENT TRACKING ON REDIRECT 3", "GET k");
@@ -97,7 +97,7 @@ class CacheInvalidationTest {
   }
 
   @Test
-  void aRedirectedClientHearsThatItsEarIsGone() {
+  void aClientIsNotifiedOfItsBrokenRedirect() {
     ShardRig.Connection ear = rig.connect();
     ear.send("SUBSCRIBE __redis__:invalidate");
     reads("CLIENT TRACKING ON REDIRECT 3", "GET k", "GET l");
@@ -109,7 +109,7 @@ class CacheInvalidationTest {
   }
 
   @Test
-  void ofTooManyKeysSomeAreForgottenAndTold() throws InvalidValueException {
+  void excessTrackedKeysAreInvalidated() throws InvalidValueException {
     rig.config.change(List.of("tracking-table-max-keys", "3"), false);
     reads("CLIENT TRACKING ON", "MGET a b c");
     assertThat(reader.send("GET d")).startsWith("_ >2 $10 invalidate *1 $1 ");
@@ -117,7 +117,7 @@ class CacheInvalidationTest {
   }
 
   @Test
-  void nothingIsKeptForWhoDoesNotTrack() {
+  void nothingIsKeptWithoutTracking() {
     reads("CLIENT TRACKING ON", "GET k", "CLIENT TRACKING OFF");
     assertThat(heardAfter("SET k 1")).isEmpty();
     assertThat(trackedKeys()).isEqualTo(0L);

@@ -218,7 +218,7 @@ class CrossShardSimTest {
   /** Each client increments by read-modify-write, and no increment may be lost. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void whoWatchesLosesNoUpdate(long seed) {
+  void watchPreventsLostUpdates(long seed) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 2);
     for (String key : List.of("k1", "k2", "k3")) {
@@ -355,7 +355,7 @@ class CrossShardSimTest {
 
   /** The first EXEC aborts as if a watched key had changed. The retry succeeds. */
   @Test
-  void whoWatchesMayHaveScriptsBuildTheirKeys() {
+  void watchWorksWithUndeclaredScriptKeys() {
     ShardsRig sim = new ShardsRig(new Random(5), 3, 1);
     ProxyHarness.FakeClient client = sim.proxies.getFirst().client();
     String script = "EVAL for\ti=0,4\tdo\tredis.call('incr','c'..i)end\treturn(5) 0";

@@ -183,7 +183,7 @@ final class ShardsRig {
   }
 
   private void serve(FakeLink link) {
-    if (link.shakesAgain && !link.ready) {
+    if (link.isRepeatingHandshake && !link.ready) {
       greet(wires.get(link).end);
       link.accept();
       return;

@@ -73,7 +73,7 @@ public final class SubscriberIndex<S> {
   }
 
   /** Whether there are no channel or pattern subscribers. Shard channels do not count. */
-  public boolean isDeaf() {
+  public boolean hasNoListeners() {
     return byKind.get(ChannelKind.CHANNEL).isEmpty() && byKind.get(ChannelKind.PATTERN).isEmpty();
   }
 

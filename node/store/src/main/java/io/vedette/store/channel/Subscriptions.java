@@ -83,7 +83,7 @@ public final class Subscriptions {
   }
 
   /** Whether the user lacks permission for any of these subscriptions. */
-  public boolean overhears(User user) {
+  public boolean hasForbiddenChannel(User user) {
     for (ChannelKind kind : ChannelKind.values()) {
       for (ChannelName name : names(kind)) {
         String channel = new String(name.bytes(), StandardCharsets.ISO_8859_1);

@@ -211,8 +211,8 @@ public final class Execution {
    * Returns the Unix time in microseconds for TIME. It is constant within a script or transaction.
    */
   public long nowMicros(LongSupplier clock) {
-    boolean standsStill = (scripted || !mayBlock) && frozenMicros > 0;
-    frozenMicros = standsStill ? frozenMicros : clock.getAsLong();
+    boolean isTimeFrozen = (scripted || !mayBlock) && frozenMicros > 0;
+    frozenMicros = isTimeFrozen ? frozenMicros : clock.getAsLong();
     return frozenMicros;
   }
 
@@ -302,7 +302,7 @@ public final class Execution {
    * Like {@link #putBack}, after elements were removed. Also emits the event, and {@code del} if
    * the value is now empty.
    */
-  public void putBackLess(int argument, Value value, EventClass ofClass, String event) {
+  public void putBackAfterRemoval(int argument, Value value, EventClass ofClass, String event) {
     boolean isEmpty = value.elements() == 0;
     putBack(argument, value);
     notify(ofClass, event, argument);
@@ -330,8 +330,8 @@ public final class Execution {
    * Like {@link #putBack} for a value from {@link #findForWrite} that is not packed, but does not
    * notify watchers or blocked clients.
    */
-  public void putBackUnnoticed(int argument) {
-    db().putBackUnnoticed(bytes(), offset(argument), length(argument));
+  public void putBackSilently(int argument) {
+    db().putBackSilently(bytes(), offset(argument), length(argument));
   }
 
   /** Returns the size limits up to which values use a packed encoding. */

@@ -28,7 +28,7 @@ public final class ProxySocket {
   private boolean broken;
   private boolean former;
   private long waitId = NO_WAIT;
-  private boolean hearsOfPolicies;
+  private boolean subscribeToPolicies;
   private boolean retriesLockedKeys;
   private boolean wantsReadSettings;
   private boolean wantsOutputLimits;
@@ -59,12 +59,12 @@ public final class ProxySocket {
   }
 
   /** Subscribes the proxy to changes of the users' confirmation policies. */
-  public void hearsOfPolicies() {
-    hearsOfPolicies = true;
+  public void subscribeToPolicies() {
+    subscribeToPolicies = true;
   }
 
   public boolean wantsPolicyUpdates() {
-    return hearsOfPolicies;
+    return subscribeToPolicies;
   }
 
   public void subscribeToReadSettings() {
@@ -164,12 +164,12 @@ public final class ProxySocket {
   }
 
   /** Whether the copy was demoted after the handshake, which discards the connection's waits. */
-  public boolean isFormer() {
+  public boolean wasDemoted() {
     return former;
   }
 
   /** Whether the command must wait for a handshake. */
-  public boolean mustShakeHands(CommandSpec spec) {
+  public boolean needsHandshake(CommandSpec spec) {
     return broken && !spec.name().equals(HANDSHAKE);
   }
 

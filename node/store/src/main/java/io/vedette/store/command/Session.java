@@ -285,7 +285,7 @@ public final class Session extends ClientState {
 
   @Override
   protected boolean hasForbiddenSubscription(User user) {
-    return subscriptions.overhears(user);
+    return subscriptions.hasForbiddenChannel(user);
   }
 
   @Override

@@ -56,13 +56,13 @@ public final class KeyCommands {
 
   private static void touch(Execution x) {
     // TOUCH updates the access time even with CLIENT NO-TOUCH.
-    x.keyspace().notesAccess(true);
+    x.keyspace().recordsAccess(true);
     int found = 0;
     for (int i = 1; i < x.argumentCount(); i++) {
       found += x.db().find(x.bytes(), x.offset(i), x.length(i)) != null ? 1 : 0;
     }
     x.reply().integer(found);
-    x.keyspace().notesAccess(x.session().touchesKeys());
+    x.keyspace().recordsAccess(x.session().touchesKeys());
   }
 
   private static void delete(Execution x) {

@@ -40,7 +40,7 @@ final class ObjectCommands {
       return;
     }
     AccessClock clock = x.keyspace().accessClock();
-    if (clock.countsUses()) {
+    if (clock.usesLfu()) {
       throw new CommandError(
           "ERR An LFU maxmemory policy is selected, idle time not tracked." + ADJUSTS);
     }
@@ -54,7 +54,7 @@ final class ObjectCommands {
       return;
     }
     AccessClock clock = x.keyspace().accessClock();
-    if (!clock.countsUses()) {
+    if (!clock.usesLfu()) {
       throw new CommandError(
           "ERR An LFU maxmemory policy is not selected, access frequency not tracked." + ADJUSTS);
     }

@@ -19,7 +19,7 @@ public final class AccessClock {
   private static final int INITIAL_COUNT = 5;
 
   private final RandomGenerator random;
-  private boolean countsUses;
+  private boolean usesLfu;
   private int logFactor = 10;
   private int decayMinutes = 1;
   private int seconds;
@@ -38,12 +38,12 @@ public final class AccessClock {
   }
 
   /** Selects LFU if true, and LRU otherwise. */
-  public void countsUses(boolean now) {
-    countsUses = now;
+  public void usesLfu(boolean now) {
+    usesLfu = now;
   }
 
-  public boolean countsUses() {
-    return countsUses;
+  public boolean usesLfu() {
+    return usesLfu;
   }
 
   /** Sets {@code lfu-log-factor}. A higher factor makes the counter grow more slowly. */
@@ -58,12 +58,12 @@ public final class AccessClock {
 
   /** Returns the access data for a new entry. */
   int fresh() {
-    return countsUses ? minutes << 8 | INITIAL_COUNT : seconds;
+    return usesLfu ? minutes << 8 | INITIAL_COUNT : seconds;
   }
 
   /** Returns the updated access data after an access. */
   int used(int before) {
-    return countsUses ? minutes << 8 | counted(decayed(before)) : seconds;
+    return usesLfu ? minutes << 8 | counted(decayed(before)) : seconds;
   }
 
   private int counted(int count) {

@@ -147,13 +147,13 @@ public final class ActiveExpiry {
     }
     boolean more = false;
     for (Object entry : partlyDue) {
-      more |= expireParts(current, entry);
+      more |= expireFields(current, entry);
     }
     return more;
   }
 
   /** Deletes some of a value's expired fields; returns whether more remain. */
-  private boolean expireParts(Database current, Object entry) {
+  private boolean expireFields(Database current, Object entry) {
     long hash = Entry.hash(current.table().seed, entry);
     Segment home = current.table().segmentOf(hash);
     PartlyExpiring value = FieldExpiryPolicy.of(entry);

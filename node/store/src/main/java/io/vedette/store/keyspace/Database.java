@@ -164,7 +164,7 @@ public final class Database {
     if (entry instanceof ObjectEntry object) {
       table.reaccount(object);
     }
-    if (!watched.isDeaf()) {
+    if (!watched.hasNoListeners()) {
       watched.touch(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry), false);
     }
   }
@@ -307,7 +307,7 @@ public final class Database {
    * Like {@link #putBack} for a value that is not packed, but does not notify watchers or blocked
    * clients.
    */
-  public void putBackUnnoticed(byte[] key, int offset, int length) {
+  public void putBackSilently(byte[] key, int offset, int length) {
     table.reaccount((ObjectEntry) table.get(key, offset, length));
   }
 
@@ -481,7 +481,7 @@ public final class Database {
   }
 
   private void touch(byte[] key, int offset, int length, boolean deleted) {
-    if (!watched.isDeaf()) {
+    if (!watched.hasNoListeners()) {
       watched.touch(key, offset, length, deleted);
     }
   }

@@ -18,7 +18,7 @@ final class EntryTable {
   static final int MERGE_BELOW = Segment.MAX_ENTRIES / 4;
 
   /** The target mean of entries per segment, low enough that few segments split. */
-  private static final long USUAL_ENTRIES = 380;
+  private static final long TARGET_SEGMENT_ENTRIES = 380;
 
   private static final int MAX_INITIAL_DEPTH = 24;
 
@@ -75,7 +75,7 @@ final class EntryTable {
   /** Creates a table that holds this many entries with few or no splits. */
   static EntryTable withCapacity(long entries, long seed) {
     int depth = 0;
-    while (depth < MAX_INITIAL_DEPTH && (USUAL_ENTRIES << depth) < entries) {
+    while (depth < MAX_INITIAL_DEPTH && (TARGET_SEGMENT_ENTRIES << depth) < entries) {
       depth++;
     }
     return new EntryTable(depth, seed);
@@ -214,7 +214,7 @@ final class EntryTable {
     beforeChange(segment, slot);
     Object old = segment.slots[slot];
     onExpiryChange(segment, Entry.expiresAtMs(old), Entry.expiresAtMs(entry));
-    partsChange(segment, old, entry);
+    updateFieldExpiryCounts(segment, old, entry);
     discount(old);
     account(entry);
     segment.slots[slot] = entry;
@@ -239,7 +239,7 @@ final class EntryTable {
   }
 
   /** Updates the counts of values with expiring fields. Either entry may be null. */
-  private void partsChange(Segment segment, Object from, Object to) {
+  private void updateFieldExpiryCounts(Segment segment, Object from, Object to) {
     if (FieldExpiryPolicy.of(from) != null) {
       segment.partlyExpiring--;
       partlyExpiring--;
@@ -257,7 +257,7 @@ final class EntryTable {
     beforeChange(segment, slot);
     Object entry = segment.slots[slot];
     onExpiryChange(segment, Entry.expiresAtMs(entry), Database.NO_EXPIRY);
-    partsChange(segment, entry, null);
+    updateFieldExpiryCounts(segment, entry, null);
     discount(entry);
     segment.removeAt(slot);
     size--;

@@ -54,7 +54,7 @@ public final class Eviction {
   public void policy(EvictionPolicy now) {
     policy = now;
     pool.clear();
-    keyspace.accessClock().countsUses(now.countsUses());
+    keyspace.accessClock().usesLfu(now.usesLfu());
   }
 
   public EvictionPolicy policy() {

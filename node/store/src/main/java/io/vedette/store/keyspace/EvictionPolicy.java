@@ -30,7 +30,7 @@ public enum EvictionPolicy {
   }
 
   /** Whether this is an LFU policy. */
-  public boolean countsUses() {
+  public boolean usesLfu() {
     return order == Order.RARE;
   }
 }

@@ -43,7 +43,7 @@ public final class Keyspace {
   private final List<ChangeListener> changeListeners = new ArrayList<>(2);
   private ChangeListener changeListener;
   private ExpiryPolicy expiryPolicy = ExpiryPolicy.DELETE;
-  private long sparesUntilMs;
+  private long expirySuspendedUntilMs;
   private long nowMs;
 
   /** One more than the highest database number that was ever used. */
@@ -51,7 +51,7 @@ public final class Keyspace {
 
   private long exchanges;
   private Consumer<int[]> replacementListener = _ -> {};
-  private boolean notesAccess = true;
+  private boolean recordsAccess = true;
   private boolean activeExpiryEnabled = true;
   private BooleanSupplier hidesExpired = () -> false;
   private SnapshotCursor snapshot;
@@ -167,8 +167,8 @@ public final class Keyspace {
   }
 
   /** Sets whether lookups update a key's LRU or LFU data. The default is true. */
-  public void notesAccess(boolean now) {
-    notesAccess = now;
+  public void recordsAccess(boolean now) {
+    recordsAccess = now;
   }
 
   /** Whether expired keys are deleted in the background, without being accessed. */
@@ -181,7 +181,7 @@ public final class Keyspace {
   }
 
   public void noteAccess(Object entry) {
-    if (notesAccess) {
+    if (recordsAccess) {
       Entry.setAccessClock(entry, accessClock.used(Entry.accessClock(entry)));
     }
   }
@@ -296,12 +296,12 @@ public final class Keyspace {
   }
 
   private boolean spares() {
-    return nowMs < sparesUntilMs && expiryPolicy == ExpiryPolicy.DELETE;
+    return nowMs < expirySuspendedUntilMs && expiryPolicy == ExpiryPolicy.DELETE;
   }
 
   /** Suspends the expiry of keys and fields on a master until this Unix time. */
   public void suspendExpiryUntil(long unixMs) {
-    sparesUntilMs = unixMs;
+    expirySuspendedUntilMs = unixMs;
   }
 
   /** Whether keys past their expiry time are currently treated as missing. */

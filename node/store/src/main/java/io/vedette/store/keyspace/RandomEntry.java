@@ -33,7 +33,7 @@ final class RandomEntry {
     }
     // On a replica that holds nothing but expired keys, one of those is the answer, as in Redis.
     boolean onlyHidden = hidden != null && keyspace.expiryPolicy() == ExpiryPolicy.HIDE;
-    return onlyHidden ? hidden : firstLiving(database, keyspace);
+    return onlyHidden ? hidden : firstLiveEntry(database, keyspace);
   }
 
   /** Returns a uniformly random entry. The table must not be empty. */
@@ -71,7 +71,7 @@ final class RandomEntry {
   }
 
   /** The fallback when most keys are expired or belong to another shard. */
-  private static Object firstLiving(Database database, Keyspace keyspace) {
+  private static Object firstLiveEntry(Database database, Keyspace keyspace) {
     EntryTable table = database.table();
     for (Segment segment = table.first(); segment != null; segment = table.after(segment)) {
       for (Object entry : segment.slots) {

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  */
 public final class SlotMemoryEstimator {
   /** Each new scan reduces the weight of earlier results to a quarter. */
-  private static final int FADES_BITS = 2;
+  private static final int DECAY_BITS = 2;
 
   private final Keyspace keyspace;
   private final long[] seen = new long[SlotRange.SLOTS];
@@ -34,7 +34,7 @@ public final class SlotMemoryEstimator {
     if (database == 0 && prefix == 0) {
       total = 0;
       for (int slot = 0; slot < seen.length; slot++) {
-        seen[slot] >>= FADES_BITS;
+        seen[slot] >>= DECAY_BITS;
         total += seen[slot];
       }
     }

@@ -29,7 +29,7 @@ public final class WatchIndex {
   }
 
   /** Whether there are no watchers and no listener. */
-  boolean isDeaf() {
+  boolean hasNoListeners() {
     return deaf;
   }
 

@@ -22,17 +22,17 @@ class ProxySocketTest {
 
   @Test
   void aMasterThatIsAppointedAnewIsGreetedFirst() {
-    assertThat(proxy.mustShakeHands(spec("get"))).isFalse();
+    assertThat(proxy.needsHandshake(spec("get"))).isFalse();
     proxy.onReappointed();
-    assertThat(proxy.mustShakeHands(spec("get"))).isTrue();
-    assertThat(proxy.mustShakeHands(handshake())).isFalse();
-    assertThat(proxy.isFormer()).isFalse();
+    assertThat(proxy.needsHandshake(spec("get"))).isTrue();
+    assertThat(proxy.needsHandshake(handshake())).isFalse();
+    assertThat(proxy.wasDemoted()).isFalse();
   }
 
   @Test
   void aMasterThatWasDemotedHasForgottenTheConnection() {
     proxy.onDemoted();
-    assertThat(proxy.mustShakeHands(spec("get"))).isTrue();
-    assertThat(proxy.isFormer()).isTrue();
+    assertThat(proxy.needsHandshake(spec("get"))).isTrue();
+    assertThat(proxy.wasDemoted()).isTrue();
   }
 }

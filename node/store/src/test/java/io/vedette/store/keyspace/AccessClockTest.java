@@ -19,7 +19,7 @@ class AccessClockTest {
 
   @BeforeEach
   void countUses() {
-    clock.countsUses(true);
+    clock.usesLfu(true);
     set(database, "k", "v");
   }
 

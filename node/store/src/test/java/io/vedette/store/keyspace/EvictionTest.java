@@ -108,7 +108,7 @@ class EvictionTest {
   }
 
   @Test
-  void whoExpiresSoonestGoesFirst() {
+  void evictsTheKeyThatExpiresSoonest() {
     eviction.policy(EvictionPolicy.VOLATILE_TTL);
     eviction.samples(64);
     set(database, "stays", "v");
@@ -123,7 +123,7 @@ class EvictionTest {
   }
 
   @Test
-  void whoWasUsedSinceItBecameACandidateStays() {
+  void keepsACandidateThatWasAccessed() {
     eviction.policy(EvictionPolicy.ALLKEYS_LRU);
     for (int i = 0; i < 5; i++) {
       set(database, "k" + i, "v");

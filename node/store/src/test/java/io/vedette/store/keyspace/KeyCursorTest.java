@@ -18,7 +18,7 @@ class KeyCursorTest {
   }
 
   @Property
-  void whatIsGivenOutSaysTheSameInFewDigits(
+  void aCompactCursorIsShortAndEquivalent(
       @ForAll long hash,
       @ForAll @IntRange(max = 24) int depth,
       @ForAll @IntRange(max = 511) int home) {
@@ -49,8 +49,7 @@ class KeyCursorTest {
   }
 
   @Property
-  void whoKnowsOnlyTheWideFormLeavesNothingOut(
-      @ForAll long hash, @ForAll @IntRange(max = 24) int depth) {
+  void aWideOnlyReaderSkipsNoKeys(@ForAll long hash, @ForAll @IntRange(max = 24) int depth) {
     long prefix = prefix(hash, depth);
     long given = KeyCursor.compact(wide(prefix, depth, 5));
     long understood = given >>> KeyCursor.DEPTH_BITS + KeyCursor.HOME_BITS;
@@ -62,7 +61,7 @@ class KeyCursorTest {
   }
 
   @Test
-  void whatIsShortIsLeftAsItIs() {
+  void aShortCursorIsUnchanged() {
     for (long cursor : new long[] {0, 5, 31L << KeyCursor.HOME_BITS, (1L << 39) - 1025, -1}) {
       assertThat(KeyCursor.wide(cursor)).isEqualTo(cursor);
       assertThat(KeyCursor.compact(cursor)).isEqualTo(cursor);

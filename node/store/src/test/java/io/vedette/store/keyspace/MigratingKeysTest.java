@@ -78,7 +78,7 @@ class MigratingKeysTest {
   }
 
   @Test
-  void dataThatWereAdoptedAreCountedAnew() {
+  void adoptedDataIsRecounted() {
     keyspace.migration().set(new MigratingKeys(SOME, Fate.ARRIVING));
     Keyspace loaded = Keys.keyspace();
     for (int i = 0; i < 1000; i++) {

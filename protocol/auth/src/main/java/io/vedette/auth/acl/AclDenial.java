@@ -28,7 +28,7 @@ public record AclDenial(Reason reason, CommandSpec spec, String object, int argu
   }
 
   /** Whether this denial comes from a later check than the other, and so is more relevant. */
-  boolean isNearerThan(AclDenial other) {
+  boolean isMoreRelevantThan(AclDenial other) {
     int byReason = reason.compareTo(other.reason);
     return byReason > 0 || byReason == 0 && argument > other.argument;
   }

@@ -55,7 +55,7 @@ public record User(
       if (denial == null) {
         return null;
       }
-      if (nearest == null || denial.isNearerThan(nearest)) {
+      if (nearest == null || denial.isMoreRelevantThan(nearest)) {
         nearest = denial;
       }
     }

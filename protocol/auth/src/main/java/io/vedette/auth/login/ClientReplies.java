@@ -26,7 +26,7 @@ public final class ClientReplies {
           "setname");
 
   /** The CLIENT CONFIRM value that selects the policy of the user or the database. */
-  private static final String OTHERS_CHOICE = "default";
+  private static final String DEFAULT_POLICY = "default";
 
   /** The address formats that clients can request. All work, because addresses never change. */
   private static final List<String> ENDPOINT_TYPES =
@@ -89,18 +89,18 @@ public final class ClientReplies {
       throw x.subcommandSyntax();
     }
     if (x.argumentCount() == 2) {
-      x.reply().bulk(me.confirmedBy() == null ? OTHERS_CHOICE : me.confirmedBy().word());
+      x.reply().bulk(me.confirmedBy() == null ? DEFAULT_POLICY : me.confirmedBy().word());
       return;
     }
     choose.accept(
-        x.is(2, OTHERS_CHOICE)
+        x.is(2, DEFAULT_POLICY)
             ? null
             : ConfirmPolicy.of(x.text(2))
                 .orElseThrow(
                     () ->
                         new ErrorReply(
                             "ERR CLIENT CONFIRM argument must be one of the following: "
-                                + OTHERS_CHOICE
+                                + DEFAULT_POLICY
                                 + ", "
                                 + ConfirmPolicy.words())));
     x.reply().ok();

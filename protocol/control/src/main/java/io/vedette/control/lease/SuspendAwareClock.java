@@ -14,13 +14,13 @@ import java.util.function.LongSupplier;
  */
 public final class SuspendAwareClock {
   /** A smaller forward jump counts as a clock correction or a delayed read, not a suspend. */
-  static final int SLEPT_MS = 50;
+  static final int MIN_SUSPEND_MS = 50;
 
   /** The drift between the clocks above which the recorded offset is updated. */
-  private static final int NOTED_MS = 5;
+  private static final int DRIFT_TOLERANCE_MS = 5;
 
   /** Two clock reads within this time count as simultaneous. */
-  private static final int AT_ONCE_MS = 1;
+  private static final int MAX_READ_GAP_MS = 1;
 
   private final LongSupplier monotonicMs;
   private final LongSupplier wallMs;
@@ -39,7 +39,7 @@ public final class SuspendAwareClock {
   /** Returns monotonic milliseconds since an arbitrary origin. */
   public long nowMs() {
     long now = monotonicMs.getAsLong();
-    if (Math.abs(wallMs.getAsLong() - now - aheadMs) > NOTED_MS) {
+    if (Math.abs(wallMs.getAsLong() - now - aheadMs) > DRIFT_TOLERANCE_MS) {
       follow();
     }
     return now + sleptMs;
@@ -52,7 +52,7 @@ public final class SuspendAwareClock {
 
   private synchronized void follow() {
     long ahead = aheadNow();
-    if (ahead - aheadMs >= SLEPT_MS) {
+    if (ahead - aheadMs >= MIN_SUSPEND_MS) {
       sleptMs += ahead - aheadMs;
     }
     aheadMs = ahead;
@@ -65,7 +65,7 @@ public final class SuspendAwareClock {
     do {
       before = monotonicMs.getAsLong();
       wall = wallMs.getAsLong();
-    } while (monotonicMs.getAsLong() - before > AT_ONCE_MS);
+    } while (monotonicMs.getAsLong() - before > MAX_READ_GAP_MS);
     return wall - before;
   }
 }

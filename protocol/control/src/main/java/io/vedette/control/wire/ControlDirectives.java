@@ -32,7 +32,7 @@ public final class ControlDirectives {
   public static final Directive<String> STANDALONE_ZONE = Directive.text(ZONE.name(), "");
 
   /** The default control ports of nodes, sentinels and proxies. */
-  public static final List<Integer> USUAL_PORTS = List.of(17_000, 36_379, 16_379);
+  public static final List<Integer> DEFAULT_CONTROL_PORTS = List.of(17_000, 36_379, 16_379);
 
   private ControlDirectives() {}
 

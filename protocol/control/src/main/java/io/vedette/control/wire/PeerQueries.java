@@ -74,7 +74,8 @@ public final class PeerQueries {
    *
    * @param answer called on the transport's thread; a failure is sent to the peer
    */
-  public void registerGuestHandler(String subject, Supplier<CompletionStage<String>> answer) {
+  public void registerConfidentialHandler(
+      String subject, Supplier<CompletionStage<String>> answer) {
     confidential.put(subject, answer);
   }
 

@@ -132,7 +132,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void whatALaterReleaseAddsIsPassedOver() {
+  void fieldsOfLaterReleasesAreIgnored() {
     for (ControlMessage message : new Samples(3).all()) {
       byte[] bytes = MessageCodec.encode(message);
       assertThat(MessageCodec.decode(Arrays.copyOf(bytes, bytes.length + 7))).isEqualTo(message);

@@ -180,7 +180,7 @@ class ControlPortTest {
   }
 
   @Test
-  void aMemberIsHeardAndBothProveThemselves() throws Exception {
+  void membersAuthenticateEachOther() throws Exception {
     Line line = new Line(members).greet(members);
     line.frame(ControlFrames.message(Role.SENTINEL, MESSAGE)).frame(ControlFrames.ping());
     assertThat(heard).containsExactly("10.0.0.2:7000 2", "SENTINEL TopologyUpdate");
@@ -199,13 +199,13 @@ class ControlPortTest {
 
   /** A takeover requires a local process with the same configuration. */
   @Test
-  void nobodyElseTakesTheProcessesPlace() throws Exception {
+  void rejectsATakeoverByAnotherProcess() throws Exception {
     new Line(members).greet(members).frame(ControlFrames.takeover(1, ""));
     assertThat(heard).containsExactly("10.0.0.2:7000 2");
   }
 
   @Test
-  void whoeverCannotProveTheSecretIsRefusedWithoutEffect() throws Exception {
+  void aPeerWithoutTheSecretIsRefusedWithoutEffect() throws Exception {
     for (PeerAuthentication stranger :
         List.of(admission("db", false, OTHER_SECRET), admission("other", true, SECRET))) {
       assertThat(new Line(members).greet(stranger).isOpen()).isFalse();
@@ -291,7 +291,7 @@ class ControlPortTest {
   }
 
   @Test
-  void anOpenPortHearsThoseWithoutASecretToo() throws Exception {
+  void anOpenPortAdmitsPeersWithoutASecret() throws Exception {
     PeerAuthentication open = admission("db", true, SECRET);
     new Line(open).greetUnencrypted().frame(ControlFrames.message(Role.SENTINEL, MESSAGE));
     new Line(open).greet(members);

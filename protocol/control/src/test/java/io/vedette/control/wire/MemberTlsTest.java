@@ -47,7 +47,7 @@ class MemberTlsTest {
   }
 
   @Test
-  void whoeverKnowsTheSecretIsBelieved() throws Exception {
+  void trustsAPeerWithTheSecret() throws Exception {
     meet(tls(file(SECRET)), tls(file(SECRET)));
   }
 
@@ -58,7 +58,7 @@ class MemberTlsTest {
   }
 
   @Test
-  void nobodyElseIs() throws Exception {
+  void rejectsAPeerWithoutTheSecret() throws Exception {
     MemberTls member = tls(file(SECRET));
     MemberTls stranger = tls(file(OTHER_SECRET));
     assertThatThrownBy(() -> meet(stranger, member)).isInstanceOf(SSLException.class);
@@ -70,7 +70,7 @@ class MemberTlsTest {
   @Test
   void aCallerWithoutACertificateIsRefused() throws Exception {
     SSLContext anybody = SSLContext.getInstance("TLS");
-    anybody.init(null, new TrustManager[] {new Credulous()}, null);
+    anybody.init(null, new TrustManager[] {new TrustAllManager()}, null);
     SSLEngine caller = anybody.createSSLEngine();
     caller.setUseClientMode(true);
     assertThatThrownBy(() -> meet(caller, tls(file(SECRET)).engine(false)))
@@ -153,7 +153,7 @@ class MemberTlsTest {
   }
 
   /** Trusts every certificate. */
-  private static final class Credulous implements X509TrustManager {
+  private static final class TrustAllManager implements X509TrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) {}
 

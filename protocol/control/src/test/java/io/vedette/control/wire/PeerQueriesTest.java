@@ -37,7 +37,7 @@ class PeerQueriesTest {
   }
 
   @Test
-  void anAnswerComesBackToWhoeverAsked() {
+  void aReplyReachesTheRequester() {
     asked.answer("greeting", name -> CompletableFuture.completedFuture("hello " + name));
     CompletableFuture<String> ada = asking.ask(THERE, "greeting", "ada");
     CompletableFuture<String> bob = asking.ask(THERE, "greeting", "bob");
@@ -46,7 +46,7 @@ class PeerQueriesTest {
   }
 
   @Test
-  void whatFailsThereFailsHereWithItsReason() {
+  void aRemoteFailureIsPropagatedWithItsReason() {
     asked.answer(
         "trouble",
         _ -> {

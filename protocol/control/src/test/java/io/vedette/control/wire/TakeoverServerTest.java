@@ -69,7 +69,7 @@ class TakeoverServerTest {
   }
 
   @Test
-  void nobodyIsReplacedWhereNobodyIsOrWhoDoesNotAgree() throws Exception {
+  void aTakeoverNeedsARunningProcessThatAllowsIt() throws Exception {
     PeerAuthentication admission = admission(false);
     assertThat(TakeoverClient.replace(control, BIND, admission, "door", successor.pid())).isEmpty();
     try (ControlTransport old = ControlTransport.open(control, BIND, 1, admission)) {

@@ -72,7 +72,7 @@ class DashboardTest {
   }
 
   @Test
-  void whoeverReadsSeesFiguresAndNoCommands() {
+  void readersSeeStatisticsButNoCommands() {
     assertThat(text(ask("/cluster.json", Optional.empty())))
         .contains("at=proxy-1", "user=,", "mayHandOver=false", "maySeeCommands=false");
     assertThat(ask("/slow.json", Optional.empty()).status()).isEqualTo(403);

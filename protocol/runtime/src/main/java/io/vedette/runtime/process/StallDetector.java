@@ -58,7 +58,7 @@ final class StallDetector {
   }
 
   /** Whether the thread is considered permanently blocked or in an infinite loop. */
-  boolean isHopeless() {
+  boolean isHung() {
     return stillMs >= HUNG_MS || lateMs >= ENDLESS_MS;
   }
 }

@@ -53,7 +53,7 @@ public final class Watchdog {
   private static final long UNKNOWN = Long.MAX_VALUE;
 
   /** How long to wait for the final log message before exiting. */
-  private static final int LAST_WORDS_MS = 2_000;
+  private static final int EXIT_LOG_TIMEOUT_MS = 2_000;
 
   /** Logs on a separate thread, because logging or taking a stack trace can hang too. */
   private final ExecutorService teller =
@@ -78,15 +78,16 @@ public final class Watchdog {
   public void watch(List<? extends Executor> threads, Exit exit) {
     boolean ends =
         exit == Exit.YES
-            || exit == Exit.AUTO && isStartedAgain(System.getenv(), ProcessHandle.current().pid());
+            || exit == Exit.AUTO
+                && isRestartedBySupervisor(System.getenv(), ProcessHandle.current().pid());
     Thread.ofPlatform()
         .daemon()
         .name("watchdog")
-        .start(() -> lookForEver(threads.stream().map(Watched::new).toList(), ends));
+        .start(() -> pollForever(threads.stream().map(Watched::new).toList(), ends));
   }
 
   /** Returns whether a supervisor (systemd or Kubernetes) restarts this process after a failure. */
-  static boolean isStartedAgain(Map<String, String> environment, long pid) {
+  static boolean isRestartedBySupervisor(Map<String, String> environment, long pid) {
     return Long.toString(pid).equals(environment.get(SYSTEMD))
         || environment.containsKey(KUBERNETES);
   }
@@ -101,7 +102,7 @@ public final class Watchdog {
     return !trouble.isEmpty() && !isStill;
   }
 
-  private void lookForEver(List<Watched> threads, boolean ends) {
+  private void pollForever(List<Watched> threads, boolean ends) {
     PeriodicTask check = new PeriodicTask("watchdog check", () -> check(threads, ends));
     while (true) {
       LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(StallDetector.LOOK_MS));
@@ -118,7 +119,7 @@ public final class Watchdog {
             .map(Watched::text)
             .collect(Collectors.joining(", "));
     for (Watched thread : threads) {
-      if (ends && thread.watch.isHopeless()) {
+      if (ends && thread.watch.isHung()) {
         end(thread);
       }
     }
@@ -134,7 +135,7 @@ public final class Watchdog {
                     text,
                     hopeless.stack()));
     try {
-      told.get(LAST_WORDS_MS, TimeUnit.MILLISECONDS);
+      told.get(EXIT_LOG_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException _) {
       // Exit even if the message could not be logged.
     }

@@ -50,7 +50,7 @@ class DurableFileTest {
   /** Like /proc, directories that a virtual machine shares with its host cannot be synced. */
   @Test
   @EnabledOnOs(OS.LINUX)
-  void aFolderThatCannotBeSyncedIsNoFailure() throws IOException {
+  void ignoresUnsupportedDirectorySync() throws IOException {
     try (FileChannel names = FileChannel.open(Path.of("/proc"), StandardOpenOption.READ)) {
       assertThatThrownBy(() -> names.force(true)).isInstanceOf(IOException.class);
     }

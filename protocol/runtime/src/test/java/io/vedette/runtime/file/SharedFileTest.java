@@ -71,7 +71,7 @@ class SharedFileTest {
   }
 
   @Test
-  void whatCannotBeReplacedLeavesNothingLying() throws IOException {
+  void aFailedReplaceLeavesNoTemporaryFile() throws IOException {
     // Renaming a file over a directory fails, as it does over a bind-mounted file.
     Path taken = Files.createDirectory(directory.resolve("users.acl"));
     Files.createFile(taken.resolve("inside"));

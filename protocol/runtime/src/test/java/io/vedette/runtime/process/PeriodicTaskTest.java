@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class PeriodicTaskTest {
   @Test
-  void aTurnThatFailsIsNotTheLast() throws InterruptedException {
+  void keepsRunningAfterAFailure() throws InterruptedException {
     CountDownLatch turns = new CountDownLatch(3);
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
       Runnable work =

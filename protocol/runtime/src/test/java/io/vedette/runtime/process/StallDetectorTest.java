@@ -24,30 +24,30 @@ class StallDetectorTest {
   }
 
   @Test
-  void aThreadThatDoesNothingForAMinuteIsHopeless() {
+  void aThreadBlockedForAMinuteIsHung() {
     assertThat(look(4, false, false)).isEqualTo(WELL);
     assertThat(look(1, false, false)).isEqualTo(STILL);
     assertThat(look(54, false, false)).isEqualTo(STILL);
-    assertThat(watch.isHopeless()).isFalse();
+    assertThat(watch.isHung()).isFalse();
     look(1, false, false);
-    assertThat(watch.isHopeless()).isTrue();
+    assertThat(watch.isHung()).isTrue();
     assertThat(watch.lateMs()).isEqualTo(60_000);
   }
 
   @Test
   void aLongCommandIsNoFault() {
     assertThat(look(300, false, true)).isEqualTo(AT_WORK);
-    assertThat(watch.isHopeless()).isFalse();
+    assertThat(watch.isHung()).isFalse();
     assertThat(look(1, true, true)).isEqualTo(WELL);
     assertThat(watch.lateMs()).isZero();
   }
 
   @Test
-  void workWithoutAnEndIsHopeless() {
+  void anInfiniteLoopCountsAsHung() {
     look(599, false, true);
-    assertThat(watch.isHopeless()).isFalse();
+    assertThat(watch.isHung()).isFalse();
     look(1, false, true);
-    assertThat(watch.isHopeless()).isTrue();
+    assertThat(watch.isHung()).isTrue();
   }
 
   @Test
@@ -57,7 +57,7 @@ class StallDetectorTest {
       // Simulates a long suspension, after which either thread may resume first.
       nowMs += random.nextLong(1L << 32);
       assertThat(watch.check(nowMs, random.nextBoolean(), false)).isEqualTo(WELL);
-      assertThat(watch.isHopeless()).isFalse();
+      assertThat(watch.isHung()).isFalse();
       look(1, true, random.nextBoolean());
     }
   }

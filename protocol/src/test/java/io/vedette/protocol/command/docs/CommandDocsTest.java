@@ -82,7 +82,7 @@ class CommandDocsTest {
   }
 
   @Test
-  void subcommandsStandInTheirContainer() {
+  void subcommandsAreNestedInTheirContainer() {
     ReplyBuffer out = new ReplyBuffer();
     DocsReply.write(out, docs.find("object"), List.of(docs.find("object|help")));
     assertThat(new String(out.toByteArray(), StandardCharsets.UTF_8).replace("\r\n", " "))

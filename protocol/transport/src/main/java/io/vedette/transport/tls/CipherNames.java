@@ -40,11 +40,11 @@ final class CipherNames {
 
   /** A cipher, identified by its OpenSSL name. */
   private record Cipher(String name) {
-    private boolean agreesByCurve() {
+    private boolean usesEcdhe() {
       return name.startsWith("ECDHE-");
     }
 
-    private boolean signsByCurve() {
+    private boolean usesEcdsa() {
       return name.contains("-ECDSA-");
     }
 
@@ -58,10 +58,10 @@ final class CipherNames {
           || word.equals(name)
           || word.equals(java())
           || switch (word) {
-            case "ECDHE", "EECDH", "kECDHE", "kEECDH" -> agreesByCurve();
-            case "RSA", "kRSA" -> !agreesByCurve();
-            case "ECDSA", "aECDSA" -> signsByCurve();
-            case "aRSA" -> !signsByCurve();
+            case "ECDHE", "EECDH", "kECDHE", "kEECDH" -> usesEcdhe();
+            case "RSA", "kRSA" -> !usesEcdhe();
+            case "ECDSA", "aECDSA" -> usesEcdsa();
+            case "aRSA" -> !usesEcdsa();
             case "AES" -> name.contains("AES");
             case "AES128", "AES256", "CHACHA20" -> name.contains(word);
             case "AESGCM" -> name.contains("-GCM-");
@@ -82,7 +82,7 @@ final class CipherNames {
           name.replace("POLY1305", "POLY1305-SHA256")
               .replaceFirst("AES(\\d+)-SHA", "AES$1-CBC-SHA")
               .replaceFirst("AES(\\d+)", "AES-$1")
-              .replaceFirst("(?=AES|CHACHA)", agreesByCurve() ? "WITH-" : "RSA-WITH-");
+              .replaceFirst("(?=AES|CHACHA)", usesEcdhe() ? "WITH-" : "RSA-WITH-");
       return "TLS_" + java.replace('-', '_');
     }
   }

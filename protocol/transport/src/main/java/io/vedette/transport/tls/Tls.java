@@ -76,7 +76,7 @@ public final class Tls {
     } catch (IOException e) {
       throw new ConfigException("Failed to configure TLS: " + e.getMessage());
     }
-    directives.onApply(TlsDirectives.OF_CONTEXTS, this::change);
+    directives.onApply(TlsDirectives.CONTEXT_DIRECTIVES, this::change);
     directives.onApply(List.of(TlsDirectives.PORT), this::change);
   }
 

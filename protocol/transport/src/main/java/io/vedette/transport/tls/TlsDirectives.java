@@ -50,7 +50,7 @@ public final class TlsDirectives {
       Directive.integer("tls-session-cache-timeout", 300, 0, Integer.MAX_VALUE);
 
   /** The directives whose change requires rebuilding the TLS contexts. */
-  static final List<Directive<?>> OF_CONTEXTS =
+  static final List<Directive<?>> CONTEXT_DIRECTIVES =
       List.of(
           REPLICATION,
           CERT_FILE,
@@ -98,7 +98,7 @@ public final class TlsDirectives {
 
   public static List<Directive<?>> all() {
     return Stream.concat(
-            OF_CONTEXTS.stream(),
+            CONTEXT_DIRECTIVES.stream(),
             Stream.<Directive<?>>of(
                 PORT,
                 Directive.yesNo("tls-cluster", false)

@@ -108,7 +108,7 @@ class MuxConnectionTest {
   }
 
   @Test
-  void whoDoesNotReadHoldsUpItsPeerAndNobodyElse() throws Exception {
+  void aSlowReaderBlocksOnlyItsOwnPeer() throws Exception {
     start(Transport.best());
     Pair slow = connect(listen());
     Pair quick = connect(listen());
@@ -154,7 +154,7 @@ class MuxConnectionTest {
   }
 
   @Test
-  void aTrunkEndsWithItsLastBranchAndItsBranchesWithIt() throws Exception {
+  void aConnectionClosesWithItsLastStreamAndViceVersa() throws Exception {
     start(Transport.best());
     int port = listen();
     Pair only = connect(port);
@@ -184,7 +184,7 @@ class MuxConnectionTest {
   }
 
   @Test
-  void whoGetsNoAnswerIsToldSo() throws Exception {
+  void reportsAnUnansweredNegotiation() throws Exception {
     start(Transport.best());
     forcedAnswer = "";
     End near = dial(listen());
@@ -193,7 +193,7 @@ class MuxConnectionTest {
   }
 
   @Test
-  void aBranchToAPortThatHasClosedMeanwhileEnds() throws Exception {
+  void aStreamToAClosedPortIsClosed() throws Exception {
     start(Transport.best());
     try (Socket socket = muxTo(listen())) {
       socket.getOutputStream().write(frame(MuxFrame.OPEN.ordinal(), 7, 1));
@@ -203,7 +203,7 @@ class MuxConnectionTest {
   }
 
   @Test
-  void framesThatBreakTheRulesEndTheTrunk() throws Exception {
+  void invalidFramesCloseTheConnection() throws Exception {
     start(Transport.best());
     int port = listen();
     for (byte[] wrong :

@@ -19,7 +19,7 @@ class CipherNamesTest {
   }
 
   @Test
-  void wordsChooseAndExclude() {
+  void keywordsSelectAndExcludeCiphers() {
     assertThat(CipherNames.choose("DEFAULT:!aNULL:!MD5")).hasSize(20);
     assertThat(CipherNames.choose("HIGH:!kRSA:!SHA1:!SHA256:!SHA384:!ECDSA"))
         .containsExactly(

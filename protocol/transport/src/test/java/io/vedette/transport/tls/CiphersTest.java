@@ -34,7 +34,7 @@ class CiphersTest {
    * Checks only the provider, because the enabled ciphers depend on earlier TLS use in this JVM.
    */
   @Test
-  void whatTheQuickLibraryLacksIsLeftToJava() {
+  void fallsBackToTheJdkForUnsupportedCiphers() {
     Ciphers old = Ciphers.of("TLSv1.2", "AES128-SHA256", "");
     assertThat(old.older()).containsExactly("TLS_RSA_WITH_AES_128_CBC_SHA256");
     assertThat(old.provider(old.older())).isEqualTo(SslProvider.JDK);
@@ -50,7 +50,7 @@ class CiphersTest {
   }
 
   @Test
-  void whatWouldRefuseEverybodyIsRefused() throws Exception {
+  void rejectsSettingsThatAllowNoHandshake() throws Exception {
     assertThatThrownBy(() -> Ciphers.of("", "ROT13", "")).hasMessageContaining("ROT13");
     assertThatThrownBy(() -> Ciphers.of("", "", "TLS_X")).hasMessageContaining("TLS_X");
     assertThatThrownBy(() -> Ciphers.of("SSLv3", "", "")).hasMessageContaining("SSLv3");

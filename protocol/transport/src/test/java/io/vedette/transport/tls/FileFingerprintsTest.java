@@ -21,7 +21,7 @@ class FileFingerprintsTest {
   }
 
   @Test
-  void aFolderThatIsChangedForAnotherIsSeenThoughItsFilesAreAsOld() throws IOException {
+  void detectsAReplacedDirectoryWithEqualTimestamps() throws IOException {
     Path first = version("1").getParent();
     Path second = version("2").getParent();
     Path mounted = Files.createSymbolicLink(directory.resolve("mounted"), first);

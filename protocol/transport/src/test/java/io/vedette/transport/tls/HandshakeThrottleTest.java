@@ -36,7 +36,7 @@ class HandshakeThrottleTest {
   }
 
   @Test
-  void whatIsSaidFirstIsEncryptedToo() {
+  void encryptsAWriteBeforeTheFirstRead() {
     EmbeddedChannel channel = new EmbeddedChannel(pace());
     assertThat(made).isZero();
     channel.writeOutbound("refused");

@@ -172,7 +172,7 @@ final class ShardFollower implements Runnable {
     } else if (before != null && !isBranch) {
       from = before.stored;
     }
-    PsyncReply reply = master.askToGoOn(history, from);
+    PsyncReply reply = master.requestPartialResync(history, from);
     String served =
         switch (reply) {
           case PsyncReply.Continue partial -> partial.replicationId();

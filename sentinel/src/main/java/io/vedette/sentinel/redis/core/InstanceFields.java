@@ -39,8 +39,8 @@ final class InstanceFields {
     if (instance.isDown()) {
       put("s-down-time", nowMs - instance.downSinceMs());
     }
-    if (isMaster && master.agreedDownMs >= 0) {
-      put("o-down-time", nowMs - master.agreedDownMs);
+    if (isMaster && master.objectivelyDownSinceMs >= 0) {
+      put("o-down-time", nowMs - master.objectivelyDownSinceMs);
     }
     put("down-after-milliseconds", master.settings.downAfterMs);
     if (instance instanceof RedisInstance server) {
@@ -99,9 +99,9 @@ final class InstanceFields {
     StringBuilder flags = new StringBuilder();
     boolean isMaster = instance == master.server;
     add(flags, "s_down", instance.isDown());
-    add(flags, "o_down", isMaster && master.agreedDownMs >= 0);
+    add(flags, "o_down", isMaster && master.objectivelyDownSinceMs >= 0);
     add(flags, isMaster ? "master" : instance instanceof PeerSentinel ? "sentinel" : "slave", true);
-    add(flags, "disconnected", !instance.link.isOpen() || instance.link.isShutOut());
+    add(flags, "disconnected", !instance.link.isOpen() || instance.link.hasAuthFailed());
     add(flags, "master_down", instance instanceof PeerSentinel peer && peer.reportsMasterDown);
     add(
         flags,

@@ -20,7 +20,7 @@ final class InstanceLink {
   private boolean isAwaitingFirstPing;
 
   /** The number of the connection that failed authentication; 0 if none did, or after a success. */
-  private int shutOutOpening;
+  private int authFailedOpening;
 
   /** When the oldest ping without a valid reply was sent; -1 if there is none. */
   long unansweredMs = -1;
@@ -73,17 +73,17 @@ final class InstanceLink {
   }
 
   void markAuthFailed() {
-    shutOutOpening = openings;
+    authFailedOpening = openings;
   }
 
   void markAuthenticated() {
     if (!needsNewLogin()) {
-      shutOutOpening = 0;
+      authFailedOpening = 0;
     }
   }
 
-  boolean isShutOut() {
-    return shutOutOpening > 0;
+  boolean hasAuthFailed() {
+    return authFailedOpening > 0;
   }
 
   /**
@@ -91,7 +91,7 @@ final class InstanceLink {
    * removed since, because the hello subscription was rejected too.
    */
   boolean needsNewLogin() {
-    return shutOutOpening == openings;
+    return authFailedOpening == openings;
   }
 
   /** Returns how many times the link has connected. */
@@ -109,7 +109,7 @@ final class InstanceLink {
   }
 
   /** Whether the other end has ever answered a ping, or refused a connection. */
-  boolean hasShownAnything() {
+  boolean hasRepliedOrRefused() {
     return refused || answeredMs > madeMs;
   }
 

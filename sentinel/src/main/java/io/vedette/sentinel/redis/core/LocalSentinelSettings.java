@@ -47,7 +47,7 @@ final class LocalSentinelSettings {
   }
 
   /** Whether the option is global, so that its line has no master name. */
-  static boolean isOfSentinel(String option) {
+  static boolean isGlobalOption(String option) {
     return STANDARD.containsKey(option)
         || Set.of("myid", "current-epoch", "deny-scripts-reconfig").contains(option);
   }

@@ -105,7 +105,7 @@ final class MasterMonitor {
     drop(master.server);
     master.server = connect(master.endpoint(), true);
     master.trustServer();
-    master.agreedDownMs = -1;
+    master.objectivelyDownSinceMs = -1;
     blankUntilMs = context.nowMs + BLANK_MS;
     context.warn(master, "+reset-master", master.describe());
     context.save();
@@ -228,9 +228,9 @@ final class MasterMonitor {
    * Asks again the peers that have not reported the master down. Called when another sentinel asks
    * about the master, because they may have noticed the failure by now.
    */
-  void askDoubters() {
+  void queryDisagreeingPeers() {
     for (PeerSentinel peer : master.peers.values()) {
-      if (master.agreedDownMs < 0 && !peer.reportsMasterDown) {
+      if (master.objectivelyDownSinceMs < 0 && !peer.reportsMasterDown) {
         election.ask(master, peer, failover.electionEpoch());
       }
     }
@@ -254,7 +254,7 @@ final class MasterMonitor {
   }
 
   private boolean isSilent(Instance instance) {
-    if (context.nowMs - context.begunMs < START_MS && !instance.link.hasShownAnything()) {
+    if (context.nowMs - context.begunMs < START_MS && !instance.link.hasRepliedOrRefused()) {
       return false;
     }
     return instance.link.silentMs(context.nowMs) > master.settings.downAfterMs
@@ -278,13 +278,13 @@ final class MasterMonitor {
     // Lost data needs no quorum: a network fault cannot fake it, and Redis Sentinel cannot see it.
     boolean isAgreed =
         master.server.isDown() && (downVotes >= master.settings.quorum || restartGuard.isHolding());
-    if (isAgreed && master.agreedDownMs < 0) {
-      master.agreedDownMs = context.nowMs;
+    if (isAgreed && master.objectivelyDownSinceMs < 0) {
+      master.objectivelyDownSinceMs = context.nowMs;
       String count = " #quorum " + downVotes + "/" + master.settings.quorum;
       context.warn(master, "+odown", master.describe() + count);
       failover.onObjectivelyDown();
-    } else if (!isAgreed && master.agreedDownMs >= 0) {
-      master.agreedDownMs = -1;
+    } else if (!isAgreed && master.objectivelyDownSinceMs >= 0) {
+      master.objectivelyDownSinceMs = -1;
       context.warn(master, "-odown", master.describe());
     }
   }

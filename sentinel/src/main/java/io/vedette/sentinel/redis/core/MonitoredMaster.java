@@ -37,7 +37,7 @@ final class MonitoredMaster {
   long leaderEpoch;
 
   /** When the master became objectively down (ODOWN); -1 if it is not. */
-  long agreedDownMs = -1;
+  long objectivelyDownSinceMs = -1;
 
   MonitoredMaster(String name, MasterSettings settings, HostNameCache names) {
     this.names = names;

@@ -175,7 +175,7 @@ final class RedisFailover {
     }
     if (step == Step.NONE
         && !context.isUnsaved
-        && master.agreedDownMs >= 0
+        && master.objectivelyDownSinceMs >= 0
         && context.nowMs >= notBeforeMs
         && (context.nowMs >= needsCandidateUntilMs
             || RedisReplicaSelector.best(master, context, false).isPresent())) {
@@ -191,7 +191,7 @@ final class RedisFailover {
     if (step == Step.PROMOTION) {
       promote();
     }
-    if (step == Step.REWIRING && master.agreedDownMs >= 0) {
+    if (step == Step.REWIRING && master.objectivelyDownSinceMs >= 0) {
       // The new master is down too, so do not wait for the reconfiguration to time out.
       reconfiguration.cancel();
       step = Step.NONE;
@@ -268,7 +268,7 @@ final class RedisFailover {
 
   private void command() {
     RedisInstance server = chosen;
-    server.rewiredMs = context.nowMs;
+    server.reconfiguredMs = context.nowMs;
     commands.sendReplicaOf(
         server,
         null,
@@ -291,9 +291,9 @@ final class RedisFailover {
       promoted();
     } else if (chosen.isDown() || context.nowMs - stepMs > master.settings.failoverTimeoutMs) {
       abort("-failover-abort-slave-timeout");
-    } else if (context.nowMs - chosen.rewiredMs >= ASK_MS * (isObeyed ? 1 : 10)) {
+    } else if (context.nowMs - chosen.reconfiguredMs >= ASK_MS * (isObeyed ? 1 : 10)) {
       // The connection may have been lost with the command or its reply.
-      chosen.rewiredMs = context.nowMs;
+      chosen.reconfiguredMs = context.nowMs;
       if (isObeyed) {
         commands.requestInfo(chosen);
       } else {

@@ -26,7 +26,7 @@ final class RedisInstance extends Instance {
   long roleSinceMs;
 
   /** Since when it has been replicating from the wrong master; -1 if it is not. */
-  long astraySinceMs = -1;
+  long wrongMasterSinceMs = -1;
 
   /**
    * Whether this process has been seen as a replica. If it now reports being a master, true means
@@ -41,7 +41,7 @@ final class RedisInstance extends Instance {
   long rebootedMs = -1;
 
   Rewiring rewiring = Rewiring.NONE;
-  long rewiredMs;
+  long reconfiguredMs;
 
   RedisInstance(Endpoint endpoint, InstanceLink link, long nowMs, boolean isMaster) {
     super(endpoint, link);

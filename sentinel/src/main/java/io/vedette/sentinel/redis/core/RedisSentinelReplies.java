@@ -157,7 +157,7 @@ final class RedisSentinelReplies {
     boolean isDown =
         masterMonitor != null && masterMonitor.considersMasterDown(sentinelCore.isTilted());
     if (isDown && !isVote) {
-      masterMonitor.askDoubters();
+      masterMonitor.queryDisagreeingPeers();
     }
     out.array(3);
     out.integer(isDown ? 1 : 0);
@@ -208,7 +208,8 @@ final class RedisSentinelReplies {
     List<String> lines = new ArrayList<>();
     for (MasterMonitor masterMonitor : sentinelCore.masterMonitors.values()) {
       MonitoredMaster master = masterMonitor.master;
-      String status = master.agreedDownMs >= 0 ? "odown" : master.server.isDown() ? "sdown" : "ok";
+      String status =
+          master.objectivelyDownSinceMs >= 0 ? "odown" : master.server.isDown() ? "sdown" : "ok";
       lines.add(
           "name="
               + master.name

@@ -6,10 +6,10 @@ import java.util.List;
 /** Records the switch to a new master and reconfigures all other servers to replicate from it. */
 final class ReplicaReconfiguration {
   /** Hello periods to wait before correcting a server, in case a newer configuration arrives. */
-  private static final int ASTRAY_HELLOS = 4;
+  private static final int WRONG_MASTER_HELLOS = 4;
 
   /** The time that a reconfigured server has to report its new master. */
-  private static final long TOLD_MS = 3_000;
+  private static final long RECONFIGURE_GRACE_MS = 3_000;
 
   private static final long ASK_MS = 200;
 
@@ -39,7 +39,7 @@ final class ReplicaReconfiguration {
     master.trusted = isInfoFresh ? successor.info : ReplicationStatus.unknown(true);
     master.trustedMs = successor.infoMs;
     master.replicas.put(former.endpoint, former);
-    master.agreedDownMs = -1;
+    master.objectivelyDownSinceMs = -1;
     // Restart the timer, so that its time as a replica does not count as a wrong role.
     successor.roleSinceMs = context.nowMs;
     master.peers.values().forEach(peer -> peer.reportsMasterDown = false);
@@ -51,7 +51,7 @@ final class ReplicaReconfiguration {
     String toPort = Integer.toString(to.port());
     String change = String.join(" ", master.name, fromHost, fromPort, to.host(), toPort);
     context.warn(master, "+switch-master", change);
-    master.servers().forEach(server -> server.astraySinceMs = -1);
+    master.servers().forEach(server -> server.wrongMasterSinceMs = -1);
     context.publishEvent("+slave", master.describe(former));
     if (!master.settings.reconfigScript.isEmpty()) {
       context.runScript(
@@ -122,7 +122,8 @@ final class ReplicaReconfiguration {
       replica.rewiring = RedisInstance.Rewiring.NONE;
       context.publishEvent("+slave-reconf-done", master.describe(replica));
     } else if (replica.rewiring == RedisInstance.Rewiring.SENT
-        && context.nowMs - replica.rewiredMs > context.ms(SentinelInterval.SLAVE_RECONF_TIMEOUT)) {
+        && context.nowMs - replica.reconfiguredMs
+            > context.ms(SentinelInterval.SLAVE_RECONF_TIMEOUT)) {
       replica.rewiring = RedisInstance.Rewiring.NONE;
       context.publishEvent("-slave-reconf-sent-timeout", master.describe(replica));
     } else if (context.nowMs - replica.infoAskedMs >= ASK_MS) {
@@ -136,8 +137,8 @@ final class ReplicaReconfiguration {
   }
 
   private void command(RedisInstance replica, String event) {
-    replica.rewiredMs = context.nowMs;
-    replica.astraySinceMs = -1;
+    replica.reconfiguredMs = context.nowMs;
+    replica.wrongMasterSinceMs = -1;
     talk.sendReplicaOf(replica, master.announced(), reply -> talk.requestInfo(replica));
     context.publishEvent(event, master.describe(replica));
   }
@@ -145,23 +146,23 @@ final class ReplicaReconfiguration {
   /** Reconfigures a replica that claims to be a master or replicates from the wrong master. */
   void correct(RedisInstance replica) {
     if (isReconfiguring || master.leads(replica) || !replica.link.isOpen()) {
-      replica.astraySinceMs = -1;
+      replica.wrongMasterSinceMs = -1;
       return;
     }
     boolean isRecentlyReconfigured =
-        replica.rewiredMs > 0 && context.nowMs - replica.rewiredMs < TOLD_MS;
-    if (isRecentlyReconfigured || !replica.hasInfoSince(replica.rewiredMs)) {
+        replica.reconfiguredMs > 0 && context.nowMs - replica.reconfiguredMs < RECONFIGURE_GRACE_MS;
+    if (isRecentlyReconfigured || !replica.hasInfoSince(replica.reconfiguredMs)) {
       return;
     }
-    if (replica.astraySinceMs < 0) {
-      replica.astraySinceMs = context.nowMs;
+    if (replica.wrongMasterSinceMs < 0) {
+      replica.wrongMasterSinceMs = context.nowMs;
     }
     // A server first seen as a master may be a replica that another sentinel has just promoted.
     boolean hasComeBack = replica.info.isMaster() && !replica.hasFollowed && replica.wasInSync;
     if (isMasterSane()
         && (hasComeBack && isAgreed()
-            || context.nowMs - replica.astraySinceMs
-                >= ASTRAY_HELLOS * context.ms(SentinelInterval.PUBLISH_PERIOD))) {
+            || context.nowMs - replica.wrongMasterSinceMs
+                >= WRONG_MASTER_HELLOS * context.ms(SentinelInterval.PUBLISH_PERIOD))) {
       command(replica, replica.info.isMaster() ? "+convert-to-slave" : "+fix-slave-config");
     }
   }

@@ -34,7 +34,7 @@ public record StateLine(List<String> words, boolean isStandard) {
     if (option.equals("rename-command") && words.size() > 2) {
       return List.of(option, words.get(1), words.get(2).toUpperCase(Locale.ROOT));
     }
-    return LocalSentinelSettings.isOfSentinel(option) || words.size() < 2
+    return LocalSentinelSettings.isGlobalOption(option) || words.size() < 2
         ? List.of(option)
         : List.of(option, words.get(1));
   }

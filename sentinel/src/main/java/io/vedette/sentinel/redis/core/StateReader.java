@@ -20,7 +20,7 @@ final class StateReader {
     REST;
 
     static Pass of(String option) {
-      return LocalSentinelSettings.isOfSentinel(option)
+      return LocalSentinelSettings.isGlobalOption(option)
           ? SELF
           : option.equals("monitor") ? MASTERS : REST;
     }
@@ -80,7 +80,7 @@ final class StateReader {
   private void read(String option, List<String> line) {
     LocalSentinelSettings self = sentinelCore.context.settings;
     int length =
-        LocalSentinelSettings.isOfSentinel(option)
+        LocalSentinelSettings.isGlobalOption(option)
             ? 2
             : isOfMaster(option)
                 ? 2 + MasterSettings.arguments(option)

@@ -62,7 +62,7 @@ class RedisSentinelCoreSimTest {
   }
 
   @Test
-  void whateverIsLostOnTheWayOneMasterIsLeftInTheEnd() {
+  void convergesToOneMasterDespiteMessageLoss() {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       RedisSimulation world = ready(seed, seed % 2 == 0 ? 3 : 5);
       world.lossRate = 0.05;
@@ -394,7 +394,7 @@ class RedisSentinelCoreSimTest {
   }
 
   @Test
-  void whoVotedInOneFailoverLeadsTheNextAtOnce() {
+  void aVoterCanLeadTheNextFailoverImmediately() {
     RedisSimulation world = ready(FIRST_SEED, 3);
     world.kill(6000);
     world.runFor(1_000);
@@ -471,7 +471,7 @@ class RedisSentinelCoreSimTest {
   }
 
   @Test
-  void theRehearsalGoesThroughAWholeFailover() {
+  void theWarmupCompletesAFailover() {
     assertThat(new FailoverWarmup(new Random(1)).simulate()).isTrue();
   }
 }

@@ -126,7 +126,7 @@ class WatchApiTest {
   }
 
   @Test
-  void aServerThatWantsAPasswordIsGreetedAnew() {
+  void reconnectsAfterAnAuthenticationError() {
     ask("monitor m 127.0.0.1 6379 1");
     watch.onConnected(1, "127.0.0.1", 0);
     RedisReply refusal = new RedisReply('-', "NOAUTH Authentication required.", List.of());
@@ -138,7 +138,7 @@ class WatchApiTest {
   }
 
   @Test
-  void linesMayStandInAnyOrderAndInValkeysWords() {
+  void acceptsLinesInAnyOrderAndValkeyNames() {
     watch.load(
         List.of(
             List.of("primary-reboot-down-after-period", "m", "5"),

@@ -148,7 +148,7 @@ final class MultiShardRead {
   private long pauseMs = FIRST_PAUSE_MS;
   private Runnable disarm = () -> {};
   private Runnable hurry;
-  private boolean isSeenToWait;
+  private boolean isMarkedBlocked;
 
   /** Null while the read is in progress. */
   private End end;
@@ -200,11 +200,11 @@ final class MultiShardRead {
       }
     } else if (end != null && parts.stream().allMatch(part -> part.isOver)) {
       finish();
-    } else if (end == null && allSaid && lost == 0 && !isSeenToWait) {
+    } else if (end == null && allSaid && lost == 0 && !isMarkedBlocked) {
       if (world.isClientGone()) {
         end(End.CLIENT_GONE);
       } else {
-        isSeenToWait = true;
+        isMarkedBlocked = true;
         world.markBlocked();
       }
     }

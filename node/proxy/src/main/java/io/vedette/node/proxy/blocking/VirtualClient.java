@@ -23,7 +23,7 @@ abstract class VirtualClient implements Requester, WaitLocation {
   /** The command's entry in the client's reply order. */
   final PendingCommand place;
 
-  private boolean isSeenToWait;
+  private boolean isMarkedBlocked;
 
   VirtualClient(ProxyCore core, ProxySession session, PendingCommand place) {
     this.core = core;
@@ -47,12 +47,12 @@ abstract class VirtualClient implements Requester, WaitLocation {
 
   /** Marks the client as blocked, which closes it if its input has ended. */
   public final void markBlocked() {
-    isSeenToWait = true;
+    isMarkedBlocked = true;
     session.onBlocked(place, this);
   }
 
   final void markUnblocked() {
-    if (isSeenToWait) {
+    if (isMarkedBlocked) {
       session.onUnblocked(place);
     }
   }

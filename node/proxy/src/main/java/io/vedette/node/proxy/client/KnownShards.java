@@ -72,7 +72,7 @@ final class KnownShards {
     for (int i = 0; i < heirs.length; i++) {
       if (!heirs[i].isEmpty()) {
         handovers++;
-        bequeath(before[i], heirs[i], sessions);
+        inheritUnconfirmedWrites(before[i], heirs[i], sessions);
       }
     }
     // Count removals too, so that commands for all shards restart instead of failing.
@@ -92,7 +92,8 @@ final class KnownShards {
   }
 
   /** Makes WAIT also cover the shards that received slots from one that a client wrote to. */
-  private void bequeath(ShardState giver, BitSet heirs, Iterable<ProxySession> sessions) {
+  private void inheritUnconfirmedWrites(
+      ShardState giver, BitSet heirs, Iterable<ProxySession> sessions) {
     for (ProxySession session : sessions) {
       if (session.written().wroteTo(giver)) {
         heirs.stream().forEach(heir -> session.written().inherit(shards[heir], false));

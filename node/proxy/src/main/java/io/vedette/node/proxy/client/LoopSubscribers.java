@@ -69,11 +69,11 @@ public final class LoopSubscribers {
 
   /** Called when the shards have confirmed all names. */
   void onConfirmed(PendingSubscription who) {
-    waitsNoMore(who);
+    removePending(who);
     complete(who);
   }
 
-  private void waitsNoMore(PendingSubscription who) {
+  private void removePending(PendingSubscription who) {
     unconfirmed.remove(who);
     who.names.forEach(name -> expected.remove(who.kind, name, who));
     who.session.subscribing = null;
@@ -153,7 +153,7 @@ public final class LoopSubscribers {
   }
 
   private void giveUp(PendingSubscription who) {
-    waitsNoMore(who);
+    removePending(who);
     for (ChannelName name : who.names) {
       upstreams().forEach(upstream -> upstream.forget(who.kind, name, who));
       dropUnlessWanted(who.kind, name);

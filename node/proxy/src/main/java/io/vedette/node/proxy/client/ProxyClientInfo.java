@@ -117,7 +117,7 @@ public final class ProxyClientInfo extends ClientState {
 
   @Override
   protected boolean hasForbiddenSubscription(User user) {
-    return session.subscriptions.overhears(user);
+    return session.subscriptions.hasForbiddenChannel(user);
   }
 
   @Override

@@ -258,7 +258,7 @@ public final class ProxyTransaction {
       } else if (!core.across().start(session, joint())) {
         return false;
       }
-      watches.releaseOfSeveral();
+      watches.releaseAfterCrossShard();
     } else {
       send();
     }

@@ -31,7 +31,7 @@ public final class WatchConnections {
   private boolean releasing;
 
   /** Whether the shards may still be watching keys when the connections are released. */
-  private boolean isToForget;
+  private boolean needsUnwatch;
 
   /** Whether a connection with watched keys was lost. */
   private boolean broken;
@@ -153,15 +153,15 @@ public final class WatchConnections {
     if (only != null && !only.watch().isBroken()) {
       only.add(session.begin(Kind.READ, UNWATCH.length), UNWATCH, 0, UNWATCH.length);
     } else {
-      isToForget = !upstreams.isEmpty();
+      needsUnwatch = !upstreams.isEmpty();
       ok();
     }
     release();
   }
 
   /** Releases the connections after a cross-shard transaction, which sends no EXEC on them. */
-  void releaseOfSeveral() {
-    isToForget = !upstreams.isEmpty();
+  void releaseAfterCrossShard() {
+    needsUnwatch = !upstreams.isEmpty();
     release();
   }
 
@@ -185,7 +185,7 @@ public final class WatchConnections {
       return;
     }
     List<UpstreamConnection> given = List.copyOf(upstreams.values());
-    boolean forgets = isToForget;
+    boolean forgets = needsUnwatch;
     clear();
     for (UpstreamConnection upstream : given) {
       core.trackers().removeUpstream(session, upstream);
@@ -200,7 +200,7 @@ public final class WatchConnections {
     upstreams.clear();
     keys.clear();
     releasing = false;
-    isToForget = false;
+    needsUnwatch = false;
   }
 
   void reset() {

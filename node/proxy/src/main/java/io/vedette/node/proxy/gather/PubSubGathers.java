@@ -60,7 +60,7 @@ final class PubSubGathers {
   }
 
   /** Takes each channel's count from the shard that owns it: NUMSUB, SHARDNUMSUB. */
-  static final class OfHomes extends Gather {
+  static final class CountsByOwner extends Gather {
     private final int[] shardResolver;
     private final byte[][] names;
     private final long[] counts;
@@ -69,7 +69,8 @@ final class PubSubGathers {
      * @param shardResolver the shard index of each channel
      * @param names the channel names
      */
-    OfHomes(ProxyCore core, PendingCommand place, int parts, int[] shardResolver, byte[][] names) {
+    CountsByOwner(
+        ProxyCore core, PendingCommand place, int parts, int[] shardResolver, byte[][] names) {
       super(core, place, parts);
       this.shardResolver = shardResolver;
       this.names = names;

@@ -179,7 +179,8 @@ public final class Scatter {
           case "pubsub|channels", "pubsub|shardchannels" ->
               new PubSubGathers.Union(core, place, shards);
           case "pubsub|numpat" -> new PubSubGathers.Greatest(core, place, shards);
-          case "pubsub|numsub", "pubsub|shardnumsub" -> ofHomes(place, batch, command, shards);
+          case "pubsub|numsub", "pubsub|shardnumsub" ->
+              countsByOwner(place, batch, command, shards);
           case "function|stats" -> new ScriptGathers.Running(core, place, shards);
           case "slowlog|get" -> new DiagnosticsGathers.Slowest(core, place, shards, batch, command);
           case "hotkeys|get" -> new HotKeysMerge(core, place, shards);
@@ -189,7 +190,7 @@ public final class Scatter {
           default -> byPolicy(spec, place, shards);
         };
     if (isAboutRunningScripts(spec)) {
-      askAside(gather, session.protocol(), request.toByteArray());
+      sendOnDedicatedConnections(gather, session.protocol(), request.toByteArray());
       return;
     }
     for (int shard = 0; shard < shards; shard++) {
@@ -228,7 +229,7 @@ public final class Scatter {
   }
 
   /** Uses dedicated connections, because a running script blocks the shared one. */
-  private void askAside(Gather gather, int protocol, byte[] request) {
+  private void sendOnDedicatedConnections(Gather gather, int protocol, byte[] request) {
     List<Shard> shards = core.routing().topology().shards();
     for (int i = 0; i < shards.size(); i++) {
       int part = i;
@@ -241,7 +242,7 @@ public final class Scatter {
     }
   }
 
-  private Gather ofHomes(PendingCommand place, CommandBatch batch, int command, int shards) {
+  private Gather countsByOwner(PendingCommand place, CommandBatch batch, int command, int shards) {
     int channels = batch.argumentCount(command) - 2;
     int[] shardResolver = new int[channels];
     byte[][] names = new byte[channels][];
@@ -251,7 +252,7 @@ public final class Scatter {
       shardResolver[i] = core.routing().shardOf(batch.bytes(), offset, length);
       names[i] = Arrays.copyOfRange(batch.bytes(), offset, offset + length);
     }
-    return new PubSubGathers.OfHomes(core, place, shards, shardResolver, names);
+    return new PubSubGathers.CountsByOwner(core, place, shards, shardResolver, names);
   }
 
   /**

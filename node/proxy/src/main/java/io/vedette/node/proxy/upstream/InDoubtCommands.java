@@ -293,6 +293,6 @@ final class InDoubtCommands {
         pending,
         pending.mayWaitForKeys()
             ? UpstreamErrors.lostWhileWaiting(shard)
-            : UpstreamErrors.unknownFate(shard));
+            : UpstreamErrors.unknownOutcome(shard));
   }
 }

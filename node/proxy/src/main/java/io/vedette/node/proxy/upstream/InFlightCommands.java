@@ -135,7 +135,7 @@ final class InFlightCommands {
   /** Fails the writes with an unknown outcome. Called once a master is known again. */
   void resolveUnknown() {
     while (!unknown.isEmpty()) {
-      core.fail(unknown.removeFirst(), UpstreamErrors.unknownFate(upstream.shard().name()));
+      core.fail(unknown.removeFirst(), UpstreamErrors.unknownOutcome(upstream.shard().name()));
     }
   }
 

@@ -30,7 +30,7 @@ public final class SubscriptionConnection extends ShardConnection {
   private static final class Subscription {
     boolean wanted;
     boolean confirmed;
-    int confirmationsToCome;
+    int pendingConfirmations;
 
     /** The number of subscribed clients on this event loop. */
     int hearers = 1;
@@ -49,7 +49,7 @@ public final class SubscriptionConnection extends ShardConnection {
   private final ArrayDeque<Key> unsubscribing = new ArrayDeque<>();
 
   /** The number of outstanding replies to subscriber count updates. */
-  private int countsToCome;
+  private int pendingCountReplies;
 
   /** Whether the shard accepts subscriber counts. A plain Redis server does not. */
   private boolean supportsSubscriberCounts = true;
@@ -135,7 +135,7 @@ public final class SubscriptionConnection extends ShardConnection {
     if (state().isEstablished()) {
       unsubscribe(key);
     }
-    if (subscription.confirmationsToCome == 0) {
+    if (subscription.pendingConfirmations == 0) {
       subscriptions.remove(key);
     }
     core.flushSubscriptions();
@@ -183,7 +183,7 @@ public final class SubscriptionConnection extends ShardConnection {
           && subscription.wanted
           && subscription.told != subscription.hearers) {
         subscription.told = subscription.hearers;
-        countsToCome++;
+        pendingCountReplies++;
         PubSubFrames.hearers(outgoing, key.kind, key.name, subscription.hearers);
       }
     }
@@ -195,7 +195,7 @@ public final class SubscriptionConnection extends ShardConnection {
     if (subscription.hearers != 1) {
       recounted.add(new Key(kind, name));
     }
-    subscription.confirmationsToCome++;
+    subscription.pendingConfirmations++;
     unsent++;
     confirmations.ask();
     PubSubFrames.subscribe(outgoing, kind, name);
@@ -231,7 +231,7 @@ public final class SubscriptionConnection extends ShardConnection {
   /** Whether a reply is outstanding that could be mistaken for that of a handshake. */
   private boolean awaitsReplies() {
     return state().isEstablished()
-        && countsToCome + confirmations.missing() + unsubscribing.size() > refused + unsent;
+        && pendingCountReplies + confirmations.missing() + unsubscribing.size() > refused + unsent;
   }
 
   /** Does periodic work; returns whether it needs another tick. */
@@ -283,7 +283,7 @@ public final class SubscriptionConnection extends ShardConnection {
     outgoing.clear();
     recounted.clear();
     unsubscribing.clear();
-    countsToCome = 0;
+    pendingCountReplies = 0;
     supportsSubscriberCounts = true;
     awaitsReplay = false;
 
@@ -293,7 +293,7 @@ public final class SubscriptionConnection extends ShardConnection {
     subscriptions.values().removeIf(subscription -> !subscription.wanted);
     for (Subscription subscription : subscriptions.values()) {
       subscription.confirmed = false;
-      subscription.confirmationsToCome = 0;
+      subscription.pendingConfirmations = 0;
     }
     if (cause == Disconnect.LOST && !subscriptions.isEmpty()) {
       handover.onSocketLost();
@@ -323,7 +323,7 @@ public final class SubscriptionConnection extends ShardConnection {
   /** Repeats all requests, because a refusal does not say which one it refers to. */
   private void requestAgain() {
     refused = 0;
-    countsToCome = 0;
+    pendingCountReplies = 0;
     unsent = 0;
     outgoing.clear();
     confirmations.restart();
@@ -333,7 +333,7 @@ public final class SubscriptionConnection extends ShardConnection {
     subscriptions.values().removeIf(subscription -> !subscription.wanted);
     subscriptions.forEach(
         (key, subscription) -> {
-          subscription.confirmationsToCome = 0;
+          subscription.pendingConfirmations = 0;
           subscribe(key.kind, key.name, subscription);
         });
     requestReplay();
@@ -343,7 +343,7 @@ public final class SubscriptionConnection extends ShardConnection {
     awaitsReplay = handover.needsReplay();
     if (awaitsReplay) {
       outgoing.raw(SubscriptionHandover.END);
-      countsToCome++;
+      pendingCountReplies++;
       unsent++;
     }
   }
@@ -385,8 +385,8 @@ public final class SubscriptionConnection extends ShardConnection {
       core.scheduleTick();
       return true;
     }
-    if (countsToCome > 0 && bytes[from] != '>') {
-      countsToCome--;
+    if (pendingCountReplies > 0 && bytes[from] != '>') {
+      pendingCountReplies--;
       if (awaitsReplay) {
         awaitsReplay = false;
         handover.onReplayed(bytes[from] == ':' && bytes[from + 1] == '1');
@@ -412,7 +412,7 @@ public final class SubscriptionConnection extends ShardConnection {
 
   private void onConfirmed(Key key) {
     Subscription subscription = subscriptions.get(key);
-    if (subscription == null || --subscription.confirmationsToCome > 0) {
+    if (subscription == null || --subscription.pendingConfirmations > 0) {
       return;
     }
     if (!subscription.wanted) {

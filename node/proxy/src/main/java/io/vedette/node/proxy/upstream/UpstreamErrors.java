@@ -14,7 +14,7 @@ final class UpstreamErrors {
     return "EXECABORT Transaction discarded because of: " + error;
   }
 
-  static String unknownFate(String shard) {
+  static String unknownOutcome(String shard) {
     return "UNKNOWN The master of "
         + shard
         + " failed while this write was in flight: it may or may not have been executed.";

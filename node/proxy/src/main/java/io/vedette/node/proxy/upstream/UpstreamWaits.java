@@ -248,7 +248,7 @@ public final class UpstreamWaits {
       if (wait.mayWaitForKeys()) {
         core.fail(wait, UpstreamErrors.lostWhileWaiting(upstream.shard().name()));
       } else if (wait.kind == Kind.TRANSACTION) {
-        core.fail(wait, UpstreamErrors.unknownFate(upstream.shard().name()));
+        core.fail(wait, UpstreamErrors.unknownOutcome(upstream.shard().name()));
       } else {
         core.answer(wait, NONE);
       }

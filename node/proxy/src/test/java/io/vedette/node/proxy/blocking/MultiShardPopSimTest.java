@@ -171,7 +171,7 @@ class MultiShardPopSimTest {
     private boolean isTaking;
     private boolean isGone;
     private boolean isAnswered;
-    private boolean isSeenToWait;
+    private boolean isMarkedBlocked;
 
     void begin() {
       pop.begin(random.nextInt(4) == 0 ? 1 + random.nextInt(300) : 0);
@@ -180,7 +180,7 @@ class MultiShardPopSimTest {
             random.nextInt(100),
             () -> {
               isGone = true;
-              if (isSeenToWait) {
+              if (isMarkedBlocked) {
                 pop.end(End.CLIENT_GONE);
               }
             });
@@ -283,7 +283,7 @@ class MultiShardPopSimTest {
 
     @Override
     public void markBlocked() {
-      isSeenToWait = true;
+      isMarkedBlocked = true;
       if (isGone) {
         pop.end(End.CLIENT_GONE);
       }

@@ -40,7 +40,7 @@ class MultiShardWaitsTest {
     return SlotSet.of(List.of(new SlotRange(slot, slot)));
   }
 
-  private boolean isSeenToWait() {
+  private boolean isMarkedBlocked() {
     return proxy
         .client()
         .send("CLIENT LIST ID " + client.session.info().id())
@@ -52,7 +52,7 @@ class MultiShardWaitsTest {
   void takesFromTheShardThatHasSomething() {
     wait("BLPOP foo bar 0");
     client.send("PING");
-    assertThat(isSeenToWait()).isTrue();
+    assertThat(isMarkedBlocked()).isTrue();
     proxy.link(1).reply(">3|$4|wait|:3|:1");
     assertThat(proxy.link(0).received()).isEqualTo("VEDETTE UNBLOCK 2 TIMEOUT");
     assertThat(proxy.link(1).received())
@@ -60,11 +60,11 @@ class MultiShardWaitsTest {
     proxy.link(0).reply("+OK", ">3|$4|wait|:2|*-1");
     proxy.link(1).reply("+OK", "+QUEUED", "*1|*2|$3|foo|$1|a", "+OK");
     assertThat(client.replies()).isEqualTo("*2|$3|foo|$1|a|+PONG");
-    assertThat(isSeenToWait()).isFalse();
+    assertThat(isMarkedBlocked()).isFalse();
   }
 
   @Test
-  void whoWasTooLateWaitsOn() {
+  void aClientThatLosesTheRaceStaysBlocked() {
     wait("BLMPOP 0 2 foo bar LEFT COUNT 2");
     proxy.link(1).reply(">3|$4|wait|:3|:1");
     assertThat(proxy.link(1).received()).startsWith("MULTI, BLMPOP 0 1 foo LEFT COUNT 2, EXEC");
@@ -158,7 +158,7 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void whoSendsNothingMoreGetsWhatIsThereAndDoesNotWait() {
+  void aHalfClosedClientPopsWithoutBlocking() {
     client.send("BLPOP foo bar 0");
     proxy.accept();
     client.session.onInputEnded();
@@ -200,7 +200,7 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void whoWaitsFollowsItsKeys() {
+  void aBlockedClientFollowsItsKeys() {
     wait("BLPOP foo bar 0");
     proxy.topology(ProxyHarness.moved(topology(2, 1, 1), slotOfFoo(), 1, 0, 2));
     proxy.link(1).reply(">3|$4|wait|:3|-STALEPROXY MOVED");
@@ -212,7 +212,7 @@ class MultiShardWaitsTest {
 
   /** {@code a} and {@code foo} are in the second shard at first. */
   @Test
-  void whoWaitsAtOneShardWaitsAtTwoOnceItsKeysPart() {
+  void aWaitIsSplitWhenItsKeysMoveApart() {
     client.send("BLPOP a foo 10");
     proxy.accept();
     proxy.link(1).received();
@@ -228,12 +228,12 @@ class MultiShardWaitsTest {
     assertThat(proxy.link(0).received()).isEqualTo("VEDETTE AWAIT 2 LIST foo");
     proxy.link(0).reply("+WAITING");
     proxy.link(1).reply("+OK", "+WAITING");
-    assertThat(isSeenToWait()).isTrue();
+    assertThat(isMarkedBlocked()).isTrue();
     proxy.advance(5900);
     assertThat(client.replies()).isEmpty();
     proxy.advance(200);
     assertThat(client.replies()).isEqualTo("*-1");
-    assertThat(isSeenToWait()).isFalse();
+    assertThat(isMarkedBlocked()).isFalse();
   }
 
   @Test
@@ -265,7 +265,7 @@ class MultiShardWaitsTest {
 
   /** The client gets the entries from all shards. Key {@code a} is on the second shard. */
   @Test
-  void whoReadsStreamsWaitsAtAllShards() {
+  void aStreamReadBlocksOnAllShards() {
     client.send("XREADGROUP GROUP g c COUNT 2 BLOCK 900 STREAMS foo bar a > > 0");
     proxy.accept();
     assertThat(proxy.link(0).received())
@@ -273,15 +273,15 @@ class MultiShardWaitsTest {
     assertThat(proxy.link(1).received())
         .isEqualTo("VEDETTE BLOCK 3, XREADGROUP GROUP g c COUNT 2 BLOCK 0 STREAMS foo a > 0");
     proxy.link(0).reply("+OK", "+WAITING");
-    assertThat(isSeenToWait()).isFalse();
+    assertThat(isMarkedBlocked()).isFalse();
     proxy.link(1).reply("+OK", "+WAITING");
-    assertThat(isSeenToWait()).isTrue();
+    assertThat(isMarkedBlocked()).isTrue();
     proxy.link(0).reply(">3|$4|wait|:2|*1|*2|$3|bar|*0");
     assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 3 TIMEOUT");
     assertThat(client.replies()).isEmpty();
     proxy.link(1).reply("+OK", ">3|$4|wait|:3|*2|*2|$3|foo|*0|*2|$1|a|*0");
     assertThat(client.replies()).isEqualTo("*3|*2|$3|foo|*0|*2|$3|bar|*0|*2|$1|a|*0");
-    assertThat(isSeenToWait()).isFalse();
+    assertThat(isMarkedBlocked()).isFalse();
   }
 
   @Test

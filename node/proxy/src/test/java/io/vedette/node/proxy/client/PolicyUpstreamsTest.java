@@ -79,7 +79,7 @@ class PolicyUpstreamsTest {
   }
 
   @Test
-  void aTransactionThatWatchesBeginsAnew() {
+  void aWatchingTransactionRestarts() {
     client.send("WATCH a");
     proxy.accept();
     proxy.link(0).reply("+OK");

@@ -47,7 +47,7 @@ class ProxyClientDisconnectTest {
   }
 
   @Test
-  void whoClosesOneHalfGetsAllRepliesAndThenTheEnd() throws IOException {
+  void aHalfClosedClientGetsAllRepliesBeforeTheClose() throws IOException {
     try (SocketClient client = new SocketClient(proxy.port())) {
       client.send("SET foo 1\r\n".repeat(COMMANDS) + "PING\r\nMULTI\r\nSET foo 2\r\n");
       client.endInput();

@@ -31,7 +31,7 @@ class ProxyTrackingTest {
   }
 
   @Test
-  void aChangeIsToldToWhoReadTheKey() {
+  void aChangeInvalidatesTheKeyForItsReaders() {
     ProxyHarness.FakeClient other = proxy.client();
     other.send("HELLO 3");
     other.replies();
@@ -44,7 +44,7 @@ class ProxyTrackingTest {
   }
 
   @Test
-  void theWordComesBehindRepliesThatWait() {
+  void anInvalidationFollowsPendingReplies() {
     reads();
     client.send("GET bar", "GET foo");
     proxy.accept();
@@ -69,7 +69,7 @@ class ProxyTrackingTest {
   }
 
   @Test
-  void prefixesAreToldToEveryShardAndToItsNextConnection() {
+  void prefixesAreSentToEveryShardAndAfterReconnects() {
     client.send("GET foo", "GET bar");
     proxy.accept();
     proxy.link(0).reply("$-1");
@@ -98,7 +98,7 @@ class ProxyTrackingTest {
   }
 
   @Test
-  void anEarThatIsGoneIsTold() {
+  void aBrokenRedirectIsReported() {
     ProxyHarness.FakeClient ear = proxy.client();
     ear.send("HELLO 3");
     ear.replies();

@@ -76,7 +76,7 @@ class ScatterTest {
   }
 
   @Test
-  void functionStatsTellWhatRunsAtAnyShard() {
+  void functionStatsCoverAllShards() {
     client.send("FUNCTION STATS");
     proxy.accept();
     String running = "*4|$14|running_script|*2|$4|name|$1|f|$7|engines|*0";
@@ -175,7 +175,7 @@ class ScatterTest {
   }
 
   @Test
-  void latencyTellsTheLatestAndTheWorstOfAllShards() {
+  void latencyReportsTheLatestAndWorstOfAllShards() {
     client.send("LATENCY LATEST", "LATENCY HISTORY command", "LATENCY RESET");
     proxy.accept();
     proxy.link(0).reply("*2|*4|$7|command|:50|:3|:90|*4|$4|fork|:7|:8|:9");

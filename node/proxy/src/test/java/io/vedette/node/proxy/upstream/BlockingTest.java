@@ -27,7 +27,7 @@ class BlockingTest {
   }
 
   @Test
-  void whoWaitsHoldsUpNobodyElse() {
+  void aBlockedClientDoesNotDelayOthers() {
     wait("BLMPOP 5 1 foo LEFT");
     client.send("GET foo");
     ProxyHarness.FakeClient other = proxy.client().send("GET foo");
@@ -94,7 +94,7 @@ class BlockingTest {
   }
 
   @Test
-  void nobodyWaitsForAClientThatSendsNothingMore() {
+  void aHalfClosedClientDoesNotBlock() {
     client.send("GET foo", "BLPOP foo 0");
     proxy.accept();
     client.session.onInputEnded();
@@ -121,7 +121,7 @@ class BlockingTest {
   }
 
   @Test
-  void whoSendsNothingMoreWhileItWaitsIsSentAway() {
+  void aBlockedClientThatHalfClosesIsDisconnected() {
     wait("BLPOP foo 0");
     client.session.onInputEnded();
     proxy.iterate();
@@ -168,7 +168,7 @@ class BlockingTest {
   }
 
   @Test
-  void aNewConnectionHearsNothingOfOldWaits() {
+  void oldWaitsAreNotSentOnANewConnection() {
     wait("BLPOP foo 0");
     client.leave();
     proxy.iterate();
@@ -213,7 +213,7 @@ class BlockingTest {
 
   /** The element is popped only inside the cross-shard transaction. */
   @Test
-  void whatMovesToAnotherShardWaitsAtItsSource() {
+  void aCrossShardMoveBlocksAtItsSource() {
     client.send("BLMOVE foo bar LEFT LEFT 0");
     proxy.accept();
     assertThat(proxy.link(1).received()).isEqualTo("VEDETTE AWAIT 2 LIST foo");

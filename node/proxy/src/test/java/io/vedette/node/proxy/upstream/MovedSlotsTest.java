@@ -91,7 +91,7 @@ class MovedSlotsTest {
   }
 
   @Test
-  void whatIsWholeIsCutAndWhatCannotBeHasItsKeysBroughtTogether() {
+  void reroutedCommandsAreSplitOrRunAsTransactions() {
     String near = near("foo");
     connect();
     client.send("MSET foo 1 " + near + " 2", "MGET " + near + " foo", "RENAME foo " + near);
@@ -144,7 +144,7 @@ class MovedSlotsTest {
 
   /** A fragment of a split command may have to be split again. */
   @Test
-  void partsAreCutAgain() {
+  void fragmentsAreSplitAgain() {
     String near = near("foo");
     connect();
     client.send("MGET " + near + " bar foo " + near, "DEL foo bar " + near);
@@ -194,7 +194,7 @@ class MovedSlotsTest {
 
   /** The fenced master rejects handshakes until it learns its new epoch. */
   @Test
-  void aMasterThatHearsOfItsNewEpochLateIsAskedAgain() {
+  void retriesAMasterThatLearnsItsEpochLate() {
     connect();
     ProxyHarness.FakeLink link = proxy.link(1);
     String near = near("foo");
@@ -228,7 +228,7 @@ class MovedSlotsTest {
   }
 
   @Test
-  void whoWaitsForAKeyWaitsOnWhereItIsForTheRestOfTheTime() {
+  void aWaitMovesWithItsKeyAndKeepsItsDeadline() {
     client.send("BLPOP foo 5");
     proxy.accept();
     proxy.link(1).reply("+OK", "+WAITING");
@@ -245,7 +245,7 @@ class MovedSlotsTest {
   }
 
   @Test
-  void whoWasServedBeforeTheMoveIsNotServedAgain() {
+  void aClientServedBeforeTheMoveIsNotServedAgain() {
     client.send("BLPOP foo 0", "GET foo");
     proxy.accept();
     proxy.link(1).reply("+OK", "+WAITING");
@@ -285,7 +285,7 @@ class MovedSlotsTest {
   }
 
   @Test
-  void whatIsAboutAllKeysBeginsAnew() {
+  void wholeKeyspaceCommandsRestart() {
     connect();
     client.send("DBSIZE");
     proxy.link(0).reply(":3");

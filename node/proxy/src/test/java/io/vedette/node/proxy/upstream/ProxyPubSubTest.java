@@ -78,7 +78,7 @@ class ProxyPubSubTest {
     client.send("SUBSCRIBE b");
     proxy.advance(100);
 
-    assertThat(link.shakesAgain).isTrue();
+    assertThat(link.isRepeatingHandshake).isTrue();
     link.accept();
     proxy.iterate();
     assertThat(link.received()).isEqualTo("unsubscribe a, subscribe b");
@@ -115,7 +115,7 @@ class ProxyPubSubTest {
   }
 
   @Test
-  void whatIsPublishedWaitsForThoseWhoSubscribedBefore() {
+  void publishWaitsForEarlierSubscriptions() {
     ProxyHarness.FakeClient publisher = proxy.client();
     int home = home("a");
     client.send("SUBSCRIBE a");
@@ -131,7 +131,7 @@ class ProxyPubSubTest {
   }
 
   @Test
-  void whoeverSubscribesAtADeadShardDelaysNoMessage() {
+  void aSubscriptionOnADeadShardDelaysNoMessage() {
     client.send("SUBSCRIBE a");
     proxy.client().send("PUBLISH a x");
     proxy.messages(home("a")).lose();
@@ -229,7 +229,7 @@ class ProxyPubSubTest {
   }
 
   @Test
-  void tellsTheNextMasterHowManyHearAndNoShardThatDoesNotCount() {
+  void resendsSubscriberCountsOnlyToTheCountingShard() {
     subscribe(client, "a");
     for (int i = 0; i < 2; i++) {
       proxy.client().send("SUBSCRIBE a");

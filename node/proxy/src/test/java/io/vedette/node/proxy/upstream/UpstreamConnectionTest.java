@@ -86,7 +86,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void aProxyThatNobodyUsesAsksSeldom() {
+  void anIdleProxyProbesRarely() {
     proxy.exchange(client, "GET a", 0, "$-1");
     assertThat(proxy.core.probe()).isEqualTo(UpstreamHeartbeat.AFTER_MS);
     proxy.advance(60_000);
@@ -160,7 +160,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void aMasterThatHandedOverIsHeardToTheEnd() {
+  void repliesAreDrainedAfterAHandover() {
     client.send("SET a 1", "SET b 2");
     proxy.accept();
     client.send("SET c 3");

@@ -180,7 +180,7 @@ class UpstreamTransitionsTest {
     link.reply("+OK");
     newEpoch(2);
     client.send("GET a");
-    assertThat(link.shakesAgain).isTrue();
+    assertThat(link.isRepeatingHandshake).isTrue();
     return link;
   }
 

@@ -139,9 +139,9 @@ final class RestoreCommand {
       db.putString(x.bytes(), offset, length, text, 0, text.length, expiresAtMs);
     }
     AccessClock clock = x.keyspace().accessClock();
-    if ((clock.countsUses() ? options.frequency : options.idleSeconds) >= 0) {
+    if ((clock.usesLfu() ? options.frequency : options.idleSeconds) >= 0) {
       Object entry = db.findForWrite(x.bytes(), offset, length);
-      if (entry != null && clock.countsUses()) {
+      if (entry != null && clock.usesLfu()) {
         clock.setFrequency(entry, (int) options.frequency);
       } else if (entry != null) {
         clock.setIdleSeconds(entry, options.idleSeconds);

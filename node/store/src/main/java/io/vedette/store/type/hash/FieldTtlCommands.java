@@ -85,7 +85,7 @@ final class FieldTtlCommands {
       }
     }
     if (deleted > 0) {
-      x.putBackLess(KEY, hash, EventClass.HASH, "hdel");
+      x.putBackAfterRemoval(KEY, hash, EventClass.HASH, "hdel");
       x.markChanged(deleted);
       x.effects().command(x.argumentCount() - 2).arg("HDEL").arg(x, KEY);
       for (int i = FIRST_FIELD; i < x.argumentCount(); i++) {

@@ -73,7 +73,7 @@ final class HashWriteCommands {
       deleted += hash.remove(x.bytes(), x.offset(i), x.length(i)) ? 1 : 0;
     }
     if (deleted > 0) {
-      x.putBackLess(KEY, hash, EventClass.HASH, "hdel");
+      x.putBackAfterRemoval(KEY, hash, EventClass.HASH, "hdel");
       x.markChanged(deleted);
     }
     x.reply().integer(deleted);

@@ -18,7 +18,7 @@ final class ListChunks {
   private static final int OBJECT_BYTES = 48;
 
   /** A chunk that shrinks to the size limit divided by this is merged with a neighbour. */
-  private static final int JOINED_PART = 4;
+  private static final int MERGE_DIVISOR = 4;
 
   private ListChunk[] ring = new ListChunk[4];
   private int head;
@@ -242,7 +242,7 @@ final class ListChunks {
     long smaller = Math.min(first.listpackBytes(), second.listpackBytes());
     long together =
         (long) first.listpackBytes() + second.listpackBytes() - ListChunk.LISTPACK_BYTES;
-    return smaller <= limit.bytes() / JOINED_PART
+    return smaller <= limit.bytes() / MERGE_DIVISOR
         && limit.allows(together, (long) first.count + second.count);
   }
 

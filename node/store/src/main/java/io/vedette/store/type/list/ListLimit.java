@@ -30,7 +30,7 @@ record ListLimit(long bytes, long elements) {
   }
 
   /** Whether a list that shrank to this size becomes one listpack again: well below the limit. */
-  boolean allowsAgain(long listpackBytes, long count) {
+  boolean allowsRepacking(long listpackBytes, long count) {
     return elements == Long.MAX_VALUE ? listpackBytes <= bytes / 2 : count <= elements / 2;
   }
 }

@@ -46,7 +46,7 @@ final class ListMoveCommands {
     if (same) {
       x.notify(EventClass.LIST, from.popEvent, SOURCE);
     } else {
-      x.putBackLess(SOURCE, source, EventClass.LIST, from.popEvent);
+      x.putBackAfterRemoval(SOURCE, source, EventClass.LIST, from.popEvent);
     }
     x.markChanged();
     x.reply().bulk(element);

@@ -49,7 +49,7 @@ final class ListPopCommands {
   /** Removes popped elements after their reply has been written. */
   static void taken(Execution x, int key, ListValue list, ListEnd end, long count) {
     list.remove(end == ListEnd.HEAD ? 0 : list.elements() - count, count, ListLimit.of(x.limits()));
-    x.putBackLess(key, list, EventClass.LIST, end.popEvent);
+    x.putBackAfterRemoval(key, list, EventClass.LIST, end.popEvent);
     x.markChanged(count);
   }
 
@@ -100,7 +100,7 @@ final class ListPopCommands {
     long removed =
         list.removeMatching(new ListPattern(x, 3), end, maximum, ListLimit.of(x.limits()));
     if (removed > 0) {
-      x.putBackLess(KEY, list, EventClass.LIST, "lrem");
+      x.putBackAfterRemoval(KEY, list, EventClass.LIST, "lrem");
       x.markChanged(removed);
     }
     x.reply().integer(removed);
@@ -122,7 +122,7 @@ final class ListPopCommands {
     ListLimit limit = ListLimit.of(x.limits());
     list.remove(size - behind, behind, limit);
     list.remove(0, before, limit);
-    x.putBackLess(KEY, list, EventClass.LIST, "ltrim");
+    x.putBackAfterRemoval(KEY, list, EventClass.LIST, "ltrim");
     x.markChanged(before + behind);
     x.reply().ok();
   }

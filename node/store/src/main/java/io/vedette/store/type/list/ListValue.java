@@ -303,7 +303,7 @@ public final class ListValue extends PackableValue {
   void shrunk(ListLimit limit) {
     if (quicklist && chunks.size() == 1) {
       ListChunk only = chunks.get(0);
-      quicklist = !limit.allowsAgain(only.listpackBytes(), only.count);
+      quicklist = !limit.allowsRepacking(only.listpackBytes(), only.count);
     }
   }
 

@@ -47,7 +47,7 @@ final class SetRandomCommands {
     }
     byte[] member = set.random(x.keyspace().random());
     set.remove(member, 0, member.length);
-    SetWriteCommands.putBackLess(x, set, "spop");
+    SetWriteCommands.putBackAfterRemoval(x, set, "spop");
     x.markChanged();
     removal(x, 1).arg(member);
     x.reply().bulk(member);
@@ -81,7 +81,7 @@ final class SetRandomCommands {
         popped.add(member);
       }
     }
-    SetWriteCommands.putBackLess(x, isRemnant(set, count) ? remade(x, set) : set, "spop");
+    SetWriteCommands.putBackAfterRemoval(x, isRemnant(set, count) ? remade(x, set) : set, "spop");
     x.markChanged(count);
     Effects removal = removal(x, count);
     x.reply().set(count);

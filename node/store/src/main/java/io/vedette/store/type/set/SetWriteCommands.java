@@ -40,15 +40,15 @@ final class SetWriteCommands {
       removed += set.remove(x.bytes(), x.offset(i), x.length(i)) ? 1 : 0;
     }
     if (removed > 0) {
-      putBackLess(x, set, "srem");
+      putBackAfterRemoval(x, set, "srem");
       x.markChanged(removed);
     }
     x.reply().integer(removed);
   }
 
   /** Stores a set after members were removed, and emits the event. */
-  static void putBackLess(Execution x, SetValue set, String event) {
-    x.putBackLess(KEY, set, EventClass.SET, event);
+  static void putBackAfterRemoval(Execution x, SetValue set, String event) {
+    x.putBackAfterRemoval(KEY, set, EventClass.SET, event);
   }
 
   static void move(Execution x) {
@@ -67,7 +67,7 @@ final class SetWriteCommands {
       x.reply().integer(0);
       return;
     }
-    putBackLess(x, source, "srem");
+    putBackAfterRemoval(x, source, "srem");
     x.markChanged();
     SetValue to = target == null ? SetValue.KIND.create().get() : target;
     if (to.add(x.limits(), x.bytes(), x.offset(MOVED), x.length(MOVED))) {

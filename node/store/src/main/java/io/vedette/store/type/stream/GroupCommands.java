@@ -76,7 +76,7 @@ final class GroupCommands {
     if (isNew) {
       x.putBack(KEY, stream);
     } else {
-      x.putBackUnnoticed(KEY);
+      x.putBackSilently(KEY);
     }
     changed(x, "xgroup-create");
     x.reply().ok();
@@ -124,7 +124,7 @@ final class GroupCommands {
     group.lastDeliveredId =
         ReadOptions.is(x, ID, '$') ? stream.lastId() : StreamIdText.parseAny(x, ID);
     group.entriesRead = options.entriesRead;
-    x.putBackUnnoticed(KEY);
+    x.putBackSilently(KEY);
     changed(x, "xgroup-setid");
     x.reply().ok();
   }
@@ -148,7 +148,7 @@ final class GroupCommands {
     boolean isNew = group.consumer(x.bytes(), x.offset(CONSUMER), x.length(CONSUMER)) == null;
     if (isNew) {
       group.create(x.copy(CONSUMER), x.nowMs());
-      x.putBackUnnoticed(KEY);
+      x.putBackSilently(KEY);
       changed(x, "xgroup-createconsumer");
     }
     x.reply().integer(isNew ? 1 : 0);
@@ -162,7 +162,7 @@ final class GroupCommands {
     if (consumer != null) {
       pending = consumer.pending.size();
       group.delete(consumer);
-      x.putBackUnnoticed(KEY);
+      x.putBackSilently(KEY);
       changed(x, "xgroup-delconsumer");
     }
     x.reply().integer(pending);

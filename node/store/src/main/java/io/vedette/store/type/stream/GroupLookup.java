@@ -69,6 +69,6 @@ record GroupLookup(Execution x, int key, int groupName, StreamValue stream, Stre
 
   /** Stores the stream after a group has changed. As in Redis, watchers are not notified. */
   void storeStream() {
-    x.putBackUnnoticed(key);
+    x.putBackSilently(key);
   }
 }

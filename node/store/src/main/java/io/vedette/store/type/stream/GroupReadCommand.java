@@ -100,7 +100,7 @@ final class GroupReadCommand {
             ? IdleEntries.find(
                 found.stream(), found.group(), x.nowMs() - options.claimIdleMs(), options.count())
             : List.of();
-    if (isNew && idle.isEmpty() && !found.stream().hasEntryBehind(found.group().lastDeliveredId)) {
+    if (isNew && idle.isEmpty() && !found.stream().hasEntryAfter(found.group().lastDeliveredId)) {
       return false;
     }
     ReplyBuffer reply = x.reply();
@@ -113,7 +113,7 @@ final class GroupReadCommand {
     int entries =
         isNew
             ? deliver(found, consumer, effects, idle.size())
-            : showAgain(found, consumer, effects, from);
+            : redeliverPending(found, consumer, effects, from);
     reply.endArray(list, entries);
     found.storeStream();
     return true;
@@ -161,7 +161,7 @@ final class GroupReadCommand {
   }
 
   /** Returns what the consumer has not acknowledged. Unlike Redis, it replicates the deliveries. */
-  private int showAgain(
+  private int redeliverPending(
       GroupLookup found, StreamConsumer consumer, GroupEffects effects, StreamId from) {
     StreamGroup group = found.group();
     ReplyBuffer reply = x.reply();

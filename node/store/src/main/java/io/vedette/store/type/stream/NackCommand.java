@@ -49,7 +49,7 @@ final class NackCommand {
             options.deliveries >= 0
                 ? options.deliveries
                 : options.mode.deliveries(pending ? at.deliveries() : 0);
-        StreamConsumer holder = group.holderOfGivenBack();
+        StreamConsumer holder = group.releasedEntriesConsumer();
         group.assign(id, holder, 0, deliveries);
         effects.claimed(group, holder, id, 0, deliveries);
       }

@@ -50,7 +50,7 @@ final class StreamDeleteCommands {
       x.markChanged(removal.removed());
       x.notify(EventClass.STREAM, "xdel", KEY);
     } else if (removal.hasAcknowledged()) {
-      x.putBackUnnoticed(KEY);
+      x.putBackSilently(KEY);
       x.markChanged();
     }
     removal.replicate(x);

@@ -170,7 +170,7 @@ final class StreamGroup implements SortedNames.Named {
    * Returns the placeholder consumer that holds the entries that consumers have released, because
    * every pending entry must have an owner here.
    */
-  StreamConsumer holderOfGivenBack() {
+  StreamConsumer releasedEntriesConsumer() {
     StreamConsumer holder = consumer(GIVEN_BACK, 0, GIVEN_BACK.length);
     return holder != null ? holder : create(GIVEN_BACK, 0);
   }

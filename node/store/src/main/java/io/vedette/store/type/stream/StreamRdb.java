@@ -85,7 +85,7 @@ public final class StreamRdb implements StreamVisitor {
   /** Assigns a released entry to the placeholder consumer, where XAUTOCLAIM finds it. */
   @Override
   public void givenBack(Id id) throws RdbException {
-    consumer = group.holderOfGivenBack();
+    consumer = group.releasedEntriesConsumer();
     pendingForConsumer(id);
   }
 

@@ -42,7 +42,7 @@ final class StreamReadCommand {
       } else {
         after[i] = StreamIdText.parse(x, id);
       }
-      if (stream != null && stream.hasEntryBehind(after[i])) {
+      if (stream != null && stream.hasEntryAfter(after[i])) {
         ready[i] = stream;
         readyStreams++;
       }

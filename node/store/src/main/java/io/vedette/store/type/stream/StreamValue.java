@@ -146,7 +146,7 @@ public final class StreamValue implements Value {
   }
 
   /** Whether there is an entry of a higher id. */
-  boolean hasEntryBehind(StreamId id) {
+  boolean hasEntryAfter(StreamId id) {
     return length > 0 && lastId.compareTo(id) > 0 && lastEntryId().compareTo(id) > 0;
   }
 

@@ -119,7 +119,7 @@ final class StreamWriteCommands {
         stream.firstId(),
         maxDeleted.isZero() ? stream.maxDeletedId() : maxDeleted,
         entriesAdded < 0 ? stream.entriesAdded() : entriesAdded);
-    x.putBackUnnoticed(KEY);
+    x.putBackSilently(KEY);
     x.markChanged();
     x.notify(EventClass.STREAM, "xsetid", KEY);
     x.reply().ok();

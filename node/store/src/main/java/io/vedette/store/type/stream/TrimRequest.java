@@ -18,7 +18,7 @@ record TrimRequest(
 
   /** Trims the stream; returns the number of removed entries. */
   long apply(StreamValue stream) {
-    long trimmed = takeAway(stream);
+    long trimmed = removeEntries(stream);
     if (trimmed > 0) {
       stream.findFirstId();
     }
@@ -58,7 +58,7 @@ record TrimRequest(
     return ids;
   }
 
-  private long takeAway(StreamValue stream) {
+  private long removeEntries(StreamValue stream) {
     long trimmed = 0;
     while (stream.nodes().size() > 0) {
       if (minId == null && stream.length() <= maxLength) {

@@ -21,7 +21,7 @@ public final class MemberTable {
   private static final int MERGE_BELOW = MemberSegment.MAX_SLOTS / 4;
 
   /** The target mean of entries per segment, low enough that few segments split. */
-  private static final long USUAL_ENTRIES = 380;
+  private static final long TARGET_SEGMENT_ENTRIES = 380;
 
   private static final int MAX_INITIAL_DEPTH = 20;
   private static final int OBJECT_BYTES = 96;
@@ -61,7 +61,7 @@ public final class MemberTable {
   public MemberTable(MemberLayout layout, long expected) {
     this.layout = layout;
     int depth = 0;
-    while (depth < MAX_INITIAL_DEPTH && (USUAL_ENTRIES << depth) < expected) {
+    while (depth < MAX_INITIAL_DEPTH && (TARGET_SEGMENT_ENTRIES << depth) < expected) {
       depth++;
     }
     int capacity = MemberSegment.MIN_SLOTS;

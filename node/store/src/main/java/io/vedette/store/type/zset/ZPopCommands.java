@@ -64,7 +64,7 @@ final class ZPopCommands {
       ScoreText.reply(reply, cursor.score());
     }
     set.remove(range);
-    x.putBackLess(key, set, EventClass.ZSET, highest ? "zpopmax" : "zpopmin");
+    x.putBackAfterRemoval(key, set, EventClass.ZSET, highest ? "zpopmax" : "zpopmin");
     x.markChanged(count);
   }
 

@@ -197,7 +197,7 @@ final class ZSetWriteCommands {
 
   /** Stores the first key's set after members were removed, and emits the event. */
   static void removed(Execution x, ZSetValue set, String event, int members) {
-    x.putBackLess(KEY, set, EventClass.ZSET, event);
+    x.putBackAfterRemoval(KEY, set, EventClass.ZSET, event);
     x.markChanged(members);
   }
 }

@@ -32,7 +32,7 @@ class BitmapCommandsTest {
   }
 
   @Test
-  void watchersHearOfRealChangesOnly() {
+  void watchersAreNotifiedOfRealChangesOnly() {
     redis.run("SET b ab EX 100");
     List<String> heard = new ArrayList<>();
     redis

@@ -72,7 +72,7 @@ class DumpCommandsTest {
   }
 
   @Test
-  void replicasHearWhenTheKeyExpires() {
+  void replicatesTheAbsoluteExpiry() {
     redis.run("SET s value");
     String payload = dump("s");
     redis.runArguments("RESTORE", "t", "1000", payload, "IDLETIME", "77");

@@ -32,7 +32,7 @@ class GeoCommandsTest {
   }
 
   @Test
-  void tellsPlacesHashesAndDistances() {
+  void returnsPositionsHashesAndDistances() {
     assertThat(redis.run("GEOPOS s Palermo none"))
         .isEqualTo("*2 *2 $20 13.36138933897018433 $20 38.11555639549629859 *-1");
     assertThat(redis.run("GEOHASH s Palermo Catania none"))

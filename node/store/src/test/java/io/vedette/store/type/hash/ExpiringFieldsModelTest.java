@@ -39,7 +39,7 @@ class ExpiringFieldsModelTest {
   private String run(String command) {
     String reply = master.run(command);
     String effects = master.effects();
-    tellExpired();
+    replicateExpiredFields();
     if (!effects.isEmpty()) {
       // There are at most two effects, and the second is HPEXPIREAT.
       int second = effects.indexOf(" HPEXPIREAT ");
@@ -53,7 +53,7 @@ class ExpiringFieldsModelTest {
   }
 
   /** Expired fields are replicated before the command that found them. */
-  private void tellExpired() {
+  private void replicateExpiredFields() {
     for (; told < master.expired().size(); told++) {
       replica.run("HDEL h " + master.expired().get(told).substring("0:h.".length()));
     }
@@ -106,7 +106,7 @@ class ExpiringFieldsModelTest {
       case 6 -> pass(random.nextInt(300));
       case 7 -> {
         new ActiveExpiry(master.keyspace()).run(() -> 0, 1);
-        tellExpired();
+        replicateExpiredFields();
       }
       default -> {
         long left =

@@ -70,7 +70,7 @@ class ExpiringFieldsTest {
   }
 
   @Test
-  void timesAreToldInEveryUnitAndTakenAway() {
+  void expiriesAreReturnedInEveryUnitAndRemoved() {
     run("HSET h a 1 b 2");
     assertThat(run("HPEXPIREAT h " + (NOW + 1_500) + " FIELDS 1 a")).isEqualTo("*1 :1");
     assertThat(run("HPTTL h FIELDS 3 a b c")).isEqualTo("*3 :1500 :-1 :-2");
@@ -231,7 +231,7 @@ class ExpiringFieldsTest {
   }
 
   @Test
-  void fieldsGoThoughNobodyAsks() {
+  void fieldsExpireWithoutAccess() {
     for (int i = 0; i < 5_000; i++) {
       run("HSETEX h PX " + (100 + i % 7) + " FIELDS 1 f" + i + " v");
     }

@@ -100,7 +100,7 @@ class SetCommandsTest {
   }
 
   @Test
-  void tellsReplicasWhatWasPopped() {
+  void replicatesThePoppedMembers() {
     redis.run("SADD s a b c");
     String popped = redis.run("SPOP s").substring(3);
     assertThat(redis.effects()).isEqualTo("SREM s " + popped);

@@ -82,7 +82,7 @@ class StreamCommandsTest {
   }
 
   @Test
-  void createsNothingWhereToldSo() {
+  void noMkStreamCreatesNothing() {
     assertThat(runner.run("XADD none NOMKSTREAM * f v")).isEqualTo("$-1");
     assertThat(runner.effects()).isEmpty();
     add(5, 5);
@@ -197,7 +197,7 @@ class StreamCommandsTest {
   }
 
   @Test
-  void tellsTheSameOfItsNodesHoweverOftenItIsAsked() {
+  void reportsAStableNodeCount() {
     for (int i = 1; i <= 1_000; i++) {
       runner.run("XADD asked " + i + "-0 f v");
       runner.run("XADD s " + i + "-0 f v");
@@ -211,7 +211,7 @@ class StreamCommandsTest {
   }
 
   @Test
-  void tellsWhatItIs() {
+  void reportsStreamInfo() {
     add(1, 3);
     runner.run("XDEL s 1-0 3-0");
     assertThat(runner.run("XINFO STREAM s"))

@@ -192,7 +192,7 @@ class StreamRdbTest {
   /** A Redis 8.8 payload with entry 1-1 released by XNACK, and one idempotent producer ID. */
   @ParameterizedTest
   @ValueSource(ints = {1, 1000})
-  void whatWasGivenBackIsSomebodysToClaim(int step) throws RdbException {
+  void releasedEntriesCanBeClaimed(int step) throws RdbException {
     String id = "00000000000000010000000000000001";
     String node = "1c0000000a00010100010101816602000102010001000105010401ff";
     byte[] value =

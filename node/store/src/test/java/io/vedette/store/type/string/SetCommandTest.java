@@ -13,7 +13,7 @@ class SetCommandTest {
   private final CommandRunner redis = new CommandRunner(StringCommands::register);
 
   @Test
-  void plainSetGoesToTheLogInItsOwnWords() {
+  void plainSetIsReplicatedVerbatim() {
     assertThat(redis.run("SET k v")).isEqualTo("+OK");
     assertThat(redis.effects()).isEqualTo("SET k v");
     assertThat(redis.run("GET k")).isEqualTo("$1 v");

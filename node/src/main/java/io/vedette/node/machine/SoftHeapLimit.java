@@ -23,7 +23,7 @@ import javax.management.openmbean.CompositeData;
  * <p>It is the only class that sets the JVM's {@code SoftMaxHeapSize}, which the heap may exceed
  * when necessary. It is not used for an embedded server.
  */
-public final class HeapSizer {
+public final class SoftHeapLimit {
   /** The minimum headroom for garbage. With only 32 MB, ZGC collects continuously. */
   private static final long ROOM_BYTES = 256L << 20;
 
@@ -64,12 +64,12 @@ public final class HeapSizer {
   private long pageBytes;
   private long goalBytes = Runtime.getRuntime().maxMemory();
 
-  private HeapSizer() {}
+  private SoftHeapLimit() {}
 
   /** Starts managing the heap size of this process. */
-  public static HeapSizer begin() {
-    HeapSizer goal = new HeapSizer();
-    Thread.ofPlatform().daemon().name("vedette-heap").start(goal::lookForEver);
+  public static SoftHeapLimit begin() {
+    SoftHeapLimit goal = new SoftHeapLimit();
+    Thread.ofPlatform().daemon().name("vedette-heap").start(goal::pollForever);
     OffHeapUsageNotifier.setListener(goal::outside);
     return goal;
   }
@@ -84,7 +84,7 @@ public final class HeapSizer {
     isCollectionRequested = true;
   }
 
-  private void lookForEver() {
+  private void pollForever() {
     LockSupport.parkNanos(this, LOOK_EVERY_NS);
     ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
     for (; ; LockSupport.parkNanos(this, LOOK_EVERY_NS)) {
@@ -107,7 +107,7 @@ public final class HeapSizer {
     long data = dataBytes.get();
     if (garbage.isDue(rateBytes, usedBytes(), data) || isCollectionRequested) {
       isCollectionRequested = false;
-      if (stopsNobody()) {
+      if (isConcurrentCollector()) {
         System.gc();
       }
       // Data deleted during the collection may still have counted as live.
@@ -116,7 +116,7 @@ public final class HeapSizer {
   }
 
   /** Whether the collector is ZGC. Any other would pause all clients. */
-  private static boolean stopsNobody() {
+  private static boolean isConcurrentCollector() {
     return ManagementFactory.getGarbageCollectorMXBeans().stream()
         .allMatch(collector -> collector.getName().startsWith(ZGC));
   }
