@@ -48,24 +48,28 @@ final class LargeValueRefs {
     }
   }
 
-  /** Copies the buffer and the referenced values into one array. */
-  byte[] joined(byte[] buffer, int size) {
-    byte[] all = new byte[Math.toIntExact(size + bytes)];
+  /** Copies the last bytes of the buffer and the referenced values into one array. */
+  byte[] joined(byte[] buffer, int size, int lastBytes) {
+    byte[] all = new byte[lastBytes];
     visit(
         buffer,
         size,
         new ReplyVisitor() {
-          private int at;
+          private long at = lastBytes - size - bytes;
 
           @Override
           public void bytes(byte[] some, int offset, int length) {
-            System.arraycopy(some, offset, all, at, length);
+            int skipped = Math.clamp(-at, 0, length);
+            System.arraycopy(some, offset + skipped, all, (int) Math.max(0, at), length - skipped);
             at += length;
           }
 
           @Override
           public void pages(PagedBytes pages, int from, int length) {
-            pages.copyTo(from, all, at, length);
+            int skipped = Math.clamp(-at, 0, length);
+            if (skipped < length) {
+              pages.copyTo(from + skipped, all, (int) Math.max(0, at), length - skipped);
+            }
             at += length;
           }
         });

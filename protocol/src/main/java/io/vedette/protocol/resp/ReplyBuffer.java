@@ -132,7 +132,14 @@ public final class ReplyBuffer {
 
   /** Returns a copy of all content, including large values. */
   public byte[] toByteArray() {
-    return hasLargeValues() ? largeValues.joined(bytes, size) : Arrays.copyOf(bytes, size);
+    return copyLast(Math.toIntExact(totalBytes()));
+  }
+
+  /** Returns a copy of the end of the content, including large values. */
+  public byte[] copyLast(int length) {
+    return hasLargeValues()
+        ? largeValues.joined(bytes, size, length)
+        : Arrays.copyOfRange(bytes, size - length, size);
   }
 
   /** Appends bytes that are RESP already. */

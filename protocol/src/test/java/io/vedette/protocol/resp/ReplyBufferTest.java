@@ -3,6 +3,7 @@ package io.vedette.protocol.resp;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.offheap.PagedBytes;
 import org.junit.jupiter.api.Test;
 
 class ReplyBufferTest {
@@ -50,5 +51,19 @@ class ReplyBufferTest {
     assertThat(reply.isOverfull()).isFalse();
     reply.pong();
     assertThat(new String(reply.toByteArray(), US_ASCII)).isEqualTo("+OK\r\n+PONG\r\n");
+  }
+
+  @Test
+  void theEndIsCopiedAcrossLargeValues() {
+    byte[] value = "0123456789".repeat(10_000).getBytes(US_ASCII);
+    PagedBytes pages = PagedBytes.copyOf(value, 0, value.length);
+    ReplyBuffer reply = new ReplyBuffer().sharing();
+    reply.bulk(pages, 0, value.length);
+    reply.ok();
+    assertThat(reply.hasLargeValues()).isTrue();
+    assertThat(reply.copyLast(5)).asString(US_ASCII).isEqualTo("+OK\r\n");
+    assertThat(reply.copyLast(10)).asString(US_ASCII).isEqualTo("789\r\n+OK\r\n");
+    reply.clear();
+    pages.release();
   }
 }

@@ -122,9 +122,10 @@ public final class ReplyRecorder {
       commands.keep(number, position, RecordedReply.NO_REPLY, 0, 0);
       return;
     }
-    byte[] bytes = replies.hasLargeValues() ? replies.toByteArray() : replies.bytes();
-    if (!isRetried(bytes, (int) start, (int) length)) {
-      commands.keep(number, position, bytes, (int) start, (int) length);
+    byte[] bytes = replies.hasLargeValues() ? replies.copyLast((int) length) : replies.bytes();
+    int offset = replies.hasLargeValues() ? 0 : (int) start;
+    if (!isRetried(bytes, offset, (int) length)) {
+      commands.keep(number, position, bytes, offset, (int) length);
     }
   }
 
