@@ -10,7 +10,7 @@ import io.vedette.store.keyspace.Database;
  * lookups overlap.
  */
 public final class KeyPrefetcher {
-  /** Keys per prefetch: a power of two, small enough to stay in the CPU cache. */
+  /** Keys per prefetch: few enough to stay in the CPU cache. */
   private static final int KEYS = 16;
 
   private static final int MIN_KEYS_OF_A_COMMAND = 4;
@@ -23,13 +23,19 @@ public final class KeyPrefetcher {
 
   private final long[] hashes = new long[KEYS];
   private int count;
+  private int lastCommand;
+  private int nextWindow;
 
   /** Keeps the reads from being optimized away. */
   private int touched;
 
   /** Called before each command. Periodically prefetches the keys of the next commands. */
   public void reached(CommandBatch batch, int command, Database data) {
-    if ((command & KEYS - 1) == 0 && batch.size() - command > 1 && data.size() >= MIN_SIZE) {
+    // A replica skips commands such as MULTI, so a window can start at any position.
+    boolean startsWindow = command <= lastCommand || command >= nextWindow;
+    lastCommand = command;
+    nextWindow = startsWindow ? command + KEYS : nextWindow;
+    if (startsWindow && batch.size() - command > 1 && data.size() >= MIN_SIZE) {
       touch(batch, command, Math.min(batch.size(), command + KEYS), data);
     }
   }

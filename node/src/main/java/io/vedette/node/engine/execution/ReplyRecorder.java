@@ -1,6 +1,7 @@
 package io.vedette.node.engine.execution;
 
 import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -14,6 +15,7 @@ import io.vedette.store.reply.ReplyRecords;
 import io.vedette.store.reply.ReplyTable;
 import io.vedette.store.reply.WriteSequence;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Records the replies of the commands that proxies have numbered, in the {@link ReplyTable} and in
@@ -23,6 +25,9 @@ import java.util.List;
 public final class ReplyRecorder {
   /** A batch ends at this size, because a replica buffers it before applying it. */
   private static final int MAX_BATCH_BYTES = 32 * 1024;
+
+  private static final Set<String> PLAIN_HASH_WRITES =
+      Set.of("hset", "hmset", "hsetnx", "hdel", "hincrby");
 
   private final ReplyTable table;
   private final WriteStream stream;
@@ -62,7 +67,14 @@ public final class ReplyRecorder {
     return spec != null
         && !spec.keySpecs().isEmpty()
         && !spec.runsScript()
-        && (spec.isWrite() ? isNumbered : spec.has(CommandFlag.READONLY));
+        && (spec.isWrite()
+            ? isNumbered && !mayReplicateFieldExpiry(spec)
+            : spec.has(CommandFlag.READONLY));
+  }
+
+  /** Redis before 7.4 discards a whole MULTI block if it contains such a command. */
+  private static boolean mayReplicateFieldExpiry(CommandSpec spec) {
+    return spec.has(CommandCategory.HASH) && !PLAIN_HASH_WRITES.contains(spec.name());
   }
 
   /** Called before a numbered command runs; one of the {@code end} methods must follow. */

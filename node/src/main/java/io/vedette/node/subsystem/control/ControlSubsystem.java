@@ -289,6 +289,8 @@ public final class ControlSubsystem implements Subsystem {
         } else if (control.epoch() != epoch) {
           copy.clients().onReappointed();
         }
+        // The sentinels record an ID only when no process of an earlier release is left.
+        copy.keyspace().replies().setUpgrading(update.topology().databaseId() == Topology.NO_ID);
         slots.onTopology(update.topology());
         topologyListener.accept(update.topology());
         writesHeld = control.awaitsFirstLease(clock);

@@ -47,6 +47,27 @@ class ExactlyOnceSubsystemTest {
   }
 
   @Test
+  void aCommandThatOlderRedisReplicasRejectHasItsOwnBlock() {
+    proxy.send("HSET h f v");
+    proxy.send("VEDETTE RESUME 7 1 0");
+    proxy.send("VEDETTE NUMBER 0 1 111");
+    long offset = rig.log.offset();
+    proxy.send("INCR a\r\nHEXPIRE h 100 FIELDS 1 f\r\nINCR b");
+    assertThat(rig.logged(offset)).matches("(?s).*INCR.*EXEC.*HPEXPIREAT.*EXEC.*INCR.*");
+  }
+
+  @Test
+  void duringAnUpgradeTheRecordsAreThoseOfTheEarlierRelease() {
+    table.setUpgrading(true);
+    proxy.send("VEDETTE RESUME 7 1 0");
+    proxy.send("VEDETTE NUMBER 0 1 11");
+    long offset = rig.log.offset();
+    proxy.send("INCR a\r\nINCR a");
+    assertThat(rig.logged(offset)).containsOnlyOnce("vedette-reply:").contains("vedette-reply:R");
+    assertThat(recorded()).containsExactly(1L, 2L);
+  }
+
+  @Test
   void aCommandThatChangesNothingIsRecordedOnlyWithTheNextWrite() {
     proxy.send("VEDETTE RESUME 7 1 0");
     proxy.send("VEDETTE NUMBER 0 1 101");

@@ -17,6 +17,7 @@ public final class ReplyTable {
   private final Map<Long, WriteSequence> sequences = new LinkedHashMap<>();
   private long memoryBytes;
   private long evictions;
+  private boolean isUpgrading;
 
   /** Caches the last lookup, so that the replies of a batch do not each box the ID. */
   private WriteSequence recent;
@@ -30,6 +31,15 @@ public final class ReplyTable {
       recent = sequences.get(id);
     }
     return recent;
+  }
+
+  /** Sets whether a copy may run release 0.4, which cannot read a {@link BatchRecord}. */
+  public void setUpgrading(boolean now) {
+    isUpgrading = now;
+  }
+
+  boolean isUpgrading() {
+    return isUpgrading;
   }
 
   public Set<Long> ids() {

@@ -145,7 +145,7 @@ final class WriteNumbering {
   }
 
   private static boolean isOversizedWrite(PendingCommand pending) {
-    return pending.longBytes > MAX_VALUE_BYTES && pending.isWrite();
+    return Math.max(pending.longBytes, pending.length) > MAX_VALUE_BYTES && pending.isWrite();
   }
 
   private static boolean followsOwnClient(PendingQueue queue, int index) {
