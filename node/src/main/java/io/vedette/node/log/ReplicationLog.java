@@ -11,7 +11,7 @@ import java.util.List;
  *
  * <p>An offset counts the bytes written since the history began. Bytes stay in memory while they
  * are within the last {@code backlogBytes} or a {@link LogReader} still needs them; {@link
- * io.vedette.store.client.ReaderLimit} bounds a reader's lag. With no readers and {@linkplain
+ * io.vedette.store.client.OutputBufferLimit} bounds a reader's lag. With no readers and {@linkplain
  * #keepsBacklog no backlog}, bytes are only counted. Memory chunks are reused, so an append is only
  * a copy. Large values are shared instead of copied.
  *

@@ -14,8 +14,8 @@ import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigReader;
 import io.vedette.runtime.config.ConfigRewriter;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.client.OutputLimits;
-import io.vedette.store.client.ReaderLimit;
 import io.vedette.store.command.CommandRename;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,8 +44,8 @@ class CopySettingsTest {
   void limitsOutputByClass() throws Exception {
     config.change(List.of("client-output-buffer-limit", "replica 1mb 512kb 5 normal 10 0 0"), true);
     OutputLimits limits = config.get(ClientDirectives.OUTPUT_LIMITS);
-    assertThat(limits.replica()).isEqualTo(new ReaderLimit(1 << 20, 512 << 10, 5000));
-    assertThat(limits.normal()).isEqualTo(new ReaderLimit(10, 0, 0));
+    assertThat(limits.replica()).isEqualTo(new OutputBufferLimit(1 << 20, 512 << 10, 5000));
+    assertThat(limits.normal()).isEqualTo(new OutputBufferLimit(10, 0, 0));
     assertThat(config.matching(List.of("client-output*")).values())
         .containsExactly("normal 10 0 0 slave 1048576 524288 5 pubsub 33554432 8388608 60");
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.offheap.PagedBytes;
-import io.vedette.store.client.ReaderLimit;
+import io.vedette.store.client.OutputBufferLimit;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -153,8 +153,8 @@ class ReplicationLogTest {
 
   @Test
   void aReaderLimitIsHardAtOnceAndSoftAfterItsTime() {
-    ReaderLimit limit = new ReaderLimit(1000, 100, 60_000);
-    ReaderLimit.Watch watch = new ReaderLimit.Watch();
+    OutputBufferLimit limit = new OutputBufferLimit(1000, 100, 60_000);
+    OutputBufferLimit.Watch watch = new OutputBufferLimit.Watch();
     assertThat(watch.exceeded(limit, 1000, 10, 0)).isFalse();
     assertThat(watch.exceeded(limit, 1001, 10, 0)).isTrue();
     assertThat(watch.exceeded(limit, 1001, 2000, 0)).isFalse();

@@ -2,7 +2,7 @@ package io.vedette.node.engine.client;
 
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
-import io.vedette.store.client.ReaderLimit;
+import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.command.Session;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
@@ -16,7 +16,7 @@ public final class ClientInputQueue {
   private final Session session;
   private final Consumer<CommandBatch> recycler;
   private final ArrayDeque<CommandBatch> batches = new ArrayDeque<>(4);
-  private final ReaderLimit.Watch slowReaderWatch = new ReaderLimit.Watch();
+  private final OutputBufferLimit.Watch slowReaderWatch = new OutputBufferLimit.Watch();
   private int nextCommand;
   private String violation;
   private ConnectionOwner owner;
@@ -138,7 +138,7 @@ public final class ClientInputQueue {
   }
 
   /** Returns the record of how long the client has been reading its replies too slowly. */
-  ReaderLimit.Watch slowReaderWatch() {
+  OutputBufferLimit.Watch slowReaderWatch() {
     return slowReaderWatch;
   }
 

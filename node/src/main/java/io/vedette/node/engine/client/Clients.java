@@ -4,7 +4,7 @@ import io.vedette.auth.login.Authenticator;
 import io.vedette.auth.login.ClientAddress;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.client.ReaderLimit;
+import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.Session;
@@ -120,7 +120,7 @@ public final class Clients {
     return hardBytes > 0 && bytes > hardBytes;
   }
 
-  private ReaderLimit limitOf(Session session) {
+  private OutputBufferLimit limitOf(Session session) {
     if (session.isMonitor()) {
       return policy.outputLimits.pubsub();
     }
@@ -131,7 +131,7 @@ public final class Clients {
 
   private boolean isTooSlow(ClientInputQueue client, long nowMs) {
     Session session = client.session();
-    ReaderLimit limit = limitOf(session);
+    OutputBufferLimit limit = limitOf(session);
     return limit.isSet()
         && client
             .slowReaderWatch()

@@ -3,8 +3,8 @@ package io.vedette.node.subsystem.client;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.DirectiveType;
 import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.client.OutputLimits;
-import io.vedette.store.client.ReaderLimit;
 import java.util.List;
 import java.util.Locale;
 
@@ -28,7 +28,7 @@ final class OutputLimitsType implements DirectiveType<OutputLimits> {
     OutputLimits limits = current;
     for (int i = 0; i < arguments.size(); i += ARGUMENTS_PER_CLASS) {
       String kind = arguments.get(i).toLowerCase(Locale.ROOT);
-      ReaderLimit limit = limit(kind, arguments.subList(i + 1, i + ARGUMENTS_PER_CLASS));
+      OutputBufferLimit limit = limit(kind, arguments.subList(i + 1, i + ARGUMENTS_PER_CLASS));
       limits =
           switch (kind) {
             case "normal" -> new OutputLimits(limit, limits.replica(), limits.pubsub());
@@ -39,7 +39,8 @@ final class OutputLimitsType implements DirectiveType<OutputLimits> {
     return limits;
   }
 
-  private static ReaderLimit limit(String kind, List<String> words) throws InvalidValueException {
+  private static OutputBufferLimit limit(String kind, List<String> words)
+      throws InvalidValueException {
     if (!List.of("normal", "slave", "replica", "pubsub").contains(kind)) {
       throw new InvalidValueException(
           "Invalid client class specified in buffer limit configuration.");
@@ -47,7 +48,7 @@ final class OutputLimitsType implements DirectiveType<OutputLimits> {
     try {
       long seconds = Long.parseLong(words.get(2));
       if (seconds >= 0) {
-        return new ReaderLimit(bytes(words.get(0)), bytes(words.get(1)), seconds * 1000);
+        return new OutputBufferLimit(bytes(words.get(0)), bytes(words.get(1)), seconds * 1000);
       }
     } catch (NumberFormatException | InvalidValueException e) {
       // Reported below, with Redis's error text.
@@ -74,7 +75,7 @@ final class OutputLimitsType implements DirectiveType<OutputLimits> {
         words("pubsub", value.pubsub()));
   }
 
-  private static List<String> words(String kind, ReaderLimit limit) {
+  private static List<String> words(String kind, OutputBufferLimit limit) {
     return List.of(
         kind,
         Long.toString(limit.hardBytes()),

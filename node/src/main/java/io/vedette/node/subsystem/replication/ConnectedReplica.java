@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.replication;
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.log.LogReader;
 import io.vedette.offheap.PagedBytes;
-import io.vedette.store.client.ReaderLimit;
+import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.command.ClientSocket;
 
 /** The shard's view of one replica: its progress, and the address of its {@link ReplicaLink}. */
@@ -22,7 +22,7 @@ final class ConnectedReplica {
   LogSpill spill;
 
   /** Tracks for how long the replica has been near its output buffer limit. */
-  final ReaderLimit.Watch nearLimit = new ReaderLimit.Watch();
+  final OutputBufferLimit.Watch nearLimit = new OutputBufferLimit.Watch();
 
   /** Null once the link owns the connection. */
   private ClientSocket socket;

@@ -4,7 +4,7 @@ import io.vedette.node.log.LogReader;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.topology.SlotSet;
-import io.vedette.store.client.ReaderLimit;
+import io.vedette.store.client.OutputBufferLimit;
 import java.util.Optional;
 
 /**
@@ -47,7 +47,7 @@ public final class ReplicaProgress {
 
   private final long sessionId;
   private final String remoteHost;
-  private final ReaderLimit.Watch watch = new ReaderLimit.Watch();
+  private final OutputBufferLimit.Watch watch = new OutputBufferLimit.Watch();
   private State state = State.ANNOUNCED;
   private String announcedHost;
   private int listeningPort;
@@ -180,7 +180,7 @@ public final class ReplicaProgress {
   }
 
   /** Whether the replica's lag exceeds its output buffer limit. */
-  public boolean tooSlow(ReaderLimit limit, long backlogBytes, long nowMs) {
+  public boolean tooSlow(OutputBufferLimit limit, long backlogBytes, long nowMs) {
     return reader != null && watch.exceeded(limit, reader.lagBytes(), backlogBytes, nowMs);
   }
 

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.topology.SlotSet;
-import io.vedette.store.client.ReaderLimit;
+import io.vedette.store.client.OutputBufferLimit;
 import java.util.function.UnaryOperator;
 
 /**
@@ -65,7 +65,7 @@ public final class ReplicationSettings {
   public boolean compressSnapshots = true;
 
   /** {@code client-output-buffer-limit replica}. */
-  public ReaderLimit outputLimit = ReaderLimit.REPLICA;
+  public OutputBufferLimit outputLimit = OutputBufferLimit.REPLICA;
 
   /** {@code repl-backlog-size}. */
   public long backlogBytes = ReplicationLog.DEFAULT_BACKLOG_BYTES;

@@ -8,8 +8,8 @@ import io.vedette.auth.login.Authenticator;
 import io.vedette.node.engine.TestPeer;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.client.OutputLimits;
-import io.vedette.store.client.ReaderLimit;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
 import java.util.ArrayList;
@@ -90,8 +90,8 @@ class ClientsTest {
 
   @Test
   void closesWhoLeavesTooManyRepliesUntaken() {
-    ReaderLimit limit = new ReaderLimit(1000, 100, 5000);
-    policy.outputLimits = new OutputLimits(limit, ReaderLimit.REPLICA, limit);
+    OutputBufferLimit limit = new OutputBufferLimit(1000, 100, 5000);
+    policy.outputLimits = new OutputLimits(limit, OutputBufferLimit.REPLICA, limit);
     TestPeer hard = connect(HERE);
     hard.untaken = 1001;
     clients.closeIfTooSlow(hard.client, 0);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.client.OutputLimits;
-import io.vedette.store.client.ReaderLimit;
 import org.junit.jupiter.api.Test;
 
 class PubSubTest {
@@ -118,7 +118,7 @@ class PubSubTest {
         new OutputLimits(
             OutputLimits.DEFAULT.normal(),
             OutputLimits.DEFAULT.replica(),
-            new ReaderLimit(100_000, 0, 0));
+            new OutputBufferLimit(100_000, 0, 0));
     subscriber.send("SUBSCRIBE a");
     subscriber.untakenBytes = 99_999;
     publisher.send("PUBLISH a x");

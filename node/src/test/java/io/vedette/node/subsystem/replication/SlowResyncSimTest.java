@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.store.client.ReaderLimit;
+import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.type.Types;
 import java.util.HexFormat;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +22,7 @@ class SlowResyncSimTest {
     master = world.addCopy(1);
     replica = world.addCopy(2);
     master.maxSpillBytes = maxSpillBytes;
-    master.replication.settings().outputLimit = new ReaderLimit(LIMIT_BYTES, 0, 0);
+    master.replication.settings().outputLimit = new OutputBufferLimit(LIMIT_BYTES, 0, 0);
     master.replication.becomeMaster(1);
     for (int i = 0; i < 1_500; i++) {
       write("old" + i, 2_000);

@@ -6,19 +6,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The output buffer limits for each client class, {@code client-output-buffer-limit}. */
-public record OutputLimits(ReaderLimit normal, ReaderLimit replica, ReaderLimit pubsub) {
+public record OutputLimits(
+    OutputBufferLimit normal, OutputBufferLimit replica, OutputBufferLimit pubsub) {
   private static final long SHARED_BYTES = 256L << 20;
-  private static final ReaderLimit NONE = new ReaderLimit(0, 0, 0);
+  private static final OutputBufferLimit NONE = new OutputBufferLimit(0, 0, 0);
 
   /** Redis's defaults. */
   public static final OutputLimits DEFAULT =
-      new OutputLimits(NONE, ReaderLimit.REPLICA, new ReaderLimit(32L << 20, 8L << 20, 60_000));
+      new OutputLimits(
+          NONE, OutputBufferLimit.REPLICA, new OutputBufferLimit(32L << 20, 8L << 20, 60_000));
 
   /** Parses the result of {@link #toText}. */
   public static OutputLimits parse(String text) {
     long[] n = Arrays.stream(text.split(" ")).mapToLong(Long::parseLong).toArray();
     return new OutputLimits(
-        new ReaderLimit(n[0], n[1], n[2]), ReaderLimit.REPLICA, new ReaderLimit(n[3], n[4], n[5]));
+        new OutputBufferLimit(n[0], n[1], n[2]),
+        OutputBufferLimit.REPLICA,
+        new OutputBufferLimit(n[3], n[4], n[5]));
   }
 
   /** Returns the limits of clients in the form in which a master sends them to a proxy. */
@@ -32,13 +36,13 @@ public record OutputLimits(ReaderLimit normal, ReaderLimit replica, ReaderLimit 
    * Returns the limit of a proxy's subscription connection. The proxy applies {@link #pubsub} to
    * each of its clients, so a burst or a large message closes only their connections.
    */
-  public ReaderLimit sharedPubsub() {
+  public OutputBufferLimit sharedPubsub() {
     long hardBytes = pubsub.hardBytes() == 0 ? 0 : Math.max(pubsub.hardBytes(), SHARED_BYTES);
-    return new ReaderLimit(hardBytes, pubsub.softBytes(), pubsub.softMs());
+    return new OutputBufferLimit(hardBytes, pubsub.softBytes(), pubsub.softMs());
   }
 
   /** The limit of a connection; a replica's applies to its stream, a master's link has none. */
-  public ReaderLimit of(ClientKind kind) {
+  public OutputBufferLimit of(ClientKind kind) {
     return switch (kind) {
       case NORMAL -> normal;
       case PUBSUB -> pubsub;

@@ -123,7 +123,7 @@ public final class BackupJob {
         failures = 0;
         error = schedule.problem();
       } catch (IOException | BackupException | RuntimeException | Error e) {
-        waitMs = BackupPlan.retryDelayMs(++failures);
+        waitMs = RetentionPlan.retryDelayMs(++failures);
         error = describe(e);
         if (!isStopped) {
           warn.accept("Scheduled backups failed; retrying in " + waitMs / 1000 + " s: " + error);

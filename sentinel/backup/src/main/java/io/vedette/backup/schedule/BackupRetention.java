@@ -70,7 +70,7 @@ final class BackupRetention {
     Planner planner = planner(settings, nowMs);
     updateGrace(settings, planner);
     long windowMs = nowMs - grace.appliedMs();
-    BackupPlan plan = planner.plan(windowMs);
+    RetentionPlan plan = planner.plan(windowMs);
     if (plan.expiredBackups() > 0 || plan.keepFromMs() != prunedFromMs) {
       plan = verifiedPlan(settings, windowMs, nowMs);
     }
@@ -143,8 +143,8 @@ final class BackupRetention {
 
   /** The contents of the destination at one time. */
   private record Planner(List<Entry> entries, Predicate<Entry> isBase, long nowMs) {
-    BackupPlan plan(long windowMs) {
-      return BackupPlan.of(entries, isBase, windowMs, nowMs);
+    RetentionPlan plan(long windowMs) {
+      return RetentionPlan.of(entries, isBase, windowMs, nowMs);
     }
   }
 
@@ -158,11 +158,11 @@ final class BackupRetention {
   /**
    * Inspects all backups again. A backup replaces older ones only after it has been read in full.
    */
-  private BackupPlan verifiedPlan(BackupSettings settings, long windowMs, long nowMs)
+  private RetentionPlan verifiedPlan(BackupSettings settings, long windowMs, long nowMs)
       throws IOException {
     while (true) {
       inventory.forget();
-      BackupPlan plan = planner(settings, nowMs).plan(windowMs);
+      RetentionPlan plan = planner(settings, nowMs).plan(windowMs);
       boolean replacesData = plan.expiredBackups() > 0 || settings.isArchiving();
       if (plan.base().isEmpty() || !replacesData) {
         return plan;
@@ -174,7 +174,7 @@ final class BackupRetention {
     }
   }
 
-  private void delete(BackupPlan plan) throws IOException {
+  private void delete(RetentionPlan plan) throws IOException {
     for (Entry entry : plan.obsolete()) {
       inventory.forget();
       if (destination.delete(entry.startMs())) {
@@ -190,7 +190,7 @@ final class BackupRetention {
 
   private void updateGrace(BackupSettings settings, Planner planner) throws IOException {
     long wantedMs = settings.retention().toMillis();
-    BackupPlan wanted = planner.plan(planner.nowMs - wantedMs);
+    RetentionPlan wanted = planner.plan(planner.nowMs - wantedMs);
     if (grace == null) {
       storedGrace = destination.readRetention().orElse(null);
       grace =
@@ -210,7 +210,7 @@ final class BackupRetention {
     }
   }
 
-  private String describe(BackupSettings settings, BackupPlan wanted, Planner planner) {
+  private String describe(BackupSettings settings, RetentionPlan wanted, Planner planner) {
     boolean cutsArchive = settings.isArchiving() && wanted.base().isPresent();
     return String.format(
         Locale.ROOT,

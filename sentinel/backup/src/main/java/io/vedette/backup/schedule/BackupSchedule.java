@@ -106,7 +106,7 @@ final class BackupSchedule {
       return backUpAndPrune(settings);
     } catch (IOException e) {
       if (StorageFullException.isCauseOf(e) && makeRoom(settings)) {
-        return BackupPlan.retryDelayMs(1);
+        return RetentionPlan.retryDelayMs(1);
       }
       throw e;
     }
@@ -146,7 +146,7 @@ final class BackupSchedule {
   }
 
   private void findLastBackups() throws IOException {
-    BackupPlan plan = BackupPlan.of(inventory.list(), _ -> true, 0, clockMs.getAsLong());
+    RetentionPlan plan = RetentionPlan.of(inventory.list(), _ -> true, 0, clockMs.getAsLong());
     lastGoodMs = plan.lastGoodMs();
     lastIntactMs = plan.lastIntactMs();
   }

@@ -1,5 +1,5 @@
 /**
- * Scheduled backups. {@link io.vedette.backup.schedule.BackupPlan} and {@link
+ * Scheduled backups. {@link io.vedette.backup.schedule.RetentionPlan} and {@link
  * io.vedette.backup.schedule.RunnerChoice} make the decisions, and {@link
  * io.vedette.backup.schedule.BackupJob} carries them out.
  */

@@ -4,7 +4,7 @@ import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.ReplyCollector;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.client.ReaderLimit;
+import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.command.ReplyMode;
 
 /**
@@ -24,7 +24,7 @@ final class SessionOutput {
   private final ProxyCore core;
   private final ReplyOrder replies;
   private final ClientOutput output;
-  private final ReaderLimit.Watch outputWatch = new ReaderLimit.Watch();
+  private final OutputBufferLimit.Watch outputWatch = new OutputBufferLimit.Watch();
   private ReplyMode replyMode = ReplyMode.ON;
 
   /** Receives the reply of the deferred command that is being started; null at all other times. */
@@ -129,7 +129,7 @@ final class SessionOutput {
 
   void enforceOutputLimit() {
     long bytes = replies.heldBytes() + output.queuedBytes();
-    ReaderLimit limit = core.outputLimits().normal();
+    OutputBufferLimit limit = core.outputLimits().normal();
     boolean isExceeded =
         session.isSubscriber()
             ? exceedsPushLimit(bytes)

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class BackupPlanTest {
+class RetentionPlanTest {
   private static final long HOUR_MS = 3_600_000;
   private static final long NOW_MS = 1_000 * HOUR_MS;
   private static final long WINDOW_MS = NOW_MS - 24 * HOUR_MS;
@@ -27,8 +27,8 @@ class BackupPlanTest {
     return entry(hoursAgo, State.INCOMPLETE);
   }
 
-  private static BackupPlan plan(Entry... entries) {
-    return BackupPlan.of(List.of(entries), _ -> true, WINDOW_MS, NOW_MS);
+  private static RetentionPlan plan(Entry... entries) {
+    return RetentionPlan.of(List.of(entries), _ -> true, WINDOW_MS, NOW_MS);
   }
 
   @Test
@@ -41,7 +41,7 @@ class BackupPlanTest {
 
   @Test
   void theNewestBackupBeforeTheWindowStaysAsTheBase() {
-    BackupPlan plan = plan(good(1), good(23), good(25), good(26), good(50));
+    RetentionPlan plan = plan(good(1), good(23), good(25), good(26), good(50));
     assertThat(plan.obsolete()).containsExactly(good(50), good(26));
     assertThat(plan.keepFromMs()).isEqualTo(good(25).startMs());
     assertThat(plan(good(1), good(2)).base()).isEmpty();
@@ -50,7 +50,8 @@ class BackupPlanTest {
   @Test
   void aBackupOnWhichTheArchiveCannotBeReplayedDoesNotReplaceItsBase() {
     List<Entry> entries = List.of(good(25), good(26), good(27));
-    BackupPlan plan = BackupPlan.of(entries, entry -> !entry.equals(good(25)), WINDOW_MS, NOW_MS);
+    RetentionPlan plan =
+        RetentionPlan.of(entries, entry -> !entry.equals(good(25)), WINDOW_MS, NOW_MS);
     assertThat(plan.obsolete()).containsExactly(good(27));
     assertThat(plan.lastGoodMs()).isEqualTo(good(25).startMs());
   }
@@ -58,7 +59,7 @@ class BackupPlanTest {
   @Test
   void partialBackupsExpireButReplaceNoGoodOne() {
     Entry older = entry(40, State.PARTIAL);
-    BackupPlan plan = plan(good(50), older, entry(30, State.PARTIAL));
+    RetentionPlan plan = plan(good(50), older, entry(30, State.PARTIAL));
     assertThat(plan.obsolete()).containsExactly(older);
     assertThat(plan.lastGoodMs()).isEqualTo(good(50).startMs());
   }
@@ -78,14 +79,14 @@ class BackupPlanTest {
 
   @Test
   void aBackupFromTheFutureIsIgnored() {
-    BackupPlan plan = plan(good(-100), good(30));
+    RetentionPlan plan = plan(good(-100), good(30));
     assertThat(plan.lastGoodMs()).isEqualTo(good(30).startMs());
     assertThat(plan.obsolete()).isEmpty();
   }
 
   @Test
   void retriesBackOffToALimit() {
-    assertThat(IntStream.of(1, 2, 3, 11, 1_000).mapToLong(BackupPlan::retryDelayMs))
+    assertThat(IntStream.of(1, 2, 3, 11, 1_000).mapToLong(RetentionPlan::retryDelayMs))
         .containsExactly(1_000L, 2_000L, 4_000L, 900_000L, 900_000L);
   }
 }

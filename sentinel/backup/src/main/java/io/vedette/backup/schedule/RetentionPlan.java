@@ -16,7 +16,8 @@ import java.util.function.Predicate;
  *     the period reaches further back than the backups
  * @param obsolete the backups to delete, oldest first
  */
-record BackupPlan(long lastGoodMs, long lastIntactMs, Optional<Entry> base, List<Entry> obsolete) {
+record RetentionPlan(
+    long lastGoodMs, long lastIntactMs, Optional<Entry> base, List<Entry> obsolete) {
   /**
    * After this time, no other sentinel is assumed to be writing a backup without a manifest. Two
    * sentinels that cannot reach each other can both run the schedule, and a backup can take hours.
@@ -31,7 +32,7 @@ record BackupPlan(long lastGoodMs, long lastIntactMs, Optional<Entry> base, List
    *
    * @param isBase whether the archive can be replayed on top of a backup
    */
-  static BackupPlan of(List<Entry> entries, Predicate<Entry> isBase, long windowMs, long nowMs) {
+  static RetentionPlan of(List<Entry> entries, Predicate<Entry> isBase, long windowMs, long nowMs) {
     // Backups from the future neither postpone the next one nor are deleted.
     List<Entry> past =
         entries.stream()
@@ -45,7 +46,7 @@ record BackupPlan(long lastGoodMs, long lastIntactMs, Optional<Entry> base, List
     Optional<Entry> base = newest(bases, Entry::isGood);
     // A partial backup replaces no good one, but the archive can be replayed on top of it.
     Optional<Entry> intactBase = newest(bases, Entry::isIntact);
-    return new BackupPlan(
+    return new RetentionPlan(
         lastGoodMs,
         lastIntactMs,
         base,

@@ -5,9 +5,10 @@ package io.vedette.store.client;
  * softBytes} for at most {@code softMs}. 0 means no limit. Corresponds to Redis's {@code
  * client-output-buffer-limit replica 256mb 64mb 60}.
  */
-public record ReaderLimit(long hardBytes, long softBytes, long softMs) {
+public record OutputBufferLimit(long hardBytes, long softBytes, long softMs) {
   /** Redis's default for replicas. */
-  public static final ReaderLimit REPLICA = new ReaderLimit(256L << 20, 64L << 20, 60_000);
+  public static final OutputBufferLimit REPLICA =
+      new OutputBufferLimit(256L << 20, 64L << 20, 60_000);
 
   /** Whether there is any limit. */
   public boolean isSet() {
@@ -15,8 +16,8 @@ public record ReaderLimit(long hardBytes, long softBytes, long softMs) {
   }
 
   /** Returns the limit at which a reader is halfway to being disconnected. */
-  public ReaderLimit half() {
-    return new ReaderLimit(hardBytes / 2, softBytes, softMs / 2);
+  public OutputBufferLimit half() {
+    return new OutputBufferLimit(hardBytes / 2, softBytes, softMs / 2);
   }
 
   /** Tracks how long a reader has exceeded the soft limit. */
@@ -29,7 +30,7 @@ public record ReaderLimit(long hardBytes, long softBytes, long softMs) {
      *
      * @param backlogBytes a lower bound for the hard limit, since the backlog is kept anyway
      */
-    public boolean exceeded(ReaderLimit limit, long lagBytes, long backlogBytes, long nowMs) {
+    public boolean exceeded(OutputBufferLimit limit, long lagBytes, long backlogBytes, long nowMs) {
       if (limit.hardBytes > 0 && lagBytes > Math.max(limit.hardBytes, backlogBytes)) {
         return true;
       }
