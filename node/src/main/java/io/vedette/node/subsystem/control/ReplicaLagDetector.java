@@ -10,6 +10,12 @@ final class ReplicaLagDetector {
   /** With the two commits that follow, writes resume about a second after a replica hangs. */
   static final long MAX_LAG_MS = 500;
 
+  /** A connected replica gets the time to receive and apply what it lacks at this rate. */
+  private static final long MIN_BYTES_PER_MS = 10_000;
+
+  /** Leaves time to exclude the replica before the waiting replies time out. */
+  private static final long MAX_TRANSFER_MS = 2_500;
+
   /** How long a replica must keep up after it has lagged, so that the voters do not flap. */
   static final long PROBATION_MS = 1_000;
 
@@ -18,6 +24,7 @@ final class ReplicaLagDetector {
 
   private long awaitedOffset;
   private long waitedMs;
+  private long transferMs;
   private long probationMs;
   private boolean isConnected;
 
@@ -26,6 +33,10 @@ final class ReplicaLagDetector {
    */
   void tick(long ackedOffset, long writtenOffset, long passedMs) {
     isConnected = ackedOffset != DISCONNECTED;
+    transferMs =
+        isConnected
+            ? Math.clamp((writtenOffset - ackedOffset) / MIN_BYTES_PER_MS, 0, MAX_TRANSFER_MS)
+            : 0;
     if (ackedOffset >= awaitedOffset) {
       awaitedOffset = writtenOffset;
       waitedMs = 0;
@@ -40,10 +51,11 @@ final class ReplicaLagDetector {
   }
 
   boolean isLagging() {
-    return waitedMs >= MAX_LAG_MS;
+    return waitedMs >= MAX_LAG_MS + transferMs;
   }
 
+  /** False during a long transfer, so that the sentinels can exclude a replica that is down. */
   boolean isCaughtUp() {
-    return isConnected && probationMs == 0;
+    return isConnected && probationMs == 0 && waitedMs < MAX_LAG_MS;
   }
 }
