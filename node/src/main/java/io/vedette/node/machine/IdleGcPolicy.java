@@ -15,6 +15,12 @@ final class IdleGcPolicy {
    */
   static final int MIN_CHECKS_BETWEEN_GCS = 30;
 
+  /**
+   * A process whose threads use more of a core than this is busy. Writes that overwrite in place
+   * allocate nothing, but a full collection would still delay them for seconds.
+   */
+  static final double MAX_IDLE_CPU_SHARE = 0.1;
+
   private int checksUntilNextGc;
 
   /** The data size at the last collection. */
@@ -26,17 +32,19 @@ final class IdleGcPolicy {
   /**
    * Checks whether to collect now. Call it every second.
    *
+   * @param cpuShare the recent CPU use in cores, without the collector and the compilers
    * @param rateBytes the recent allocation per check
    * @param usedBytes the memory in use, including garbage
    * @param dataBytes the size of the live data
    * @return true if the caller must collect and then call {@link #collected}
    */
-  boolean isDue(long rateBytes, long usedBytes, long dataBytes) {
+  boolean isDue(double cpuShare, long rateBytes, long usedBytes, long dataBytes) {
     boolean areMostGone = formerDataBytes - 2 * dataBytes > MIN_BYTES;
     checksUntilNextGc = areMostGone ? 0 : Math.max(0, checksUntilNextGc - 1);
     keptBytes = Math.min(keptBytes, usedBytes - dataBytes);
     long garbageBytes = usedBytes - dataBytes - keptBytes;
     return checksUntilNextGc == 0
+        && (cpuShare <= MAX_IDLE_CPU_SHARE || garbageBytes > 2 * dataBytes)
         && garbageBytes > rateBytes * MIN_CHECKS_BETWEEN_GCS
         && garbageBytes > Math.max(MIN_BYTES, dataBytes / 8);
   }

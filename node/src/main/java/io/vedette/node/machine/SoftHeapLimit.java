@@ -61,6 +61,11 @@ public final class SoftHeapLimit {
   /** Bytes allocated per second. It at most halves each second, to smooth bursty load. */
   private long rateBytes;
 
+  private long cpuNs;
+
+  /** CPU use in cores, smoothed like {@link #rateBytes}. */
+  private double cpuShare;
+
   private long pageBytes;
   private long goalBytes = Runtime.getRuntime().maxMemory();
 
@@ -89,12 +94,23 @@ public final class SoftHeapLimit {
     ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
     for (; ; LockSupport.parkNanos(this, LOOK_EVERY_NS)) {
       try {
+        sampleCpu(threads.getThreadCpuTime(threads.getAllThreadIds()));
         look(threads.getTotalThreadAllocatedBytes());
       } catch (RuntimeException | Error _) {
         // Keep monitoring after an error, which may mean that the heap is full.
         garbage.collected(usedBytes(), dataBytes.get());
       }
     }
+  }
+
+  /** The JVM does not list the threads of the collector and the compilers. */
+  private void sampleCpu(long[] threadCpuNs) {
+    long allNs = 0;
+    for (long ns : threadCpuNs) {
+      allNs += ns;
+    }
+    cpuShare = Math.max(cpuShare / 2, (double) (allNs - cpuNs) / LOOK_EVERY_NS);
+    cpuNs = allNs;
   }
 
   private void look(long allAllocatedBytes) {
@@ -105,7 +121,7 @@ public final class SoftHeapLimit {
       follow();
     }
     long data = dataBytes.get();
-    if (garbage.isDue(rateBytes, usedBytes(), data) || isCollectionRequested) {
+    if (garbage.isDue(cpuShare, rateBytes, usedBytes(), data) || isCollectionRequested) {
       isCollectionRequested = false;
       if (isConcurrentCollector()) {
         System.gc();
