@@ -3,6 +3,7 @@ package io.vedette.node.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.store.command.ProxySocket;
 import org.junit.jupiter.api.Test;
 
 /** Tests blocking stream reads on a shard. */
@@ -22,6 +23,17 @@ class StreamBlockingTest {
     assertThat(first.take()).isEqualTo(entry);
     assertThat(second.take()).isEqualTo(entry);
     assertThat(rig.blocking.clients().size()).isZero();
+  }
+
+  @Test
+  void reportsTheIdsOfDollarSignsToAProxy() {
+    ProxySocket proxy = new ProxySocket("p");
+    first.client.session().proxy(proxy);
+    writer.send("XADD s 5-0 f v");
+    proxy.nextMayWait(1);
+    assertThat(first.send("XREAD BLOCK 0 STREAMS s t u $ 9 $")).isEqualTo("+WAITING 7 5-0 9 0-0");
+    proxy.nextMayWait(2);
+    assertThat(first.send("XREAD BLOCK 0 STREAMS s 5-0")).isEqualTo("+WAITING");
   }
 
   @Test

@@ -28,10 +28,10 @@ package io.vedette.protocol.resp;
  * :<replicas>} instead of the count, or an error.
  *
  * <p><b>Blocking commands.</b> {@code VEDETTE BLOCK <id>} (reply {@code +OK}) immediately precedes
- * a command that may block on keys. If the command blocks, the copy replies {@link #WAITING} at
- * once and continues with the connection's next commands. The final reply arrives in the push frame
- * {@code >3 $4 wait :<id> <reply>}. If that reply is {@code -STALEPROXY}, the keys have moved to
- * another shard, and the proxy resumes the wait there.
+ * a command that may block on keys. If the command blocks, the copy replies {@link WaitingStatus}
+ * at once and continues with the connection's next commands. The final reply arrives in the push
+ * frame {@code >3 $4 wait :<id> <reply>}. If that reply is {@code -STALEPROXY}, the keys have moved
+ * to another shard, and the proxy resumes the wait there.
  *
  * <p>{@code VEDETTE UNBLOCK <id>} (reply {@code +OK}) cancels the wait of a client that has
  * disconnected. With {@code TIMEOUT} or {@code ERROR} after the id, the client is still connected:

@@ -28,8 +28,8 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.WaitingStatus;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
@@ -431,7 +431,7 @@ public final class ShardCore {
       blocking.blockClient(session, batch, command, spec, wait);
     } else {
       blocking.blockProxied(session, id, batch, command, spec, wait);
-      execContext.reply().simple(ProxyCommands.WAITING);
+      execContext.reply().simple(WaitingStatus.of(batch, command, wait.words()));
     }
   }
 

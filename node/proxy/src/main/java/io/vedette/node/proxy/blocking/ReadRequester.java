@@ -78,7 +78,6 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
     if (ReplyBytes.isNullArray(bytes, from)) {
       of.onEmpty();
     } else if (bytes[from] != '-') {
-
       of.onEntries(Arrays.copyOfRange(bytes, from, to));
     } else if (ShardError.of(bytes, from, to).isRetryable(isOfGroup)) {
       of.markLost();
@@ -100,6 +99,11 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
   }
 
   @Override
+  public void onArgumentsPinned(PendingCommand wait, Map<Integer, String> pinned) {
+    command.pin(asked.get(wait.waitId).streams, pinned);
+  }
+
+  @Override
   public void onBlocked(PendingCommand wait, WaitLocation at) {
     locations.put(wait.waitId, at);
     asked.get(wait.waitId).markBlocked();
@@ -107,7 +111,6 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
 
   @Override
   public void end(End why, List<Part> parts) {
-
     markUnblocked();
     List<Part> full = parts.stream().filter(part -> part.entries != null).toList();
     if (!full.isEmpty()) {

@@ -9,8 +9,10 @@ import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.type.stream.ReadOptions;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A parsed XREAD or XREADGROUP, from which a request for each shard's subset of the streams can be
@@ -62,6 +64,16 @@ record StreamRead(byte[][] words, ReadOptions options) {
     }
     for (int stream : which) {
       out.bulk(words[options.id(stream)]);
+    }
+  }
+
+  /** Keeps the IDs that a shard has pinned in the command for these streams, for any retry. */
+  void pin(int[] which, Map<Integer, String> pinned) {
+    for (int i = 0; i < which.length; i++) {
+      String id = pinned.get(options.firstKey() + which.length + i);
+      if (id != null) {
+        words[options.id(which[i])] = id.getBytes(StandardCharsets.US_ASCII);
+      }
     }
   }
 

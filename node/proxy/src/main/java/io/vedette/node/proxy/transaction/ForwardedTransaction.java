@@ -24,7 +24,7 @@ import java.util.List;
 
 /**
  * A client's cross-shard commands on their way to a coordinator, which is the shard of the first
- * key unless that names a better one.
+ * key unless that shard redirects them.
  *
  * <pre>
  * WAITING --earlier commands are answered--> BINDING_WATCHES --all bound--> SUBMITTED

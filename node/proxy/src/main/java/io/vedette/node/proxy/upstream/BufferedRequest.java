@@ -1,7 +1,9 @@
 package io.vedette.node.proxy.upstream;
 
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Arrays;
+import java.util.Map;
 
 /** Parses the buffered bytes of an upstream request back into commands. */
 public final class BufferedRequest {
@@ -31,6 +33,22 @@ public final class BufferedRequest {
       commands.complete();
     }
     return commands;
+  }
+
+  /** Returns the request with some arguments of its last command replaced, by index. */
+  static byte[] replaceArguments(CommandBatch commands, Map<Integer, String> replacements) {
+    ReplyBuffer out = new ReplyBuffer();
+    for (int i = 0; i < commands.size(); i++) {
+      out.array(commands.argumentCount(i));
+      for (int j = 0; j < commands.argumentCount(i); j++) {
+        if (i == commands.size() - 1 && replacements.containsKey(j)) {
+          out.bulk(replacements.get(j));
+        } else {
+          out.bulk(commands, i, j);
+        }
+      }
+    }
+    return out.toByteArray();
   }
 
   /** Like {@link io.vedette.protocol.resp.RequestParser}, accepts any byte after the CR. */

@@ -5,7 +5,7 @@ package io.vedette.node.proxy.upstream;
  * master.
  */
 final class MovableWait {
-  /** The original request, including its preface. */
+  /** The request with its pinned arguments, including its preface. */
   final byte[] request;
 
   final int blockReplies;

@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.upstream;
 
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * Rewrites the timeout of a blocking command to subtract the time that it has already waited on
@@ -23,19 +23,8 @@ final class RemainingTimeout {
     CommandBatch commands = BufferedRequest.parse(request, 0, request.length, -1);
     int last = commands.size() - 1;
     int timeout = timeoutOf(commands, last);
-    ReplyBuffer out = new ReplyBuffer();
-    for (int i = 0; i <= last; i++) {
-      int arguments = commands.argumentCount(i);
-      out.array(arguments);
-      for (int j = 0; j < arguments; j++) {
-        if (i == last && j == timeout) {
-          out.bulk(left(text(commands, i, j), isInMillis(commands, last), waitedMs));
-        } else {
-          out.bulk(commands, i, j);
-        }
-      }
-    }
-    return out.toByteArray();
+    String left = left(text(commands, last, timeout), isInMillis(commands, last), waitedMs);
+    return BufferedRequest.replaceArguments(commands, Map.of(timeout, left));
   }
 
   private static String left(String timeout, boolean isInMillis, long waitedMs) {

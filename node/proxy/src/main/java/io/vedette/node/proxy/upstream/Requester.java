@@ -1,7 +1,9 @@
 package io.vedette.node.proxy.upstream;
 
 import io.vedette.offheap.PagedBytes;
+import io.vedette.protocol.resp.WaitingStatus;
 import java.util.List;
+import java.util.Map;
 
 /** The sender of commands on an upstream connection: a client session or the proxy itself. */
 public interface Requester {
@@ -32,6 +34,9 @@ public interface Requester {
 
   /** Delivers a large reply. The receiver must retain it to keep it. */
   void onReply(PendingCommand pending, PagedBytes reply);
+
+  /** Receives the {@linkplain WaitingStatus pinned arguments} of a command that has blocked. */
+  default void onArgumentsPinned(PendingCommand wait, Map<Integer, String> pinned) {}
 
   /** Called when a shard reports that a command has blocked. */
   void onBlocked(PendingCommand wait, WaitLocation at);

@@ -275,7 +275,7 @@ final class UpstreamPipeline {
   private void deliver(PendingCommand pending, long number, byte[] bytes, int from, int to) {
     switch (pending.kind) {
       case WAIT, TRANSACTION, BLOCKING, BLOCKING_READ -> {
-        if (waits.tryRegisterWait(pending, bytes[from], number)) {
+        if (waits.tryRegisterWait(pending, number, bytes, from, to)) {
           return;
         }
       }

@@ -4,6 +4,7 @@ import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.WaitingStatus;
 import io.vedette.store.command.ClientUnblocker;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -75,14 +76,19 @@ public final class UpstreamWaits {
   }
 
   /** Registers a wait that has blocked; returns false if the reply is already its result. */
-  boolean tryRegisterWait(PendingCommand wait, byte replyType, long number) {
-    if (replyType != '+') {
+  boolean tryRegisterWait(PendingCommand wait, long number, byte[] reply, int from, int to) {
+    if (reply[from] != '+') {
       return false;
     }
     begun.put(wait.waitId, wait);
     if (wait.mayWaitForKeys()) {
-      movable.put(
-          wait.waitId, new MovableWait(wait.requestCopy(), wait.blockReplies, core.nowMs()));
+      Map<Integer, String> pinned = WaitingStatus.pinnedArguments(reply, from, to);
+      byte[] request =
+          pinned.isEmpty()
+              ? wait.requestCopy()
+              : BufferedRequest.replaceArguments(wait.commands(), pinned);
+      movable.put(wait.waitId, new MovableWait(request, wait.blockReplies, core.nowMs()));
+      wait.client.onArgumentsPinned(wait, pinned);
     }
     if (number != 0) {
       numbers.put(wait.waitId, number);

@@ -272,6 +272,19 @@ class MovedSlotsTest {
   }
 
   @Test
+  void aMovedStreamReadStartsWhereItFirstBlocked() {
+    client.send("XREAD BLOCK 0 STREAMS foo $");
+    proxy.accept();
+    proxy.link(1).reply("+OK", "+WAITING 5 7-1");
+    proxy.link(1).reply(">3|$4|wait|:1|" + STALE);
+    proxy.topology(after);
+    proxy.link(1).reply(STALE, STALE);
+    proxy.accept();
+    assertThat(proxy.link(0).received())
+        .isEqualTo("VEDETTE BLOCK 1, XREAD BLOCK 0 STREAMS foo 7-1");
+  }
+
+  @Test
   void waitAsksTheHeirOfWhatWasWritten() {
     proxy.exchange(client, "SET foo 1", 1, "+OK");
     proxy.topology(after);
