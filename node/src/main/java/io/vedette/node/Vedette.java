@@ -52,7 +52,7 @@ public final class Vedette implements AutoCloseable {
       akka.jvm-exit-on-fatal-error = off
       """;
 
-  /** The actor system starts late, because many tests finish without needing it. */
+  /** The delay before the actor system starts. Many tests finish without needing it. */
   private static final long ACTORS_AFTER_MS = 1_000;
 
   /** How long shutdown waits for pending event loop tasks. */

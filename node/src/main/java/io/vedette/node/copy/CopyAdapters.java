@@ -26,7 +26,7 @@ public record CopyAdapters(
     Optional<SnapshotPorts> snapshotFiles,
     Optional<AofDisk> aofFiles,
     Optional<LoadingState.Port> loader) {
-  /** Replaces nothing. */
+  /** Selects the real adapter for everything. */
   public static final CopyAdapters REAL =
       new CopyAdapters(
           Optional.empty(),

@@ -276,7 +276,7 @@ public final class CopyAssembly {
             cuts.onTopology(topology);
             transactions.onTopology(topology);
           });
-      // Their hooks run before those of the command path.
+      // Insert these two subsystems so that their hooks run before those of the command path.
       subsystems.addAll(subsystems.indexOf(slots) + 1, List.of(cluster, transactions));
     }
     copy.install(subsystems);

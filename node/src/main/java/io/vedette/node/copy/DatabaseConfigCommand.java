@@ -21,7 +21,6 @@ public final class DatabaseConfigCommand implements Subsystem {
     this.config = config;
   }
 
-  /** Creates and registers the command. */
   static DatabaseConfigCommand of(Commands commands, ConfigSet config) {
     DatabaseConfigCommand command = new DatabaseConfigCommand(config);
     commands.register("vedette|config", command::run);

@@ -89,7 +89,8 @@ public final class DatabaseSettings {
 
   private void take(String name, String value) {
     if (isAddress(name)) {
-      // Earlier releases stored it without effect. Now it would give all nodes the same address.
+      // Earlier releases stored an address as a database-wide setting but never applied it.
+      // Applying it would give all nodes the same address.
       log.accept("Ignoring the database-wide value of " + name + "; set it on each node instead");
       return;
     }

@@ -63,7 +63,8 @@ final class NewerDirectives {
 
   static List<Directive<?>> all() {
     List<Directive<?>> all = new ArrayList<>();
-    // Earlier releases accepted any value for many of them.
+    // Invalid values in a file are tolerated, because earlier releases accepted any value for many
+    // of these directives.
     Stream.of(tuning(), cluster(), features())
         .flatMap(List::stream)
         .forEach(directive -> all.add(directive.unlisted().lenientInFiles()));

@@ -51,7 +51,7 @@ public final class ServingState implements CopyState, Subsystem {
   private final ShardClock clock;
   private final Runnable resumeAll;
 
-  /** One bit for each hold that was in force after the last message. */
+  /** One bit for each reason for which clients' commands were waiting after the last message. */
   private int holds;
 
   /** The time until which writes wait for a handover to finish; NEVER if there is no handover. */
@@ -93,7 +93,7 @@ public final class ServingState implements CopyState, Subsystem {
   }
 
   private void resumeIfFree() {
-    // Each hold concerns different clients, so the end of any of them resumes the clients.
+    // Each condition makes different clients wait, so resume the clients when any one ends.
     int now =
         (diskHoldsWrites() ? 1 : 0)
             | (diskHoldsCommands() ? 2 : 0)
@@ -149,7 +149,10 @@ public final class ServingState implements CopyState, Subsystem {
         : null;
   }
 
-  /** A handover does not wait for the lease, so the successor may already accept writes. */
+  /**
+   * Refuses reads on a fenced master. A handover does not wait for the lease to expire, so the new
+   * master may already accept writes.
+   */
   @Override
   public String fencedReadRefusal(Session client) {
     return control != null && control.isHandingOver() && confirm.guardsReads(client)
@@ -175,7 +178,8 @@ public final class ServingState implements CopyState, Subsystem {
 
   private String writeRefusal(Session client, boolean isAdmitted) {
     if (client != null && client.proxy() != null && control.role() == CopyRole.MASTER) {
-      // A master that is cut off lacks replicas too, but a proxy should wait for its successor.
+      // An isolated master lacks replicas too. Report the role error before NOREPLICAS, so that the
+      // proxy waits for the new master.
       String deposed = roleRefusal(isAdmitted);
       if (deposed != null) {
         return deposed;

@@ -5,15 +5,15 @@ package io.vedette.node.engine;
  */
 @FunctionalInterface
 public interface SnapshotMemory {
-  /** Has room for any snapshot. */
+  /** Imposes no memory limit on snapshots. */
   SnapshotMemory UNLIMITED = _ -> new Room(Long.MAX_VALUE, 0, 0, 0, false);
 
   /**
-   * The memory that the process has for a snapshot.
+   * The memory that the process has available for loading a snapshot.
    *
-   * @param freeBytes what the data, logs and other snapshots of all its copies leave free
-   * @param ownBytes the data and the log of this copy
-   * @param headroomBytes what should stay free for garbage and for clients' writes
+   * @param freeBytes the memory not used by the data, logs and other snapshots of all its copies
+   * @param ownBytes the memory of this copy's data and log
+   * @param headroomBytes the memory that should stay free for garbage and for clients' writes
    * @param otherSnapshotBytes the memory that other copies have reserved for their snapshots
    * @param isNearLimit whether the process, including its garbage, is near its memory limit
    */
@@ -23,7 +23,7 @@ public interface SnapshotMemory {
       long headroomBytes,
       long otherSnapshotBytes,
       boolean isNearLimit) {
-    /** Returns the room that there would be if no other copy were loading a snapshot. */
+    /** Returns the memory that would be available if no other copy were loading a snapshot. */
     public Room withoutOtherSnapshots() {
       return new Room(freeBytes + otherSnapshotBytes, ownBytes, headroomBytes, 0, isNearLimit);
     }
@@ -38,14 +38,15 @@ public interface SnapshotMemory {
       return bytes - ownBytes <= freeBytes;
     }
 
-    /** Returns whether the copy's data should make way for a snapshot of this size. */
+    /** Returns whether the copy should free its data before it loads a snapshot of this size. */
     public boolean needsRelease(long bytes) {
       return !fitsBeside(bytes + Math.min(ownBytes, headroomBytes));
     }
   }
 
   /**
-   * Sets the memory that the snapshot takes so far, or 0 if there is none, and returns its room.
+   * Records the memory that the snapshot uses so far, or 0 if there is no snapshot, and returns the
+   * memory available to it.
    */
   Room reserve(long bytes);
 }

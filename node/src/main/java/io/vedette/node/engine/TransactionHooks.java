@@ -17,10 +17,16 @@ public record TransactionHooks(Admission admission, Guard guard, Rollback rollba
     /** Whether any key is locked or waited for. If not, every command may start. */
     boolean isNeeded();
 
-    /** Queues a command that must wait in place; returns false if it need not. */
+    /**
+     * Queues a command whose keys are locked, if the client has a connection of its own. Returns
+     * whether the command must wait.
+     */
     boolean tryQueue(Session session, CommandSpec spec, CommandBatch batch, int command);
 
-    /** Returns the error for a command on a shared connection, or null if it may run. */
+    /**
+     * Returns the error for a command whose keys are locked, on a connection that a proxy's clients
+     * share. Returns null if the command may run.
+     */
     String refusal(Session session, CommandSpec spec, CommandBatch batch, int command);
 
     /** Whether a key that the command needs is locked. */
@@ -39,27 +45,44 @@ public record TransactionHooks(Admission admission, Guard guard, Rollback rollba
     void exit();
   }
 
-  /** Rolls back a run of commands that needs a key which is locked or belongs to another shard. */
+  /**
+   * Rolls back a script or transaction that needs a locked key or a key of another shard. A shipped
+   * key is a key of another shard whose value was copied here for a cross-shard transaction.
+   */
   public interface Rollback {
-    /** Begins a client's script or transaction, inside a transaction of the stream. */
+    /**
+     * Begins a client's script or transaction. The replication log must have an open transaction.
+     */
     void begin(Session client);
 
-    /** Whether everything will be rolled back. */
+    /** Whether the current script or transaction is certain to be rolled back. */
     boolean isDoomed();
 
-    /** Counts a command of a doomed run; returns whether it may still reveal missing keys. */
+    /**
+     * Returns whether to execute one more command although a rollback is certain, in order to
+     * discover more missing keys. The number of such commands is limited.
+     */
     boolean tryContinue(CommandSpec spec);
 
-    /** Ends a client's run; returns the error for the client, or null if the run is complete. */
+    /** Ends a client's script or transaction. Returns the client's error, or null on success. */
     CommandError end(Session client);
 
-    /** Takes over a command's effect if it involves shipped keys; returns whether it did. */
+    /**
+     * Forwards a command's effect to the owners of the shipped keys that it accessed. Returns true
+     * if the effect must not be appended to this shard's replication stream.
+     */
     boolean tryForward(Execution executed);
 
-    /** Passes a deletion by expiry to the owner if the key was shipped; returns whether it did. */
+    /**
+     * Forwards the deletion of an expired key to its owner, if the key was shipped from another
+     * shard. Returns whether it was.
+     */
     boolean tryForwardExpiry(int database, byte[] key, byte[][] command);
 
-    /** Notes that a key, or fields of one, expired. A rollback repeats the two notifications. */
+    /**
+     * Records that a key or some of its fields expired. The two callbacks run again after a
+     * rollback, which discards their first output.
+     */
     void onExpired(int database, byte[] key, Runnable toReplicas, Runnable toSubscribers);
   }
 }

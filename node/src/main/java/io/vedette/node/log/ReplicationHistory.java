@@ -101,7 +101,7 @@ public final class ReplicationHistory {
     secondOffset = oldSecondOffset;
   }
 
-  /** Epoch of the master that wrote the newest bytes; 0 where no sentinel gave it one. */
+  /** Returns the epoch of the master that wrote the newest bytes; 0 if no sentinel assigned one. */
   public long epoch() {
     return epoch;
   }

@@ -264,7 +264,8 @@ public final class ReplicationLog {
   /**
    * Begins a group: the writes and transactions until {@link #endGroup} share one MULTI block.
    * Unlike a transaction it is not buffered, so large values are not copied. The caller must end it
-   * in the turn of its first write, before any reader or control command sees the log.
+   * while handling the same message as its first write, before any reader or control command sees
+   * the log.
    */
   public void beginGroup() {
     group = Group.EMPTY;

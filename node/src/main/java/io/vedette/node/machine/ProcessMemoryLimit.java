@@ -16,13 +16,17 @@ public final class ProcessMemoryLimit {
   /** The system property in which the launcher passes the limit, in bytes. */
   public static final String PROPERTY = "vedette.memory.limit";
 
-  /** Left for mapped program files and for the kernel's socket buffers. */
+  /** The memory reserved for mapped program files and for the kernel's socket buffers. */
   private static final long RESERVED_BYTES = 16L << 20;
 
-  /** Left for values that are still being received when writes begin to be refused. */
+  /**
+   * The memory reserved for values that are still being received when writes start to be refused.
+   */
   private static final long IN_FLIGHT_BYTES = 16L << 20;
 
-  /** Well below the default failure detection time. */
+  /**
+   * The longest stall in {@link #checkHeap}. It is well below the default failure detection time.
+   */
   private static final int MAX_STALL_MS = 100;
 
   /** Less shared memory than this cannot be the heap. */

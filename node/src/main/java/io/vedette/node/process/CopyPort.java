@@ -22,7 +22,10 @@ final class CopyPort implements HostedCopy.Port {
     this.number = number;
   }
 
-  /** Fails if another process listens on the port, before anything has to be undone. */
+  /**
+   * Checks that no other process listens on the port, so that a conflict is found before the copy
+   * is created.
+   */
   void check() throws IOException {
     BindAddress.openAll(addresses(), this::probe);
   }
@@ -34,7 +37,7 @@ final class CopyPort implements HostedCopy.Port {
     }
   }
 
-  /** Starts to listen for the first time; {@link #awaitOpen} has the result. */
+  /** Starts to bind the port for the first time. {@link #awaitOpen} waits for the result. */
   void begin(ShardPort listener) {
     port = listener;
     firstBinding = port.startListening(addresses(), number);

@@ -122,7 +122,8 @@ public final class GracefulShutdown implements ShutdownCoordinator {
   @Override
   public synchronized int request(ShutdownRequest request) {
     if (inProgress && !leaving && maySave && request.noSave()) {
-      // The final save may wait forever for a script, and NOSAVE is the documented way out.
+      // SHUTDOWN NOSAVE replaces a shutdown in progress, whose final save may wait forever for a
+      // script.
       cancelShutdown();
     }
     if (inProgress) {

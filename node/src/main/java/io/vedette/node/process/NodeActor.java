@@ -56,10 +56,13 @@ import java.util.function.Supplier;
 public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command> {
   private static final int ANNOUNCE_MS = 1_000;
 
-  /** Short, because until a topology is known, shard placement may be waiting for this node. */
+  /**
+   * The interval between announcements until a topology is known. It is short, because shard
+   * placement may be waiting for this node.
+   */
   private static final int ANNOUNCE_AT_START_MS = 200;
 
-  /** Half a tick of the scheduler, which rounds a timer up to its next tick. */
+  /** A correction for Akka's scheduler, which rounds a timer up to its next tick: half a tick. */
   private static final int TIMER_ROUNDING_MS = 25;
 
   private static final String FOREIGN_DIRECTORY =
@@ -69,7 +72,6 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   private static final Duration ASK_TO_LEAVE_EVERY = Duration.ofMillis(100);
   private static final Duration LEAVE_REPLY_MARGIN = Duration.ofSeconds(5);
 
-  /** A message that this actor accepts. */
   sealed interface Command {}
 
   /** A sentinel or another node has sent a message. */
@@ -134,7 +136,9 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   private String loggedAddressWarning = "";
   private boolean isForeign;
 
-  /** Null unless the node is about to stop, like {@link #handOver}. */
+  /**
+   * The pending shutdown request. It and {@link #handOver} are null unless the node is stopping.
+   */
   private Leave leave;
 
   private ShutdownHandover handOver;

@@ -8,7 +8,10 @@ import io.vedette.node.subsystem.memory.HeapCapacity;
  * regardless of {@code maxmemory}.
  */
 final class NodeCapacity {
-  /** Reading the kernel's statistics costs more CPU time than the announcement that needs them. */
+  /**
+   * How long a measurement is cached. Reading the kernel's statistics costs more CPU time than the
+   * announcement that needs them.
+   */
   private static final int REFRESH_MS = 10_000;
 
   private long bytes;

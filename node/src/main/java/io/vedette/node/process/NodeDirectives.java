@@ -20,7 +20,7 @@ public final class NodeDirectives {
   static final Directive<Integer> PORT_BASE =
       Directive.integer("port-base", 0, 0, 65_535).immutable();
 
-  /** 0: the node's ports take encrypted connections only. Any other number has no effect. */
+  /** With 0, the node's ports accept only TLS connections. Any other value has no effect. */
   static final Directive<Integer> PORT = Directive.integer("port", 6379, 0, 65_535).immutable();
 
   static final Directive<Integer> CONTROL_PORT =

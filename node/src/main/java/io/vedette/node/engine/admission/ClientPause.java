@@ -44,7 +44,7 @@ public final class ClientPause {
     }
     long now = clock.monotonicMs();
     long end = timeoutMs > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + timeoutMs;
-    // A pause is neither cut short nor loosened by a later one.
+    // A later CLIENT PAUSE can neither shorten the pause nor weaken it from ALL to WRITE.
     untilMs = active ? Math.max(untilMs, end) : end;
     all = active && all || !writesOnly;
     active = true;
@@ -70,7 +70,7 @@ public final class ClientPause {
     }
   }
 
-  /** Whether all commands of clients wait. */
+  /** Returns whether all client commands are paused. */
   public boolean holdsAll() {
     return active && all;
   }

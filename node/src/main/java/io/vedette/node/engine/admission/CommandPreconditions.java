@@ -47,7 +47,6 @@ public final class CommandPreconditions {
   private final AccessGuard access;
   private final SlotGuard slots;
 
-  /** Creates the checks for one copy. */
   public CommandPreconditions(
       Commands commands,
       CopyState copy,
@@ -121,7 +120,8 @@ public final class CommandPreconditions {
     if (proxy == null) {
       return slots.isOn() ? slots.refusal(spec, session, batch, command) : null;
     }
-    // A proxy either knows the current slot owners or is refused because of its stale epoch.
+    // A proxy needs no slot check: either it knows the current slot owners, or it is refused
+    // because of its stale epoch.
     return proxy.readGate() == null ? null : proxy.readGate().refusal(spec, batch, command);
   }
 

@@ -59,7 +59,7 @@ public final class TransactionCommands {
     return error;
   }
 
-  /** Proxies and clients of Redis Cluster read from the error where or when to retry. */
+  /** Whether an error tells a proxy or Redis Cluster client where or when to retry. */
   private static boolean isRedirectOrRetry(String error) {
     return error.startsWith(ProxyCommands.LOCKED)
         || error.startsWith("MOVED ")

@@ -48,7 +48,7 @@ final class AwaitedKey implements WatchListener {
     }
   }
 
-  /** The client was taken out of {@link #clients} through its iterator. */
+  /** Updates the counters after a client was removed from {@link #clients} through its iterator. */
   void removed(BlockedClient client) {
     wantGone -= client.wantsGoneKeys() ? 1 : 0;
   }

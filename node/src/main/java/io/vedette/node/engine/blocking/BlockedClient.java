@@ -58,12 +58,12 @@ public final class BlockedClient {
     return command;
   }
 
-  /** When it began to wait, monotonic milliseconds. */
+  /** Returns when the client blocked, in monotonic milliseconds. */
   public long sinceMs() {
     return sinceMs;
   }
 
-  /** Whether the client does not want the reply. */
+  /** Whether the reply to the blocked command is suppressed. */
   public boolean isMuted() {
     return muted;
   }

@@ -101,7 +101,7 @@ public final class BlockedClients {
         });
   }
 
-  /** Returns the offers to clients that block on several shards. */
+  /** Returns the elements that are reserved for proxy clients blocked on keys in several shards. */
   public ElementOffers offers() {
     return offers;
   }
@@ -131,7 +131,7 @@ public final class BlockedClients {
     awaited.values().forEach(AwaitedKey::watchedKeyChanged);
   }
 
-  /** Whether keys have been written for which clients wait. */
+  /** Whether any key on which clients are blocked has been written and is ready to be served. */
   public boolean hasReady() {
     return !ready.isEmpty();
   }
@@ -218,7 +218,7 @@ public final class BlockedClients {
     return deadlines.size();
   }
 
-  /** How many keys are waited for. */
+  /** Returns the number of keys on which clients are blocked. */
   public int keys() {
     return awaited.size();
   }

@@ -33,7 +33,7 @@ public final class ElementOffers {
 
   private final BlockedClients blocked;
 
-  /** By the proxy's connection, then by the id of the wait. */
+  /** The open offers, by proxy connection and then by the ID of the blocked command. */
   private final Map<Session, Map<Long, Offer>> open = new LinkedHashMap<>();
 
   private final Map<BlockingKey, Integer> counts = new HashMap<>();
@@ -53,8 +53,8 @@ public final class ElementOffers {
   }
 
   /**
-   * Whether a blocked command would get no offer because its proxy is slow. Executing it to find
-   * that out would check all keys of all waiting clients after each write.
+   * Whether to skip a blocked {@code VEDETTE AWAIT} because its proxy has let an offer time out.
+   * Executing the command instead would check all keys of all blocked clients after each write.
    */
   public boolean ignores(Session connection, CommandSpec command) {
     return !silent.isEmpty() && command.name().equals("vedette|await") && isSilent(connection);

@@ -117,9 +117,7 @@ public final class ClientInputQueue {
     return batches.isEmpty() || session.isBlocked() || session.closeAfterReply();
   }
 
-  /**
-   * Whether the client has work left that needs no new event: commands to run, or its own removal.
-   */
+  /** Whether the client can be processed right now: it has commands to run, or awaits removal. */
   boolean isStalled() {
     return !session.isBlocked() && (!batches.isEmpty() || ended && !gone);
   }
@@ -160,7 +158,7 @@ public final class ClientInputQueue {
   public void finish() {
     CommandBatch batch = batches.poll();
     session.inputBytes(session.inputBytes() - batch.receivedBytes());
-    // The commands that were handed over count as executed.
+    // After handOver, the new owner has the parsed commands of the next batch, so skip them.
     nextCommand = owner == null || batches.isEmpty() ? 0 : batches.element().size();
     recycler.accept(batch);
   }

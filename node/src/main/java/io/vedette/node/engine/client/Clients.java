@@ -308,7 +308,7 @@ public final class Clients {
     master = now;
   }
 
-  /** All connections as CLIENT shows them: clients, and the master; in order of their ids. */
+  /** Returns the connections that CLIENT LIST shows, including the master's, ordered by ID. */
   public Collection<Session> connections() {
     if (master == null) {
       return sessions();
@@ -318,7 +318,7 @@ public final class Clients {
         .toList();
   }
 
-  /** Whether a client is still there: one whose command had to wait may have left meanwhile. */
+  /** Whether a client is still connected. It may have disconnected while its command waited. */
   public boolean isConnected(Session session) {
     return byId.containsKey(session.id());
   }

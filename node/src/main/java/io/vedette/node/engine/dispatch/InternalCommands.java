@@ -125,18 +125,19 @@ public final class InternalCommands {
   }
 
   /**
-   * Whether the replication stream may also be written. This can delay a commit. The checks that
-   * can refuse a write, such as {@code min-replicas-to-write}, are not part of it.
+   * Whether {@link #mayRead} holds and the replication stream is writable. A commit waits for this.
+   * It omits the checks that refuse writes, such as {@code min-replicas-to-write}.
    */
   public boolean mayWrite() {
     return mayRead() && !pause.holdsWrites() && !state.keepsExpired();
   }
 
   /**
-   * Runs {@code commands} as one transaction of the stream, serves the blocked clients that it
-   * woke, and then runs {@code done}.
+   * Runs {@code commands} as one transaction in the replication stream, runs {@code done}, and then
+   * serves the blocked clients whose keys became ready.
    *
-   * @param runsScript whether it may pause, so that this method returns before it has ended
+   * @param runsScript whether the commands may pause, in which case this method returns before they
+   *     have finished
    */
   public void run(Session session, boolean runsScript, Runnable commands, Runnable done) {
     keyspace.advanceTo(clock.wallMs());
@@ -149,7 +150,8 @@ public final class InternalCommands {
             commands.run();
             stream.endTransaction();
           } catch (RuntimeException | VirtualMachineError e) {
-            // Handlers turn their failures into replies, so this one left the log incomplete.
+            // Command handlers turn their failures into error replies, so this failure comes from
+            // the replication log and has left it incomplete.
             throw PartialWriteError.of("a cross-shard transaction", e);
           }
           core.leave();
@@ -164,8 +166,9 @@ public final class InternalCommands {
   }
 
   /**
-   * Starts to time all the work for a client's commands, including values that are shipped. The
-   * result logs the first command if that work was slow and no step has been logged for it.
+   * Starts to time a cross-shard transaction, including the handling of values from other shards.
+   * The returned action records the total time for the first command in the slow log, unless an
+   * entry has been added in the meantime.
    */
   public Runnable startTiming(Session session, CommandBatch commands) {
     long startedNs = clock.monotonicNs();

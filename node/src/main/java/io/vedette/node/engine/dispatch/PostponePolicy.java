@@ -60,8 +60,8 @@ record PostponePolicy(
   }
 
   /**
-   * A replica rejects writes immediately, so that a proxy can retry on the new master even if this
-   * process is about to exit.
+   * Whether this is a write that a replica must reject. It is rejected without waiting, so that a
+   * proxy can retry on the new master even if this process is about to exit.
    */
   private boolean isForTheMaster(Session session, CommandSpec spec) {
     return copy.isReplica()
@@ -69,7 +69,10 @@ record PostponePolicy(
         && copy.writeRefusal(session) != null;
   }
 
-  /** Replicas must still acknowledge their offsets, or they would time out. */
+  /**
+   * Whether a pause of all commands or of writes applies to this command. Replicas are exempt from
+   * the former, because they must acknowledge their offsets or time out.
+   */
   private static boolean isHeld(Session session, CommandSpec spec, boolean all, boolean writes) {
     return all && session.kind() != ClientKind.REPLICA
         || (all || writes) && CommandPreconditions.mayReplicate(session, spec);

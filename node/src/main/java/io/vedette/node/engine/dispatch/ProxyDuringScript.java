@@ -36,7 +36,7 @@ final class ProxyDuringScript {
 
   private ProxyDuringScript() {}
 
-  /** Whether a command starts a wait whose end is reported in a push frame. */
+  /** Whether an internal command makes a proxy's client wait for a result in a later push frame. */
   static boolean startsWait(CommandSpec spec) {
     return spec.isInternal() && WAITS.contains(spec.name());
   }
@@ -48,7 +48,8 @@ final class ProxyDuringScript {
   }
 
   /**
-   * Promises a proxy that the commands behind its script will not run, so that it can reject them.
+   * Tells a proxy that a script is busy and that the commands pipelined after it will not run, so
+   * that the proxy can reject them.
    *
    * @param unsent the connection's replies that stay buffered until the script ends
    */

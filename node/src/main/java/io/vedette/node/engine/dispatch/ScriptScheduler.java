@@ -27,7 +27,7 @@ public final class ScriptScheduler {
   /** How long a script runs before other clients are served. */
   private static final long SLICE_NS = 10_000_000;
 
-  /** Stands for any command that a busy script keeps from running. */
+  /** A sample command, used to obtain the BUSY error that any ordinary command would get. */
   private static final CommandBatch PING = InternalCommands.parse(CommandText.of("PING"));
 
   private final RunningScripts scripts;

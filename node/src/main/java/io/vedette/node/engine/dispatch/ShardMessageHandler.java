@@ -73,7 +73,8 @@ public final class ShardMessageHandler {
         handle(next);
       }
     } catch (RuntimeException | Error e) {
-      // Stopping only the copy would leave its port open and its clients waiting forever.
+      // Stop the whole process. Stopping only the copy would leave its port open and its clients
+      // waiting forever.
       host.fail(e);
     }
   }

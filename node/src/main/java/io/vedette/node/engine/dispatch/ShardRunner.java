@@ -63,7 +63,10 @@ public final class ShardRunner implements ShardInbox {
     awaitTick();
   }
 
-  /** All copies of a loop tick at the same moments, so that it is woken once for them. */
+  /**
+   * Schedules the next tick. All copies on an event loop tick at the same moments, so that the loop
+   * wakes up only once for them.
+   */
   private void awaitTick() {
     long inNs = TICK_EVERY_NS - Math.floorMod(System.nanoTime(), TICK_EVERY_NS);
     loop.schedule(this::tick, inNs, TimeUnit.NANOSECONDS);
@@ -102,7 +105,7 @@ public final class ShardRunner implements ShardInbox {
 
   /** Routes all further messages through the copy's actor. Called on the shard's thread. */
   ShardMessageHandler handOver(ShardInbox actor) {
-    // Messages that are already queued on the loop come first.
+    // Switch in a task of its own, so that the messages already queued on the loop run first.
     loop.execute(
         () -> {
           way = actor;

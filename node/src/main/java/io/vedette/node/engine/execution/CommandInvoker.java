@@ -145,7 +145,8 @@ public final class CommandInvoker {
       observer.recordDuration(spec, session, batch, command, nowMs, tookNs);
       observer.recordKeys(x, tookNs, x.reply().totalBytes() - repliedBytes);
       if (tookNs >= SLOW_NS && x.mayBlock()) {
-        // Deadlines of later commands count from now. Inside a transaction, time is frozen.
+        // Advance the clock after a slow command, so that later TTLs count from the current time.
+        // Inside a transaction, time is frozen.
         keyspace.advanceTo(clock.wallMs());
       }
     }

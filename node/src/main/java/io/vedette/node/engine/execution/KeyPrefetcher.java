@@ -31,7 +31,7 @@ public final class KeyPrefetcher {
 
   /** Called before each command. Periodically prefetches the keys of the next commands. */
   public void reached(CommandBatch batch, int command, Database data) {
-    // A replica skips commands such as MULTI, so a window can start at any position.
+    // A prefetch window can start at any position, because a replica skips commands like MULTI.
     boolean startsWindow = command <= lastCommand || command >= nextWindow;
     lastCommand = command;
     nextWindow = startsWindow ? command + KEYS : nextWindow;

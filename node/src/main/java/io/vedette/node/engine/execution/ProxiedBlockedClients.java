@@ -66,7 +66,9 @@ public final class ProxiedBlockedClients {
     return sockets.containsKey(session);
   }
 
-  /** Returns the number that a proxy gave to a session's command; null if there is none. */
+  /**
+   * Returns the exactly-once sequence number of a session's blocked command; null if it has none.
+   */
   Deferred numberOf(Session session) {
     PushSocket socket = sockets.get(session);
     return socket == null ? null : socket.number;
@@ -78,7 +80,7 @@ public final class ProxiedBlockedClients {
     return socket == null ? session : socket.connection;
   }
 
-  /** Returns the offers to clients that block on several shards. */
+  /** Returns the elements that are reserved for proxy clients blocked on keys in several shards. */
   public ElementOffers offers() {
     return blocked.offers();
   }
@@ -108,7 +110,7 @@ public final class ProxiedBlockedClients {
     if (waiting != null) {
       held.hold(waiting, frame.bytes(), frame.size(), offset, undurable, awaited);
     } else {
-      // The push follows the replies of its own batch, which are held if necessary.
+      // The push message is sent after the replies of its own batch, so it waits if they are held.
       pushes.push(socket.connection, frame.bytes(), 0, frame.size());
     }
   }

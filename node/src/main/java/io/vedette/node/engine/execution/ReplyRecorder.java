@@ -18,9 +18,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Records the replies of the commands that proxies have numbered, in the {@link ReplyTable} and in
- * the replication stream. Consecutive writes of a connection form a batch, which shares one {@code
- * MULTI} block with its record, so every copy has both or neither. Confined to the shard's thread.
+ * Records replies for exactly-once writes, so that a proxy can retrieve them after a lost
+ * connection or a failover. It stores the reply to each command that a proxy has numbered, in the
+ * {@link ReplyTable} and in the replication stream.
+ *
+ * <p>Consecutive writes of a connection form a batch. The writes and the record of their replies
+ * share one {@code MULTI} block, so every copy has both or neither. Confined to the shard's thread.
  */
 public final class ReplyRecorder {
   /** A batch ends at this size, because a replica buffers it before applying it. */
@@ -46,22 +49,25 @@ public final class ReplyRecorder {
     this.invoker = invoker;
   }
 
-  /** Starts a generation. The reply of the running command waits for confirmation like a write. */
+  /**
+   * Starts a new generation of a write sequence, for a proxy's new socket. The reply to the running
+   * command waits for confirmation like that of a write.
+   */
   public WriteSequence resume(long id, long generation, long previous) {
     append(ReplyRecords.resumed(id, generation, previous));
     invoker.wrote(true);
     return table.resume(id, generation, previous);
   }
 
-  /** Drops a sequence on all copies. */
+  /** Deletes a write sequence and its recorded replies on all copies of the shard. */
   public void expire(long id) {
     append(ReplyRecords.expired(id));
     table.remove(id);
   }
 
   /**
-   * Whether a command may run inside a batch. It must only access keys: other commands may pause,
-   * read the log or take a snapshot. A write without a number is too large for a batch.
+   * Whether a command may join a batch. It must only access keys: other commands may pause, read
+   * the log or take a snapshot. A write that the proxy has not numbered is too large for a batch.
    */
   public static boolean joinsBatch(CommandSpec spec, boolean isNumbered) {
     return spec != null
@@ -72,7 +78,10 @@ public final class ReplyRecorder {
             : spec.has(CommandFlag.READONLY));
   }
 
-  /** Redis before 7.4 discards a whole MULTI block if it contains such a command. */
+  /**
+   * Whether a command may be replicated as a hash field expiry command. Redis before 7.4 discards a
+   * whole MULTI block that contains one.
+   */
   private static boolean mayReplicateFieldExpiry(CommandSpec spec) {
     return spec.has(CommandCategory.HASH) && !PLAIN_HASH_WRITES.contains(spec.name());
   }
@@ -93,7 +102,7 @@ public final class ReplyRecorder {
   }
 
   /**
-   * Called after the running command of a connection.
+   * Records the reply to a connection's numbered command after it has run.
    *
    * @param start the size of the buffer before the reply, including large values
    * @param joinsBatch whether the record may wait for {@link #endBatch}
@@ -119,7 +128,9 @@ public final class ReplyRecorder {
     endGroup(source);
   }
 
-  /** Keeps the reply of a connection's running command without writing to the stream. */
+  /**
+   * Stores the reply to a connection's running command on this copy only, without replicating it.
+   */
   public void keep(NumberedCommands commands, ReplyBuffer replies, long start) {
     long number = commands.current();
     if (number != NumberedCommands.NONE) {
@@ -155,7 +166,10 @@ public final class ReplyRecorder {
     stream.log().endGroup();
   }
 
-  /** Records that a cross-shard transaction commits, inside its transaction of the stream. */
+  /**
+   * Records a provisional reply for a cross-shard transaction that commits. Call it inside the
+   * MULTI block that holds the commit in the replication stream.
+   */
   public void recordCommit(Deferred command, byte[] reply) {
     command.source().keep(command.number(), RecordedReply.UNSENT, reply, 0, reply.length);
     log(command.source());
@@ -175,7 +189,10 @@ public final class ReplyRecorder {
     }
   }
 
-  /** Records a reply in a sequence that has only one generation, which starts on demand. */
+  /**
+   * Records a reply in a write sequence that has only one generation. Creates the sequence if it
+   * does not exist.
+   */
   public void record(long id, long acknowledged, RecordedReply reply) {
     if (table.get(id) == null) {
       append(ReplyRecords.resumed(id, 1, 0));

@@ -73,12 +73,12 @@ public final class EventLoops {
     };
   }
 
-  /** {@link #executor} of each loop. */
+  /** Returns the {@link #executor} of each loop. */
   public List<Executor> executors() {
     return IntStream.range(0, count()).mapToObj(this::executor).toList();
   }
 
-  /** Runs a task on loop {@code index} after a while, unless the loop ends before. */
+  /** Runs a task on loop {@code index} after a delay, unless the loop has stopped by then. */
   public void later(int index, long delayMs, Runnable task) {
     loops.get(index).schedule(task, delayMs, TimeUnit.MILLISECONDS);
   }

@@ -25,7 +25,7 @@ public final class KeyRestoreEffect {
 
   /** Appends a key with its value and its expiry. */
   public static void append(WriteStream stream, int database, byte[] key, Object entry) {
-    // 0 stands for no expiry.
+    // RESTORE takes 0 for a key without expiry.
     long untilMs = Math.max(0, Entry.expiresAtMs(entry));
     stream.appendCommand(database, words(key, untilMs, DumpCommands.payload(entry, Types::value)));
   }

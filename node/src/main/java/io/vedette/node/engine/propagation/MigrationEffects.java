@@ -107,7 +107,7 @@ public final class MigrationEffects {
     }
   }
 
-  /** COPY may write to another database than the one that is selected. */
+  /** Returns the database that a command writes to, which for COPY need not be the selected one. */
   private static int database(int selected, CommandBatch batch, int command, CommandSpec spec) {
     int database = selected;
     if (spec.name().equals("copy")) {

@@ -27,7 +27,7 @@ public final class SlotStreamFilter {
     SOME,
     /** The command also depends on other slots. The resulting values follow it in the stream. */
     MIXED,
-    /** It has no keys, and concerns whole databases or functions: FLUSHALL, SWAPDB ... */
+    /** The command has no keys and affects whole databases or functions, like FLUSHALL. */
     WHOLE
   }
 
@@ -54,7 +54,7 @@ public final class SlotStreamFilter {
     };
   }
 
-  /** How much of a command concerns the slots. */
+  /** Returns how much of a command concerns the selected slots. */
   public Share share(CommandBatch batch, int command, CommandSpec spec) {
     if (!changesKeys(spec)) {
       return isWhole(spec) ? Share.WHOLE : Share.NONE;
@@ -85,12 +85,12 @@ public final class SlotStreamFilter {
         Slots.slotOf(batch.bytes(), batch.offset(command, key), batch.length(command, key)));
   }
 
-  /** Whether it concerns whole databases or functions. */
+  /** Whether a command affects whole databases or the function libraries. */
   public static boolean isWhole(CommandSpec spec) {
     return spec.isWrite() && spec.keySpecs().isEmpty();
   }
 
-  /** Pub/Sub commands have channels in their key positions. */
+  /** Whether a command changes keys. Pub/Sub commands have channels in their key positions. */
   private static boolean changesKeys(CommandSpec spec) {
     return spec.mayReplicate() && !spec.keySpecs().isEmpty() && !isMessage(spec);
   }

@@ -21,10 +21,14 @@ import java.util.stream.Stream;
  * Confined to the shard's thread.
  */
 public final class HeldReplies {
-  /** How much longer a reply to a proxy with exactly-once writes waits. */
+  /**
+   * The extra time that a reply to an exactly-once write may wait after the confirmation timeout.
+   */
   private static final long GRACE_MS = 1_500;
 
-  /** A proxy recognizes this beginning, and asks the same or the next master for the outcome. */
+  /**
+   * The error prefix that makes a proxy ask the same or the next master for the write's outcome.
+   */
   private static final String UNRESOLVED = "UNKNOWN The command was executed, but ";
 
   private static final String FINAL = "UNKNOWN This command was executed, but ";
@@ -133,7 +137,8 @@ public final class HeldReplies {
       OrderedSocket.Part part = client.session().replies().hold(reply, 0, length);
       queue.add(new Held(client, part, offset, untilDurable, nowMs));
     } catch (OutOfMemoryError e) {
-      // As when its socket runs out of memory: disconnect this client, do not stop the process.
+      // Disconnect only this client instead of stopping the process, as when a socket runs out of
+      // memory.
       client.session().socket().abort();
       return;
     }
@@ -197,7 +202,7 @@ public final class HeldReplies {
     boolean may = mayAcknowledge.getAsBoolean();
     while (queue.hasSafe(durableOffset)) {
       Held next = queue.poll();
-      // This includes a client that has ended its input, because it may still read replies.
+      // Reply even if the client has half-closed its connection, because it may still read.
       if (may) {
         next.client.session().replies().release(next.reply);
       } else {
@@ -306,7 +311,8 @@ public final class HeldReplies {
     if (!held.isPush) {
       session.replies().refuse(held.reply, error, isResolvable && isNumbered(held));
     } else if (session.kind() == ClientKind.PUBSUB) {
-      // The message may describe a lost write, and only a closed connection reports a gap.
+      // The message may describe a write that is lost, so it cannot be sent. Closing the connection
+      // is the only way to tell a subscriber that it has missed a message.
       session.socket().abort();
     } else {
       session.replies().release(held.reply);

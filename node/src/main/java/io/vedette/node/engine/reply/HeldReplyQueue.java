@@ -25,7 +25,7 @@ final class HeldReplyQueue {
     final boolean untilDurable;
     final boolean isPush;
 
-    /** Whether the timeout has been counted. */
+    /** Whether this entry has already been counted as timed out. */
     boolean isLate;
 
     private long sinceMs;
@@ -57,7 +57,7 @@ final class HeldReplyQueue {
   /** The highest offset for which a held reply awaits confirmation. */
   private long wantedOffset = Durability.NOTHING;
 
-  /** Entries whose offset is {@link #OPEN}; they are the last ones. */
+  /** The number of entries whose offset is {@link #OPEN}. They are at the end of the queue. */
   private int open;
 
   HeldReplyQueue(ConfirmPolicy policy) {

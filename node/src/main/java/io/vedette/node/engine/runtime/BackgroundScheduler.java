@@ -14,13 +14,16 @@ public final class BackgroundScheduler {
   /** How long a job may run before clients are served again. */
   public static final long SLICE_NS = 100_000;
 
-  /** A job that has been unfinished for this long gets its full share. */
+  /** A job that has been unfinished for this long gets its maximum share of the shard's time. */
   private static final long FULL_SHARE_AFTER_NS = 1_000_000_000;
 
   /** Limits the slices that run in a row after one long client batch. */
   private static final long MAX_CREDIT_NS = 10 * SLICE_NS;
 
-  /** The kinds of job. Work that clients cause may take as much time as the clients do. */
+  /**
+   * The kinds of background job, each with its maximum time share relative to client work. A job
+   * whose work is caused by clients may take as much time as the clients do.
+   */
   public enum Kind {
     EXPIRY(1),
     EVICTION(1),
@@ -112,7 +115,8 @@ public final class BackgroundScheduler {
     }
     isTimerArmed = false;
     if (hasWork()) {
-      // This slice is paid for like any other, but idle time builds up no debt.
+      // Deduct the slice from the earned time, but not below 0: slices that run while the shard is
+      // idle must not reduce later ones.
       creditNs = Math.max(0, creditNs - SLICE_NS);
       runSlice();
       armTimer();
@@ -131,7 +135,7 @@ public final class BackgroundScheduler {
   }
 
   /**
-   * Runs the slices that the jobs have earned by a client batch.
+   * Runs background slices after a client batch, in proportion to the time that the batch took.
    *
    * @return whether any slice ran
    */

@@ -47,7 +47,10 @@ public interface ShardClock {
     return monotonicMs();
   }
 
-  /** A cheaper lease clock for per-command checks. {@link #leaseMs} is checked before the reply. */
+  /**
+   * Returns a cheaper, less exact lease time for per-command checks. {@link #leaseMs} is checked
+   * again before the reply is sent.
+   */
   default long lastLeaseMs() {
     return monotonicMs();
   }

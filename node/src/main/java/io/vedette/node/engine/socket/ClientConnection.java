@@ -100,7 +100,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
       bytes.release();
     }
     if (mayBeMore && !isInputRejected() && !awaitsLogin()) {
-      // Scan now, so that the rest of a large value is read directly into its final storage.
+      // Parse now, so that the rest of a large value is read directly into its final storage.
       boolean mayRun = mayRun();
       scan(mayRun);
       PagedBytes value = incomplete();
@@ -122,7 +122,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   @Override
   public void onInputHandled(int bytes) {
-    // The commands that were queued at the handover were never counted.
+    // Clamp at 0: the commands that were already queued at handOver were never counted.
     forwardedBytes = Math.max(0, forwardedBytes - bytes);
     resumeReading();
   }
@@ -140,7 +140,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
     return client.session().authenticated() || !port.settings().passwordRequired.getAsBoolean();
   }
 
-  /** Finds the commands in what was received so far. */
+  /** Parses the commands in the input received so far. */
   private void scan(boolean mayRun) {
     if (problem == null) {
       try {
@@ -275,8 +275,8 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   }
 
   /**
-   * Sends a message that must not overtake the input. An actor that owns the connection gets its
-   * turn on this loop first, so the shard still receives a replica's last acknowledgment.
+   * Sends the shard a message that must not overtake the client's input. If another actor owns the
+   * connection, that actor runs first, so the shard still receives a replica's last acknowledgment.
    */
   private void tellAfterInput(ShardMessage message) {
     if (client.owner() == null) {
@@ -368,7 +368,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   @Override
   public Optional<String> upgradeToMux() {
-    // The client must wait for the upgrade's reply, without sending more or disconnecting.
+    // Refuse the upgrade if the client has sent more input or disconnected before the reply.
     Optional<String> offer =
         receiving == null && !hasInputEnded()
             ? port.muxPorts().upgradeToMux(channel, this)

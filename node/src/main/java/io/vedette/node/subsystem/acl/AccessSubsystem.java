@@ -47,7 +47,7 @@ public final class AccessSubsystem implements Subsystem {
         password -> {
           authenticator.password(password);
           if (!settings.get(AccessDirectives.USERS).isEmpty()) {
-            // The user directives override requirepass at the next start.
+            // Update the user directives too, because they override requirepass at the next start.
             remember();
           }
           shared.publishChanges();

@@ -13,7 +13,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The file of {@code aclfile}, with a line for each user; only its owner may read it. */
+/**
+ * Stores ACL users in the file named by {@code aclfile}, one line per user. Only the file's owner
+ * may read it.
+ */
 public record UserFile(Users users, Path path) implements UserStore {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 

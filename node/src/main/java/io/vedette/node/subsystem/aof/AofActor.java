@@ -19,7 +19,6 @@ import java.util.function.Consumer;
  * the actor resumes with its open file, because the shard waits for the results of later tasks.
  */
 public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> {
-  /** A message to the actor. */
   public sealed interface Message {}
 
   /**

@@ -72,7 +72,7 @@ final class AofChain {
   /** Allocates the base file for a new rewrite. */
   AofFile takeBase() {
     if (nextBase != null && nextBase.sequence() > manifest.lastBaseSequence()) {
-      // A failed attempt may have left a file with this name.
+      // Skip this sequence number, because a failed rewrite may have left a file that uses it.
       manifest =
           new AofManifest(
               manifest.base(),

@@ -25,6 +25,6 @@ public interface AofContext {
   /** Monotonic nanoseconds. */
   long nowNs();
 
-  /** Seconds since 1970. */
+  /** Returns the Unix time in seconds. */
   long unixSeconds();
 }

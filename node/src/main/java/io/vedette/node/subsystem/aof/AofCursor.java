@@ -84,7 +84,7 @@ final class AofCursor {
     return cut != null && cut.offset() == next.position() ? cuts.poll() : null;
   }
 
-  /** Where the next block ends. */
+  /** Returns the log offset at which the next block ends. */
   long blockEnd() {
     long from = next.position();
     AofRotationPoint cut = cuts.peek();
@@ -104,7 +104,7 @@ final class AofCursor {
     return best;
   }
 
-  /** The bytes up to the end of a block. */
+  /** Returns the log's bytes from the current position to the end of a block. */
   List<AofTask.Piece> take(long end) {
     List<AofTask.Piece> pieces = new ArrayList<>(2);
     while (next.position() < end) {

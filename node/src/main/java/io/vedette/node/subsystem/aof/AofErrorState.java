@@ -51,7 +51,7 @@ final class AofErrorState {
     return error == null;
   }
 
-  /** Whether it is time for another try. */
+  /** Whether the retry delay has passed. */
   boolean mayRetry(long nowNs) {
     return nowNs - retryAtNs >= 0;
   }

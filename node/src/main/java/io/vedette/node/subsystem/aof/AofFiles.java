@@ -165,7 +165,8 @@ final class AofFiles {
     Path temporary = directory.resolve(TEMPORARY + name);
     DurableFile.write(temporary, ByteBuffer.wrap(manifest.toBytes()));
     DurableFile.rename(temporary, directory.resolve(name));
-    // From here on a crash may bring back either manifest, so the files of both must stay.
+    // Until the directory is fsynced, a crash may leave either manifest in place, so the files of
+    // both must be kept.
     inForce = manifest;
     DurableFile.syncDirectory(directory);
   }

@@ -39,7 +39,10 @@ final class AofLifecycle {
   private State state = State.OFF;
   private boolean started;
 
-  /** Whether replies are already held while the first chain is being created. */
+  /**
+   * Whether replies wait for the disk even while the first base and incremental file are being
+   * created.
+   */
   private boolean holdsWhileFresh;
 
   /** The log offset at startup. Later writes are not on disk until the first chain exists. */
@@ -57,7 +60,7 @@ final class AofLifecycle {
   private long durableOffset = Durability.NOTHING;
 
   /**
-   * @param goOn called when the disk may have something to do
+   * @param goOn called when there may be a new task for the disk thread
    */
   AofLifecycle(
       AofSettings settings,
@@ -364,7 +367,7 @@ final class AofLifecycle {
         && (state == State.OFF || state == State.REPLACED || state == State.LOST);
   }
 
-  /** Whether that base begins as soon as the directory is ready, because nothing else delays it. */
+  /** Whether the first base file will be started as soon as the directory is prepared. */
   boolean isPreparingFirstBase() {
     return awaitsFirstBase() && state == State.OFF && !bases.isBusy();
   }

@@ -92,7 +92,8 @@ final class AofWriter {
       if (cut instanceof AofRotationPoint.NewHistory changed) {
         newHistory = changed.history();
       } else {
-        // A new file's header records the history, and a closing file does not need it.
+        // Drop the pending history annotation: a new file's header records the history, and a file
+        // that is being closed does not need it.
         newHistory = null;
         return cut;
       }

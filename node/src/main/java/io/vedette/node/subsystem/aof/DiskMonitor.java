@@ -10,13 +10,19 @@ final class DiskMonitor {
   /** A task that takes this long marks the disk as slow. */
   private static final long SLOW_MS = 500;
 
-  /** How long the mark stays. It keeps masters from moving back and forth between poor disks. */
+  /**
+   * How long a disk stays marked as slow, so that the master role does not move back and forth
+   * between copies with slow disks.
+   */
   private static final long SLOW_MEMORY_MS = 30_000;
 
   /** A task that takes this long marks the disk as failed. Writers are held from then on. */
   private static final long FAILED_MS = 2_000;
 
-  /** By this time, the sentinels have handed the master over if any replica has a working disk. */
+  /**
+   * A task that takes this long marks the disk as hung. By then, the sentinels have moved the
+   * master role if any replica has a working disk.
+   */
   private static final long HUNG_MS = 4_000;
 
   private static final long MAX_TICK_MS = 200;

@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.aof;
 
-/** {@code appendfsync}: when what was written to the append-only file is forced to the disk. */
+/** The values of {@code appendfsync}, which decides when the append-only file is fsynced. */
 public enum FsyncPolicy {
-  /** Before any write is acknowledged. */
+  /** Fsync before any write is acknowledged. */
   ALWAYS,
-  /** About once a second. */
+  /** Fsync about once a second. */
   EVERYSEC,
   /** Fsync only when the operating system chooses to, or when a client waits for it. */
   NO

@@ -157,7 +157,8 @@ final class FsyncScheduler {
   /** Records the start of an fsync without a write. */
   void onSyncStarted() {
     syncing = true;
-    // The bytes that this fsync does not cover are no older than those that it does.
+    // Bytes not yet submitted miss this fsync. Use the age of the oldest unsynced byte for them,
+    // since they cannot be older.
     arrivedDuringSyncNs = appended > taken ? unsyncedSinceNs : NEVER;
   }
 

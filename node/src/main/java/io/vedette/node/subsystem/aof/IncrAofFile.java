@@ -54,7 +54,8 @@ final class IncrAofFile {
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING);
     try {
-      // The stream may not repeat its SELECT, so add one just before the start offset.
+      // The stream may not select its database again, so start the file with a SELECT, placed just
+      // before the start offset.
       byte[] select = select(head.database());
       long start = head.streamOffset() - select.length;
       IncrAofFile file = new IncrAofFile(channel, new AofBlock(start));
@@ -135,7 +136,7 @@ final class IncrAofFile {
       try {
         cutBack();
       } catch (IOException cutting) {
-        // The next block cannot be written before this succeeds.
+        // The truncation is retried, and must succeed, before the next block is written.
         e.addSuppressed(cutting);
       }
       throw e;

@@ -8,7 +8,7 @@ import io.vedette.store.command.Session;
 import java.util.Collection;
 import java.util.function.ToLongFunction;
 
-/** The section of INFO about clients. */
+/** Reports the Clients section of INFO. */
 final class ClientInfo {
   /** The Prometheus metric definitions. */
   static final String METRICS =

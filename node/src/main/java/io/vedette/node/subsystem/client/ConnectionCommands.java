@@ -9,7 +9,7 @@ import io.vedette.store.command.ReplyMode;
 import io.vedette.store.command.Session;
 import java.util.function.Consumer;
 
-/** PING, ECHO, SELECT, QUIT, RESET. */
+/** Implements PING, ECHO, SELECT, QUIT and RESET. */
 public final class ConnectionCommands {
 
   private final Authenticator authenticator;

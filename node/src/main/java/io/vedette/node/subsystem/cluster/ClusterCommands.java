@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** CLUSTER and its subcommands, CLUSTERSCAN, READONLY, READWRITE, ASKING. */
+/** Implements CLUSTER, CLUSTERSCAN, READONLY, READWRITE and ASKING. */
 final class ClusterCommands {
   private final ShardCopyContext copy;
   private final CopyRoleController control;

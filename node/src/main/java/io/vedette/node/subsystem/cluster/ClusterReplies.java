@@ -12,7 +12,7 @@ import java.util.function.Function;
 
 /** Formats CLUSTER replies as Redis 7.2 does. */
 final class ClusterReplies {
-  /** What the answering copy knows in addition to the topology. */
+  /** Provides the cluster state that the topology does not contain, as this copy sees it. */
   interface Knowledge {
     /** Whether the node is the copy that answers. */
     boolean isSelf(ClusterNode node);

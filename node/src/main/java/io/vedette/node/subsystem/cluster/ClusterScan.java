@@ -100,7 +100,7 @@ final class ClusterScan {
 
   private static String beginOf(int slot) {
     byte[] tag = new byte[Decimal.length(Integer.MAX_VALUE)];
-    // For every slot, some number below 110,000 hashes to it.
+    // Search for a hash tag of this slot. Every slot has one among the numbers below 110,000.
     int number = 0;
     while (Slots.slotOf(tag, 0, Decimal.write(number, tag, 0)) != slot) {
       number++;

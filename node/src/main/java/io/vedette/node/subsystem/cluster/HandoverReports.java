@@ -36,7 +36,8 @@ final class HandoverReports {
     long sharedBytes = replication.history().sharedBytes(position, replication.offset());
     boolean hasAll = position.endsWith(":" + sharedBytes);
     if (hasAll) {
-      // WAIT on this connection also stands for the writes that the previous master executed.
+      // Make a later WAIT on this connection also cover the writes that the previous master
+      // executed.
       x.session().lastWriteOffset(Math.max(sharedBytes, x.session().lastWriteOffset()));
     }
     x.reply().integer(hasAll ? 1 : 0);

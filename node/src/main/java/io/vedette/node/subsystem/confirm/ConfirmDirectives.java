@@ -30,7 +30,7 @@ public final class ConfirmDirectives {
   static final Directive<FallbackPolicy> FALLBACK =
       Directive.choice("confirm-fallback", FallbackPolicy.NEVER);
 
-  /** Whether proxies find out what became of the writes in flight when a connection is lost. */
+  /** Whether proxies recover the outcome of in-flight writes after losing a master connection. */
   static final Directive<ExactlyOnceMode> EXACTLY_ONCE =
       Directive.choice("exactly-once", ExactlyOnceMode.AUTO);
 

@@ -63,7 +63,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   private Durability disk;
   private Consumer<Boolean> diskConfirms;
 
-  /** Indexed by policy ordinal. */
+  /** The confirmed offset of each policy, indexed by its ordinal. */
   private ConfirmedOffset[] thresholds;
 
   private boolean guardsReads;
@@ -155,7 +155,10 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
     }
   }
 
-  /** A replica in a cluster saves this work, because {@link #onAppointed} hides all its keys. */
+  /**
+   * Whether to track unconfirmed changes by key. A replica in a cluster does not, because {@link
+   * #onAppointed} treats all its keys as unconfirmed when it is promoted.
+   */
   private boolean tracksChanges() {
     return guardsReads && isWanted && !isClusterReplica;
   }
@@ -166,7 +169,8 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
       replication.quorum().markAwaited();
     }
     if (tracksChanges() != (changes != null)) {
-      // What the database acknowledged without a confirmation may be read without one.
+      // If the default policy is "no", earlier writes were acknowledged without confirmation, so
+      // reads need not wait for them either.
       boolean ofAll = policyResolver.defaultPolicy() != ConfirmPolicy.NO;
       watch(ofAll ? Durability.NOTHING : replication.writtenOffset());
     }
@@ -214,8 +218,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   }
 
   /**
-   * Returns {@code min-in-sync-copies}; 0 if no client uses {@code in-sync}, or if the database has
-   * a stricter policy, whose cross-shard commits an exclusion would weaken.
+   * Returns {@code min-in-sync-copies}, or 0 if no replica may be excluded from the voters. That is
+   * so if no client uses {@code in-sync}, or if the database's policy is stricter, because an
+   * exclusion would weaken its cross-shard commits.
    */
   public int minInSyncCopies() {
     return policyResolver.isWanted(ConfirmPolicy.IN_SYNC)
@@ -274,7 +279,10 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
     }
   }
 
-  /** A master without a lease cannot expect the sentinels to exclude its replicas. */
+  /**
+   * Returns the confirmation timeout. Under {@code in-sync}, it includes time for the sentinels to
+   * exclude failed replicas, unless this master has no lease and so cannot expect that.
+   */
   private long timeoutMs(ConfirmPolicy policy) {
     return policy == ConfirmPolicy.IN_SYNC
             && policyResolver.isWanted(policy)

@@ -4,6 +4,6 @@ package io.vedette.node.subsystem.confirm;
 enum ExactlyOnceMode {
   YES,
   NO,
-  /** For the clients whose write confirmation policy is not {@code no}. */
+  /** Proxies number the writes of clients whose confirmation policy is not {@code no}. */
   AUTO
 }

@@ -48,7 +48,10 @@ public final class ConditionReporter implements Subsystem {
   /** Null until a topology names the shard. */
   private Shard shard;
 
-  /** Covers the writes that were confirmed without the next voters; null unless they change. */
+  /**
+   * During a change of voters, waits until a majority of the new voters has the earlier writes.
+   * Null at other times.
+   */
   private Checkpoint voterChange;
 
   /** Null unless this copy is the master. */
@@ -69,7 +72,7 @@ public final class ConditionReporter implements Subsystem {
     this.savesAtShutdown = savesAtShutdown;
   }
 
-  /** Counts the shard's voters from now on. The copy has already taken its role in the shard. */
+  /** Applies the shard's voters from a new topology. The copy has already taken its role. */
   void follow(Shard now, boolean isMaster) {
     Shard before = shard;
     shard = now;
@@ -111,7 +114,10 @@ public final class ConditionReporter implements Subsystem {
         copy.stats().changes(), replication.writtenOffset(), confirm.waitsForReplicas());
   }
 
-  /** A replica sends no acknowledgments during a full resync. */
+  /**
+   * Whether a replica has acknowledged recently or is in a full resync, during which it sends no
+   * acknowledgments.
+   */
   private static boolean isInContact(ReplicaProgress replica, long nowMs) {
     return replica.state() != ReplicaProgress.State.ONLINE
         || replica.lagMs(nowMs) < IsolationDetector.MAX_ACK_AGE_MS;

@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.control;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.protocol.topology.Endpoint;
 
-/** Sends messages of the control plane; never blocks, never fails: delivery is at most once. */
+/** Sends control plane messages. It never blocks or fails, and delivers a message at most once. */
 @FunctionalInterface
 public interface ControlOutbox {
   /** Sends to the sentinel at a control address. */

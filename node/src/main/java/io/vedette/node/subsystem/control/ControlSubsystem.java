@@ -41,7 +41,10 @@ import java.util.function.Supplier;
  * deferred until it can.
  */
 public final class ControlSubsystem implements Subsystem {
-  /** How long after a new epoch reports include the weight; at least one check interval. */
+  /**
+   * How long health reports include the copy's memory and load after an epoch change. It must be at
+   * least one health check interval.
+   */
   private static final int NEWS_MS = 2_000;
 
   private final ShardCopyContext copy;
@@ -68,7 +71,7 @@ public final class ControlSubsystem implements Subsystem {
 
   private boolean writesHeld;
 
-  /** Until when every report includes the copy's weight, after a role or slot change. */
+  /** The time until which every health report includes the copy's memory and load statistics. */
   private long weighedUntilMs;
 
   /**
@@ -216,7 +219,7 @@ public final class ControlSubsystem implements Subsystem {
     outbox.send(sentinel, message);
   }
 
-  /** Completes a report and makes it the answer to the next heartbeats. */
+  /** Completes a health report and stores it as the reply to the following heartbeats. */
   private HealthReport publish(HealthReport roleReport, Optional<CopyWeight> weight) {
     HealthReport.More more =
         new HealthReport.More(roleReport.announced(), slots.progress(), weight);
@@ -228,7 +231,7 @@ public final class ControlSubsystem implements Subsystem {
     switch (message) {
       case CopyControlMessage.Received received -> on(received.message());
       case CopyControlMessage.DeferredTopologyApplied _ -> {
-        // Only the hooks that follow every message need to run.
+        // Nothing to do: this message only triggers the hooks that run after every message.
       }
     }
   }
@@ -239,7 +242,8 @@ public final class ControlSubsystem implements Subsystem {
       return;
     }
     if (isHalfWay() && !(message instanceof HealthCheck)) {
-      // Ignore a fence for now: the answer would misreport the data, and sentinels retry.
+      // Defer a topology and ignore a fence. The reply to a fence would misreport the data now, and
+      // the sentinels retry it.
       if (message instanceof TopologyUpdate update) {
         deferred = update;
         replication.expectMaster(control.masterIn(update.topology()), clock.monotonicMs());
@@ -289,7 +293,8 @@ public final class ControlSubsystem implements Subsystem {
         } else if (control.epoch() != epoch) {
           copy.clients().onReappointed();
         }
-        // The sentinels record an ID only when no process of an earlier release is left.
+        // Without a database ID, some process may still run an earlier release: the sentinels
+        // assign the ID only when all have been upgraded.
         copy.keyspace().replies().setUpgrading(update.topology().databaseId() == Topology.NO_ID);
         slots.onTopology(update.topology());
         topologyListener.accept(update.topology());

@@ -9,8 +9,8 @@ public sealed interface CopyControlMessage extends SubsystemMessage {
   record Received(ToMember message) implements CopyControlMessage {}
 
   /**
-   * The copy has applied a deferred topology at the end of a turn. This message starts another
-   * turn, in which the other subsystems react to the new role.
+   * Sent after the copy has applied a deferred topology. It triggers the hooks that run after each
+   * message, so that the other subsystems react to the new role.
    */
   enum DeferredTopologyApplied implements CopyControlMessage {
     INSTANCE

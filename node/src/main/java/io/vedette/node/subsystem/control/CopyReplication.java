@@ -25,10 +25,10 @@ public interface CopyReplication {
    */
   void discardData(boolean mayBeUnique);
 
-  /** 40 hex digits. */
+  /** Returns the replication ID, 40 hexadecimal digits. */
   String replicationId();
 
-  /** Epoch of the master that wrote the newest of the data; 0 before any. */
+  /** Returns the epoch of the master that wrote the newest data; 0 if there is none. */
   long dataEpoch();
 
   /** Replication offset applied, in bytes. */
@@ -43,6 +43,6 @@ public interface CopyReplication {
   /** For how long a replica's link has been down; 0 while it is up. */
   long linkDownMs();
 
-  /** Connected replicas, at a master. */
+  /** Returns the connected replicas, if this copy is a master. */
   List<ReplicaReport> replicas();
 }

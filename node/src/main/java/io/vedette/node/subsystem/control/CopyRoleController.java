@@ -179,8 +179,8 @@ public final class CopyRoleController {
   }
 
   /**
-   * Handles this copy's removal from the shard. Its promise to the leader that removed it is
-   * released, so that it can follow the same master again if it is added back later.
+   * Handles this copy's removal from the shard. The promised epoch is reset to the shard's epoch,
+   * so that the copy can follow the same master again if it is added back later.
    */
   private boolean leaveShard(Topology topology, Shard shard) {
     if (role == CopyRole.NONE && roleEpoch == 0) {
@@ -195,7 +195,7 @@ public final class CopyRoleController {
     intact = false;
     wasIntactBeforeRelease = false;
     lease.revoke();
-    // A copy that missed an election may hold writes that the election gave up.
+    // A copy that missed a failover may hold writes that the new master does not have.
     replication.discardData(replication.dataEpoch() < shard.epoch());
     return true;
   }
@@ -372,7 +372,10 @@ public final class CopyRoleController {
     return role == CopyRole.MASTER && !retired && renewedLease(nowMs).isHeld(nowMs);
   }
 
-  /** Collects the grants from heartbeats only when they are needed, which keeps this cheap. */
+  /**
+   * Returns the lease, first renewing it from the latest heartbeats if it no longer admits writes.
+   * Renewing only then keeps this call cheap.
+   */
   private Lease renewedLease(long nowMs) {
     if (!lease.admitsWrites(nowMs)) {
       responder.renew(lease, nowMs);

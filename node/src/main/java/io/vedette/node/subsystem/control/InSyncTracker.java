@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Builds the {@link InSyncReport} of one appointment as master. Confined to the shard's thread. */
+/**
+ * Tracks which replicas keep up with this master during one epoch, and builds the {@link
+ * InSyncReport} for the sentinels. Confined to the shard's thread.
+ */
 final class InSyncTracker {
   /** The time that replicas have to connect to a new master, unless a client needs them earlier. */
   private static final long CONNECT_MS = 1_500;
@@ -41,7 +44,8 @@ final class InSyncTracker {
             || nowMs - startMs >= CONNECT_MS;
     long passedMs = isNeeded ? Math.min(nowMs - tickedMs, MAX_TICK_MS) : 0;
     tickedMs = nowMs;
-    // Copies must be able to return after the operator has chosen another policy.
+    // Keep tracking while any copy is out of sync, even if the operator has switched to another
+    // policy, so that the copy can become a voter again.
     if (confirm.minInSyncCopies() == 0 && shard.voters().outOfSync().isEmpty()) {
       detectors.clear();
       return;
@@ -59,7 +63,10 @@ final class InSyncTracker {
     }
   }
 
-  /** A copy that cannot fsync yet must not start to vote, because commits would wait for it. */
+  /**
+   * Returns a replica's acknowledged offset. A non-voter that cannot fsync yet counts as
+   * disconnected, because commits would wait for it if it became a voter.
+   */
   private long ackedOffset(Shard shard, String node) {
     for (ReplicaProgress replica : replication.replicas().attached()) {
       if (replica.node().equals(node)

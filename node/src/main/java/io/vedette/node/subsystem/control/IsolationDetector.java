@@ -9,12 +9,18 @@ import io.vedette.control.message.CopyCondition;
  * for silence. Confined to the shard's thread.
  */
 final class IsolationDetector {
-  /** Replicas acknowledge once a second, even without writes. */
+  /**
+   * A replica that has not acknowledged for this long is out of contact. Replicas acknowledge once
+   * a second, even without writes.
+   */
   static final long MAX_ACK_AGE_MS = 2_000;
 
   private static final long ISOLATED_MS = 1_000;
 
-  /** Writes that were in flight when the connections failed are lost in any failover. */
+  /**
+   * Writes within this time after losing the replicas do not count as unreplicated, because any
+   * failover loses the writes that were in flight when the connections failed.
+   */
   private static final long GRACE_MS = 300;
 
   private static final long MAX_TICK_MS = 200;

@@ -18,7 +18,7 @@ public record NodeIdentity(
     String host,
     int portBase,
     String zone) {
-  /** Where this process serves its copy of the k-th shard. */
+  /** Returns the address at which this node serves its copy of the k-th shard. */
   public Endpoint copy(int k) {
     return new Endpoint(host, portBase + k);
   }

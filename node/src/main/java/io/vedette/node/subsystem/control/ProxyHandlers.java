@@ -19,7 +19,8 @@ import io.vedette.store.command.Session;
 import java.util.Optional;
 
 /**
- * The commands by which a proxy binds its connection to a master and waits for replicas and disks.
+ * Implements the internal commands with which a proxy performs its handshake with a master and
+ * waits for replicas or fsyncs.
  */
 public final class ProxyHandlers {
   private final CopyRoleController control;
@@ -65,7 +66,8 @@ public final class ProxyHandlers {
       throw stale("the master's epoch is " + control.epoch() + ", not " + epoch);
     }
     if (control.isHandingOver()) {
-      // Writes would be refused now, and the refusal might not reach the proxy in time.
+      // Reject the handshake: writes would be refused now, and that error might not reach the proxy
+      // in time.
       throw stale("the master of " + shard + " is handing over");
     }
     ProxySocket accepted = new ProxySocket(x.text(2));
@@ -149,7 +151,10 @@ public final class ProxyHandlers {
     wait.answered(x.reply());
   }
 
-  /** Answers by a push frame, which must follow the command's own reply. */
+  /**
+   * A WAIT or WAITAOF of a proxy's client. The result is sent as a push frame, which must follow
+   * the command's own reply.
+   */
   private static final class ProxyWait implements WaitRequest {
     private final Session session;
     private final long id;

@@ -7,19 +7,28 @@ package io.vedette.node.subsystem.control;
 final class ReplicaLagDetector {
   static final long DISCONNECTED = -1;
 
-  /** With the two commits that follow, writes resume about a second after a replica hangs. */
+  /**
+   * The longest wait for an acknowledgment before a replica counts as lagging. Including the two
+   * topology commits that exclude it, writes resume about a second after a replica hangs.
+   */
   static final long MAX_LAG_MS = 500;
 
-  /** A connected replica gets the time to receive and apply what it lacks at this rate. */
+  /** The minimum rate at which a connected replica is expected to receive and apply writes. */
   private static final long MIN_BYTES_PER_MS = 10_000;
 
-  /** Leaves time to exclude the replica before the waiting replies time out. */
+  /**
+   * The most extra time that a replica gets for a large transfer. It leaves time to exclude the
+   * replica before the waiting replies time out.
+   */
   private static final long MAX_TRANSFER_MS = 2_500;
 
   /** How long a replica must keep up after it has lagged, so that the voters do not flap. */
   static final long PROBATION_MS = 1_000;
 
-  /** Without a request, a replica acknowledges only once per second. */
+  /**
+   * The wait after which an acknowledgment is requested. Without a request, a replica acknowledges
+   * only once per second.
+   */
   private static final long REQUEST_AFTER_MS = 100;
 
   private long awaitedOffset;
@@ -54,7 +63,10 @@ final class ReplicaLagDetector {
     return waitedMs >= MAX_LAG_MS + transferMs;
   }
 
-  /** False during a long transfer, so that the sentinels can exclude a replica that is down. */
+  /**
+   * Whether the replica is connected and acknowledges in time. False during a long transfer, so
+   * that the sentinels can exclude a replica that is down.
+   */
   boolean isCaughtUp() {
     return isConnected && probationMs == 0 && waitedMs < MAX_LAG_MS;
   }

@@ -50,6 +50,6 @@ public interface SlotMigrationControl {
   /** Returns the progress of this master's slot migrations. */
   List<SlotMoveProgress> progress();
 
-  /** Returns the copy's size and, on a master, the weights of its slots. */
+  /** Returns the copy's memory use and, on a master, the size and load of its slots. */
   CopyWeight weight();
 }

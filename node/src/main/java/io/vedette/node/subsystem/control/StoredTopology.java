@@ -20,7 +20,7 @@ public final class StoredTopology {
   /** What the node does with a topology from a sentinel. */
   public enum Verdict {
     APPLY,
-    /** The sentinel is behind, and needs {@link #newest}. */
+    /** The sentinel's topology is older than the stored one, so it must be sent {@link #newest}. */
     OUTDATED,
     /** The node's directory belongs to another database of the same name. */
     FOREIGN
@@ -72,7 +72,7 @@ public final class StoredTopology {
     if (isForeign && !newest.shardsOn(node.name()).isEmpty()) {
       return Verdict.FOREIGN;
     }
-    // A database with an ID replaces one from before IDs, whatever their versions are.
+    // A topology with a database ID replaces one that predates IDs, regardless of version.
     boolean isOtherId =
         offered.databaseId() != Topology.NO_ID && offered.databaseId() != newest.databaseId();
     if (isOtherId || offered.version().isNewerThan(newest.version())) {

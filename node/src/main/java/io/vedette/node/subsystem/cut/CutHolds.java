@@ -83,7 +83,7 @@ public final class CutHolds {
     summarize();
   }
 
-  /** The command path reads only these flags. */
+  /** Recomputes the two flags that the command path reads instead of the individual cuts. */
   private void summarize() {
     pausesWrites = has(State.PAUSED);
     blocksCommits = pausesWrites || has(State.BLOCKING_COMMITS);

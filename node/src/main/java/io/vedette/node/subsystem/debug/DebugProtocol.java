@@ -4,7 +4,9 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import java.nio.charset.StandardCharsets;
 
-/** Examples of every type of replies, the same as Redis's, for the tests of client libraries. */
+/**
+ * Implements DEBUG PROTOCOL: returns Redis's sample reply of each type, to test client libraries.
+ */
 final class DebugProtocol {
   private DebugProtocol() {}
 

@@ -144,7 +144,10 @@ public final class CommandRecorder implements CommandObserver {
     latency.add(spec.has(CommandFlag.FAST) ? "fast-command" : "command", atMs, tookNs);
   }
 
-  /** A replicated RESTORE does not count, because slot migration imports keys that way. */
+  /**
+   * Whether a command counts as client traffic. A replicated RESTORE does not, because slot
+   * migration imports keys that way.
+   */
   private static boolean isClientCommand(CommandSpec spec, Session by) {
     return !spec.has(CommandFlag.SKIP_SLOWLOG)
         && !spec.isInternal()
@@ -162,7 +165,10 @@ public final class CommandRecorder implements CommandObserver {
     hotKeys = session;
   }
 
-  /** A script counts with its declared keys, and a transaction command by command. */
+  /**
+   * Records a command's keys for HOTKEYS. A script is attributed to its declared keys, and a
+   * transaction is recorded command by command.
+   */
   @Override
   public void recordKeys(Execution x, long tookNs, long replyBytes) {
     if (hotKeys != null

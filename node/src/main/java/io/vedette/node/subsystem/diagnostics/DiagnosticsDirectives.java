@@ -42,7 +42,7 @@ public final class DiagnosticsDirectives {
         NOTIFY_KEYSPACE_EVENTS);
   }
 
-  /** A number of microseconds, -1 meaning never. */
+  /** Parses a number of microseconds, where -1 means never. */
   private static final class Micros implements DirectiveType<Long> {
     @Override
     public Long parse(List<String> arguments, Long current) throws InvalidValueException {
@@ -64,7 +64,7 @@ public final class DiagnosticsDirectives {
     }
   }
 
-  /** Numbers from 0 to 100. */
+  /** Parses a list of percentiles from 0 to 100. */
   private static final class Percentiles implements DirectiveType<List<Double>> {
     @Override
     public List<Double> parse(List<String> arguments, List<Double> current)

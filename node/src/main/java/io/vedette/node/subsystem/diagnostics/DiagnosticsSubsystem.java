@@ -26,7 +26,8 @@ public final class DiagnosticsSubsystem implements Subsystem {
 
   public DiagnosticsSubsystem(ShardCopyContext copy) {
     this.copy = copy;
-    // The copy's generator takes a process-wide lock, which the command path must avoid.
+    // Use a separate random generator: the copy's takes a process-wide lock, which the command path
+    // must avoid.
     SplittableRandom samples = new SplittableRandom(copy.random().nextLong());
     this.recorder = new CommandRecorder(own, copy.server(), copy.commands().table(), samples);
     this.hotKeys = new HotKeyCommands(copy.clock(), samples, recorder);

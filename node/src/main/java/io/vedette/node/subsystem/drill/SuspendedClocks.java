@@ -12,7 +12,10 @@ final class SuspendedClocks implements FaultPoints.Clocks {
   static final SuspendedClocks OF_PROCESS =
       new SuspendedClocks(System::nanoTime, System::currentTimeMillis);
 
-  /** A running process reads the clock more often than this. */
+  /**
+   * A gap between clock reads longer than this counts as suspended time. A running process reads
+   * the clock more often.
+   */
   static final long STILL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final LongSupplier machineNs;

@@ -8,7 +8,10 @@ import java.util.List;
  * lies on a command boundary. Older entries are thinned out. Confined to the shard's thread.
  */
 final class OffsetTimeline {
-  /** At ten entries per second, this covers about half a minute in full. */
+  /**
+   * The size at which older entries are thinned out. At ten entries per second, about the last half
+   * minute is kept in full.
+   */
   private static final int MAX_ENTRIES = 512;
 
   /**
@@ -24,7 +27,7 @@ final class OffsetTimeline {
 
   void add(Moment now) {
     if (!all.isEmpty() && all.getLast().offset > now.offset) {
-      // The replication history was replaced.
+      // The offset has decreased, so the replication history was replaced.
       all.clear();
     }
     if (!all.isEmpty() && all.getLast().offset == now.offset) {

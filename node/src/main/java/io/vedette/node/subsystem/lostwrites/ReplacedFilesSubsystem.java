@@ -38,7 +38,10 @@ public final class ReplacedFilesSubsystem implements Subsystem, ReplicationListe
 
   public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
 
-  /** A longer divergence may be incomplete in a lost-writes file. */
+  /**
+   * If more of the log than this has diverged, the data files are kept, because a lost-writes file
+   * may be incomplete.
+   */
   private static final long MAX_TAIL_BYTES = 16L << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
@@ -80,7 +83,8 @@ public final class ReplacedFilesSubsystem implements Subsystem, ReplicationListe
     loadedOffset = SnapshotSaver.NOTHING;
     boolean isDiverged =
         sharedBytes == ReplicationHistory.UNKNOWN
-            // A Redis master never reports a shared history, and each of its resyncs would count.
+            // An unknown history counts as diverged only in a cluster. A Redis master never reports
+            // a shared history, so each of its resyncs would count.
             ? descriptor.isMember()
             : sharedBytes < savedOffset
                 || sharedBytes < replication.offset() - MAX_TAIL_BYTES
@@ -91,7 +95,10 @@ public final class ReplacedFilesSubsystem implements Subsystem, ReplicationListe
     }
   }
 
-  /** A rewrite turns writes into a snapshot, from which no lost-writes file can be made. */
+  /**
+   * Whether an AOF rewrite has merged writes after this offset into a snapshot, from which no
+   * lost-writes file can be made.
+   */
   private boolean isRewrittenAfter(long offset) {
     return offset < replication.offset()
         && aof.place().filter(files -> !AofBacklogReader.holds(files, offset)).isPresent();

@@ -20,7 +20,7 @@ record ClientMemoryLimit(long amount, boolean percent) {
     return percent ? maxMemory / ALL_PERCENT * amount : amount;
   }
 
-  /** {@code 1g} or {@code 5%}. */
+  /** Parses a size such as {@code 1g} or a percentage such as {@code 5%}. */
   static final class Type implements DirectiveType<ClientMemoryLimit> {
     private static final Directive<Long> BYTES =
         Directive.memory("maxmemory-clients", 0, 0, Long.MAX_VALUE);

@@ -30,7 +30,10 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
-  /** More clients than this are measured less often, unless they have a limit of their own. */
+  /**
+   * With more clients than this, their memory is not measured on every tick, unless {@code
+   * maxmemory-clients} is set.
+   */
   private static final int CLIENTS_PER_TICK = 500;
 
   private static final long MICROS_NS = 1000;
@@ -40,7 +43,10 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   /** The process's memory is measured after writes of this total size. */
   private static final int CHECK_EVERY_BYTES = 1024 * 1024;
 
-  /** Up to here a step of tenacity adds 50 microseconds, beyond it 15 percent. */
+  /**
+   * Up to this tenacity, each step adds 50 microseconds to the eviction time limit. Above it, each
+   * step adds 15 percent.
+   */
   private static final int LINEAR_TENACITY = 10;
 
   private static final int ENDLESS_TENACITY = 100;
@@ -76,7 +82,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private long peakBytes;
   private boolean full;
 
-  /** Whether the excess consists of keys that are being imported. */
+  /** Whether eviction is deferred because the memory over the limit holds keys being imported. */
   private boolean isDeferred;
 
   private long uncheckedBytes;
@@ -200,7 +206,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     reportedLogBytes = logBytes;
     limitBytes = share.of(settings.maxBytes);
     if (evicts()) {
-      // Only the backlog counts here: a lagging replica must not cost keys.
+      // Count only the backlog, so that a lagging replica does not cause evictions.
       long backlogBytes = log.keepsBacklog() ? Math.min(logBytes, log.backlogBytes()) : 0;
       limitBytes = Math.min(limitBytes, withOverhead(share.evictionThresholdBytes(backlogBytes)));
     }
@@ -236,7 +242,8 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   }
 
   /**
-   * Deletes expired data for one slice; returns whether the copy is over its limit only for now.
+   * Deletes expired data for one time slice. Returns whether the copy is still over its limit and
+   * has more expired data to delete.
    */
   private boolean reclaimExpired() {
     long nowNs = clock.monotonicNs();
@@ -310,7 +317,10 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
         : bytes;
   }
 
-  /** Replica buffers do not count, or each eviction would grow them and cause more. */
+  /**
+   * Whether a client's buffers count toward the limit. Replica buffers do not, because each
+   * eviction would grow them and cause more evictions.
+   */
   private static boolean isOrdinary(Session session) {
     return session.kind() == ClientKind.NORMAL || session.kind() == ClientKind.PUBSUB;
   }

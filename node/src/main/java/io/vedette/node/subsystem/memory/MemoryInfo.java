@@ -50,7 +50,7 @@ public final class MemoryInfo {
         .size("used_memory_peak", memory.peakBytes())
         .text("used_memory_peak_perc", percent(used, memory.peakBytes()))
         .count("used_memory_overhead", Math.max(0, used - now.dataset()))
-        // No counted memory is in use before the first key or client.
+        // Always 0, because used_memory counts nothing that exists before the first key or client.
         .count("used_memory_startup", 0)
         .count("used_memory_dataset", now.dataset())
         .text("used_memory_dataset_perc", percent(now.dataset(), used))

@@ -12,7 +12,7 @@ import java.util.function.LongConsumer;
  * Thread-safe.
  */
 public final class MemoryShare {
-  /** A copy that evicts leaves this much for writes that its replicas have not read yet. */
+  /** The memory that an evicting copy leaves free for writes that its replicas have not read. */
   private static final long REPLICA_LAG_BYTES = 16L << 20;
 
   private final long capacityBytes;
@@ -83,12 +83,10 @@ public final class MemoryShare {
     reservedBytes.addAndGet(-bytes);
   }
 
-  /** Adds a copy. */
   public void joined() {
     copies.incrementAndGet();
   }
 
-  /** Removes a copy. */
   public void left() {
     copies.decrementAndGet();
   }

@@ -36,7 +36,7 @@ public final class ExactlyOnceSubsystem implements Subsystem {
 
   public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
 
-  /** How long a master keeps a sequence that has no connection. */
+  /** How long a master keeps a write sequence that no proxy connection uses. */
   static final long EXPIRY_MS = 120_000;
 
   static final int MAX_SEQUENCES = 10_000;
@@ -50,7 +50,10 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     /** Null if the socket is closed. */
     Session connection;
 
-    /** Shows activity in a sequence of another shard's coordinator, which has no socket here. */
+    /**
+     * The newest command number at the last sweep. It detects activity in a sequence that belongs
+     * to another shard's coordinator and therefore has no connection here.
+     */
     long newestNumber;
 
     long idleMs;
@@ -117,7 +120,7 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     Session old = use.connection;
     use.connection = null;
     if (old != null && old != successor) {
-      // This also stops the commands that the old socket has already delivered.
+      // Closing also discards the commands already received on the old socket.
       old.closeAfterReply(true);
       old.socket().abort();
     }
@@ -136,8 +139,9 @@ public final class ExactlyOnceSubsystem implements Subsystem {
   }
 
   /**
-   * Relies on the permission check of {@link #resume}. The proxy does not read this reply, so
-   * refusing a user who has lost permissions since then would leave numbered writes unrecorded.
+   * Handles {@code VEDETTE NUMBER}, relying on the permission check in {@link #resume}. The proxy
+   * does not read this reply, so refusing a user who has since lost permissions would leave
+   * numbered writes unrecorded.
    */
   private void number(Execution x) {
     NumberedCommands commands = x.session().numberedCommands();
@@ -149,7 +153,7 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     x.reply().ok();
   }
 
-  /** Lets the sequence that a connection has resumed expire. */
+  /** Detaches a connection from its write sequence, so that the sequence can expire. */
   private void release(Session session) {
     NumberedCommands commands = session.numberedCommands();
     Use use = commands == null ? null : uses.get(commands.sequenceId());
@@ -158,7 +162,10 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     }
   }
 
-  /** Idle time is counted in sweeps, so that a pause of this process expires nothing. */
+  /**
+   * Expires idle write sequences. Idle time is counted in sweeps, so that a pause of this process
+   * expires nothing.
+   */
   @Override
   public void tick() {
     long nowMs = copy.clock().monotonicMs();

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The subscribers of one copy. Confined to the shard's thread. */
+/**
+ * Tracks the Pub/Sub subscribers of one shard copy and delivers messages to them. Confined to the
+ * shard's thread.
+ */
 public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
   private static final int KEPT_FRAME_BYTES = 64 * 1024;
 

@@ -27,7 +27,10 @@ public final class PubSubSubsystem implements Subsystem {
 
   public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
 
-  /** Messages that are sent as part of a reply would not wait for their confirmation. */
+  /**
+   * Triggers the replay of recent Pub/Sub messages to a proxy. It is a separate step, because
+   * messages sent as part of a reply would not wait for write confirmation.
+   */
   private record Replay(Session session) implements SubsystemMessage {}
 
   private final PubSub pubSub;
@@ -66,7 +69,7 @@ public final class PubSubSubsystem implements Subsystem {
 
   private void on(Replay replay) {
     if (!pubSub.replayTo(replay.session())) {
-      // The messages were dropped after the reply had promised them.
+      // The messages were discarded after the reply had told the proxy that they would follow.
       replay.session().socket().close();
     }
   }

@@ -24,7 +24,7 @@ final class RecentMessages {
 
   private final List<Message> messages = new ArrayList<>();
 
-  /** The connections that get their messages from here, and none directly, until they catch up. */
+  /** The proxy connections that await a replay. They receive no messages directly until then. */
   private final Set<Session> readers = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private boolean isRecording;

@@ -34,7 +34,7 @@ final class ReplicaReadGate implements ProxySocket.ReadGate {
   private final Session session;
   private final long epoch;
 
-  /** Applies to all reads until the proxy replaces it. */
+  /** The offset that this replica must have reached to serve a read. The proxy sets it. */
   private long requiredOffset;
 
   ReplicaReadGate(
@@ -84,11 +84,12 @@ final class ReplicaReadGate implements ProxySocket.ReadGate {
     for (int key : spec.keysIn(batch, command, 0)) {
       int offset = batch.offset(command, key);
       int length = batch.length(command, key);
-      // The transaction that holds the lock may already be committed and visible on other shards.
+      // Refuse a locked key: its transaction may already be committed and visible on other shards.
       if (!locks.isEmpty() && locks.isLocked(batch.bytes(), offset, length, false)) {
         return LOCKED;
       }
-      // The master may have renewed the TTL, so the key would disappear and then return.
+      // Refuse an expired key: the master may have renewed its TTL, so the key would disappear and
+      // then return.
       if (database.hasExpiredData(batch.bytes(), offset, length)) {
         return EXPIRED;
       }

@@ -43,7 +43,7 @@ public final class DataFileGuard {
   private enum State {
     /** No file is loaded, or the loaded file matches. */
     CLEAR,
-    /** A file is loaded, and no topology is recent enough to judge it. */
+    /** A file is loaded, but no topology is recent enough to check it against. */
     PENDING,
     REFUSED
   }
@@ -137,7 +137,10 @@ public final class DataFileGuard {
     return origin.database().equals(database) && origin.shard().equals(shardName);
   }
 
-  /** The topology may come from a sentinel that has missed a slot migration. */
+  /**
+   * Whether the file is newer than the topology, which may come from a sentinel that has missed a
+   * slot migration.
+   */
   private boolean isAheadOfTopology(ShardOrigin origin, Shard shard) {
     return isSameShard(origin)
         && origin.handovers() > topology.handovers()

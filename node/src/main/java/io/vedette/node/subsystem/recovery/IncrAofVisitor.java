@@ -106,7 +106,8 @@ final class IncrAofVisitor implements AofVisitor {
         }
       }
       case MULTI, EXEC, PING -> {
-        // The scanner delivers only complete transactions, and PING is only for replicas.
+        // Nothing to execute: the scanner delivers only complete transactions, and PING is a
+        // heartbeat for replicas.
       }
       case OTHER -> {
         return executor.executeIfKnown(batch, command, database);

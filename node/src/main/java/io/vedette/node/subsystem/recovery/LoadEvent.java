@@ -5,7 +5,7 @@ import io.vedette.node.engine.runtime.SubsystemMessage;
 
 /** An event that the loader sends to the shard. {@link Done} and {@link Failed} are final. */
 public sealed interface LoadEvent extends SubsystemMessage {
-  /** {@link Done} replaces the data set, and the other events must not overtake it. */
+  /** Always true: {@link Done} replaces the data set, and the other events must not overtake it. */
   @Override
   default boolean accessesData() {
     return true;

@@ -31,7 +31,7 @@ record SnapshotPosition(long epoch, long offsetBytes) {
     } catch (IOException _) {
       return Optional.empty();
     }
-    // The real load reports these, if the snapshot is loaded at all.
+    // Suppress warnings about dropped data. The real load reports them, if it happens at all.
     scratch.dropped().reportTo(_ -> {});
     RdbFileVisitor visitor = new RdbFileVisitor(new SnapshotLoader(scratch), LoadObserver.NOBODY);
     try {

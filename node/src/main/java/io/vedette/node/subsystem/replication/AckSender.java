@@ -102,12 +102,13 @@ final class AckSender {
   private void fsyncAndAcknowledge(long nowMs) {
     Durability disk = replication.waitAofTracker().disk();
     if (disk.isEnabled()) {
-      // A file that cannot be synced now will cover the offset once it is repaired or replaced.
+      // Record the request even if the file cannot be fsynced now. It will cover the offset once it
+      // is repaired or replaced.
       fsyncAskedAt = log.offset();
       disk.requestSync(fsyncAskedAt);
     }
     if (!disk.canSync()) {
-      // The master learns at least which offset was applied.
+      // No fsync is possible now, so report at least the applied offset.
       acknowledge(nowMs);
     }
   }

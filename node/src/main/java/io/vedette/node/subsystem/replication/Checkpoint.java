@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  * has these writes. Confined to the shard's thread.
  */
 public final class Checkpoint {
-  /** The request is repeated for replicas that have restarted and for saves that have failed. */
+  /** The interval at which the request is repeated, for restarted replicas and failed saves. */
   private static final long REPEAT_MS = 1_000;
 
   /** After this time, the wait is reported even if no disk has returned an error. */
@@ -38,9 +38,10 @@ public final class Checkpoint {
   }
 
   /**
-   * Creates a checkpoint that the voters being removed need not reach. Excluding or readmitting a
-   * copy deletes no files and must be quick, so it waits for no snapshot. A master with a failed
-   * disk can still readmit its successor.
+   * Creates a checkpoint for a change of voters, which needs a majority of the new voters only.
+   * Excluding or readmitting a copy deletes no files and must be quick, so it waits for no
+   * snapshot. Readmitting does not wait for the master's disk either, so that a master with a
+   * failed disk can readmit the copy that will replace it.
    */
   public static Checkpoint ofNextVoters(
       ShardCopyContext copy, Replication replication, Voters voters) {
@@ -73,7 +74,10 @@ public final class Checkpoint {
     isSnapshotRequired = true;
   }
 
-  /** An existing snapshot must be replaced too: it may hold outdated keys of the moving slots. */
+  /**
+   * Whether the copies must save a snapshot. An existing snapshot must be replaced, because it may
+   * hold outdated keys of the migrating slots.
+   */
   private boolean needsSnapshot() {
     return isSnapshotRequired || savesSnapshots && persistence.isInUse();
   }
@@ -105,7 +109,7 @@ public final class Checkpoint {
             replica -> ShardPersistence.hasPersisted(replica, laterOffset, snapshotOffset));
   }
 
-  /** Why it does not complete, for the move's progress; empty if there is no problem. */
+  /** Returns why the checkpoint is delayed, for the migration's status; empty if it is not. */
   public String trouble() {
     if (isComplete()) {
       return "";

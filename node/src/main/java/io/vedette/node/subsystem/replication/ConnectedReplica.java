@@ -87,7 +87,7 @@ final class ConnectedReplica {
     return nowMs - fullSinceMs;
   }
 
-  /** Returns for how long this peer's snapshot has kept others waiting. Called on each tick. */
+  /** Returns how long this peer's snapshot has delayed other full resyncs. Called on each tick. */
   long updateBlockingMs(boolean isBlocking, long nowMs) {
     if (!isBlocking) {
       blockingSinceMs = NEVER;
@@ -99,7 +99,9 @@ final class ConnectedReplica {
     return nowMs - blockingSinceMs;
   }
 
-  /** Returns for how long the peer has read nothing although it could. Called on each tick. */
+  /**
+   * Returns how long the peer has read nothing although data was available. Called on each tick.
+   */
   long updateUnreadMs(long nowMs) {
     LogReader cursor = progress.reader();
     long position = sentPayloadBytes + (spill == null ? cursor.position() : 0);
@@ -124,7 +126,10 @@ final class ConnectedReplica {
     }
   }
 
-  /** Whether the stream has not started yet, so that it can wait in a file. */
+  /**
+   * Whether the replica is still receiving or loading its snapshot, so that its pending stream can
+   * be buffered in a file.
+   */
   boolean maySpill() {
     return isLoadingSnapshot || progress.state() == ReplicaProgress.State.RECEIVING;
   }

@@ -24,10 +24,13 @@ import java.util.random.RandomGenerator;
  * have replicas of its own. Confined to the shard's thread.
  */
 public final class ConnectedReplicas {
-  /** How long a backup may read nothing while a replica waits or the log exceeds the backlog. */
+  /**
+   * How long a backup client may stop reading while a replica waits for a snapshot, or while the
+   * backup's lag exceeds the backlog.
+   */
   private static final long MAX_STALL_MS = 5_000;
 
-  /** How long a backup may read nothing of its snapshot otherwise. */
+  /** How long a backup client may stop reading its snapshot while no replica is waiting. */
   static final long MAX_SNAPSHOT_STALL_MS = 20_000;
 
   /** How long a replica or an importing shard waits for a backup that makes progress. */
@@ -126,7 +129,9 @@ public final class ConnectedReplicas {
     return true;
   }
 
-  /** A copy that reconnects has abandoned its earlier connection, even if TCP still has it open. */
+  /**
+   * Closes any earlier connection of a replica that has reconnected, even if TCP still has it open.
+   */
   private void replaceEarlier(ConnectedReplica member) {
     String runId = member.progress.runId();
     String node = member.progress.node();
@@ -178,7 +183,10 @@ public final class ConnectedReplicas {
     }
   }
 
-  /** The backlog is in memory anyway, and no output buffer limit is below it. */
+  /**
+   * Moves a syncing replica's pending stream to a file once it exceeds a quarter of the backlog.
+   * The backlog is in memory anyway, and no output buffer limit is smaller than the backlog.
+   */
   private void spillIfBehind(ConnectedReplica member) {
     LogReader cursor = member.progress.reader();
     long keptBytes = log.backlogBytes() / 4;
@@ -304,7 +312,10 @@ public final class ConnectedReplicas {
     throttle.update(needsThrottle, nowMs);
   }
 
-  /** A slow backup keeps old values or the log in memory, and blocks other snapshots. */
+  /**
+   * Whether a backup client is too slow to keep. A slow backup keeps old values or the log in
+   * memory, and blocks other snapshots.
+   */
   private boolean holdsUpMaster(ConnectedReplica backup, long nowMs) {
     if (backup.progress.state() == ReplicaProgress.State.RECEIVING) {
       boolean isBlocking = fullResyncs.hasWaitingReplica();

@@ -60,7 +60,10 @@ final class FullResyncs {
     return begun;
   }
 
-  /** Queues a peer for a snapshot. An archiver gets only the reply, which tells it of its gap. */
+  /**
+   * Queues a peer for a full resync. An archiver gets only the FULLRESYNC reply, which tells it
+   * that its stream has a gap.
+   */
   void add(ConnectedReplica member, String reason, long nowMs) {
     if (member.progress.isArchiver()) {
       port.logInfo("Cannot continue the stream of archiver " + member.describe() + ": " + reason);
@@ -202,7 +205,8 @@ final class FullResyncs {
     if (member.progress.wantsSnapshotOnly()) {
       member.link().tell(ReplicaLinkMessage.Finish.INSTANCE);
     } else {
-      // Redis looks for the mark at the end of a read, so commands right behind it would hide it.
+      // Redis looks for the snapshot's end mark only at the end of a read, so commands sent
+      // directly after the mark would hide it.
       member.endSnapshot(endsWithMark);
     }
   }

@@ -136,7 +136,7 @@ public final class MasterHandshake {
         line.startsWith("+")
             || line.startsWith("-NOAUTH")
             || line.startsWith("-NOPERM")
-            // A master with a failed disk needs its replicas to hand over.
+            // Accept MISCONF: a master with a failed disk needs its replicas for a handover.
             || line.startsWith("-MISCONF")
             || line.startsWith("-ERR operation not permitted");
     if (!mayGoOn) {
@@ -182,7 +182,7 @@ public final class MasterHandshake {
     return line.startsWith("-") ? failed("Unable to AUTH to MASTER: " + line) : next(Step.PORT);
   }
 
-  /** A copy that has an epoch follows only Vedette masters. */
+  /** Whether the master may be Valkey. A copy that has an epoch follows only Vedette masters. */
   private boolean mayMeetValkey() {
     return settings.knownEpoch() == 0;
   }
@@ -207,7 +207,7 @@ public final class MasterHandshake {
   private List<Effect> onUpstream(String line) {
     if (line.startsWith(Replconf.UPSTREAM_REPLY)) {
       upstream = List.of(line.substring(Replconf.UPSTREAM_REPLY.length()).split(" "));
-      // The target of a FAILOVER is still this copy's replica, which is not a loop.
+      // Skip the loop check during FAILOVER, whose target is still this copy's replica.
       if (!takeOver && upstream.contains(settings.runId())) {
         return failed(
             "Replication loop: the master replicates, directly or indirectly, from this copy");

@@ -168,7 +168,8 @@ public final class MasterInput {
       storedBytes = nowBytes;
       storedAtBytes = snapshot.receivedBytes();
     }
-    // Only Vedette reports its upstream. Redis's memory figure includes its buffers.
+    // Use the announced size only from a Vedette master, recognized by its upstream list. The size
+    // that Redis reports includes its buffers.
     long announcedBytes = handshake.upstream().isEmpty() ? 0 : target.loader().writerMemoryBytes();
     return new SnapshotSize(
         storedBytes,

@@ -33,7 +33,6 @@ import java.util.function.Supplier;
  * failure closes the connection and is reported as {@code Lost}; the shard then starts a new link.
  */
 public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Message> {
-  /** A message to the link. */
   public sealed interface Message {}
 
   /** Sends the master the applied offset, and the fsynced offset unless it is negative. */

@@ -23,11 +23,11 @@ public final class ReplicaProgress {
   public enum State {
     /** The replica is in its handshake and has not requested data. */
     ANNOUNCED(""),
-    /** It waits for a snapshot to begin. */
+    /** The replica is waiting for a snapshot to begin. */
     WAITING("wait_bgsave"),
-    /** It is being sent a snapshot. */
+    /** The replica is receiving a snapshot. */
     RECEIVING("send_bulk"),
-    /** It follows the log. */
+    /** The replica is receiving the replication stream. */
     ONLINE("online");
 
     private final String infoName;
@@ -77,7 +77,7 @@ public final class ReplicaProgress {
     this.lastAckMs = nowMs;
   }
 
-  /** Returns the time of the cut for which a backup wants its snapshot; 0 for any other peer. */
+  /** Returns the time of the consistent cut that a backup client requests; 0 for any other peer. */
   long cutTimeMs() {
     return cutTimeMs;
   }
@@ -109,7 +109,9 @@ public final class ReplicaProgress {
     }
   }
 
-  /** Returns the RDB dialect to send. Vedette's copies and tools (no port) accept both. */
+  /**
+   * Returns the RDB dialect to send. Vedette's copies and tools that announce no port read both.
+   */
   RdbDialect dialect() {
     return readsValkey9 && runId.isEmpty() && listeningPort != 0
         ? RdbDialect.VALKEY
@@ -221,7 +223,7 @@ public final class ReplicaProgress {
     return listeningPort;
   }
 
-  /** Whether it takes a snapshot of unknown length that ends with a mark. */
+  /** Whether the peer accepts a snapshot of unknown length that ends with an end mark. */
   public boolean understandsMark() {
     return understandsMark;
   }
@@ -270,7 +272,7 @@ public final class ReplicaProgress {
     return filter;
   }
 
-  /** The newest epoch that it knows; 0 if it knows none. */
+  /** Returns the newest epoch that the peer knows; 0 if it knows none. */
   public long knownEpoch() {
     return knownEpoch;
   }
@@ -295,12 +297,12 @@ public final class ReplicaProgress {
     return cameWithSync;
   }
 
-  /** Bytes that it has executed. */
+  /** Returns the replication offset that the peer has applied. */
   public long appliedOffset() {
     return appliedOffset;
   }
 
-  /** Bytes that it has fsynced, or {@link #UNKNOWN}. */
+  /** Returns the replication offset that the peer has fsynced, or {@link #UNKNOWN}. */
   public long fsyncedOffset() {
     return fsyncedOffset;
   }
@@ -318,7 +320,7 @@ public final class ReplicaProgress {
     return acknowledged;
   }
 
-  /** Its last report; empty for Redis and for older releases. */
+  /** Returns the peer's last persistence report; empty for Redis and for older releases. */
   Optional<PersistenceReport> persistence() {
     return Optional.ofNullable(persistence);
   }

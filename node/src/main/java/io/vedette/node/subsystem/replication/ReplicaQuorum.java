@@ -7,9 +7,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Decides at a master whether enough replicas have something. Write confirmation, cross-shard
- * commits and slot migrations all ask here, so they count the same {@link Voters} as elections do.
- * Learners and replicas from outside the cluster do not count. Confined to the shard's thread.
+ * Decides on a master whether enough replicas have reached an offset or meet another condition.
+ * Write confirmation, cross-shard commits and slot migrations all use it, so they count the same
+ * {@link Voters} as elections do. Copies that are not voters yet (learners) and replicas outside
+ * the cluster do not count. Confined to the shard's thread.
  */
 public final class ReplicaQuorum {
   /**
@@ -18,7 +19,10 @@ public final class ReplicaQuorum {
    * @param size the number of voters, including the master; 0 outside a cluster
    */
   private record Group(int size, Predicate<ReplicaProgress> isVoter) {
-    /** Without other voters, the policy {@code replica} is met by any replica. */
+    /**
+     * Creates the group of these nodes. If the master is the only voter, any replica counts for the
+     * policy {@code replica}.
+     */
     static Group of(Set<String> nodes, boolean countsUnnamed) {
       return new Group(
           nodes.size(),
@@ -32,10 +36,10 @@ public final class ReplicaQuorum {
   private final ConnectedReplicas replicas;
   private Group current = new Group(0, _ -> true);
 
-  /** The same as {@link #current} unless the voters are changing. */
+  /** The voters after the change in progress; the same as {@link #current} if there is none. */
   private Group next = current;
 
-  /** Includes the copies that are out of sync; the same as {@link #current} if there are none. */
+  /** The voters plus the copies that are out of sync; the same as {@link #current} if none is. */
   private Group members = current;
 
   private boolean wasAwaited;
@@ -45,8 +49,8 @@ public final class ReplicaQuorum {
   }
 
   /**
-   * Counts these voters from now on. A copy of an earlier release does not name its node. It is
-   * never a learner, because sentinels add no copy to such a node.
+   * Sets the voters to count. A copy of an earlier release does not announce its node name and
+   * counts as a current voter. That is safe, because sentinels add no new copy to such a node.
    */
   public void follow(Voters voters) {
     current = Group.of(voters.nodes(), true);
@@ -130,7 +134,9 @@ public final class ReplicaQuorum {
         && (widest(policy) == current || isMet(members, policy, test));
   }
 
-  /** Returns whether they are a majority of the voters together with the master. */
+  /**
+   * Returns whether the master and the replicas that pass the test are a majority of the voters.
+   */
   public boolean isMajority(Predicate<ReplicaProgress> test) {
     return isMet(ConfirmPolicy.IN_SYNC, test);
   }

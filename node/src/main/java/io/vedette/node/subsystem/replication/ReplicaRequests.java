@@ -45,7 +45,8 @@ public final class ReplicaRequests {
           return Optional.of("-" + refused.error());
         }
         case Replconf.Acknowledge _, Replconf.GetAck _ -> {
-          // Acknowledgments count only after PSYNC, and then the link receives them.
+          // Ignore it: acknowledgments count only after PSYNC, when the replica's link receives
+          // them.
           return Optional.empty();
         }
         default -> replication.replicas().member(sessionId, host, socket, nowMs).announced(option);

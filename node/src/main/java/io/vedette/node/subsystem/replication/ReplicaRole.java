@@ -149,7 +149,7 @@ final class ReplicaRole {
   private void connect() {
     released.cancelReload();
     if (released.isLoading()) {
-      // The reloaded data would replace whatever the link has received by then.
+      // Wait for the reload, which would overwrite whatever a new link had received.
       state = State.RETRYING;
       retryAtMs = 0;
       return;
@@ -219,7 +219,10 @@ final class ReplicaRole {
     }
   }
 
-  /** Applies backpressure. The master disconnects a replica that lags too far as a result. */
+  /**
+   * Pauses or resumes reading from the master (backpressure). If this replica lags too far as a
+   * result, the master disconnects it.
+   */
   private void updateReading() {
     boolean mustPause =
         isHeld || memory.isStalled() || replication.waitAofTracker().disk().holdsWrites();
@@ -257,7 +260,7 @@ final class ReplicaRole {
               .logInfo("Link to master " + master.endpoint() + " down: " + lost.reason());
         }
         if (master.link() == MasterView.Link.SYNC) {
-          // Each try costs the master a snapshot.
+          // Skip the quick retries, because each attempt makes the master produce a snapshot.
           tries = Math.max(tries, QUICK_TRIES);
         }
         master.changed(MasterView.Link.CONNECT, nowMs);
@@ -392,7 +395,10 @@ final class ReplicaRole {
     acks.onLinkUp(nowMs);
   }
 
-  /** The data enters the master's epoch when it reaches the offset at which that epoch began. */
+  /**
+   * Starts to catch up with a master. The data counts as belonging to the master's epoch once this
+   * replica reaches the offset at which that epoch began.
+   */
   private void catchUp(MasterEpoch epoch) {
     behind = epoch;
     if (epoch.epoch() > history.epoch()) {

@@ -100,7 +100,9 @@ public final class Replication implements WriteStream {
         new ReplicaRole(this, keyspace, replacement, new StreamApplier(log, executor));
   }
 
-  /** Handles a message, whether it comes from the mailbox or from the shard's current turn. */
+  /**
+   * Handles a message, whether it comes from the mailbox or from a direct call within the shard.
+   */
   public void on(ReplicationMessage message, long nowMs) {
     switch (message) {
       case ReplicationMessage.FromMaster from -> replicaRole.onLink(from.event(), nowMs);

@@ -143,7 +143,7 @@ public final class ReplicationCommands {
             new ConnectionOwner() {
               @Override
               public void onInput(byte[] bytes) {
-                // CLIENT LIST shows the last command and the idle time.
+                // Update the last command and the idle time that CLIENT LIST shows.
                 session.onCommandStart(replconf, copy.clock().wallMs());
                 link.tell(new ReplicaLinkMessage.Received(bytes));
               }

@@ -155,7 +155,7 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
    */
   public void connect(ScriptScheduler scriptScheduler, RdbSaver saves, AofSubsystem aof) {
     snapshots.holdWhile(() -> scriptScheduler.isPaused() || replication.isDataReleased());
-    // A running save would keep the old data in memory.
+    // Abort a running save when the data is released, because it would keep the data in memory.
     replication.addListener(
         new ReplicationListener() {
           @Override

@@ -8,7 +8,10 @@ import io.vedette.store.keyspace.Keyspace;
  * Confined to the shard's thread.
  */
 final class ResyncMemory {
-  /** The delay after a snapshot that is too large. It doubles, because each costs the master. */
+  /**
+   * The first retry delay after a snapshot that is too large. The delay doubles, because each
+   * attempt makes the master produce a snapshot.
+   */
   private static final long MIN_BACKOFF_MS = 5_000;
 
   private static final long MAX_BACKOFF_MS = 160_000;
@@ -16,7 +19,9 @@ final class ResyncMemory {
   /** How long a resync pauses for the heap to shrink before it releases the old data. */
   private static final long MAX_NEAR_LIMIT_MS = 3_000;
 
-  /** How often a resync gives way to those of other copies. The limit rules out a livelock. */
+  /**
+   * How often a resync may be postponed in favor of other copies. The limit prevents a livelock.
+   */
   private static final int MAX_POSTPONEMENTS = 8;
 
   private final ReplicaRole role;
@@ -96,7 +101,8 @@ final class ResyncMemory {
   }
 
   private void releaseData(LinkEvent.Receiving part, SnapshotMemory.Room room) {
-    // Data that has outgrown the limit must not wait for more memory than its release frees.
+    // If the data is over the limit, a later reload must not wait for more memory than will be free
+    // after this release.
     long reloadBytes = Math.min(keyspace.memoryBytes(), room.freeBytes() + room.ownBytes());
     replacement.releaseData(part.origin().sharedBytes(), reloadBytes);
   }

@@ -70,8 +70,9 @@ public final class ShardPersistence {
   }
 
   /**
-   * A restarted copy without a role still has the replication id of its former master. Other copies
-   * may hold different bytes at the following offsets, so it must not extend that history.
+   * Whether this copy may append to the stream. A restarted copy without a role may not: it still
+   * has its former master's replication ID, and other copies may hold different bytes at the
+   * following offsets.
    */
   private boolean mayAppend() {
     return !replication.isReplica() && !replication.awaitsRole();

@@ -30,7 +30,10 @@ enum SnapshotFit {
         : fit;
   }
 
-  /** Returns one of the first four constants, which are ordered from best to worst. */
+  /**
+   * Returns the fit within the given memory: one of the first four constants, which are ordered
+   * from best to worst.
+   */
   private static SnapshotFit within(Room room, SnapshotSize size, boolean isReleased) {
     if (!room.fitsAlone(size.minBytes())) {
       return TOO_LARGE;
@@ -39,7 +42,7 @@ enum SnapshotFit {
       return FITS;
     }
     if (!room.fitsAlone(size.announcedBytes())) {
-      // A release would probably give up the data for nothing.
+      // The snapshot probably would not fit even after freeing the old data, so keep that data.
       return room.fitsBeside(size.minBytes()) ? FITS : TOO_LARGE;
     }
     if (room.needsRelease(size.expectedBytes())) {

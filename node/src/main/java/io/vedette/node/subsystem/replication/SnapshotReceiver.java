@@ -58,7 +58,7 @@ public final class SnapshotReceiver {
     return taken;
   }
 
-  /** Whether the whole snapshot has come. */
+  /** Whether the whole snapshot has been received. */
   public boolean isComplete() {
     return reader.isComplete()
         && (header instanceof PayloadHeader.Length || markBytes == mark.length);

@@ -10,10 +10,15 @@ package io.vedette.node.subsystem.replication;
  */
 public record SnapshotSize(
     long storedBytes, long pendingBytes, long announcedBytes, boolean isCollectionPending) {
-  /** A collection of short elements takes several times its serialized size. */
+  /**
+   * The assumed memory per received byte of a collection. Short elements take several times their
+   * serialized size.
+   */
   private static final int COLLECTION_EXPANSION = 4;
 
-  /** A string is copied once from the input buffer. */
+  /**
+   * The assumed memory per received byte of a string, which is copied once from the input buffer.
+   */
   private static final int STRING_EXPANSION = 2;
 
   /** Returns the memory that it takes now. */
@@ -21,7 +26,10 @@ public record SnapshotSize(
     return storedBytes + pendingBytes;
   }
 
-  /** Returns a low estimate of the final size. The master's tables may be half empty. */
+  /**
+   * Returns a low estimate of the final size. It counts only half the size that the master
+   * announced, because the master's hash tables may be half empty.
+   */
   long minBytes() {
     return Math.max(loadedBytes(), announcedBytes / 2);
   }

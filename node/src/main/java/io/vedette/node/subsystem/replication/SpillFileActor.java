@@ -61,7 +61,8 @@ final class SpillFileActor {
       if (file == null) {
         open();
       }
-      // The append-only file and snapshots need the disk more, and so do other shards' files.
+      // Use at most half of the free disk space. The append-only file, snapshots and other shards'
+      // files have priority.
       if (disk.getUsableSpace() < writtenBytes + bytes.length) {
         throw new IOException("it would take more than half of the free disk space");
       }

@@ -194,7 +194,7 @@ public final class StreamApplier {
       } else if (isLinkControl(batch, i)) {
         continue;
       }
-      // A snapshot can also select the database, so every write is checked.
+      // Check the database for every write, because a snapshot can select it without a SELECT.
       if (!executor.hasDatabase(selected)) {
         unsupported = "SELECT " + selected;
         return false;

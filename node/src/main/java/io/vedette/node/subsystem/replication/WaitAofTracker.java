@@ -49,7 +49,7 @@ public final class WaitAofTracker implements AckWaiters.Holders {
     return disk.isEnabled();
   }
 
-  /** The offset up to which all is fsynced here; -1 if none is known to be. */
+  /** Returns the offset up to which this copy has fsynced; -1 if that is unknown. */
   public long durableOffset() {
     return disk.isEnabled() ? disk.durableOffset() : Durability.NOTHING;
   }

@@ -13,7 +13,10 @@ public interface WaitRequest {
   /** Fails the wait with an error, which includes its prefix. */
   void failed(String error);
 
-  /** Returns whether the right replicas hold the offset, if their number alone is not enough. */
+  /**
+   * Returns whether the required replicas have the offset, for a wait in which their number alone
+   * is not enough.
+   */
   default boolean isHeld(long offset) {
     return true;
   }

@@ -39,7 +39,7 @@ final class WriteThrottle {
     if (cursor == null || member.progress.isBackup() || member.progress.cameWithSync()) {
       return false;
     }
-    // The progress of a snapshot is reported in larger steps.
+    // Allow a longer stall during a snapshot, whose progress is reported in larger steps.
     boolean isReceiving = member.progress.state() == ReplicaProgress.State.RECEIVING;
     boolean isReading =
         member.updateUnreadMs(nowMs)
@@ -51,7 +51,7 @@ final class WriteThrottle {
     return isReading && (isNearLimit || takesTooMuchMemory(cursor));
   }
 
-  /** Whether the log that only this reader needs takes half of the memory that it could. */
+  /** Whether the log beyond the backlog that is kept for this reader exceeds the free memory. */
   boolean takesTooMuchMemory(LogReader cursor) {
     long excessBytes = cursor.lagBytes() - log.backlogBytes();
     return excessBytes > 0 && excessBytes > freeBytes.getAsLong();

@@ -16,13 +16,17 @@ import io.vedette.store.keyspace.KeyCursor;
 import java.util.Locale;
 
 /**
- * Tells the transaction what {@code KEYS}, {@code FLUSHDB} and the like need from the other shards,
- * in a script that came through a proxy. On its own shard alone, the script would miss their keys.
+ * Handles commands over all keys, such as {@code KEYS} and {@code FLUSHDB}, in a script that came
+ * through a proxy. It tells the transaction what to request from the other shards, whose keys the
+ * script would otherwise miss.
  */
 final class AllKeysRule {
   private static final String GLOB_CHARACTERS = "*?[\\";
 
-  /** A cursor is valid on one shard only, and the next call may have another coordinator. */
+  /**
+   * The error for resuming a SCAN from an earlier script call. A cursor is valid on one shard only,
+   * and the next call may have another coordinator.
+   */
   private static final String FOREIGN_CURSOR =
       "ERR With several shards, SCAN in a script must start at cursor 0, so the script was not"
           + " executed. Run the whole iteration in one script, or run SCAN outside the script.";
@@ -44,7 +48,10 @@ final class AllKeysRule {
     scansAllShards = false;
   }
 
-  /** Marks the run as failed unless the batch's first command gives a single server's result. */
+  /**
+   * Checks that the batch's first command will give the same result as on a single server. If not,
+   * marks the script's run as failed or as needing data from the other shards.
+   */
   void check(CommandSpec spec, CommandBatch words, int database) {
     if (!speculation.isRetryable() || copy.ownsAllSlots() || !spec.isForAllKeys()) {
       return;
@@ -56,7 +63,8 @@ final class AllKeysRule {
         }
       }
       case "scan" -> checkScan(words, database);
-      // A flush needs only the locks, which the cheapest query acquires.
+      // A flush needs only the locks on all shards. Counting keys is the cheapest query that
+      // acquires them.
       case "dbsize", "flushdb", "flushall" -> speculation.require(new KeyQuery(database, null));
       default ->
           speculation.fail(
@@ -92,8 +100,9 @@ final class AllKeysRule {
   }
 
   /**
-   * Returns a command's reply. DBSIZE gets the keys of the other shards added. The cursor of a SCAN
-   * over all shards gets marked, so that the owner of a pattern's hash tag does not resume from it.
+   * Adjusts a command's reply for several shards. DBSIZE is increased by the other shards' keys.
+   * The cursor of a SCAN over all shards is marked, so that it cannot be continued as a scan of
+   * only the shard that owns a pattern's hash tag.
    */
   Object complete(CommandSpec spec, int database, Object reply) {
     if (!speculation.hasAllShards()) {

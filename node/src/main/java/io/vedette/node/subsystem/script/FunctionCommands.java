@@ -79,8 +79,9 @@ final class FunctionCommands {
   }
 
   /**
-   * A replicated command has succeeded on its master, so a library of the same name is obsolete.
-   * Earlier releases overwrite a library that they cannot compile, even without REPLACE.
+   * Whether the command comes from the master, in which case it implies REPLACE. It has succeeded
+   * there, so a library of the same name is obsolete. Earlier releases overwrite a library that
+   * they cannot compile, even without REPLACE.
    */
   private static boolean isReplicated(Execution x) {
     return x.session().kind() == ClientKind.MASTER;
@@ -192,7 +193,8 @@ final class FunctionCommands {
     functions.restore(sources, flush, replace || isReplicated(x));
     x.markChanged();
     if (DumpPayload.version(x.bytes(), x.offset(2), x.length(2)) > RdbFormat.WRITTEN_VERSION) {
-      // Redis replicas and earlier releases reject a payload whose version they do not know.
+      // Re-encode the payload for replication, because Redis replicas and earlier releases reject
+      // an RDB version that they do not know.
       Effects effects = x.effects().command(x.argumentCount());
       effects.arg(x, 0).arg(x, 1).arg(FunctionPayload.of(sources));
       if (x.argumentCount() == 4) {

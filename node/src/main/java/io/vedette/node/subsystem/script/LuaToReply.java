@@ -13,7 +13,7 @@ import java.util.Arrays;
  * can be nested as deeply as in Redis.
  */
 final class LuaToReply {
-  /** Redis's limit of Lua's stack, by which it bounds the depth. */
+  /** The size of the Lua stack in Redis, which limits the nesting depth of a reply. */
   private static final int MAX_SLOTS = 8000;
 
   /** The stack slots in use at the start: the error handler and the script's result. */

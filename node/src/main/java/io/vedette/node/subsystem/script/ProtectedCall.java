@@ -15,7 +15,9 @@ final class ProtectedCall extends LuaFunction {
     this.pcall = pcall;
   }
 
-  /** Without arguments, Redis calls its result placeholder, {@code true}. */
+  /**
+   * Calls {@code pcall}. Without arguments, it tries to call the value {@code true}, as Redis does.
+   */
   @Override
   public Object call(Object[] arguments) {
     return withText(pcall.call(arguments.length == 0 ? new Object[] {true} : arguments));

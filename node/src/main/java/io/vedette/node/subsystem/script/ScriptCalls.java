@@ -193,7 +193,7 @@ final class ScriptCalls {
     if (!speculation.isRetryable() && !port.hasKeysOf(spec, words)) {
       return FOREIGN_KEY;
     }
-    // Once it has written, a script is not stopped half way.
+    // A script that has already written is never stopped halfway.
     if (run.hasWritten || run.caller().session().kind() == ClientKind.MASTER) {
       return null;
     }

@@ -48,7 +48,10 @@ final class ScriptCommands {
   /** Created on first use, since most copies never run a script. */
   private LuaEnvironment world;
 
-  /** Reused for all scripts, since none can keep a reference after it ends. */
+  /**
+   * The {@code KEYS} table. It is reused, because no script can keep a reference to it after it
+   * ends.
+   */
   private final LuaTable keys = new LuaTable();
 
   private final LuaTable arguments = new LuaTable();

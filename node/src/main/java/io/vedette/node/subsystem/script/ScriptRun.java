@@ -37,7 +37,7 @@ final class ScriptRun {
   /** The last error with which the shard copy refused a command of the script, or null. */
   String refusal;
 
-  /** Whether the clock is to be read again for the next TIME. */
+  /** Whether the next TIME command must read the clock again. */
   boolean timeMoved;
 
   /** Whether the script has been asked to stop. */

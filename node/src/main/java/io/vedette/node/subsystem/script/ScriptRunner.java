@@ -163,8 +163,9 @@ final class ScriptRunner {
   }
 
   /**
-   * A proxy resends a command whose error is a refusal. This prefixes such an error with {@code
-   * ERR}, unless the shard copy has refused the script before it wrote or published.
+   * Prefixes a script's error with {@code ERR} if a proxy would mistake it for a refusal and resend
+   * the script. A real refusal by this copy stays unchanged if the script has not written or
+   * published.
    */
   private void maskRefusal(ProxySocket proxy, ReplyBuffer out, int start) {
     if (out.size() <= start || out.bytes()[start] != '-') {

@@ -45,7 +45,9 @@ public final class ScriptTransaction implements ScriptPort {
     this.stats = of.stats();
   }
 
-  /** False inside MULTI, where a transaction is already open. */
+  /**
+   * Whether the script opens its own transaction. False inside MULTI, where one is already open.
+   */
   private static boolean isOutermost(Execution caller) {
     return caller.mayBlock();
   }
@@ -115,7 +117,10 @@ public final class ScriptTransaction implements ScriptPort {
     tell(ScriptReplication.FORGOTTEN);
   }
 
-  /** A pause of writes does not hold this back, because it changes no key. A fence does. */
+  /**
+   * Appends a script cache update to the replication stream. A write pause does not prevent this,
+   * because no key changes. A fence does.
+   */
   private void tell(byte[] news) {
     if (!stream.isReplica() && copy.publishRefusal() == null) {
       stream.log().appendRaw(news, 0, news.length);

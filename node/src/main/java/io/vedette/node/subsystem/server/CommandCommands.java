@@ -61,7 +61,10 @@ public final class CommandCommands {
             || !commands.isAbsent(spec) && commands.handler(spec) != null);
   }
 
-  /** Vedette's own commands are not listed, but COMMAND DOCS describes them when asked by name. */
+  /**
+   * Whether this is a documented Vedette command. Those are not listed, but COMMAND DOCS describes
+   * them when asked by name.
+   */
   private static boolean isDocumentedExtension(CommandSpec spec) {
     return spec.has(CommandFlag.OURS) && CommandDocs.standard().find(spec.name()) != null;
   }

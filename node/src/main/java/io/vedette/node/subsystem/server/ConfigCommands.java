@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** CONFIG GET, SET, REWRITE, RESETSTAT. */
+/** Implements CONFIG GET, SET, REWRITE and RESETSTAT. */
 public final class ConfigCommands {
 
   /** Writes the present values into the configuration file. */

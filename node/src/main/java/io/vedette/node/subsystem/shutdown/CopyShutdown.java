@@ -87,7 +87,7 @@ public final class CopyShutdown {
     done = whenDone;
     attempt++;
     if (loading.isInProgress() || replication.isDataReleased()) {
-      // Memory holds nothing that the files lack.
+      // There is nothing to save: the files already hold all the data.
       ready();
       return;
     }
@@ -134,7 +134,8 @@ public final class CopyShutdown {
     saves.abort("the server is shutting down");
     boolean aof = disk.isEnabled();
     if (!aof || disk.durableOffset() != Durability.NOTHING) {
-      // Otherwise it is the first base of an append-only file, without which nothing is durable.
+      // Abort any snapshot except the first base of the append-only file, without which no write is
+      // durable.
       snapshots.abort("the server is shutting down");
     }
     if (aof) {

@@ -7,7 +7,7 @@ import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 
-/** TIME and SHUTDOWN. */
+/** Implements TIME and SHUTDOWN. */
 public final class ProcessCommands {
 
   /** Supplies the time in Unix microseconds. */

@@ -105,7 +105,10 @@ final class ClusterRedirection {
         || (control.isHandingOver() ? !writes : control.mayAcknowledge(clock.lastLeaseMs()));
   }
 
-  /** Replicas receive published messages through the replication stream, but cannot send any. */
+  /**
+   * Whether a replica may serve the command. It serves subscribers from the replication stream, but
+   * cannot publish.
+   */
   private boolean isForReplicas(CommandSpec spec, Session session, boolean writes) {
     return spec.has(CommandFlag.PUBSUB)
         ? !spec.has(CommandFlag.PUBLISHES)
@@ -143,7 +146,10 @@ final class ClusterRedirection {
         batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
   }
 
-  /** Any copy accepts the initial cursor 0, the only one with a single character. */
+  /**
+   * Whether this is a CLUSTERSCAN with the initial cursor 0, which any copy accepts. It is the only
+   * cursor with a single character.
+   */
   private static boolean beginsScan(CommandSpec spec, CommandBatch batch, int command) {
     return spec.has(CommandFlag.ABSENT)
         && spec.name().equals("clusterscan")

@@ -42,7 +42,7 @@ final class HiddenKeys {
    */
   private boolean mayHaveStaleKeys = true;
 
-  /** Whether the keys of other shards that stay visible after a load have yet to be counted. */
+  /** Whether the loaded data has yet to be checked for keys of other shards that remain visible. */
   private boolean mayHaveMisplacedKeys;
 
   /** Whether the hidden keys have been logged since {@link #mayHaveStaleKeys} was set. */
@@ -51,7 +51,10 @@ final class HiddenKeys {
   private long exchanges;
   private boolean wasReplica;
 
-  /** Persists the deletion after a cancelled first move; otherwise null. */
+  /**
+   * Persists the deletion of imported keys if the database's first slot migration was canceled.
+   * Null otherwise.
+   */
   private Checkpoint deletion;
 
   private boolean counting;
@@ -139,7 +142,7 @@ final class HiddenKeys {
       mayHaveMisplacedKeys |= mayHaveStaleKeys;
       mayHaveStaleKeys = false;
     }
-    // A migration needs the key space's only counter.
+    // Skip this count during a migration, which needs the keyspace's only per-slot key counter.
     mayHaveMisplacedKeys =
         mayHaveMisplacedKeys && moving.topology().moves().isEmpty() && !otherSlots().isEmpty();
     hasLoggedStaleKeys &= mayHaveStaleKeys;
@@ -248,7 +251,8 @@ final class HiddenKeys {
     }
     if (cleanOffset < 0) {
       cleanOffset = replication.writtenOffset();
-      // Until slots have moved, a restart cannot tell imported keys from those of direct clients.
+      // Persist the deletion if no slot has ever moved: after a restart, imported keys could not be
+      // distinguished from keys that direct clients stored here.
       boolean hasSlots = moving.shard().filter(shard -> !shard.slots().isEmpty()).isPresent();
       if (hasSlots && !moving.topology().hasMoved()) {
         deletion = new Checkpoint(copy, replication);

@@ -20,13 +20,19 @@ import java.util.Optional;
  * </ol>
  */
 final class ImportDurability {
-  /** The leader abandons a handover after this time. */
+  /** The leading sentinel abandons a slot handover after this time. */
   private static final long FENCE_TIMEOUT_MS = 500;
 
-  /** The leader's requests are repeated far more often than an fsync should be. */
+  /**
+   * The minimum interval between fsync requests. The leading sentinel repeats its own request far
+   * more often.
+   */
   private static final long REPEAT_FSYNC_MS = 100;
 
-  /** An older release never announces its persistence, so the wait for that is limited. */
+  /**
+   * How long to wait for the source shard to announce whether it persists its data. An older
+   * release never does.
+   */
   private static final long ANNOUNCEMENT_TIMEOUT_MS = 2_000;
 
   private static final String TOO_SLOW =
@@ -34,7 +40,9 @@ final class ImportDurability {
           + FENCE_TIMEOUT_MS
           + " ms; check disk and network latency";
 
-  /** A leader's request that waits for a majority to have the stream up to the offset. */
+  /**
+   * A request of the leading sentinel, answered when a majority has the stream up to the offset.
+   */
   private record Confirmation(long epoch, long offset, long sinceMs, Runnable reply) {}
 
   private final ShardCopyContext copy;
@@ -116,7 +124,8 @@ final class ImportDurability {
       return;
     }
     long nowMs = copy.clock().monotonicMs();
-    // A repeated request keeps its offset, or this shard's own clients would keep raising it.
+    // A repeated request keeps its offset. Otherwise, writes by this shard's own clients would keep
+    // raising it.
     boolean isNew = pending == null || pending.epoch != epoch;
     if (isNew) {
       pending = new Confirmation(epoch, replication.writtenOffset(), nowMs, reply);

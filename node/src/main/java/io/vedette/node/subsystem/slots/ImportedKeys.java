@@ -29,7 +29,7 @@ import java.util.Objects;
  * do not expire by the local clock during these writes. Confined to the shard's thread.
  */
 final class ImportedKeys {
-  /** Bounds the pause of {@link #tryPutBack}. */
+  /** The most keys that {@link #tryPutBack} may scan, which limits how long it blocks the shard. */
   static final int MAX_SCANNED_KEYS = 100_000;
 
   private static final byte[] UNLINK = ascii("UNLINK");
@@ -55,7 +55,10 @@ final class ImportedKeys {
     return word.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Moves a staged key into this shard's keyspace; returns false if it is not staged. */
+  /**
+   * Moves a key from the source's loaded snapshot into this shard's keyspace. Returns false if the
+   * snapshot does not hold the key.
+   */
   boolean take(Database from, byte[] key) {
     Object entry = from.remove(key, 0, key.length);
     if (entry == null) {

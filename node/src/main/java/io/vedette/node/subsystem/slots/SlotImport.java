@@ -68,7 +68,10 @@ final class SlotImport {
     /** Schedules a call of {@link #slice} after pending client work. */
     void requestSlice();
 
-    /** Whether clients send this shard their FUNCTION commands. If not, it follows the source's. */
+    /**
+     * Whether this shard owns slots and so receives clients' FUNCTION commands. If not, it copies
+     * the source's function libraries.
+     */
     boolean ownsSlots();
 
     /** Whether there is no memory for more keys. */
@@ -105,8 +108,8 @@ final class SlotImport {
   private long reachedOffset = -1;
 
   /**
-   * The source's keys that are not in this shard's keyspace yet; null before the snapshot. The
-   * stream continues meanwhile, and a key is taken before an entry names it.
+   * The keys of the source's snapshot that are not imported yet; null before the snapshot. The
+   * stream continues meanwhile, and a key is imported before a streamed command accesses it.
    */
   private Keyspace staged;
 
@@ -216,7 +219,7 @@ final class SlotImport {
   void stop() {
     link++;
     staged = null;
-    // An unfinished cleanup would resume after a promotion, when the shard may own the slots.
+    // Stop the cleanup, or it would resume after a promotion, when the shard may own the slots.
     cleaner.stop();
     surroundings.disconnect();
   }
@@ -327,7 +330,8 @@ final class SlotImport {
   }
 
   private void onLoaded(LinkEvent.Loaded snapshot, long nowMs) {
-    // From now on, each key counts toward the copy's memory when it is imported.
+    // Release the reservation. From now on, each key counts toward the copy's memory when it is
+    // imported.
     surroundings.reserveMemory(0);
     isTooLarge = false;
     staged = snapshot.data();

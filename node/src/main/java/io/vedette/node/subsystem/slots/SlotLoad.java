@@ -8,7 +8,7 @@ import io.vedette.protocol.topology.SlotRange;
 
 /** Estimates the command rate of each slot by sampling. Samples older than a minute decay. */
 final class SlotLoad implements CommandSampler {
-  /** Enough to identify busy slots at negligible cost. */
+  /** The command sampling rate, which is enough to identify busy slots at negligible cost. */
   private static final int SAMPLES_PER_SECOND = 100;
 
   private static final long HALF_LIFE_MS = 60_000;

@@ -303,7 +303,8 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   /** Answers the leader's catch-up request if the import has reached its offset. */
   private void answer() {
     lookAtData();
-    // A pending FLUSHALL that the old owner has already applied would delete the later writes too.
+    // Wait while the whole shard is locked. The lock may belong to a FLUSHALL that the old owner
+    // has already applied, and which would delete the later writes here too.
     if (asked == null
         || copy.keyspace().locks().hasWholeShardLock()
         || arriving == null
@@ -327,7 +328,10 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     durability.confirm(request.epoch(), () -> control.send(request.from(), reply));
   }
 
-  /** A handover blocks writes until a majority has the keys, so replica lag must be low. */
+  /**
+   * Whether a majority lags little enough for a slot handover, which blocks writes until a majority
+   * has the keys.
+   */
   private boolean areReplicasNear() {
     long held = replication.quorum().heldOffset(ConfirmPolicy.MAJORITY);
     return held >= replication.offset() - MAX_BEHIND_BYTES;

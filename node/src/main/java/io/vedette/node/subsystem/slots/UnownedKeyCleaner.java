@@ -52,7 +52,7 @@ public final class UnownedKeyCleaner {
     return sweep != null && sweep.isDone();
   }
 
-  /** Returns whether {@link #isDone}, and keys that arrive from now on are left out of DBSIZE. */
+  /** Returns whether the cleanup is done and DBSIZE will exclude the keys imported from now on. */
   boolean isReadyForImport() {
     return isDone() && copy.keyspace().migration().isCounted();
   }

@@ -23,10 +23,13 @@ public final class FileSnapshots {
   /** The buffered snapshot size at which writes are held. */
   public static final long MAX_UNWRITTEN_SNAPSHOT_BYTES = 32L << 20;
 
-  /** The buffered size at which the scan pauses, leaving the rest for copy-on-write. */
+  /** The buffered size at which the scan pauses. The remaining space is for copy-on-write. */
   static final long MAX_WALKED_BYTES = 8L << 20;
 
-  /** In a heap below 128 MB, ZGC gives an array of 256 KiB or more its own page of 2 MB. */
+  /**
+   * The size of a snapshot buffer. It is below 256 KiB, because in a heap below 128 MB, ZGC gives
+   * an array of that size or more its own page of 2 MB.
+   */
   static final int DRAFT_BYTES = 255 * 1024;
 
   /** The number of buffers kept for reuse; about as many as are usually in flight. */
@@ -119,7 +122,7 @@ public final class FileSnapshots {
         // The scan resumes when the disk has written some buffers.
         return;
       }
-      // One segment, or less if its entries are large.
+      // Scan one hash table segment, or part of one if its entries are large.
       if (!now.walk.walk(1, DRAFT_BYTES)) {
         return;
       }

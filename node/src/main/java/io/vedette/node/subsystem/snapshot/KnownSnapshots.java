@@ -21,7 +21,7 @@ import java.util.Optional;
  * its size and checksum. All methods block and are thread-safe.
  */
 public final class KnownSnapshots {
-  /** The origin follows a few short auxiliary fields. */
+  /** The number of bytes searched for the shard origin field, which follows a few short fields. */
   private static final int HEADER_BYTES = 1024;
 
   private KnownSnapshots() {}
@@ -49,7 +49,7 @@ public final class KnownSnapshots {
     }
   }
 
-  /** Records an admitted snapshot, unless a save has replaced it since it was loaded. */
+  /** Records a snapshot that passed the startup check, unless a save has replaced it since then. */
   public static synchronized void admit(Path snapshot, String identity) throws IOException {
     if (identify(snapshot).equals(Optional.of(identity)) && !read(snapshot).contains(identity)) {
       write(snapshot, List.of(identity));
@@ -67,7 +67,7 @@ public final class KnownSnapshots {
     }
     String identity =
         identify(temporary).orElseThrow(() -> new IOException("cannot read " + temporary));
-    // A new record would otherwise disown the file that a crash leaves in place.
+    // Record the old file too, so that it is still recognized if a crash prevents the rename.
     List<String> known = new ArrayList<>(List.of(identity));
     identify(snapshot).ifPresent(known::add);
     write(snapshot, known);

@@ -147,7 +147,7 @@ public final class RdbSaver implements SnapshotSaver {
     return offsetOf(saved, historyId);
   }
 
-  /** Returns the offset of the last snapshot that this process saved, of any history. */
+  /** Returns the offset of the last snapshot that this process saved, under any replication ID. */
   public long lastSavedOffset() {
     return saved == null ? NOTHING : saved.offsetBytes();
   }

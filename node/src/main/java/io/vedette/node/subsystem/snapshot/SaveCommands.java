@@ -7,7 +7,7 @@ import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 
-/** SAVE, BGSAVE and LASTSAVE. */
+/** Implements SAVE, BGSAVE and LASTSAVE. */
 public final class SaveCommands {
   private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
 

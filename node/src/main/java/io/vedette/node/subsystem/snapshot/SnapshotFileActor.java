@@ -17,7 +17,6 @@ import java.util.function.Consumer;
  * SnapshotFileEvent.Failed} and ignores its messages until the shard aborts the file.
  */
 final class SnapshotFileActor extends AbstractOnMessageBehavior<SnapshotFileActor.Command> {
-  /** A message to the actor. */
   sealed interface Command {}
 
   /** Appends a piece. The actor owns the draft until it returns it in its reply. */

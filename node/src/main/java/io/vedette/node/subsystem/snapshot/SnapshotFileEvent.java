@@ -8,7 +8,7 @@ public sealed interface SnapshotFileEvent extends SubsystemMessage {
   /** Which snapshot of {@link FileSnapshots} it concerns. */
   long number();
 
-  /** A piece is handed to the operating system; its draft is free again. */
+  /** A buffer has been written to the file and can be reused. */
   record Written(long number, RdbDraft draft) implements SnapshotFileEvent {}
 
   /** The file is durable under its final name. */

@@ -41,7 +41,10 @@ public final class TemporaryFiles {
     return removed;
   }
 
-  /** A file with this process's PID is from an earlier process, as is common in containers. */
+  /**
+   * Whether the process with this PID is dead. This process's own PID counts as dead: its files are
+   * from an earlier process with the same PID, as is common in containers.
+   */
   private static boolean isGone(long pid) {
     return pid == ProcessHandle.current().pid() || ProcessHandle.of(pid).isEmpty();
   }

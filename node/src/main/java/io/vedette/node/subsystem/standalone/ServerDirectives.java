@@ -30,7 +30,7 @@ public final class ServerDirectives {
   public static final Directive<List<Integer>> OOM_SCORE_ADJ_VALUES =
       Directive.of("oom-score-adj-values", new ScoresType(), List.of(0, 200, 800));
 
-  /** As redis-server: all addresses, guarded by {@code protected-mode}. */
+  /** Defaults to all addresses, as in redis-server, restricted by {@code protected-mode}. */
   public static final Directive<List<String>> BIND = Directive.texts("bind", "*", "-::*");
 
   /** 0 disables the plain TCP port. */
@@ -73,7 +73,7 @@ public final class ServerDirectives {
     return TlsDirectives.announcedPort(config, config.get(PORT));
   }
 
-  /** Permissions of a file in octal. */
+  /** Parses file permissions in octal. */
   private static final class PermissionsType implements DirectiveType<Integer> {
     private static final int MAX_VALUE = 0777;
 
@@ -130,7 +130,7 @@ public final class ServerDirectives {
     }
   }
 
-  /** {@code host port}, or {@code no one}. */
+  /** Parses {@code host port} or {@code no one}. */
   private static final class MasterType implements DirectiveType<Optional<Endpoint>> {
     @Override
     public Optional<Endpoint> parse(List<String> arguments, Optional<Endpoint> current)

@@ -27,7 +27,6 @@ final class BroadcastTracking {
   /** The distinct prefix lengths, in ascending order. */
   private int[] lengths = {};
 
-  /** Number of prefixes. */
   int size() {
     return groups.size();
   }

@@ -153,7 +153,10 @@ public final class CacheInvalidation implements ChangeListener {
     }
   }
 
-  /** CLIENT CACHING applies to one command or one whole transaction. */
+  /**
+   * Whether this command ends the effect of CLIENT CACHING, which applies to one command or one
+   * whole transaction.
+   */
   private static boolean endsCaching(Execution x) {
     CommandSpec family = x.spec().container();
     boolean aboutClients = family != null && family.name().equals("client");

@@ -43,7 +43,6 @@ final class TrackedKeys {
     this.random = random;
   }
 
-  /** Number of keys. */
   int size() {
     return rows.size();
   }

@@ -9,7 +9,7 @@ import io.vedette.store.command.Tracker;
 import java.util.ArrayList;
 import java.util.List;
 
-/** CLIENT TRACKING, CACHING, GETREDIR and TRACKINGINFO. */
+/** Implements CLIENT TRACKING, CACHING, GETREDIR and TRACKINGINFO. */
 public final class TrackingCommands {
   private final CacheInvalidation tracking;
 

@@ -41,7 +41,7 @@ final class CommitAnnotations {
       case TIME -> copy.keyspace().advanceTo(Math.min(words.number(), latestMs));
       case EVENT -> copy.events().publish(words.text(), operation.database(), words.word());
       default -> {
-        // An annotation of a later release.
+        // Ignore an unknown annotation, which comes from a later release.
       }
     }
     return true;

@@ -69,7 +69,10 @@ final class CommitDelivery {
     this.records = context.copy.keyspace().commitRecords();
   }
 
-  /** Decides to commit. The record must share an entry of the stream with the local writes. */
+  /**
+   * Logs the commit record, which makes the decision final. It must be in the same MULTI block of
+   * the replication stream as the local writes.
+   */
   void log(CommitRecord.Current record) {
     records.put(record);
     context.log(TransactionRecords.commit(record));
@@ -190,7 +193,7 @@ final class CommitDelivery {
     }
     long nowMs = context.nowMs();
     for (Delivery delivery : new ArrayList<>(deliveries.values())) {
-      // A shard gives up its last slots only when it holds no lock.
+      // A removed shard needs no delivery: it could give up its last slots only without locks.
       delivery.pending.keySet().removeIf(shard -> context.topology().shard(shard).isEmpty());
       if (delivery.isDurable && nowMs >= delivery.resendAtMs) {
         send(delivery);

@@ -25,7 +25,10 @@ import java.util.List;
 final class DurabilityWaits {
   private static final long ASK_TIMEOUT_MS = 100;
 
-  /** Only triggers acknowledgments and fsyncs; the outer class compares the offsets. */
+  /**
+   * A wait request that only triggers acknowledgments and fsyncs. The outer class checks the
+   * offsets.
+   */
   private record Question(ReplicaQuorum quorum, ConfirmPolicy policy) implements WaitRequest {
     @Override
     public boolean isHeld(long offset) {
@@ -54,7 +57,7 @@ final class DurabilityWaits {
   private final ReplicaQuorum quorum;
   private final Durability disk;
 
-  /** In the order of their offsets. */
+  /** The waits of two-phase commit records, in offset order. */
   private final ArrayDeque<RecordWait> records = new ArrayDeque<>();
 
   private final List<ReplyWait> replies = new ArrayList<>();
@@ -84,7 +87,10 @@ final class DurabilityWaits {
     mustAsk = true;
   }
 
-  /** Waits for a majority without asking before the next tick, since no client waits. */
+  /**
+   * Like {@link #awaitMajority}, but requests no acknowledgment before the next tick, because no
+   * client is waiting.
+   */
   void awaitMajorityLazily(Runnable action) {
     records.add(new RecordWait(replication.writtenOffset(), action));
   }

@@ -32,7 +32,9 @@ import java.util.Set;
  * removal and an insertion.
  */
 final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
-  /** The commands for which a listed key's placeholder is as good as its value. */
+  /**
+   * The commands that need only a key's existence and type, so that its value need not be shipped.
+   */
   private static final Set<String> NEED_NO_VALUE = Set.of("del", "unlink", "exists", "type");
 
   private final TransactionContext context;
@@ -51,7 +53,9 @@ final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
   /** The listed keys that this run has deleted, so that their values no longer matter. */
   private final Set<DatabaseKey> deleted = new HashSet<>();
 
-  /** The databases that this run has flushed, so that no key of them is unknown. */
+  /**
+   * The databases that this run has flushed. All their keys are known to be absent on other shards.
+   */
   private final BitSet flushed = new BitSet();
 
   // The state of the running command.
@@ -174,7 +178,8 @@ final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
       return false;
     }
     writtenKeys.forEach(key -> checkMemory(ownerOf(key), x.spec()));
-    // A command can change data without an effect, as XREADGROUP does with delivery counts.
+    // A command can change data without producing a replicated effect, as XREADGROUP does with
+    // delivery counts. The keys' new values are sent in that case.
     byte[] effect = accessedShards.size() == 1 ? effectOf(x) : new byte[0];
     if (effect.length > 0) {
       add(first, true, database, effect);
@@ -220,7 +225,7 @@ final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
     if (x.hasOwnEffects()) {
       return x.effects().written().toByteArray();
     }
-    // The stream knows a renamed command by its original name.
+    // The replication stream uses a renamed command's original name.
     String name = context.copy.commands().originalName(x.spec());
     RespArrayBuilder words =
         name == null ? new RespArrayBuilder().add(x.copy(0)) : new RespArrayBuilder().add(name);
@@ -232,7 +237,7 @@ final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
 
   @Override
   public void forwardExpiry(DatabaseKey key, byte[] command) {
-    // A transaction that only reads holds no lock that allows a deletion.
+    // A read-only transaction holds only shared locks, which do not allow a deletion.
     if (steps.isWrite()) {
       add(ownerOf(key), true, key.database(), command);
     }
@@ -244,7 +249,8 @@ final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
     if (!contains(name)) {
       return false;
     }
-    // After a read, the owner still has an expired key and reports it when it deletes it.
+    // A read-only transaction does not delete an expired key on its owner. The owner publishes the
+    // event when it deletes the key itself.
     if (steps.isWrite() || ofClass == EventClass.KEY_MISS) {
       operations
           .computeIfAbsent(ownerOf(name), _ -> new ArrayList<>())

@@ -91,7 +91,10 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
     return state.owns(Slots.slotOf(key, offset, length));
   }
 
-  /** A replica only records locks; its reads may be stale anyway. */
+  /**
+   * Whether a lock forbids the access. A replica does not enforce locks, because its reads may be
+   * stale anyway.
+   */
   private boolean isLocked(byte[] key, int offset, int length, boolean isWrite) {
     return locks.isLocked(key, offset, length, isWrite) && !stream.isReplica();
   }

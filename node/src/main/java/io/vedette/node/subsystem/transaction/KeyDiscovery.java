@@ -24,7 +24,8 @@ final class KeyDiscovery {
   private final Set<DatabaseKey> undeclared = new LinkedHashSet<>();
 
   /**
-   * Listed keys whose values are shipped in case a script needs them. They count toward no limit.
+   * Keys found by a query such as KEYS, whose values are shipped in case a script needs them. They
+   * are optional, so they never make the transaction exceed a limit.
    */
   private final Set<DatabaseKey> prefetched = new LinkedHashSet<>();
 
@@ -52,7 +53,8 @@ final class KeyDiscovery {
   /** Adds the keys that a run has missed; returns whether any is new. */
   boolean add(List<DatabaseKey> missing, Set<DatabaseKey> listed) {
     boolean hasNewKeys = undeclared.addAll(missing);
-    // A script that reads one listed key probably reads all, and may fail at each placeholder.
+    // A script that reads one key found by a query probably reads them all. Ship them together,
+    // because each missing value could cost another run.
     if (mayPrefetch
         && undeclared.size() + prefetched.size() + listed.size() <= MAX_UNDECLARED_KEYS
         && !Collections.disjoint(listed, missing)) {

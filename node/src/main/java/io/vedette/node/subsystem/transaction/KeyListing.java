@@ -43,7 +43,7 @@ record KeyListing(Map<Integer, Long> sizes, List<KeyValue> keys) {
     return listing;
   }
 
-  /** Has the transaction retried while the keys of migrating slots are still being counted. */
+  /** Throws a retryable error while the keys of migrating slots are still being counted. */
   static void requireExactSize(Database database) {
     if (!database.isVisibleSizeExact()) {
       throw new CommandError(TransactionErrors.retry("slots are moving"));

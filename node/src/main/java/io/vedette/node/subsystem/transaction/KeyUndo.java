@@ -94,7 +94,10 @@ final class KeyUndo {
     return seen.contains(key);
   }
 
-  /** An expired entry that this shard may not delete must be saved and restored like any other. */
+  /**
+   * Runs an access with expiry disabled. An expired entry that this shard may not delete must be
+   * saved and restored like any other.
+   */
   private void withoutExpiry(Runnable access) {
     ExpiryPolicy policy = keyspace.expiryPolicy(ExpiryPolicy.KEEP);
     try {
@@ -104,7 +107,7 @@ final class KeyUndo {
     }
   }
 
-  /** Saves a flushed database. Only a run that has no mark but its start may do so. */
+  /** Saves the contents of a flushed database. Allowed only if no mark was set after the start. */
   void saveFlush(FlushedKeys content) {
     flushes.add(new Flush(content, saved.size()));
   }
@@ -162,7 +165,10 @@ final class KeyUndo {
     seen.clear();
   }
 
-  /** Puts back what this shard had under the names of shipped keys, unless that was flushed. */
+  /**
+   * Removes the shipped keys and restores any local keys that had the same names, unless their
+   * database was flushed.
+   */
   void removeShipped() {
     withoutExpiry(
         () ->

@@ -51,7 +51,8 @@ record LocalExecution(
       checkGroupRead(context, session, steps, remote);
     }
     byte[][] replies = new byte[steps.all().size()][];
-    // These come first because they can fail, and a FLUSHDB that has run cannot be rolled back.
+    // Add the participants' steps first, because that can fail, and a local FLUSHDB that has
+    // already run cannot be rolled back.
     for (int i = 0; i < replies.length; i++) {
       if (!plan.isOnCoordinator(i)) {
         router.addStep(steps.all().get(i));
@@ -106,7 +107,10 @@ record LocalExecution(
     }
   }
 
-  /** XREADGROUP delivers nothing if one of its streams lacks the group. */
+  /**
+   * Checks all streams of an XREADGROUP in advance, because it must deliver nothing if one of them
+   * lacks the group.
+   */
   private static void checkGroupRead(
       TransactionContext context, Session session, TransactionSteps steps, RemoteKeyspace remote) {
     Keyspace keyspace = context.copy.keyspace();

@@ -51,7 +51,10 @@ final class LockedKeyCheck implements TransactionHooks.Admission {
     return !locks.isEmpty() || !waiting.isEmpty();
   }
 
-  /** A connection that watches keys serves one client of the proxy only. */
+  /**
+   * Whether several clients of a proxy share the connection. A connection that watches keys serves
+   * only one client.
+   */
   private static boolean isShared(Session session, CommandSpec spec) {
     return session.proxy() != null
         && session.proxy().retriesLockedKeys()

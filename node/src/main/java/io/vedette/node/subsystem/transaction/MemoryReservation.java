@@ -8,13 +8,16 @@ import io.vedette.store.command.CommandError;
  * cannot be refused and a half-written stream stops the process, so memory is reserved first.
  */
 final class MemoryReservation {
-  /** Values up to this size fit into the headroom that every heap has. */
+  /** Values up to this size need no reservation, because every heap has that much headroom. */
   static final long FREE_BYTES = 128 * 1024;
 
-  /** A value is serialized, wrapped in messages and records, logged, parsed and decoded. */
+  /**
+   * The number of in-memory copies to reserve for: a value is serialized, wrapped in messages and
+   * records, logged, parsed and decoded.
+   */
   private static final int COPIES = 8;
 
-  /** A decoded value exists in a buffer and in the keyspace. */
+  /** The number of in-memory copies of a decoded value: one in a buffer and one in the keyspace. */
   private static final int DECODED_COPIES = 2;
 
   /** Deletions up to this size need no reservation, because they are how clients free memory. */
@@ -32,7 +35,7 @@ final class MemoryReservation {
     this.memory = memory;
   }
 
-  /** Returns the size to cover for a value that is compressed until it is decoded. */
+  /** Returns the size to reserve for a value that stays compressed until it is decoded. */
   static long ofDecoded(long bytes) {
     return bytes * DECODED_COPIES / COPIES;
   }

@@ -83,7 +83,10 @@ final class OperationRunner {
     }
   }
 
-  /** A commit record of format 3 goes to every shard, with the keys of all of them. */
+  /**
+   * Whether a command of a commit applies to this shard. A commit record of an earlier release
+   * (format 3) is sent to every shard and contains the keys of all of them.
+   */
   private boolean isForThisShard(CommandSpec spec, CommandBatch batch, int command) {
     if (spec == null || commands.handler(spec) == null) {
       return false;

@@ -30,8 +30,9 @@ public record PartialResult(
    */
   record Step(int command, String shard, byte[] reply) {
     /**
-     * Returns the entry for a participant's first replies, which belong to other members of the
-     * batch. A release without batches never completes it, and so returns no wrong reply.
+     * Returns a step that skips a participant's first replies, which belong to other transactions
+     * of the batch. A release without batches never completes this step, so it returns no wrong
+     * reply.
      */
     static Step skipping(String shard, int replies) {
       return new Step(replies, SKIP + shard, RecordedReply.NO_REPLY);

@@ -32,7 +32,10 @@ final class PeerLinks {
   /** Timeouts allow for large messages to travel and to be applied at this rate. */
   static final long MIN_BYTES_PER_MS = 10_000;
 
-  /** Less than the smallest {@code proto-max-bulk-len}. */
+  /**
+   * The size of the chunks in which messages are sent; below the smallest {@code
+   * proto-max-bulk-len}.
+   */
   private static final int CHUNK_BYTES = 512 * 1024;
 
   private static final long MAX_UNSENT_BYTES = 2 * TransactionErrors.MAX_SHIPPED_BYTES;
@@ -90,7 +93,8 @@ final class PeerLinks {
     Link link = links.computeIfAbsent(shard, Link::new);
     link.queued.writeBytes(message.encode());
     if (message.isReply()) {
-      // Its receiver is alive, and would hold its locks until a timeout if the reply were dropped.
+      // Reconnect at once for a reply. Its coordinator is alive, and would hold its locks until a
+      // timeout if the reply were dropped.
       link.reconnectAtMs = Long.MIN_VALUE;
     }
     return link;
@@ -157,7 +161,10 @@ final class PeerLinks {
     /** Counts connections, so that events of an earlier one are recognized. */
     private int generation;
 
-    /** Nothing is sent before the handshake ends, since limits are tight before AUTH. */
+    /**
+     * Whether the handshake is complete. No message is sent earlier, because request size limits
+     * are low before AUTH.
+     */
     private boolean isOpen;
 
     private int awaitedReplies;
@@ -237,7 +244,7 @@ final class PeerLinks {
       connection.send(command(HELLO, RespArrayBuilder.bytes(shard)));
     }
 
-    /** The peer only ever sends {@code +OK} or an error. */
+    /** Handles the peer's replies, which are always {@code +OK} or an error. */
     private void onReceived(String text) {
       int error = text.indexOf('-');
       if (error >= 0) {
@@ -258,7 +265,8 @@ final class PeerLinks {
 
     void tick() {
       long now = nowMs.getAsLong();
-      // After a stall of this thread the reply may be waiting unread, so more ticks must pass.
+      // Allow a few more ticks after the deadline: if this thread has stalled, the reply may be
+      // waiting unread.
       if (awaitedReplies > 0 && now > replyDeadlineMs && ++overdueTicks > MAX_OVERDUE_TICKS) {
         fail();
       } else if (isOpen

@@ -32,9 +32,9 @@ sealed interface PeerMessage {
 
   /** How a participant takes its lock. */
   enum Locking {
-    /** In shard order, waiting for its turn. */
+    /** Wait for the lock. Locks are requested in shard order, which prevents deadlock. */
     WAIT,
-    /** Out of shard order, where waiting could deadlock. */
+    /** Fail if the lock is taken. It is requested out of shard order, so waiting could deadlock. */
     TRY,
     /** Like {@link #TRY}, adding keys to a lock that the transaction holds. */
     EXTEND

@@ -38,7 +38,7 @@ final class RunningTransactions {
   /** The attempts that hold all their locks and wait for the end of a cut, by ID. */
   private final ArrayDeque<String> blockedByCut = new ArrayDeque<>();
 
-  /** Makes ids unique across shards and restarts. */
+  /** The random part of transaction IDs, which makes them unique across shards and restarts. */
   private final long sequenceId;
 
   private final TransactionBatcher batcher;
@@ -66,7 +66,7 @@ final class RunningTransactions {
     Session proxy = x.session();
     long waitId = x.integer(WAIT_ID);
     TransactionRequest request = decode(x);
-    // Refused here and not by a push frame, which the proxy might miss during a handover.
+    // Refuse in the command's reply, because the proxy might miss a push frame during a handover.
     String refusal = context.refusal(false, false, null);
     if (refusal != null) {
       throw new CommandError(refusal);
@@ -151,7 +151,9 @@ final class RunningTransactions {
     return !blockedByCut.isEmpty() && !context.cuts.blocksCommits();
   }
 
-  /** Resumes one attempt, because its script may pause. */
+  /**
+   * Resumes one transaction that waited for a backup cut. Only one, because its script may pause.
+   */
   void resumeCommit() {
     TransactionCoordinator transaction = running.get(blockedByCut.remove());
     if (transaction != null) {

@@ -13,7 +13,10 @@ interface ShippedKeys {
   /** Whether the key was shipped or listed. */
   boolean contains(DatabaseKey key);
 
-  /** Whether enough is known about another shard's key for the running command. */
+  /**
+   * Whether the running command can use another shard's key: its value was shipped, or its
+   * placeholder is sufficient.
+   */
   boolean isUsable(DatabaseKey key);
 
   /** Returns the queries that all other shards have answered. If there are any, all are locked. */

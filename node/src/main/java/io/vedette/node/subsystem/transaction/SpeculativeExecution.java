@@ -34,7 +34,10 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
   /** The most missing keys that a first run looks for. */
   private static final int FIRST_MISSING_KEYS = 1_000;
 
-  /** A later run looks for this many more for each shipped key, so that few runs are needed. */
+  /**
+   * How many more missing keys a later run looks for per key already shipped, so that few runs are
+   * needed.
+   */
   private static final int MISSING_PER_SHIPPED_KEY = 3;
 
   /** Limits the commands after the first missing key. Without its data a script may never end. */
@@ -58,7 +61,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     }
   }
 
-  /** An expiry, which stays when everything else is rolled back. */
+  /** The notifications for an expired key. A rollback does not undo an expiry. */
   private record Expiry(Runnable toReplicas, Runnable toSubscribers) {}
 
   private final CopyState state;
@@ -240,7 +243,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
 
   @Override
   public void onExpired(int database, byte[] key, Runnable toReplicas, Runnable toSubscribers) {
-    // Fields that expire after the key was saved are restored by a rollback.
+    // Skip a key that is already saved for undo, because a rollback restores its expired fields.
     if (isOn
         && shippedKey(database, key) == null
         && !undo.isSaved(new DatabaseKey(database, key, 0, key.length))) {
@@ -271,7 +274,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     }
     Result result = Result.COMPLETE;
     if (isDoomed()) {
-      // A run that lacked a key may have reached its query or error only for that reason.
+      // Missing keys take precedence, because their absence may have caused the query or error.
       result =
           missing.isEmpty()
               ? new Result(List.of(), missingQuery, error)
@@ -306,7 +309,8 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     if (result.error() != null) {
       return new CommandError(result.error());
     }
-    // If only a query is missing, the proxy reads the empty list as one key with an empty name.
+    // If only a query is missing, the list is empty, which the proxy reads as one key with an empty
+    // name.
     List<byte[]> keys = result.missing().stream().map(DatabaseKey::bytes).toList();
     String refusal = UndeclaredKeysError.error(ProxyCommands.ELSEWHERE, keys);
     // The connection's later commands must not overtake the retry.

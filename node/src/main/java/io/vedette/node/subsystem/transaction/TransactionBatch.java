@@ -149,7 +149,8 @@ final class TransactionBatch {
     ReplyBuffer out = new ReplyBuffer();
     out.protocol(call().protocol());
     out.array(3);
-    // 2 means that a script may have used a key that only another member has declared.
+    // The flag is 1 if undeclared keys were used, and 2 if a script may have used a key that only
+    // another transaction of the batch has declared.
     out.integer(outcome.usedUndeclaredKeys ? 1 : isShared() && steps.hasUndeclaredKeys() ? 2 : 0);
     out.array(outcome.writtenShards.size());
     outcome.writtenShards.forEach(out::bulk);

@@ -24,7 +24,10 @@ import java.util.function.Consumer;
 final class TransactionBatcher {
   private static final int MAX_MEMBERS = 64;
 
-  /** Keeps the commands of a batch within {@link MemoryReservation#FREE_BYTES}. */
+  /**
+   * The size limit of one batched transaction, which keeps the commands of a batch within {@link
+   * MemoryReservation#FREE_BYTES}.
+   */
   private static final long MAX_MEMBER_BYTES = MemoryReservation.FREE_BYTES / MAX_MEMBERS;
 
   /** What the members of a batch have in common. */
@@ -40,7 +43,10 @@ final class TransactionBatcher {
   private static final class Queue {
     private final ArrayDeque<Member> waiting = new ArrayDeque<>();
 
-    /** The batch that the waiting members let go first; null if the next is about to start. */
+    /**
+     * The batch that is acquiring its locks, for which the queued transactions wait; null if the
+     * next batch is about to start.
+     */
     private List<Member> locking;
   }
 
@@ -76,11 +82,13 @@ final class TransactionBatcher {
     }
     Set<String> shards = new TreeSet<>();
     for (TransactionStep step : steps.all()) {
-      // A step without keys cannot be rolled back. A move would have to ship its destination.
+      // A step without keys cannot be rolled back. LMOVE or SMOVE in a batch would have to ship the
+      // value of its destination.
       if (step.keys().isEmpty() || ElementMove.isMove(step.spec())) {
         return false;
       }
-      // The replies of a participant share one message and one record, whose sizes are limited.
+      // Do not batch a step that may return values: a participant's replies share one message and
+      // one record, whose sizes are limited.
       if (step.shard() != null && !step.shard().equals(self) && step.mayReturnValues()) {
         return false;
       }

@@ -23,7 +23,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What the coordinator and the participant of one shard copy share. Confined to its thread. */
+/**
+ * The state and services that the coordinator and participant roles of one shard copy share.
+ * Confined to the shard's thread.
+ */
 final class TransactionContext {
   /** How long a transaction may wait for its next event, unless confirm-timeout-ms is longer. */
   private static final long STEP_TIMEOUT_MS = 5_000;
@@ -45,7 +48,7 @@ final class TransactionContext {
   private final Runnable wake;
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
 
-  /** Stands for the client in admission checks, which depend on its policy. */
+  /** A stand-in session that carries the client's confirmation policy into the admission checks. */
   private final Session client = InternalCommands.newSession(0, "", "");
 
   /** The memory that this shard has reserved as a participant, by transaction. */

@@ -60,10 +60,13 @@ final class TransactionCoordinator {
   /** The memory that a key takes in plans, locks and messages, beside its name and value. */
   private static final int KEY_OVERHEAD_BYTES = 100;
 
-  /** How long whole shards stay locked while one shard does not answer. */
+  /** How long a transaction that locks whole shards waits for one shard's lock. */
   private static final long WHOLE_SHARD_TIMEOUT_MS = 1_000;
 
-  /** Outlasts a failover or a replica stall. Waiting commands run between the attempts. */
+  /**
+   * The attempts to lock whole shards. Together they outlast a failover or a replica stall. Waiting
+   * commands run between the attempts.
+   */
   private static final int MAX_WHOLE_SHARD_ATTEMPTS = 3;
 
   /** How long the members of a batch wait for a lock that only some of them may need. */
@@ -98,8 +101,9 @@ final class TransactionCoordinator {
   private LocalExecution execution;
 
   /**
-   * The time of a transaction with watched keys. It precedes every check of them, so a key that
-   * passed one is live at this time. Other transactions take the time of their execution.
+   * The Unix time at which a transaction with watched keys executes. It precedes every check of
+   * those keys, so a key that passed a check has not expired at this time. Other transactions use
+   * the current time.
    */
   private long attemptStartedAtMs;
 
@@ -120,7 +124,7 @@ final class TransactionCoordinator {
     this.undeclared = new KeyDiscovery(call);
   }
 
-  /** The only way in which the state changes. */
+  /** Handles an event. All state transitions go through this method. */
   void on(TransactionEvent event) {
     try {
       switch (state) {
@@ -182,7 +186,8 @@ final class TransactionCoordinator {
     List<DatabaseKey> keys = undeclared.keys();
     plan = new TransactionPlan(steps, context.shard(), keys, call.request().watchedKeys());
     checkAdmission();
-    // A shard that gave a watched key away has broken the watch, but may not be asked any more.
+    // If watched keys have moved to another shard, the watch is broken, but their old shard may no
+    // longer be a participant that could report it.
     if (plan.watchedShardCount() != call.request().watchConnections()) {
       throw new CommandError(TransactionErrors.WATCH_BROKEN);
     }
@@ -245,7 +250,7 @@ final class TransactionCoordinator {
       case Drain _, Demoted _ ->
           fail(TransactionErrors.retry(context.shard() + " is handing over"));
       case Tick _ when locks.awaited() == null -> {
-        // A cut has its own time limit.
+        // All locks are held and the commit waits for a backup cut, which has its own timeout.
       }
       case Tick _ when context.nowMs() >= deadlineMs -> onLockTimeout(locks.awaited());
       default -> {}
@@ -313,7 +318,10 @@ final class TransactionCoordinator {
     return false;
   }
 
-  /** Releases the coordinator's lock first, which is safe because nothing else runs meanwhile. */
+  /**
+   * Runs the transaction's local steps. It releases the coordinator's own lock first, which is safe
+   * because nothing else runs in the meantime.
+   */
   private void runSteps(Session session) {
     Runnable endTiming = context.commands.startTiming(session, steps.commands());
     Lock own = context.locks.get(id);
@@ -378,7 +386,8 @@ final class TransactionCoordinator {
               : KeyDiscovery.TOO_MANY_VALUES);
     } else if (missing.stream().anyMatch(key -> steps.ownerOf(key.name()).equals(context.shard()))
         || hasNewQuery && !locks.tryLockOwnShard(steps.isWrite())) {
-      // Another transaction holds a key here, which can only be waited for in shard order.
+      // Another transaction has locked a key on this shard. Restart, because waiting for a lock is
+      // safe only in shard order.
       beginAttempt();
     } else {
       beginRound();

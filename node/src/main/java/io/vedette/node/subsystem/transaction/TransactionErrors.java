@@ -7,7 +7,7 @@ final class TransactionErrors {
   /** A watched key has changed. The client gets a null reply. */
   static final String WATCH_BROKEN = "WATCHBROKEN";
 
-  /** A lock that may not be waited for is taken. The coordinator starts again in shard order. */
+  /** A lock requested out of shard order is taken. The coordinator restarts in shard order. */
   static final String CONFLICT = "CONFLICT";
 
   /** The most bytes of values and commands that one transaction may send between shards. */

@@ -15,7 +15,7 @@ sealed interface TransactionEvent {
   /** The local steps have run, and the commit record is logged if there is one. */
   record Executed() implements TransactionEvent {}
 
-  /** What the coordinator has logged or read is durable enough. */
+  /** The coordinator's commit record, or the data that it has read, is now durable enough. */
   record Durable() implements TransactionEvent {}
 
   /** Messages to or from a shard may have been lost. */

@@ -29,7 +29,10 @@ import java.util.Set;
  * memory, because its writes and the commit record form one entry of its stream.
  */
 final class TransactionLocks {
-  /** Shipping smaller values is cheaper than retrying on another coordinator. */
+  /**
+   * The size of shipped values above which a participant may ask to coordinate instead. Shipping
+   * less is cheaper than that retry.
+   */
   private static final long MIN_REDIRECT_BYTES = 64 * 1024;
 
   private final TransactionContext context;
@@ -64,7 +67,7 @@ final class TransactionLocks {
 
   /** Begins a round that acquires what the plan needs and this attempt does not have yet. */
   void beginRound(TransactionPlan next, Set<KeyQuery> needed) {
-    // Shipping a key can delete it as expired, so counts are repeated with every request.
+    // Repeat the key counts with every request, because shipping a key can delete it as expired.
     queries = needed.stream().filter(each -> each.isCount() || !asked.contains(each)).toList();
     boolean hasNewQuery = asked.addAll(needed);
     isFirstRound = plan == null;
@@ -86,7 +89,8 @@ final class TransactionLocks {
     if (bytes <= commitBytes.getOrDefault(shard, MemoryReservation.FREE_BYTES)) {
       return true;
     }
-    // The next run may produce a little more, for example other random elements.
+    // Reserve a margin, because the next run may produce a little more, for example other random
+    // elements.
     commitBytes.put(shard, bytes + bytes / 16);
     unreserved.add(shard);
     return false;
@@ -164,8 +168,8 @@ final class TransactionLocks {
   }
 
   /**
-   * Locks the coordinator's keys again after a run that was rolled back, together with the
-   * undeclared keys that the run wrote: those, such as a counter, decide what it needs next time.
+   * Locks the coordinator's keys again after a rollback. It also locks the undeclared keys that the
+   * run wrote, because such a key, for example a counter, may decide which keys the next run needs.
    */
   void relockOwn(Lock before, List<DatabaseKey> written) {
     if (before != null && before.scope().isWholeShard()) {

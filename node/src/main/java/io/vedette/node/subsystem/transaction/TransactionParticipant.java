@@ -99,7 +99,7 @@ final class TransactionParticipant {
         }
       }
       case Commit commit when !commit.isWrite() -> finishRead(coordinator, commit, state);
-      // Without a lock the commit was applied before, and only its acknowledgement is repeated.
+      // If there is no lock, the commit was already applied, and it is only acknowledged again.
       case Commit commit -> decisions.put(id, new Decision(coordinator, commit));
       case Abort _ when state == State.QUEUED -> context.queue.remove(queued.remove(id).request);
       case Abort abort when state == State.LOCKED -> {
@@ -132,7 +132,8 @@ final class TransactionParticipant {
     boolean isWrite = prepare.scope().isExclusive();
     List<KeyValue> values;
     KeyListing listing;
-    // Its own lock would keep an expired key from being deleted before it is shipped as absent.
+    // Remove this transaction's lock temporarily. It would prevent the deletion of an expired key,
+    // which must happen before the key is reported as absent.
     Lock held = context.locks.remove(id);
     try {
       context.copy.keyspace().advanceTo(context.copy.clock().wallMs());
@@ -242,7 +243,8 @@ final class TransactionParticipant {
       peers.send(coordinator, result);
       context.durability.awaitMajorityLazily(() -> peers.sendLazily(coordinator, acknowledged));
     } else {
-      // A new master would run the commands again, and SPOP or XADD would then give other results.
+      // Reply only when the commit is durable. Otherwise, a new master could run the commands
+      // again, and SPOP or XADD would give other results.
       Runnable reply =
           () -> {
             peers.send(coordinator, result);
@@ -253,7 +255,10 @@ final class TransactionParticipant {
     }
   }
 
-  /** A watched key that was live at the check must not expire before the commands run. */
+  /**
+   * Performs a commit. Expiry uses the time at which its watched keys were checked, so that a key
+   * that was live then does not expire before the commands run.
+   */
   private List<byte[]> perform(Lock lock, Commit commit) {
     Long checkedAtMs = watchCheckedAtMs.remove(lock.id());
     return runner.commit(lock, commit, checkedAtMs == null ? Long.MAX_VALUE : checkedAtMs);
@@ -271,7 +276,8 @@ final class TransactionParticipant {
   void tick() {
     for (Lock lock : locksOfOthers()) {
       if (context.topology().shard(lock.coordinator()).isEmpty()) {
-        // A shard gives up its last slots only when it has no commit record left.
+        // The coordinator's shard was removed, which requires that it has no commit record left.
+        // The transaction therefore did not commit.
         if (context.commands.mayWrite()) {
           on(lock.coordinator(), new Abort(lock.id()));
         }

@@ -123,7 +123,10 @@ final class TransactionPlan {
     }
   }
 
-  /** The destination of a move need not travel, unless something else may use it too. */
+  /**
+   * Whether only the key's type must be shipped, not its value. That is so for the destination of
+   * LMOVE or SMOVE, unless another step or a script may use the key too.
+   */
   private boolean isTypeEnough(TransactionStep step, String key) {
     return ElementMove.isMove(step.spec())
         && !steps.hasUndeclaredKeys()
@@ -131,7 +134,10 @@ final class TransactionPlan {
         && steps.all().stream().noneMatch(other -> other != step && other.keys().contains(key));
   }
 
-  /** Such a step can be neither rolled back nor run while other shards' keys are here. */
+  /**
+   * Rejects a command over all keys, such as FLUSHDB, if the transaction may ship keys. Such a
+   * command cannot be rolled back, and cannot run while other shards' keys are here.
+   */
   private void checkAllShardSteps(String self) {
     boolean mayShip =
         steps.hasUndeclaredKeys()

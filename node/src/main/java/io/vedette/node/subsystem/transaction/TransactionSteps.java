@@ -174,7 +174,7 @@ final class TransactionSteps {
     if (ON_ALL_SHARDS.contains(spec.name())) {
       needsAllShards = true;
       hasWriteCommand |= !spec.has(CommandFlag.READONLY);
-      // An import does not follow SCRIPT FLUSH.
+      // SCRIPT FLUSH also goes to shards without slots, because a slot import does not copy it.
       List<String> shards =
           spec.name().equals("script|flush")
               ? topology.shards().stream().map(Shard::name).toList()
@@ -206,12 +206,12 @@ final class TransactionSteps {
     }
   }
 
-  /** PFCOUNT caches its estimate only for a single key. */
+  /** Whether a command may write. PFCOUNT does only with a single key, whose estimate it caches. */
   private static boolean mayWrite(CommandSpec spec, int arguments) {
     return spec.mayReplicate() && !(spec.name().equals("pfcount") && arguments > 2);
   }
 
-  /** MSET, DEL, MGET and the like treat each key by itself. */
+  /** Whether a command treats its keys independently, like MSET, DEL and MGET. */
   private static boolean isSplittable(CommandSpec spec, int arguments) {
     return spec.requestPolicy().equals("multi_shard")
         && !spec.name().equals("msetnx")
@@ -239,7 +239,10 @@ final class TransactionSteps {
     }
   }
 
-  /** Inside MULTI, an earlier command could change the groups that XREADGROUP needs. */
+  /**
+   * Whether a stream read can be split by key. XREADGROUP inside MULTI cannot, because an earlier
+   * command could change the groups that it needs.
+   */
   private boolean isSplittableStreamRead(CommandSpec spec) {
     return spec.name().equals("xread") || spec.name().equals("xreadgroup") && !isMulti;
   }

@@ -163,7 +163,8 @@ public final class TransactionSubsystem implements Subsystem {
   private void onMessage(String shard, PeerMessage message) {
     String busy = context.commands.busyError();
     if (busy != null && message instanceof PeerMessage.Prepare) {
-      // Tasks wait for the end of the script, and the coordinator would hold its locks meanwhile.
+      // Refuse at once. A queued task would wait for the busy script, and the coordinator would
+      // hold its locks in the meantime.
       context.peers.send(shard, new PeerMessage.Refused(message.id(), busy));
       return;
     }
@@ -334,7 +335,7 @@ public final class TransactionSubsystem implements Subsystem {
         && !isSuspended();
   }
 
-  /** During a short pause, tasks wait. A refusal would cost their clients a retry. */
+  /** Whether a short pause keeps tasks waiting. Refusing them would cost their clients a retry. */
   private boolean isSuspended() {
     return context.commands.isScriptPaused()
         || context.cuts.pausesWrites()

@@ -28,7 +28,7 @@ final class ValueShipping {
 
   private ValueShipping() {}
 
-  /** Returns the requested values; throws the refusal if they should not or cannot travel. */
+  /** Returns the requested values. Throws a refusal if they should not or cannot be shipped. */
   static List<KeyValue> read(TransactionContext context, Prepare prepare) {
     if (prepare.ship().isEmpty()) {
       return List.of();
@@ -59,7 +59,7 @@ final class ValueShipping {
       throw new CommandError(CommandPreconditions.OOM);
     }
     for (DatabaseKey key : whole) {
-      // Eviction must see that the value is in use.
+      // Record an access, so that LRU and LFU eviction see that the key is in use.
       if (entry(keyspace, key) instanceof Object entry) {
         keyspace.noteAccess(entry);
       }
@@ -78,7 +78,10 @@ final class ValueShipping {
     return bytes;
   }
 
-  /** Returns the size to reserve for; a sparse bitmap is a hundred times its payload. */
+  /**
+   * Returns the memory to reserve for the values. A sparse bitmap can expand to a hundred times its
+   * compressed payload.
+   */
   static long reservationBytes(Collection<KeyValue> values) {
     long expandedBytes = 0;
     for (KeyValue value : values) {

@@ -177,7 +177,7 @@ public final class AofBacklogReader implements AutoCloseable {
 
     @Override
     public void onHistory(AofAnnotation.History history) {
-      // Offsets continue across histories, and PSYNC has already checked the history.
+      // Nothing to do: offsets continue across replication IDs, and PSYNC has checked the ID.
     }
   }
 

@@ -13,7 +13,6 @@ import java.util.function.Consumer;
  * <p>Supervision: after any failure, the actor sends {@link BacklogEvent.Failed} and stops.
  */
 public final class BacklogActor {
-  /** A message to the actor. */
   public enum Command {
     /** Requests the next piece. */
     PULL,
