@@ -41,7 +41,10 @@ public record OutputLimits(
     return new OutputBufferLimit(hardBytes, pubsub.softBytes(), pubsub.softMs());
   }
 
-  /** The limit of a connection; a replica's applies to its stream, a master's link has none. */
+  /**
+   * Returns the limit for a kind of connection. Replication links have none here: the replica limit
+   * applies to the lag in the replication stream instead.
+   */
   public OutputBufferLimit of(ClientKind kind) {
     return switch (kind) {
       case NORMAL -> normal;

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
 
-/** Which arguments neither SLOWLOG nor MONITOR shows, since they are or may be passwords. */
+/** Identifies the arguments that SLOWLOG and MONITOR redact because they may be passwords. */
 public final class SecretArguments {
   /** The placeholder for a secret argument. */
   public static final String REDACTED = "(redacted)";

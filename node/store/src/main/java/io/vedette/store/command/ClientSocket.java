@@ -25,12 +25,12 @@ public interface ClientSocket {
     send(copy, 0, length);
   }
 
-  /** As {@link #send}, but the bytes may wait for what follows until {@link #flush}. */
+  /** Like {@link #send}, but may buffer the bytes until {@link #flush}. */
   default void sendLater(byte[] bytes, int offset, int length) {
     send(bytes, offset, length);
   }
 
-  /** Sends what {@link #sendLater} left waiting. */
+  /** Sends the bytes that {@link #sendLater} has buffered. */
   default void flush() {}
 
   /** Whether the socket accepts more output. Streaming producers must wait while it does not. */
@@ -65,8 +65,9 @@ public interface ClientSocket {
   }
 
   /**
-   * Converts the socket to a multiplexed connection to other copies. For this copy, it ends with
-   * {@link #close}. Returns the reply for the peer; empty if the socket is not converted.
+   * Converts the socket to a multiplexed connection to other copies. This copy still ends its own
+   * use of the socket with {@link #close}. Returns the reply for the peer; empty if the socket is
+   * not converted.
    */
   default Optional<String> upgradeToMux() {
     return Optional.empty();

@@ -32,7 +32,9 @@ public final class Commands {
 
   private boolean allInScripts;
 
-  /** By the names that clients and scripts use; null unless {@code rename-command} changed some. */
+  /**
+   * The commands by the names that clients and scripts use; null without {@code rename-command}.
+   */
   private Map<String, CommandSpec> renamed;
 
   private record Group(CommandCategory category, Consumer<Commands> registration) {}

@@ -68,7 +68,7 @@ public final class OrderedSocket implements ClientSocket {
   }
 
   /**
-   * Sends an error instead of each reply in a held part.
+   * Replaces each of the held replies with an error, and releases them.
    *
    * @param isMarked whether a push frame tells a proxy that the error is not a script's reply
    */

@@ -46,12 +46,15 @@ public final class ProxySocket {
     return proxyName;
   }
 
-  /** The next command may wait under this id, not negative, without blocking the connection. */
+  /**
+   * Lets the next command block without blocking the connection. Its result will carry this ID,
+   * which must not be negative.
+   */
   public void nextMayWait(long id) {
     waitId = id;
   }
 
-  /** Takes the id of {@link #nextMayWait}; negative if there is none. */
+  /** Returns and clears the ID set by {@link #nextMayWait}; negative if there is none. */
   public long takeWaitId() {
     long id = waitId;
     waitId = NO_WAIT;

@@ -8,8 +8,8 @@ import java.util.Set;
 /** Helps commands that return random members to draw distinct ones from a large collection. */
 public final class RandomSample {
   /**
-   * Duplicate draws are retried. Above this fraction of all members, iterating over them is
-   * cheaper.
+   * A sample of at least 1/3 of all members is taken by iterating over them, which is then cheaper
+   * than redrawing duplicates.
    */
   private static final int SPARSE_FACTOR = 3;
 

@@ -90,7 +90,7 @@ public final class Session extends ClientState {
     db = index;
   }
 
-  /** Replication offset after this client's last write; what WAIT waits for. */
+  /** Returns the replication offset after this client's last write, which WAIT waits for. */
   public long lastWriteOffset() {
     return lastWriteOffset;
   }
@@ -138,7 +138,7 @@ public final class Session extends ClientState {
     return proxy == null ? null : proxy.numberedCommands();
   }
 
-  /** The client whose commands these are: the caller of a script, or this one. */
+  /** Returns the calling client if this is a script's session; otherwise this session. */
   public Session client() {
     return caller == null ? this : caller;
   }

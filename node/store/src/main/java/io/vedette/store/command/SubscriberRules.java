@@ -44,7 +44,10 @@ public final class SubscriberRules {
         + " context";
   }
 
-  /** Whether the command is answered by confirmations, which a client gets in any reply mode. */
+  /**
+   * Whether the command replies with subscribe or unsubscribe confirmations, which are sent
+   * regardless of CLIENT REPLY.
+   */
   public static boolean answersByConfirmation(CommandSpec spec) {
     return spec.has(CommandFlag.PUBSUB) && spec.has(CommandFlag.NOSCRIPT);
   }

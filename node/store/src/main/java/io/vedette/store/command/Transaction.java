@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a client queued between MULTI and EXEC: copies of its commands. Confined to the shard's
- * thread.
+ * Holds copies of the commands that a client has queued between MULTI and EXEC. Confined to the
+ * shard's thread.
  */
 public final class Transaction {
   public static final String EXEC = "exec";
@@ -63,7 +63,7 @@ public final class Transaction {
     return user;
   }
 
-  /** A command was refused instead of queued: EXEC will execute nothing. */
+  /** Makes EXEC execute nothing, because a command was rejected instead of being queued. */
   public void abort() {
     aborted = true;
   }
@@ -72,7 +72,6 @@ public final class Transaction {
     return aborted;
   }
 
-  /** Number of queued commands. */
   public int size() {
     return specs.size();
   }

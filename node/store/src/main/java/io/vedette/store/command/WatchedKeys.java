@@ -12,7 +12,7 @@ public final class WatchedKeys implements WatchListener {
   private final List<WatchedKey> keys = new ArrayList<>();
   private boolean changed;
 
-  /** Begins to watch a key, unless it is watched already. The array is kept. */
+  /** Starts to watch a key, unless it is already watched. The array is not copied. */
   public void add(Database database, byte[] key) {
     if (database.watchedKeys().watch(this, key)) {
       keys.add(new WatchedKey(database, key));
@@ -24,7 +24,6 @@ public final class WatchedKeys implements WatchListener {
     changed = true;
   }
 
-  /** Number of keys watched. */
   public int size() {
     return keys.size();
   }

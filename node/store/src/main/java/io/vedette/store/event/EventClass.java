@@ -17,13 +17,13 @@ public enum EventClass {
   EVICTED('e'),
   STREAM('t'),
 
-  /** Events of modules' types; none here, but {@code A} includes the letter. */
+  /** Events of module types. Vedette emits none, but the {@code A} flag includes this class. */
   MODULE('d'),
 
-  /** A key that did not exist was created; not in {@code A}. */
+  /** A new key was created. The {@code A} flag does not include this class. */
   NEW('n'),
 
-  /** A key that was to be read does not exist; not in {@code A}. */
+  /** A command read a missing key. The {@code A} flag does not include this class. */
   KEY_MISS('m');
 
   private final char letter;

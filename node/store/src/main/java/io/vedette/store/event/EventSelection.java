@@ -8,7 +8,7 @@ package io.vedette.store.event;
  * @param keyevent whether {@code __keyevent@} messages are sent, whose channel is the event
  */
 public record EventSelection(int classes, boolean keyspace, boolean keyevent) {
-  /** Redis's default: nothing. */
+  /** Redis's default, which disables all notifications. */
   public static final EventSelection NOTHING = new EventSelection(0, false, false);
 
   private static final int ALL = allClasses();

@@ -18,7 +18,7 @@ public final class KeyspaceEvents implements KeyListener {
     void publish(byte[] channel, byte[] payload);
   }
 
-  /** Takes over events that must not be published here. */
+  /** Intercepts events that this shard must not publish, such as those for another shard's keys. */
   public interface Filter {
     boolean intercepts(EventClass ofClass, String event, int database, byte[] key);
   }

@@ -62,7 +62,10 @@ final class DatabaseCommands {
     x.reply().ok();
   }
 
-  /** SYNC and ASYNC are equivalent: the table is dropped at once and garbage collected. */
+  /**
+   * Validates the SYNC or ASYNC option. Both are equivalent: the table is dropped at once and
+   * garbage collected.
+   */
   private static void checkMode(Execution x) {
     boolean known =
         x.argumentCount() == 1 || x.argumentCount() == 2 && (x.is(1, "SYNC") || x.is(1, "ASYNC"));

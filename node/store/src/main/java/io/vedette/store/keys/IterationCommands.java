@@ -51,7 +51,7 @@ public final class IterationCommands {
     long next = db.scan(cursor, options.count(), visited::add);
     List<Object> found = new ArrayList<>();
     for (Object entry : visited) {
-      // Looking an entry up deletes it if it has expired, as any access does, whatever its type.
+      // The lookup deletes an expired key, as any access does, even if TYPE would filter it out.
       if (matches(options, entry)
           && wanted.test(entry)
           && !x.keyspace().migration().hides(entry)

@@ -41,7 +41,10 @@ public final class KeyCommands {
     commands.register("persist", TtlCommands::persist);
   }
 
-  /** The entry of the key in an argument, counted as a read but not as an access; or null. */
+  /**
+   * Returns the entry of a key argument, or null. Counts a hit or miss, but does not update the
+   * key's LRU or LFU data.
+   */
   static Object look(Execution x, int argument) {
     return x.db().findUntouched(x.bytes(), x.offset(argument), x.length(argument));
   }

@@ -24,7 +24,7 @@ final class ObjectCommands {
     }
   }
 
-  /** Values are never shared, so there is always one reference. */
+  /** Implements OBJECT REFCOUNT, which is always 1 because values are never shared. */
   static void refCount(Execution x) {
     if (look(x) == null) {
       x.reply().nullBulk();

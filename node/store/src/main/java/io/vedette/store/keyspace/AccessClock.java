@@ -88,7 +88,7 @@ public final class AccessClock {
     return Math.max(0, count - elapsed / decayMinutes);
   }
 
-  /** Seconds since the last use of an entry: exact for half a year. */
+  /** Returns the seconds since an entry's last access. The clock wraps after about half a year. */
   public long idleSeconds(Object entry) {
     return seconds - Entry.accessClock(entry) & MASK;
   }

@@ -17,7 +17,10 @@ public final class ActiveExpiry {
   /** The number of segments between two checks of the time budget. */
   private static final int SEGMENTS_PER_CHECK = 32;
 
-  /** A database is behind while more than one in this many of its volatile keys has expired. */
+  /**
+   * Active expiry is behind if more than one in this many of the visited keys with a TTL had
+   * expired.
+   */
   private static final int KEYS_PER_STALE_KEY = 32;
 
   private final Keyspace keyspace;
@@ -25,7 +28,7 @@ public final class ActiveExpiry {
   private final BitSet behind = new BitSet();
   private int database;
 
-  /** Keys with a time to live in the segments that this run has visited. */
+  /** The number of keys with a TTL in the segments that this run has visited. */
   private long looked;
 
   /** The keys and fields that this run has deleted. */
@@ -92,7 +95,7 @@ public final class ActiveExpiry {
           }
           segment = table.segmentOf(prefix);
         }
-        // Deleting may have merged the segment with its buddy.
+        // Look the segment up again, because deletions may have merged it with its sibling.
         segment = table.segmentOf(prefix);
       }
       Segment next = table.after(segment);

@@ -181,7 +181,7 @@ public final class Database {
     }
   }
 
-  /** Removes an entry that no command asked to delete, and returns it. */
+  /** Removes an entry on the server's own initiative, as in an eviction, and returns it. */
   Object drop(Segment segment, int slot) {
     Object entry = table.remove(segment, slot);
     touch(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry), true);

@@ -6,7 +6,10 @@ package io.vedette.store.keyspace;
  * then avoids most garbage collections, which would have to traverse all live data.
  */
 final class EntryArrayPool {
-  /** Fits a 1 kB value and its key. Larger arrays are rarer and costly to retain. */
+  /**
+   * The largest array that is pooled. It fits a 1 kB value and its key. Larger arrays are rarer and
+   * costly to retain.
+   */
   static final int MAX_BYTES = 1200;
 
   /** The maximum number of arrays per length, which limits the pool to 6 MiB. */

@@ -22,14 +22,17 @@ final class EntryTable {
 
   private static final int MAX_INITIAL_DEPTH = 24;
 
-  /** Expiries are summed up relative to this (2023-11) and clamped, so that the sum stays exact. */
+  /**
+   * The base for the sum of expiry times (November 2023). Each time is added relative to it and
+   * clamped, so that the sum stays exact.
+   */
   private static final long EXPIRY_BASE_MS = 1_700_000_000_000L;
 
   private static final long EXPIRY_CLAMP_MS = 1L << 40;
 
   final long seed;
 
-  /** Length 2^({@code 64 - shift}), at least 2. */
+  /** Maps hash prefixes to segments. Its length is 2^({@code 64 - shift}), at least 2. */
   private Segment[] directory;
 
   private int shift;
@@ -158,7 +161,7 @@ final class EntryTable {
     return segments * Segment.BYTES + 8L * directory.length;
   }
 
-  /** Must come before any change to the entry of a slot. */
+  /** Must be called before the entry in a slot changes, so that a running snapshot can save it. */
   void beforeChange(Segment segment, int slot) {
     if (segment.snapshotSeen != snapshotNumber) {
       preserve(segment, slot);

@@ -15,7 +15,9 @@ public final class Eviction {
     ROOM,
     /** The time budget ran out, and eviction must continue soon. */
     UNDERWAY,
-    /** Only imported keys could make room, and they are evicted once their slots have arrived. */
+    /**
+     * Only keys of a running slot import are left, which cannot be evicted until the import ends.
+     */
     DEFERRED,
     /** Memory is full, and no key can be evicted. */
     FULL
@@ -27,13 +29,15 @@ public final class Eviction {
   /** The rank of locked and imported keys, which are not evicted. */
   private static final long SPARED = Long.MAX_VALUE;
 
-  /** How many samples must contain only such keys before eviction starts to give up. */
+  /**
+   * How many samples must contain only locked or imported keys before eviction starts to give up.
+   */
   private static final int SPARING_SAMPLES = 32;
 
   /** After this many segments, sampling settles for fewer keys than requested. */
   private static final int MANY_SEGMENTS = 16;
 
-  /** Locked keys are never evicted; after meeting so many, eviction gives up for now. */
+  /** Eviction gives up for now after this many candidates that are locked or being imported. */
   private static final int MAX_LOCKED_CANDIDATES = 64;
 
   private int lockedCandidates;
@@ -205,7 +209,8 @@ public final class Eviction {
       if (keyspace.isLocked(entry)) {
         lockedCandidates++;
       } else if (present == SPARED) {
-        // The source still has the key, and its next write would recreate a part of it here.
+        // Keep a key that is being imported. The source shard still has it, and its next write
+        // would recreate only a part of the value here.
         hasImportedCandidate = true;
         lockedCandidates++;
       } else if (present <= rank && (!policy.onlyExpiring || Entry.expiresAtMs(entry) >= 0)) {

@@ -4,10 +4,11 @@ package io.vedette.store.keyspace;
 @FunctionalInterface
 public interface EvictionListener {
   /**
-   * The key is already gone; the effect to propagate is its deletion. Must not change the keyspace.
+   * Called after a key was evicted, so that its deletion can be propagated. Must not change the
+   * keyspace.
    *
    * @param database number of the database
-   * @param bytes holds the key at the offset, during the call
+   * @param bytes holds the key at the offset; valid only during the call
    */
   void onEvicted(int database, byte[] bytes, int offset, int length);
 }

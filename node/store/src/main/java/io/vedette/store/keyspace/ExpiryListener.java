@@ -6,7 +6,8 @@ import java.util.List;
 @FunctionalInterface
 public interface ExpiryListener {
   /**
-   * The key is already gone; the effect to propagate is its deletion. Must not change the keyspace.
+   * Called after an expired key was deleted, so that the deletion can be propagated. Must not
+   * change the keyspace.
    *
    * @param database number of the database
    * @param key a copy that the listener may keep

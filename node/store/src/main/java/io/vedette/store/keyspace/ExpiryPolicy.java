@@ -8,7 +8,10 @@ public enum ExpiryPolicy {
   HIDE,
   /** Treats expired keys as live. Used while a replica applies its master's stream. */
   KEEP,
-  /** Treats expired keys as live on a master that still awaits another server's changes. */
+  /**
+   * Treats expired keys as live on a master while {@link Keyspace#suspendExpiryUntil} is in effect,
+   * because changes from another server are still to arrive.
+   */
   SPARE;
 
   /** Whether this copy may delete keys on its own and replicate the deletions. */

@@ -8,7 +8,7 @@ import java.util.Arrays;
  * is seeded, and instances are comparable, so that a map can search colliding keys efficiently.
  */
 public final class HashedBytes implements Comparable<HashedBytes> {
-  /** Chosen once per process and never revealed. */
+  /** The hash seed, chosen once per process and never revealed. */
   private static final long SEED = new SecureRandom().nextLong();
 
   final byte[] bytes;

@@ -28,7 +28,7 @@ public final class KeyCursor {
   static final int HOME_BITS = 9;
   static final int DEPTH_BITS = 5;
 
-  /** A directory is an array, so no segment is deeper. */
+  /** The maximum segment depth, which is limited by the size of the directory array. */
   static final int PREFIX_BITS = 30;
 
   /** Cursors of up to this many bits are returned in the wide format. */
@@ -37,12 +37,17 @@ public final class KeyCursor {
   /** An impossible depth that marks the compact format. */
   private static final int COMPACT = (1 << DEPTH_BITS) - 1;
 
-  /** Marks the noted format. A directory of this depth would not fit in memory. */
+  /**
+   * The depth value that marks the noted format. No real directory this deep would fit in memory.
+   */
   private static final int NOTED = COMPACT - 1;
 
   private static final int NOTE_BITS = 5;
 
-  /** The exclusive upper bound of a note. */
+  /**
+   * The exclusive upper bound of a note, the small number by which a proxy detects that slots have
+   * moved since it issued the cursor.
+   */
   public static final int NOTES = 1 << NOTE_BITS;
 
   private static final int HOME_MASK = (1 << HOME_BITS) - 1;

@@ -8,7 +8,7 @@ public interface KeyGuard {
   /** A key is about to be read or written. */
   void beforeAccess(Database database, byte[] key, int offset, int length, boolean isWrite);
 
-  /** A whole database is about to be flushed or swapped; returns whether that is final. */
+  /** Called before a database is flushed or swapped. Returns false if that may be rolled back. */
   boolean beforeReplacingDatabase();
 
   /** Takes over the content of a flushed database if the flush may be rolled back. */

@@ -91,8 +91,8 @@ public final class KeyspaceMigration {
   }
 
   /**
-   * Whether an entry is left over from a slot that has moved away, so that deleting it has no
-   * effect.
+   * Whether an entry is left over from a slot that has moved away, so that deleting it is invisible
+   * to clients.
    */
   boolean isLeftOver(Object entry) {
     return hides(entry) && hidden.fate() == MigratingKeys.Fate.LEFT;

@@ -41,7 +41,7 @@ public final class KeyspaceStats {
     expiryTimeouts += timedOut ? 1 : 0;
   }
 
-  /** How many keys with a time to live were found expired lately, in percent. */
+  /** Returns the recent percentage of visited keys with a TTL that were found expired. */
   public double stalePercent() {
     return 100 * staleShare;
   }

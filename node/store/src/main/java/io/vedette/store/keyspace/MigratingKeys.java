@@ -16,7 +16,7 @@ public record MigratingKeys(SlotSet slots, Fate fate) {
     ARRIVING,
     /** Another shard owns the keys, and the local leftovers are being deleted. */
     LEFT,
-    /** They are in another shard's slots, and are only counted. */
+    /** The keys lie in another shard's slots without a migration. They are only counted. */
     MISPLACED
   }
 

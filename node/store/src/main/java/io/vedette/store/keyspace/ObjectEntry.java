@@ -9,7 +9,7 @@ public final class ObjectEntry {
   long expiresAtMs;
   int accessClock;
 
-  /** What the table has accounted for this entry. */
+  /** The size of this entry as last included in the table's memory total. */
   long accountedBytes;
 
   private final Value value;

@@ -38,7 +38,7 @@ public abstract class PackableValue implements Value {
     return from;
   }
 
-  /** The form of a packed value. */
+  /** Returns the encoding of a packed value. */
   public abstract PackedForm form();
 
   /** Adopts the array that an edit of the packed value returned. */

@@ -21,7 +21,7 @@ public final class PackedEntry {
   private static final int ARRAY_HEADER_BYTES = 12;
   private static final long HEAP_PAGE_BYTES = 2L << 20;
 
-  /** Arrays up to this size share a heap page. */
+  /** Arrays up to this size share a JVM heap page. Larger ones occupy whole pages. */
   private static final long SHARED_PAGE_BYTES = HEAP_PAGE_BYTES / 8;
 
   private PackedEntry() {}
@@ -104,7 +104,7 @@ public final class PackedEntry {
     return entry;
   }
 
-  /** Writes all but the value, whatever the array held before. */
+  /** Writes the header, expiry and key of an entry, overwriting the array's previous content. */
   private static void fill(
       byte[] entry, int flags, byte[] key, int keyOffset, int keyLength, long expiresAtMs) {
     int at = HEADER_BYTES;
@@ -163,7 +163,7 @@ public final class PackedEntry {
     return first >= 0 ? at + 1 + first : keyOffset(entry) + keyLength(entry);
   }
 
-  /** Whether the value is kept as a number; else as its bytes. */
+  /** Whether the value is stored as a number instead of as bytes. */
   public static boolean isInteger(byte[] entry) {
     return (entry[0] & IS_INTEGER) != 0;
   }
@@ -174,8 +174,8 @@ public final class PackedEntry {
   }
 
   /**
-   * Replaces the value of an {@linkplain #isInteger integer} entry in place: only of an entry that
-   * came from {@link Database#findForWrite}.
+   * Replaces the value of an {@linkplain #isInteger integer} entry in place. The entry must come
+   * from {@link Database#findForWrite}.
    */
   public static void setInteger(byte[] entry, long value) {
     Bytes.putLong(entry, entry.length - Long.BYTES, value);
@@ -216,7 +216,7 @@ public final class PackedEntry {
     return made;
   }
 
-  /** Overwrites value and expiry in place if key, flags and sizes leave room for exactly them. */
+  /** Overwrites the value and expiry in place if the entry's layout fits them exactly. */
   static boolean overwriteBytes(byte[] entry, byte[] value, int at, int length, long expiresAtMs) {
     int start = entry.length - length;
     if ((entry[0] & (IS_INTEGER | FORM_MASK)) != 0

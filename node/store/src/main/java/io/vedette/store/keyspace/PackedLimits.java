@@ -8,33 +8,33 @@ package io.vedette.store.keyspace;
 public final class PackedLimits {
   public long hashMaxListpackEntries = 512;
 
-  /** Bytes of a field or value. */
+  /** The maximum length of a hash field or value, in bytes. */
   public long hashMaxListpackValue = 64;
 
-  /** Bytes of a HyperLogLog whose registers are run-length encoded, its header included. */
+  /** The maximum size of a sparse HyperLogLog in bytes, including its header. */
   public long hllSparseMaxBytes = 3000;
 
-  /** Members of a set of integers. */
+  /** The maximum number of members in an intset. */
   public long setMaxIntsetEntries = 512;
 
-  /** Members of any other set. */
+  /** The maximum number of members in a set that is a listpack. */
   public long setMaxListpackEntries = 128;
 
-  /** Bytes of a member. */
+  /** The maximum length of a set member, in bytes. */
   public long setMaxListpackValue = 64;
 
-  /** Elements of a listpack in a list; negative: bytes, -1 to -5 for 4 to 64 KiB. */
+  /** The maximum number of elements in a list's listpack; -1 to -5 mean 4 to 64 KiB instead. */
   public long listMaxListpackSize = -2;
 
   /** The size at which a stream node accepts no more entries; 0 for no limit. */
   public long streamNodeMaxBytes = 4096;
 
-  /** Entries of a stream's node, deleted ones included; 0: no limit. */
+  /** The maximum number of entries in a stream node, including deleted ones; 0 for no limit. */
   public long streamNodeMaxEntries = 100;
 
-  /** Members of a sorted set. */
+  /** The maximum number of members in a sorted set that is a listpack. */
   public long zsetMaxListpackEntries = 128;
 
-  /** Bytes of a member. */
+  /** The maximum length of a sorted set member, in bytes. */
   public long zsetMaxListpackValue = 64;
 }

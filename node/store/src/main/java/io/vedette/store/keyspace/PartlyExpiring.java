@@ -13,7 +13,7 @@ public interface PartlyExpiring extends Value {
   /** Whether a field has expired by this time. */
   boolean hasExpiredAt(long nowMs);
 
-  /** Whether a field has not expired by this time. Does not depend on how many have. */
+  /** Whether any field is still live at this time. The cost does not depend on how many expired. */
   boolean hasLiveFieldAt(long nowMs);
 
   /** Removes up to {@code maximum} expired fields and returns their names. */

@@ -10,10 +10,12 @@ import java.util.random.RandomGenerator;
  * no more slots. Rejection sampling corrects this bias.
  */
 final class RandomEntry {
-  /** This many expired entries in a row suggest that few live ones are left. */
+  /**
+   * After this many expired entries in a row, random draws stop, because few live keys are left.
+   */
   private static final int EXPIRED_TRIES = 1024;
 
-  /** This many random draws cost more than scanning one segment. */
+  /** The number of random draws that cost more than scanning one segment. */
   private static final int SLOW_DRAWS = 4;
 
   private RandomEntry() {}
@@ -31,14 +33,15 @@ final class RandomEntry {
       }
       hidden = entry;
     }
-    // On a replica that holds nothing but expired keys, one of those is the answer, as in Redis.
+    // As in Redis, a replica that holds only expired keys returns one of them.
     boolean onlyHidden = hidden != null && keyspace.expiryPolicy() == ExpiryPolicy.HIDE;
     return onlyHidden ? hidden : firstLiveEntry(database, keyspace);
   }
 
   /** Returns a uniformly random entry. The table must not be empty. */
   private static Object any(EntryTable table, RandomGenerator random) {
-    // A shrunken table keeps its directory, so nearly all draws would miss.
+    // Pick by index if the table is sparse. It keeps its directory when it shrinks, so nearly all
+    // random draws would hit empty slots.
     if (table.places() > table.size() * (SLOW_DRAWS + table.segmentCount())) {
       return ranked(table, random.nextLong(table.size()));
     }

@@ -16,7 +16,9 @@ public final class ReplicaExpiry {
 
   private record Place(int database, HashedBytes key) {}
 
-  /** The number breaks ties between keys that expire at the same time. */
+  /**
+   * A key with its expiry time. The number breaks ties between keys that expire at the same time.
+   */
   private record Due(long atMs, long number, Place place) {}
 
   private final Keyspace keyspace;
@@ -69,7 +71,7 @@ public final class ReplicaExpiry {
       Due due = inOrder.first();
       forget(due);
       HashedBytes key = due.place.key;
-      // A different expiry means that the master or a client has rewritten the key.
+      // Skip the key if its expiry has changed: the master or a client has rewritten it.
       keyspace.database(due.place.database).expiration.expireIf(key.bytes(), due.atMs);
       if (i % KEYS_PER_CHECK == 0 && nanoTime.getAsLong() - deadline >= 0) {
         return false;

@@ -99,7 +99,8 @@ public final class ScriptCache {
 
   /** Adds a script that is not there yet. */
   public void add(CachedScript script) {
-    // Its next use must be recorded again, or it would be evicted before unused scripts.
+    // Clear the cached lookup, so that the next use of that script updates the LRU order. Otherwise
+    // it would be evicted before unused scripts.
     latest = null;
     bySha.put(new HashedBytes(ascii(script.sha())), script);
     bySource.put(new HashedBytes(script.source()), script);

@@ -15,10 +15,13 @@ final class Segment {
   static final int SLOTS = 512;
   static final int MASK = SLOTS - 1;
 
-  /** Beyond this fill a segment splits; at 86 % a miss probes about 26 tags of two bytes. */
+  /**
+   * A segment splits beyond this many entries. At that load (86%), a miss probes about 26 two-byte
+   * tags.
+   */
   static final int MAX_ENTRIES = 440;
 
-  /** Heap of an empty segment: this object, tags and slots. */
+  /** The heap size of an empty segment: this object, its tags and its slots. */
   static final long BYTES = 64 + (12 + 2L * SLOTS + 4) + (16 + 8L * SLOTS);
 
   private static final int USED = 0x8000;
@@ -26,7 +29,10 @@ final class Segment {
   private static final int PREFIX_BITS = 6;
   private static final int PREFIX_MASK = (1 << PREFIX_BITS) - 1;
 
-  /** Each split uses up one of a tag's prefix bits, so they are renewed after this many. */
+  /**
+   * The number of splits after which the keys are rehashed, because each split uses up one of the
+   * hash prefix bits stored in a tag.
+   */
   private static final int SPLITS_PER_REHASH = 4;
 
   final char[] tags = new char[SLOTS];
@@ -61,7 +67,7 @@ final class Segment {
   /** A bitmap of the slots that the running snapshot skips: already written, or added later. */
   private long[] taken;
 
-  /** Number of the snapshot that {@link #taken} is about. */
+  /** The number of the snapshot to which {@link #taken} applies. */
   private long takenBy;
 
   Segment(int depth, long prefix, long snapshotSeen) {
@@ -97,7 +103,7 @@ final class Segment {
     return -1;
   }
 
-  /** Slot of this very entry, or -1. */
+  /** Returns the slot that holds this entry object, or -1. */
   int indexOf(long hash, Object entry) {
     int slot = (int) hash & MASK;
     while (tags[slot] != 0) {

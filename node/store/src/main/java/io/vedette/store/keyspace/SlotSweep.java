@@ -87,7 +87,7 @@ public final class SlotSweep {
     Segment next = null;
     if (current != null && current.size() > 0) {
       any = sweep(current, current.table().segmentOf(prefix));
-      // Deleting may have merged the segment with its buddy.
+      // Look the segment up again, because deletions may have merged it with its sibling.
       next = current.table().after(current.table().segmentOf(prefix));
     }
     found |= any;

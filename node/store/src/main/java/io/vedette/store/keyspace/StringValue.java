@@ -88,7 +88,7 @@ public final class StringValue implements Value {
       pages.copyTo(0, now, 0, length);
       replace(now, length);
     } else if (end > bytes.length) {
-      // Only a string that has grown once is likely to grow again.
+      // Add spare capacity only if the string had content: a new string is unlikely to grow again.
       bytes = Arrays.copyOf(bytes, length == 0 ? end : capacityFor(end));
     }
     beforeOverwrite(at, count);
@@ -103,7 +103,10 @@ public final class StringValue implements Value {
     }
   }
 
-  /** A large array is not copied: the ranges that change are logged instead. */
+  /**
+   * Remembers the current content. A large array is not copied; the changed ranges are logged
+   * instead.
+   */
   @Override
   public Savepoint savepoint() {
     if (pages != null || length < PagedBytes.MIN_BYTES) {
@@ -186,7 +189,10 @@ public final class StringValue implements Value {
     digest.mix(pages != null ? pages.toByteArray() : bytes, 0, length);
   }
 
-  /** The view of an on-heap string is valid only until it changes. An off-heap view stays valid. */
+  /**
+   * Returns a view for a snapshot. For an on-heap string, it is valid only until the string
+   * changes. An off-heap view stays valid.
+   */
   @Override
   public FrozenValue freeze() {
     if (pages != null) {

@@ -36,7 +36,7 @@ public final class DoubleText {
     return isShort && text.indexOf('E') < 0 ? text : arranged(number, text);
   }
 
-  /** Java and Redis agree on the digits, but not on when to use an exponent. */
+  /** Lays out Java's digits in Redis's notation. The two differ in when they use an exponent. */
   private static String arranged(double number, String text) {
     BigDecimal shortest = new BigDecimal(text).abs().stripTrailingZeros();
     String digits = shortest.unscaledValue().toString();

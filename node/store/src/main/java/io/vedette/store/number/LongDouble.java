@@ -38,7 +38,7 @@ public final class LongDouble implements Comparable<LongDouble> {
 
   private static final Pattern INFINITE = Pattern.compile("(?i)[+-]?inf(inity)?");
 
-  /** For infinity, only the sign is meaningful. */
+  /** The exact value. For infinity, only its sign is meaningful. */
   private final BigDecimal value;
 
   private final boolean infinite;

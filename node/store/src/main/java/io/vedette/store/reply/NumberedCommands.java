@@ -14,16 +14,25 @@ public final class NumberedCommands {
   /** Last argument of {@code VEDETTE RESUME}: do not wait for committing transactions. */
   public static final String NOWAIT = "NOWAIT";
 
-  /** The push frame before an error that replaces an unconfirmed reply; no script can send it. */
+  /**
+   * The push frame that precedes an error which replaces an unconfirmed reply. It lets a proxy
+   * distinguish that error from a script's, because a script cannot send a push frame.
+   */
   public static final String UNCONFIRMED_PUSH = "unconfirmed";
 
-  /** Ends the digits of a mask. One hint per digit follows, which earlier releases ignore. */
+  /**
+   * Separates the mask of {@link #expect} from its hints, one per command. Earlier releases ignore
+   * the hints.
+   */
   public static final char HINTS = ':';
 
   /** The hint for a command that needs no record if it changes nothing. */
   public static final char REPEATABLE = 'r';
 
-  /** Beyond this, only the numbers of commands that changed nothing are kept. */
+  /**
+   * The memory limit for the replies of commands that changed nothing. Beyond it, only their
+   * numbers are kept.
+   */
   private static final long MAX_UNLOGGED_BYTES = 8L * 1024 * 1024;
 
   /** A numbered command whose reply follows later, in a push frame. */
@@ -94,12 +103,12 @@ public final class NumberedCommands {
     return deferred;
   }
 
-  /** Returns the position of a deferred reply that is sent now. */
+  /** Returns the {@link RecordedReply#position} for a deferred reply that is sent now. */
   public long deferredPosition() {
     return lastNumber + 1;
   }
 
-  /** Keeps a reply until the next write. */
+  /** Buffers a reply until it is replicated together with the next write. */
   public void keep(long number, long position, byte[] bytes, int offset, int length) {
     boolean fits = length <= RecordedReply.MAX_BYTES && unlogged.memoryBytes() < MAX_UNLOGGED_BYTES;
     unlogged.add(number, position, bytes, offset, fits ? length : 0);

@@ -14,7 +14,10 @@ final class ReplyQueue {
   private static final int HEAD_BYTES = LENGTH_OFFSET + Integer.BYTES;
   private static final int MAX_IDLE_BYTES = 64 * 1024;
 
-  /** The entries lie between the position and the limit: number, position, length, bytes. */
+  /**
+   * The queued entries, between the buffer's position and limit. Each holds the reply's number,
+   * position, length and bytes.
+   */
   private ByteBuffer entries = ByteBuffer.allocate(0);
 
   private long memoryBytes;

@@ -56,8 +56,9 @@ public final class ReplyTable {
   }
 
   /**
-   * Starts a generation. Every copy decides for itself whether its record is complete, because a
-   * copy may have lost the sequence while it ran an earlier release.
+   * Starts a new generation of a write sequence, for a proxy's new socket. Every copy decides for
+   * itself whether its record is complete, because a copy may have lost the sequence while it ran
+   * an earlier release.
    *
    * @param previous the last generation that the proxy has used
    */

@@ -67,7 +67,10 @@ public final class WriteSequence {
     return sent.newestNumber();
   }
 
-  /** The old socket delivers nothing more, so the first acknowledgment covers all its replies. */
+  /**
+   * Starts a new generation. The old socket delivers nothing more, so its unsent replies count as
+   * sent, and the proxy's first acknowledgment covers them all.
+   */
   void advanceTo(long next) {
     generation = next;
     unsent.values().forEach(r -> sent.add(r.number(), r.number(), r.reply(), 0, r.reply().length));

@@ -29,7 +29,7 @@ import java.util.Set;
  * DroppedData}.
  */
 public final class SnapshotLoader implements RdbVisitor {
-  /** Type, lengths, and a few bytes of key and value. */
+  /** The smallest typical size of an RDB entry: type, lengths, and a few bytes of key and value. */
   private static final int SHORTEST_USUAL_ENTRY_BYTES = 8;
 
   private static final String USED_MEMORY = "used-mem";
@@ -56,7 +56,7 @@ public final class SnapshotLoader implements RdbVisitor {
   private int streamDatabase;
   private long writerMemoryBytes;
 
-  /** The size of the selected database if no key of the RDB has replaced another. */
+  /** The size that the selected database would have if the RDB contained no duplicate keys. */
   private long expectedKeys;
 
   /** An upper bound on the entries, derived from the RDB's size; 0 if that is unknown. */

@@ -29,7 +29,10 @@ public sealed interface CommitRecord {
     }
   }
 
-  /** A record of format 3, which holds whole values and names neither participants nor database. */
+  /**
+   * A commit record as earlier releases write it (format 3). It holds whole values and names
+   * neither the participants nor the database.
+   */
   record Legacy(String id, List<KeyValue> values) implements CommitRecord {
     @Override
     public long payloadBytes() {

@@ -16,7 +16,7 @@ public record DatabaseKey(int database, String name) implements Comparable<Datab
     return RespArrayBuilder.bytes(name);
   }
 
-  /** An order keeps hash maps fast when a client chooses keys that collide. */
+  /** Orders keys, which keeps hash maps fast even if a client chooses keys whose hashes collide. */
   @Override
   public int compareTo(DatabaseKey other) {
     int byName = name.compareTo(other.name);

@@ -10,7 +10,7 @@ import io.vedette.protocol.resp.RespArrayBuilder;
  * @param payload the value as {@code DUMP} returns it; empty if there is no key
  */
 public record KeyValue(DatabaseKey key, long expiresAtMs, byte[] payload) {
-  /** In place of an expiry time: the key does not exist. */
+  /** The value of {@code expiresAtMs} for a key that does not exist. */
   public static final long ABSENT = -2;
 
   public static KeyValue absent(DatabaseKey key) {
@@ -27,7 +27,7 @@ public record KeyValue(DatabaseKey key, long expiresAtMs, byte[] payload) {
     return words.add(key.name()).add(expiresAtMs).add(payload);
   }
 
-  /** Returns the command that gives the key this content, whatever it holds. */
+  /** Returns the command that sets the key to this content, replacing any existing value. */
   public byte[] toCommand() {
     if (expiresAtMs == ABSENT) {
       return CommandText.of("DEL", key.name());

@@ -14,7 +14,8 @@ public final class Lock {
    *
    * @param id the transaction's id
    * @param coordinator the name of the shard that decides the transaction
-   * @param database the database of the writes in a format 3 commit record, which names none
+   * @param database the database of the writes in a commit record of an earlier release (format 3),
+   *     which names no database
    * @param isPrepared whether the lock is in the replication stream, so that only the coordinator's
    *     decision ends it
    */

@@ -15,7 +15,10 @@ import java.util.Set;
  * thread.
  */
 public final class LockQueue {
-  /** A reservation whose command does not arrive, as from a frozen proxy, ends after this. */
+  /**
+   * A reservation expires after this many ticks if its command does not arrive, for example because
+   * the proxy hangs.
+   */
   private static final int MAX_RESERVED_TICKS = 2;
 
   /**
@@ -133,7 +136,7 @@ public final class LockQueue {
     }
   }
 
-  /** The keys of the requests that go first. */
+  /** The keys that earlier requests in the queue have claimed. */
   private static final class Claimed {
     /** Whether each key is claimed exclusively. */
     private final Map<String, Boolean> keys = new HashMap<>();

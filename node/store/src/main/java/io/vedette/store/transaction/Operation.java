@@ -13,7 +13,7 @@ import java.util.List;
  * @param commands RESP; an effect may consist of several commands
  */
 public record Operation(boolean isEffect, int database, byte[] commands) {
-  /** In place of a database: the one that the participant's lock names. */
+  /** The value of {@code database} that selects the database named in the participant's lock. */
   public static final int DATABASE_OF_LOCK = -1;
 
   public static byte[] encode(List<Operation> operations) {

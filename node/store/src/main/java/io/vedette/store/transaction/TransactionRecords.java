@@ -35,7 +35,10 @@ public final class TransactionRecords {
   private static final String FORGET = "forgotten";
   private static final String LEGACY_COMMIT = "decided";
 
-  /** Format 3 drops a record a day after the time in it; this time never comes. */
+  /**
+   * The time written into a legacy (format 3) commit record. Earlier releases drop such a record a
+   * day after its time, so this value keeps it indefinitely.
+   */
   private static final long LEGACY_NEVER_MS = Long.MAX_VALUE;
 
   private TransactionRecords() {}
@@ -123,7 +126,8 @@ public final class TransactionRecords {
       }
       case FORGET -> commits.remove(id);
       default -> {
-        // Format 3 also recorded aborts, which are now presumed.
+        // Ignore the abort records of earlier releases: a transaction without a commit record is
+        // presumed aborted.
       }
     }
   }

@@ -10,7 +10,7 @@ final class BitSearchCommands {
 
   private BitSearchCommands() {}
 
-  /** As in Redis, the range is not validated if the key is missing. */
+  /** Implements BITCOUNT. As in Redis, the range is not validated if the key is missing. */
   static void bitCount(Execution x) {
     Object entry = x.db().find(x.bytes(), x.offset(KEY), x.length(KEY));
     if (entry == null) {
@@ -45,7 +45,10 @@ final class BitSearchCommands {
     return x.is(argument, "BIT");
   }
 
-  /** A missing key is all zeros. An existing string is padded with zeros unless an end is given. */
+  /**
+   * Implements BITPOS. A missing key is all zeros. An existing string is padded with zeros unless
+   * an end is given.
+   */
   static void bitPos(Execution x) {
     long bit = x.integer(2);
     if (bit != 0 && bit != 1) {

@@ -16,7 +16,7 @@ import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.PackedLimits;
 import io.vedette.store.keyspace.Value;
 
-/** RESTORE: sets a key to what DUMP wrote, here or in Redis. */
+/** Implements RESTORE, which sets a key from a DUMP payload of Vedette or Redis. */
 final class RestoreCommand {
   private static final int KEY = 1;
   private static final int TTL = 2;

@@ -3,9 +3,9 @@ package io.vedette.store.type.geo;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The cells that cover a shape: that of its centre and, as far as needed, those around it. */
+/** Finds the geohash cells that cover a shape: the cell of its centre and any neighbours needed. */
 final class GeoArea {
-  /** Half the length of the equator, about. */
+  /** Approximately half the length of the equator, in metres. */
   private static final double WIDEST_M = 20037726.37;
 
   private static final double HIGH_LATITUDE = 66;

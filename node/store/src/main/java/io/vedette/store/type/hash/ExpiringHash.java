@@ -18,7 +18,7 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
 
   private final FieldTimes times;
 
-  /** Counting expired fields takes a step for each, so it stops here. */
+  /** The most expired fields that are counted, because counting takes linear time. */
   private static final int MAX_COUNTED_FIELDS = 1_000;
 
   private ExpiringHash(HashValue fields, FieldTimes times) {
@@ -156,7 +156,10 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
     return new ExpiringHash(super.copy(), times.copy());
   }
 
-  /** Shares the tables. The heap of expiry times is rebuilt only if there is a rollback. */
+  /**
+   * Returns a savepoint that shares the tables. The heap of expiry times is rebuilt only on a
+   * rollback.
+   */
   @Override
   public Savepoint savepoint() {
     HashValue fields = super.copy();

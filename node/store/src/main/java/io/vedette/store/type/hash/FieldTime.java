@@ -8,7 +8,9 @@ import io.vedette.store.command.ExpiryUnit;
 /** Parses the expiry time of hash fields. */
 final class FieldTime {
 
-  /** Redis stores the time in 48 bits, of which two are reserved. */
+  /**
+   * The latest expiry time of a field. Redis stores the time in 48 bits, of which two are reserved.
+   */
   static final long LATEST_MS = (1L << 46) - 1;
 
   private FieldTime() {}
@@ -20,7 +22,8 @@ final class FieldTime {
       throw new CommandError("ERR invalid expire time, must be >= 0");
     }
     long atMs = unit.atMs(x, number);
-    // Valkey accepts later times, and a field from a Valkey master must not be lost.
+    // Clamp a master's time instead of rejecting it: Valkey accepts later times, and its fields
+    // must not be lost.
     if (atMs > LATEST_MS && x.session().kind() != ClientKind.MASTER) {
       throw ExpiryUnit.invalid(x);
     }

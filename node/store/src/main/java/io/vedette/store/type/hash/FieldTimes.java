@@ -33,7 +33,10 @@ final class FieldTimes {
   /** No field expires after this time. */
   private long latestMs = Long.MAX_VALUE;
 
-  /** A late entry, which usually proves without a search that a field is live; may be stale. */
+  /**
+   * A cached entry with a late expiry. It usually proves without a search that some field is still
+   * live. It may be stale.
+   */
   private byte[] late;
 
   /** The position in the heap of the sweep for stale entries. */
@@ -154,7 +157,7 @@ final class FieldTimes {
     if (table != null && late != null && timeMs(late) > nowMs && isCurrent(late)) {
       return true;
     }
-    // The late entries of a heap are near its end.
+    // Search backward, because the latest times are near the end of a min-heap.
     for (int i = size - 1; i >= 0; i--) {
       if (timeMs(heap[i]) > nowMs && isCurrent(heap[i])) {
         late = heap[i];
@@ -246,7 +249,10 @@ final class FieldTimes {
     heap[at] = entry;
   }
 
-  /** Checks a few entries while most are stale, so that no single change rebuilds the heap. */
+  /**
+   * Removes a few stale entries if they are the majority, so that no single change has to rebuild
+   * the heap.
+   */
   private void dropLeftovers() {
     for (int i = 0; i < SWEEP_ENTRIES && size > FEW && size > 2 * table.size(); i++) {
       sweep = (sweep > 0 ? Math.min(sweep, size) : size) - 1;

@@ -62,7 +62,10 @@ final class HashLookup {
     return due == null ? hash : due.liveCopy(x.limits(), x.keyspace().nowMs());
   }
 
-  /** Returns the number of fields. As in Redis, a large backlog of expired fields is included. */
+  /**
+   * Returns the number of live fields. If very many expired fields await deletion, the result
+   * includes some of them, as in Redis.
+   */
   static long length(Execution x) {
     HashValue hash = x.find(KEY, HashValue.KIND);
     ExpiringHash due = ifDue(x, hash);

@@ -20,7 +20,7 @@ import io.vedette.store.type.table.MemberLayout;
 import io.vedette.store.type.table.MemberTable;
 import java.util.Arrays;
 
-/** The RDB encodings of hashes: those that we write, and those of older versions. */
+/** Reads and writes the RDB encodings of hashes. It also reads those of older Redis versions. */
 public final class HashRdb {
   private static final int PAIRS = 4;
   private static final int ZIPMAP = 9;
@@ -41,7 +41,7 @@ public final class HashRdb {
     };
   }
 
-  /** Makes a hash of fields that may expire. */
+  /** Builds a hash whose fields may expire. */
   private static final class Fields implements HashFieldsReader.Visitor {
     private final PackedLimits limits;
     private HashValue hash = new HashValue();

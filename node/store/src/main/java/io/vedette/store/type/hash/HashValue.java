@@ -41,7 +41,6 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     void pair(byte[] field, int offset, int length, byte[] value, int valueOffset, int valueLength);
   }
 
-  /** An empty hash. */
   HashValue() {
     this(PackedList.empty(), 0);
   }

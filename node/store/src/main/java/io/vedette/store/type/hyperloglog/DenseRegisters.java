@@ -1,6 +1,9 @@
 package io.vedette.store.type.hyperloglog;
 
-/** Registers of six bits each, one after the other, the lowest bits of a byte first. */
+/**
+ * Accesses the dense HyperLogLog encoding: consecutive 6-bit registers, packed from the lowest bits
+ * of each byte.
+ */
 final class DenseRegisters {
   /** Bytes of all registers. */
   static final int BYTES = HyperLogLog.REGISTERS * 6 / 8;
@@ -9,7 +12,7 @@ final class DenseRegisters {
 
   private DenseRegisters() {}
 
-  /** The register of that index, of registers that start at an offset. */
+  /** Returns the register at an index. The registers start at {@code offset}. */
   static int get(byte[] bytes, int offset, int index) {
     int at = offset + index * 6 / 8;
     int shift = index * 6 & 7;

@@ -95,7 +95,7 @@ final class HyperLogLog {
     return cached;
   }
 
-  /** Keeps an estimate that holds until the next change. */
+  /** Caches an estimate, which stays valid until the next change. */
   void cache(long estimate) {
     for (int i = 0; i < Long.BYTES; i++) {
       bytes[offset + CACHED + i] = (byte) (estimate >>> 8 * i);

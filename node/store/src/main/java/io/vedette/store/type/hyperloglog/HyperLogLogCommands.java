@@ -30,7 +30,8 @@ public final class HyperLogLogCommands {
         changes += registers.add(x.bytes(), x.offset(i), x.length(i), sparseMaxBytes) ? 1 : 0;
       }
     } finally {
-      // Damaged registers may be met after elements were added: those are kept and replicated.
+      // Corrupt registers may be found after some elements were added. Those additions are kept and
+      // replicated.
       if (changes > 0) {
         registers.invalidate();
         opened.store(x, KEY, changes);

@@ -9,7 +9,10 @@ import java.util.function.IntUnaryOperator;
 final class InspectionCommands {
   private static final int KEY = 2;
 
-  /** Elements of the self test; the estimate may be off by four standard errors of 0.81 %. */
+  /**
+   * The number of elements in the self test. The estimate may be off by four standard errors of
+   * 0.81% each.
+   */
   private static final int TEST_ELEMENTS = 100_000;
 
   private static final double TEST_ERROR = 0.0325;

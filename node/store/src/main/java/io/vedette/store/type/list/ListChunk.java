@@ -15,7 +15,7 @@ final class ListChunk {
   private static final int OBJECT_BYTES = 32;
   private static final int MIN_ROOM = 64;
 
-  /** The list's epoch when the chunk was made; see {@link ListChunks}. */
+  /** The list's copy-on-write generation when the chunk was created; see {@link ListChunks}. */
   final int epoch;
 
   byte[] bytes;
@@ -23,7 +23,7 @@ final class ListChunk {
   int end;
   int count;
 
-  /** A chunk of these elements; the array is kept. */
+  /** Creates a chunk from encoded elements. The array is not copied. */
   ListChunk(int epoch, byte[] bytes, int start, int end, int count) {
     this.epoch = epoch;
     this.bytes = bytes;

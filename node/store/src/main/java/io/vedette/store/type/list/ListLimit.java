@@ -29,7 +29,7 @@ record ListLimit(long bytes, long elements) {
     return listpackBytes <= bytes && count <= elements;
   }
 
-  /** Whether a list that shrank to this size becomes one listpack again: well below the limit. */
+  /** Whether a list that has shrunk to this size, half the limit or less, becomes one listpack. */
   boolean allowsRepacking(long listpackBytes, long count) {
     return elements == Long.MAX_VALUE ? listpackBytes <= bytes / 2 : count <= elements / 2;
   }

@@ -25,7 +25,7 @@ final class ListPositionCommand {
   /** The number of matches to return; 0 for all, or -1 for one match without an array. */
   private long count = -1;
 
-  /** How many elements to compare, 0: all. */
+  /** The maximum number of elements to compare; 0 for all. */
   private long maxLength;
 
   private ListPositionCommand() {}

@@ -12,14 +12,14 @@ import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackedLimits;
 
-/** The RDB encodings of lists: that which we write, and those of older versions. */
+/** Reads and writes the RDB encodings of lists. It also reads those of older Redis versions. */
 public final class ListRdb {
   private static final int ELEMENTS = 1;
   private static final int ZIPLIST = 10;
   private static final int ZIPLISTS = 14;
   private static final int LISTPACKS = 18;
 
-  /** Kinds of nodes in the newest encoding: one element as it is, or a listpack. */
+  /** The kinds of node in the newest RDB list encoding: one plain element, or a listpack. */
   private static final int PLAIN_NODE = 1;
 
   private static final int PACKED_NODE = 2;
@@ -43,7 +43,7 @@ public final class ListRdb {
     };
   }
 
-  /** A packed list: one node. */
+  /** A view of a packed list, written as a single RDB node. */
   record FrozenPacked(byte[] bytes, int from) implements FrozenValue {
     @Override
     public int rdbType() {
@@ -59,7 +59,7 @@ public final class ListRdb {
     }
   }
 
-  /** A large list at one instant: a node for each chunk. */
+  /** A point-in-time view of a large list, written as one RDB node per chunk. */
   static final class FrozenChunks implements FrozenValue {
     private final ListChunk[] chunks;
     private int next;

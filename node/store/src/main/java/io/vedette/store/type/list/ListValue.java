@@ -43,7 +43,6 @@ public final class ListValue extends PackableValue {
   /** Whether {@code OBJECT ENCODING} reports quicklist instead of listpack. */
   private boolean quicklist;
 
-  /** An empty list. */
   ListValue() {
     this(PackedList.empty(), 0);
   }

@@ -48,7 +48,7 @@ final class SetAlgebraCommands {
     SetCommands.reply(x.reply(), SetAlgebra.union(x.limits(), sets));
   }
 
-  /** Members that are found one by one. */
+  /** Produces the members of a result one at a time. */
   @FunctionalInterface
   private interface Members {
     void forEach(SetValue.MemberVisitor visitor);

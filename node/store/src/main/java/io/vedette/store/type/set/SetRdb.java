@@ -14,10 +14,7 @@ import io.vedette.store.type.packed.PackedList;
 import io.vedette.store.type.table.FrozenEntries;
 import io.vedette.store.type.table.MemberTable;
 
-/**
- * The RDB encodings of sets: those that we write, which are those of Redis 7.0, and the listpacks
- * of 7.2.
- */
+/** Writes sets in the RDB encodings of Redis 7.0, and also reads the listpacks of Redis 7.2. */
 public final class SetRdb {
   private static final int MEMBERS = 2;
   static final int INTEGERS = 11;

@@ -48,7 +48,6 @@ public final class SetValue extends PackableValue {
     boolean test(byte[] bytes, int offset, int length);
   }
 
-  /** An empty set. */
   SetValue() {
     this(PackedForm.INTEGER_SET, IntegerSet.empty(), 0);
   }

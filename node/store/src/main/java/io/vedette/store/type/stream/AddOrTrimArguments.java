@@ -139,7 +139,10 @@ final class AddOrTrimArguments {
     return at + words;
   }
 
-  /** Whether the master detected a duplicate, in which case it replicates no explicit ID. */
+  /**
+   * Whether the master found this XADD to be a duplicate (IDMP or IDMPAUTO), in which case it
+   * replicates no explicit ID.
+   */
   boolean isRepeated() {
     return namesProducer && id == null;
   }
@@ -222,7 +225,7 @@ final class AddOrTrimArguments {
     return choosesSequence;
   }
 
-  /** How many arguments effects leave out: LIMIT, its number, and the policy. */
+  /** Returns how many arguments the replicated command omits: LIMIT, its count, and the policy. */
   int omitted() {
     return (limitArgument == 0 ? 0 : 2) + (policyArgument == 0 ? 0 : 1);
   }

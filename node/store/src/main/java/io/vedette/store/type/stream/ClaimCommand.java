@@ -5,7 +5,7 @@ import io.vedette.store.command.Execution;
 import java.util.ArrayList;
 import java.util.List;
 
-/** XCLAIM: gives pending entries of certain ids to a consumer. */
+/** Implements XCLAIM, which transfers the pending entries with the given IDs to a consumer. */
 final class ClaimCommand {
   private static final int KEY = 1;
   private static final int GROUP = 2;

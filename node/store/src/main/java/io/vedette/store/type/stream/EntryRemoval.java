@@ -46,12 +46,17 @@ final class EntryRemoval {
     return true;
   }
 
-  /** Deletes an entry that was released; false if there is none of this id. */
+  /**
+   * Deletes an entry for which {@link #release} returned true. Returns false if it does not exist.
+   */
   boolean delete(StreamId id) {
     return stream.delete(id) && deleted.add(id);
   }
 
-  /** Trims a released entry. If an earlier entry remains, it counts as deleted instead. */
+  /**
+   * Trims an entry for which {@link #release} returned true. If an earlier entry remains, it counts
+   * as deleted instead.
+   */
   void trim(StreamId id) {
     if (id.equals(stream.firstId())) {
       stream.remove(id);

@@ -17,7 +17,8 @@ record GroupLookup(Execution x, int key, int groupName, StreamValue stream, Stre
 
   /** Looks up a group for writing. Call {@link #storeStream} after the change. */
   static GroupLookup write(Execution x, int key, int groupName) {
-    // As in Redis these count as readers of the key, although they write.
+    // As in Redis, these commands count as a read of the key in the statistics, although they
+    // write.
     StreamValue found = x.find(key, StreamValue.KIND);
     return of(x, key, groupName, found == null ? null : x.findForWrite(key, StreamValue.KIND));
   }

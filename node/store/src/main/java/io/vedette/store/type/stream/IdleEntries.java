@@ -6,7 +6,10 @@ import java.util.List;
 
 /** Finds the pending entries that {@code XREADGROUP ... CLAIM} takes over. */
 final class IdleEntries {
-  /** A search ends early once it has this many entries to choose the longest idle ones from. */
+  /**
+   * The search stops at this many candidates, or at COUNT if that is larger. The entries that have
+   * been idle longest are chosen from them.
+   */
   private static final int MIN_CANDIDATES = 1_000;
 
   record Pending(StreamId id, long timeMs, long deliveries) {}
@@ -14,7 +17,7 @@ final class IdleEntries {
   private IdleEntries() {}
 
   /**
-   * Returns entries that were last delivered by a time and still exist, the longest idle first.
+   * Returns the existing entries that were last delivered at or before a time, longest idle first.
    *
    * @param count the most entries to return; 0 for all
    */

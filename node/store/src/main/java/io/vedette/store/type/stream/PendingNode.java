@@ -29,7 +29,7 @@ final class PendingNode {
   private static final int FIRST_SLOTS = 4;
   private static final int OBJECT_BYTES = 32;
 
-  /** A tree may modify this node only if their epochs are equal. */
+  /** The copy-on-write generation. A tree may modify this node only if its own epoch is equal. */
   final int epoch;
 
   /** The number of longs per slot, starting with the ID. */
@@ -63,7 +63,7 @@ final class PendingNode {
     return node;
   }
 
-  /** Returns a writable copy for a newer epoch. */
+  /** Returns a writable copy for a newer copy-on-write generation. */
   PendingNode copy(int inEpoch) {
     return new PendingNode(
         inEpoch, stride, slots, words.clone(), isLeaf() ? null : children.clone());

@@ -165,7 +165,10 @@ final class PendingTree {
     return right;
   }
 
-  /** Splits a full node in half, or at the end where it grows, so that nodes stay full. */
+  /**
+   * Splits a full node in half. If the insertion is at either end, splits there instead, so that
+   * sequential insertions leave full nodes.
+   */
   private PendingNode split(PendingNode node, int growingAt) {
     boolean atEnd = growingAt == 0 || growingAt == node.slots;
     PendingNode right = node.splitAt(atEnd ? growingAt : node.slots / 2);
@@ -244,7 +247,10 @@ final class PendingTree {
 
   // ---- search
 
-  /** The number of the consumer that has an id, 0 in the tree of a consumer; or {@link #ABSENT}. */
+  /**
+   * Returns the number of the consumer that owns an ID (0 in a consumer's tree), or {@link
+   * #ABSENT}.
+   */
   int consumer(StreamId id) {
     PendingNode node = root;
     while (!node.isLeaf()) {

@@ -20,7 +20,7 @@ final class StreamConsumer implements SortedNames.Named {
   /** The time of the last delivery that became pending, in Unix milliseconds, or {@link #NEVER}. */
   long activeTimeMs = NEVER;
 
-  /** Ids that it has not acknowledged; changed by its group only. */
+  /** The IDs that the consumer has not acknowledged. Only its group modifies them. */
   final PendingTree pending;
 
   StreamConsumer(byte[] name, int number, long seenTimeMs, HeapUse heap) {

@@ -6,7 +6,7 @@ import io.vedette.store.type.packed.PackedList;
 import io.vedette.store.type.packed.PackedText;
 
 /**
- * Visits the entries of a range of ids, in either direction. To be thrown away when the stream
+ * Iterates over the entries in a range of IDs, in either direction. It is invalid once the stream
  * changes.
  */
 final class StreamCursor {

@@ -4,7 +4,9 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 
-/** XDELEX and XACKDEL: deleting entries with regard to the groups. */
+/**
+ * Implements XDELEX and XACKDEL, which delete entries and handle the groups' references to them.
+ */
 final class StreamDeleteCommands {
   private static final int KEY = 1;
   private static final int GROUP = 2;

@@ -28,7 +28,7 @@ final class StreamGroup implements SortedNames.Named {
   /** No entry that can be claimed was delivered before this time. */
   long earliestDeliveryMs = Long.MIN_VALUE;
 
-  /** Everything pending; changed through this class only. */
+  /** The group's pending entries list. Only this class modifies it. */
   final PendingTree pending;
 
   private final SortedNames<StreamConsumer> consumers;
@@ -161,13 +161,13 @@ final class StreamGroup implements SortedNames.Named {
     return had != PendingTree.ABSENT;
   }
 
-  /** Whether it has yet to read or to acknowledge an entry. */
+  /** Whether the group has not yet read the entry, or has not yet acknowledged it. */
   boolean needs(StreamId id) {
     return id.compareTo(lastDeliveredId) > 0 || pending.consumer(id) != PendingTree.ABSENT;
   }
 
   /**
-   * Returns the placeholder consumer that holds the entries that consumers have released, because
+   * Returns the placeholder consumer that owns the entries released by XNACK. It is needed because
    * every pending entry must have an owner here.
    */
   StreamConsumer releasedEntriesConsumer() {

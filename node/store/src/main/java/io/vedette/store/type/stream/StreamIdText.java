@@ -69,7 +69,7 @@ public final class StreamIdText {
     return parseBound(x, argument, 0);
   }
 
-  /** The id in an argument that may end in {@code -*}, see {@link #leavesSequenceOpen}. */
+  /** Parses an ID that may have the form {@code ms-*}; see {@link #leavesSequenceOpen}. */
   static StreamId parseOpen(Execution x, int argument) {
     int length = x.length(argument);
     if (leavesSequenceOpen(x, argument)) {

@@ -38,7 +38,7 @@ final class StreamNode {
 
   private static final int OBJECT_BYTES = 48;
 
-  /** The stream's epoch when the node was made; see {@link StreamNodes}. */
+  /** The stream's copy-on-write generation when the node was created; see {@link StreamNodes}. */
   final int epoch;
 
   final long ms;

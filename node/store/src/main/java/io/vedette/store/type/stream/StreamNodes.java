@@ -51,7 +51,7 @@ final class StreamNodes {
     return counted;
   }
 
-  /** The {@link RadixTreeSize} of their ids. */
+  /** Returns the number of nodes that Redis's radix tree would have; see {@link RadixTreeSize}. */
   long radixTreeNodes() {
     if (radixTreeNodes == 0) {
       radixTreeNodes = RadixTreeSize.nodes(this);
@@ -119,7 +119,7 @@ final class StreamNodes {
     }
   }
 
-  /** The epoch that new nodes are to carry. */
+  /** Returns the current copy-on-write generation, which new nodes must carry. */
   int epoch() {
     return epoch;
   }

@@ -13,7 +13,10 @@ import java.util.List;
 public final class StreamPlaceholder {
   private static final int RDB_STREAM = 15;
 
-  /** A group's last delivered ID, which has two parts, its pending entries and its consumers. */
+  /**
+   * The number of zero bytes that encode an empty group: two for its last delivered ID, and the
+   * counts of its pending entries and consumers.
+   */
   private static final int GROUP_LENGTHS = 4;
 
   private StreamPlaceholder() {}

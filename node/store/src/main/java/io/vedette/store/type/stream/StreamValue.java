@@ -21,7 +21,7 @@ public final class StreamValue implements Value {
   /** Redis's size limit for a node, and for an entry's fields and values. */
   static final long MAX_NODE_BYTES = 1L << 30;
 
-  /** This object and up to three ids. */
+  /** The heap size of this object and of up to three IDs. */
   private static final int OBJECT_BYTES = 56 + 3 * 24;
 
   private final StreamNodes nodes;
@@ -58,7 +58,7 @@ public final class StreamValue implements Value {
     return length;
   }
 
-  /** A stream without entries still has its ids and groups. */
+  /** Always false: a stream without entries still has its IDs and groups. */
   @Override
   public boolean isVoid() {
     return false;

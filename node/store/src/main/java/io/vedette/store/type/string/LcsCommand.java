@@ -18,7 +18,10 @@ final class LcsCommand {
   private final byte[] a;
   private final byte[] b;
 
-  /** At {@code i * (b.length + 1) + j} the length for the first i bytes of a and j of b. */
+  /**
+   * The dynamic programming table. Index {@code i * (b.length + 1) + j} holds the LCS length for
+   * the first i bytes of a and the first j bytes of b.
+   */
   private final int[] lengths;
 
   private LcsCommand(byte[] a, byte[] b) {

@@ -31,8 +31,8 @@ public final class WritableString {
   }
 
   /**
-   * The string of the key in an argument, created or extended with zero bytes if it is shorter than
-   * asked for.
+   * Opens the string at a key argument. It is created, or padded with zero bytes, if it is shorter
+   * than the minimum.
    *
    * @throws io.vedette.store.command.CommandError if the key holds no string
    */

@@ -3,15 +3,15 @@ package io.vedette.store.type.table;
 import io.vedette.store.keyspace.Bytes;
 import java.util.Arrays;
 
-/** Where the member lies in an entry of a {@link MemberTable}: a single array of bytes. */
+/** Describes where the member lies in a {@link MemberTable} entry, which is one byte array. */
 public enum MemberLayout {
-  /** The member is the whole entry: sets. */
+  /** The member is the whole entry. Used by sets. */
   WHOLE,
 
-  /** 8 bytes, then the member up to the end: sorted sets. */
+  /** An 8-byte score, then the member. Used by sorted sets. */
   AFTER_8_BYTES,
 
-  /** Length of the member as a varint, the member, and the rest is a value: hashes. */
+  /** The member's length as a varint, the member, then the value. Used by hashes. */
   BEFORE_VALUE;
 
   private static final int SCORE_BYTES = 8;

@@ -19,7 +19,7 @@ final class MemberScan {
   private static final int CAPACITY_BITS = 4;
   private static final int DEPTH_BITS = 5;
 
-  /** A directory is an array, so no segment is deeper. */
+  /** The maximum segment depth, which is limited by the size of the directory array. */
   private static final int PREFIX_BITS = 30;
 
   /** Limits the home slots visited per requested entry, to bound the work on sparse tables. */

@@ -20,7 +20,9 @@ final class MemberSegment {
   /** The shared hash bits, left-aligned. */
   final long prefix;
 
-  /** A table may modify this segment only if their epochs are equal. */
+  /**
+   * The copy-on-write generation. A table may modify this segment only if its own epoch is equal.
+   */
   final int epoch;
 
   char[] tags;
@@ -40,7 +42,7 @@ final class MemberSegment {
     this.count = count;
   }
 
-  /** Returns a writable copy for a newer epoch. */
+  /** Returns a writable copy for a newer copy-on-write generation. */
   MemberSegment copy(int inEpoch) {
     return new MemberSegment(depth, prefix, inEpoch, tags.clone(), slots.clone(), count);
   }
@@ -153,7 +155,7 @@ final class MemberSegment {
     }
   }
 
-  /** Adds the entries of a buddy. */
+  /** Adds the entries of the sibling segment, to merge the two. */
   void addAll(MemberSegment other) {
     for (int i = 0; i < other.slots.length; i++) {
       if (other.tags[i] != 0) {

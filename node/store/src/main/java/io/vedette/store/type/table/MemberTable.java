@@ -26,15 +26,15 @@ public final class MemberTable {
   private static final int MAX_INITIAL_DEPTH = 20;
   private static final int OBJECT_BYTES = 96;
 
-  /** This many random draws cost more than scanning one segment. */
+  /** The number of random draws that cost more than scanning one segment. */
   private static final int SLOW_DRAWS = 4;
 
-  /** Chosen once per process and never revealed, to prevent hash flooding. */
+  /** The hash seed, chosen once per process and never revealed, to prevent hash flooding. */
   private static final long SEED = new SecureRandom().nextLong();
 
   private final MemberLayout layout;
 
-  /** Length 2^({@code 64 - shift}), at least 2. */
+  /** Maps hash prefixes to segments. Its length is 2^({@code 64 - shift}), at least 2. */
   private MemberSegment[] directory;
 
   private int shift;
@@ -180,7 +180,8 @@ public final class MemberTable {
 
   /** Returns a uniformly random entry. The table must not be empty. */
   public byte[] random(RandomGenerator random) {
-    // A shrunken table keeps its directory, so nearly all draws would miss.
+    // Pick by index if the table is sparse. It keeps its directory when it shrinks, so nearly all
+    // random draws would hit empty slots.
     long places = (long) directory.length * MemberSegment.MAX_SLOTS;
     if (places > (long) size * (SLOW_DRAWS + segments)) {
       return ranked(random.nextInt(size));
@@ -264,7 +265,7 @@ public final class MemberTable {
     return 1 << 64 - shift - segment.depth;
   }
 
-  /** The segment itself, or its clone where a frozen view or a copy shares it. */
+  /** Returns the segment for writing, cloning it first if a frozen view or a copy shares it. */
   private MemberSegment own(MemberSegment segment) {
     if (segment.epoch == epoch) {
       return segment;

@@ -24,7 +24,7 @@ final class ScoreNode {
   private static final int FIRST_SLOTS = 4;
   private static final int OBJECT_BYTES = 40;
 
-  /** A tree may modify this node only if their epochs are equal. */
+  /** The copy-on-write generation. A tree may modify this node only if its own epoch is equal. */
   final int epoch;
 
   int slots;
@@ -74,7 +74,7 @@ final class ScoreNode {
     return node;
   }
 
-  /** Returns a writable copy for a newer epoch. */
+  /** Returns a writable copy for a newer copy-on-write generation. */
   ScoreNode copy(int inEpoch) {
     return new ScoreNode(
         inEpoch,
@@ -123,14 +123,14 @@ final class ScoreNode {
 
   // ---- search
 
-  /** The first slot whose bound counts. */
+  /** Returns the first slot to compare in a search. An inner node's first bound is unused. */
   private int firstBound() {
     return isLeaf() ? 0 : 1;
   }
 
   /** Returns the first slot that is not less than this score and member, or the slot count. */
   int firstNotBelow(double score, byte[] member, int offset, int length) {
-    // Unlike in a binary search, the cache misses of a scan overlap.
+    // Scan linearly: unlike in a binary search, the cache misses overlap.
     int low = firstBound();
     int high = slots;
     while (low < high && scores[low] < score) {

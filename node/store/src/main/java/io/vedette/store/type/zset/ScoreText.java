@@ -17,7 +17,7 @@ public final class ScoreText {
   private static final int DIGITS = 17;
   private static final MathContext ROUNDED = new MathContext(DIGITS, RoundingMode.HALF_EVEN);
 
-  /** Whole numbers below have up to 17 digits. */
+  /** Whole numbers below this have at most 17 digits, so they are printed without an exponent. */
   private static final double PLAIN_BELOW = 1e17;
 
   private static final int MIN_PLAIN_EXPONENT = -4;
@@ -89,8 +89,8 @@ public final class ScoreText {
   }
 
   /**
-   * Whether a listpack holds a score as an integer; else as {@link #packed} text. So the sign of a
-   * zero is lost there, as in Redis.
+   * Whether a listpack stores a score as an integer instead of as {@link #packed} text. As in
+   * Redis, this loses the sign of a zero.
    */
   static boolean isInteger(double score) {
     return DoubleText.isWhole(score);
@@ -101,7 +101,7 @@ public final class ScoreText {
     return DoubleText.of(score).getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** A score with up to 17 digits. */
+  /** Formats a score with up to 17 significant digits. */
   static String inFull(double score) {
     boolean isPlain =
         DoubleText.isWhole(score) && Math.abs(score) < PLAIN_BELOW && (score != 0 || 1 / score > 0);

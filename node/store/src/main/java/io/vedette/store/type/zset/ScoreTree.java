@@ -103,7 +103,10 @@ final class ScoreTree {
     return right;
   }
 
-  /** Splits a full node in half, or at the end where it grows, so that nodes stay full. */
+  /**
+   * Splits a full node in half. If the insertion is at either end, splits there instead, so that
+   * sequential insertions leave full nodes.
+   */
   private ScoreNode split(ScoreNode node, int growingAt) {
     boolean atEnd = growingAt == 0 || growingAt == node.slots;
     ScoreNode right = node.splitAt(atEnd ? growingAt : node.slots / 2);

@@ -36,7 +36,8 @@ final class ZCombination {
       inputs[i] = new Input(sources[i], weights[i]);
     }
     if (operation != Operation.DIFF) {
-      // The order decides how sums are rounded, and the smallest set bounds an intersection.
+      // Sort by size: the order determines how sums are rounded, and an intersection need only
+      // iterate over the smallest set.
       Arrays.sort(inputs, Comparator.comparingLong(input -> input.source().elements()));
     }
   }

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The RDB encodings of sorted sets: those that we write, and those of older versions. */
+/** Reads and writes the RDB encodings of sorted sets, and reads those of older Redis versions. */
 public final class ZSetRdb {
   private static final int TEXT_SCORES = 3;
   private static final int BINARY_SCORES = 5;

@@ -48,7 +48,6 @@ public final class ZSetValue extends PackableValue {
 
   private byte[] locatedElement;
 
-  /** An empty sorted set. */
   ZSetValue() {
     this(PackedList.empty(), 0);
   }
@@ -157,7 +156,7 @@ public final class ZSetValue extends PackableValue {
     ScoreTree madeTree = new ScoreTree();
     ZSetCursor all = all();
     while (all.next()) {
-      // A listpack of a damaged file might name a member twice; the tree must not.
+      // Skip duplicates: a listpack from a corrupt file may contain a member twice.
       if (madeTable.locate(all.bytes(), all.offset(), all.length()) == null) {
         byte[] element = ScoredMember.of(all.score(), all.bytes(), all.offset(), all.length());
         madeTable.putLocated(element);

@@ -140,7 +140,7 @@ final class ZSetWriteCommands {
     private int added;
     private int updated;
 
-    /** Whether the last member passed the conditions, and its resulting score. */
+    /** Whether the last member passed the conditions. The next field holds its resulting score. */
     private boolean processed;
 
     private double score;
