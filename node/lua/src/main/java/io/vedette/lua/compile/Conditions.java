@@ -10,7 +10,7 @@ import io.vedette.lua.syntax.NumericInference;
 import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
 
-/** Compiles expressions to jumps, without making booleans. */
+/** Compiles conditions directly to jumps, without creating boolean values. */
 final class Conditions {
   private final Emitter out;
   private final Expressions expressions;
@@ -31,7 +31,7 @@ final class Conditions {
       case Not(Expression operand) -> jump(operand, !when, target);
       case Choice(boolean isAnd, Expression left, Expression right) -> {
         if (isAnd == when) {
-          // The jump depends on both operands; the left one can only short-circuit past it.
+          // The jump needs both operands. If the left one short-circuits, skip the right one.
           Label behind = out.code.newLabel();
           jump(left, !when, behind);
           jump(right, when, target);

@@ -105,7 +105,9 @@ final class Emitter {
     return local.function == body && !local.reassigned;
   }
 
-  /** Pushes what a closure captures: a variable's cell, or the value it will always have. */
+  /**
+   * Pushes what a closure captures: the variable's cell, or its value if it is never reassigned.
+   */
   void capture(Local local) {
     if (isSelf(local)) {
       code.aload(0);
@@ -147,7 +149,10 @@ final class Emitter {
     }
   }
 
-  /** Gives a new variable its slot and the value on the stack, a double for a numeric one. */
+  /**
+   * Allocates a new variable's slot and stores the value from the stack, which is a double if the
+   * variable is numeric.
+   */
   void declare(Local local) {
     if (local.numeric) {
       local.slot = newRealSlot();
@@ -166,7 +171,10 @@ final class Emitter {
     code.astore(local.slot);
   }
 
-  /** Stores the value on the stack in a variable that exists, a double in a numeric one. */
+  /**
+   * Stores the value from the stack in an existing variable. It is a double if the variable is
+   * numeric.
+   */
   void store(Local local) {
     if (local.isShared()) {
       if (local.owner == body) {

@@ -104,7 +104,7 @@ final class ExpressionInterpreter {
     return value;
   }
 
-  /** Returns all values of an expression, in the form of a call's results. */
+  /** Returns all values of an expression: one value as is, or any other number as an array. */
   Object results(Expression expression, boolean isReturned) {
     return switch (expression) {
       case Expression.Call call -> {

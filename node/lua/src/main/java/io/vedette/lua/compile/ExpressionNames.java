@@ -14,7 +14,7 @@ import io.vedette.lua.syntax.Local;
 final class ExpressionNames {
   private ExpressionNames() {}
 
-  /** For example {@code field 'x'}; null if C Lua knows no name either. */
+  /** Returns a name such as {@code field 'x'}; null where C Lua has no name either. */
   static String of(Expression expression, FunctionBody body) {
     return switch (expression) {
       case Variable(Local local) ->

@@ -295,7 +295,7 @@ final class Expressions {
     out.call(Jvm.ACCESS, "set", isName ? Jvm.SET_BY_NAME : isReal ? Jvm.SET_BY_NUMBER : Jvm.SET);
   }
 
-  /** Pushes all values of an expression, in the form of a call's results. */
+  /** Pushes all values of an expression: one value as is, or any other number as an array. */
   void multiple(Expression expression) {
     switch (expression) {
       case Call call -> calls.call(call, false);

@@ -19,7 +19,10 @@ final class FunctionWriter {
     return 8 * (FRAME_WORDS + 2 * body.maxLocals);
   }
 
-  /** May be called again for the same function: with long jumps, if the short ones do not reach. */
+  /**
+   * Writes the function's bytecode. It may be called again for the same function, to use long jumps
+   * if the short ones do not reach.
+   */
   static Site[] write(CodeBuilder code, FunctionBody body, Constants constants) {
     boolean takesArray = ChunkWriter.takesArray(body);
     int parameters = body.parameters.size();

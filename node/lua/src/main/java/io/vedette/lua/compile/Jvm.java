@@ -85,7 +85,7 @@ final class Jvm {
   static final MethodTypeDesc BOX_REAL = type(DOUBLE, REAL);
   static final MethodTypeDesc LOADED = type(VOID, FUNCTION);
 
-  /** {@link LuaFunction}'s forms for 0 to 3 arguments. */
+  /** The signatures of {@link LuaFunction}'s call methods with 0 to 3 arguments. */
   static final MethodTypeDesc[] CALL = {
     type(OBJECT), type(OBJECT, OBJECT), TWO_OBJECTS, type(OBJECT, OBJECT, OBJECT, OBJECT)
   };
@@ -98,7 +98,7 @@ final class Jvm {
     type(OBJECT, CLOSURE, OBJECT, OBJECT, OBJECT)
   };
 
-  /** Bodies of functions that take an array. */
+  /** The signature of a function body that takes its arguments as an array. */
   static final MethodTypeDesc ARRAY_BODY = type(OBJECT, CLOSURE, OBJECTS);
 
   private Jvm() {}

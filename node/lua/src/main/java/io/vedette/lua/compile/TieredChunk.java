@@ -14,7 +14,7 @@ import java.util.List;
  * loading a class takes about a millisecond, which is as much as hundreds of short runs.
  */
 public final class TieredChunk extends Closure {
-  /** The work after which the next call compiles, in loop iterations. */
+  /** The amount of interpreted work, in loop iterations, after which the next call compiles. */
   private static final int COMPILE_AFTER_STEPS = 10_000;
 
   private static final int STEPS_PER_CALL = 100;

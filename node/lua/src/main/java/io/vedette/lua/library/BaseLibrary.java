@@ -22,7 +22,7 @@ final class BaseLibrary {
   private static final LuaString TO_STRING = LuaString.of("__tostring");
   private static final LuaString COUNT = LuaString.of("#");
 
-  /** As many values as C Lua lets a C function put on its stack. */
+  /** The maximum number of values that C Lua lets a C function put on its stack. */
   private static final int MAX_STACKED = 8000;
 
   private static final NextFunction NEXT = new NextFunction();
@@ -193,7 +193,7 @@ final class BaseLibrary {
     };
   }
 
-  /** Scripts can read the heap size but cannot control garbage collection. */
+  /** Returns the heap size. Scripts can read it but cannot control garbage collection. */
   private static long heapBytes() {
     Runtime runtime = Runtime.getRuntime();
     return runtime.totalMemory() - runtime.freeMemory();

@@ -6,7 +6,7 @@ import io.vedette.lua.runtime.LuaTable;
 import java.util.Locale;
 import java.util.function.IntBinaryOperator;
 
-/** The table {@code bit}: operations on 32 bits, whose results are signed. */
+/** The Lua {@code bit} library: 32-bit operations with signed results. */
 final class BitLibrary {
   /** Adding this to a double leaves the rounded integer in the low mantissa bits. */
   private static final double ROUNDING = 0x1.8p52;

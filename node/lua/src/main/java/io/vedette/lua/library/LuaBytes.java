@@ -46,7 +46,7 @@ final class LuaBytes {
     }
   }
 
-  /** One byte for each char. */
+  /** Appends text, with one byte for each char. */
   void add(String text) {
     int count = text.length();
     ensure(count);

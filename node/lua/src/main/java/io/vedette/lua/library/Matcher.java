@@ -18,7 +18,7 @@ final class Matcher {
   private final byte[] text;
   private final byte[] pattern;
 
-  /** C Lua's patterns end at their first zero byte. */
+  /** The end of the pattern. As in C Lua, a pattern ends at its first zero byte. */
   private final int patternEnd;
 
   private final int firstByte;
@@ -146,7 +146,7 @@ final class Matcher {
     return s;
   }
 
-  /** Matching is metered, because it can take as long as any loop. */
+  /** Counts one step toward the script's limits, because matching can take as long as any loop. */
   private void countStep() {
     if (++steps == STEPS_AT_ONCE) {
       steps = 0;

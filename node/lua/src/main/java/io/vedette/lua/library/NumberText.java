@@ -5,7 +5,10 @@ import java.util.Arrays;
 
 /** Parses a number at the start of a string, like C's {@code strtod}. */
 final class NumberText {
-  /** These powers and integers below 2^53 are exact, so a single division rounds correctly. */
+  /**
+   * The powers of ten. They and integers below 2^53 are exact, so a single division rounds
+   * correctly.
+   */
   private static final double[] POWERS = new double[16];
 
   static {

@@ -21,7 +21,7 @@ record Printf(String flags, int width, int precision) {
     return has('-') ? text + fill : fill + text;
   }
 
-  /** Strings end at a zero byte. */
+  /** Formats a string, which ends at its first zero byte as in C. */
   String text(String given) {
     int end = given.indexOf(0);
     String text = end < 0 ? given : given.substring(0, end);

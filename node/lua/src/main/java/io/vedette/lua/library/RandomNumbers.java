@@ -10,7 +10,7 @@ final class RandomNumbers {
     state = ((long) seed << 16 | 0x330E) & MASK;
   }
 
-  /** From 0 up to, but not including, 1. */
+  /** Returns a number from 0 (inclusive) to 1 (exclusive). */
   double next() {
     state = (state * 0x5DEECE66DL + 0xB) & MASK;
     int drawn = (int) (state >>> 17);

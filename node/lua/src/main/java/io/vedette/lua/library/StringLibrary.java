@@ -10,7 +10,10 @@ import io.vedette.lua.runtime.ScriptMemoryLimit;
 
 /** The Lua {@code string} library, which also provides the methods of strings. */
 final class StringLibrary {
-  /** Only the header of C Lua's bytecode, because bytecode cannot be loaded anyway. */
+  /**
+   * The result of {@code string.dump}: only the header of C Lua's bytecode, because bytecode cannot
+   * be loaded anyway.
+   */
   private static final LuaString BYTECODE = LuaString.of("\33LuaQ\0");
 
   private StringLibrary() {}

@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The table {@code struct}: numbers and strings in the layout that a format describes. */
+/**
+ * The Lua {@code struct} library, which packs and unpacks binary data according to a format string.
+ */
 final class StructLibrary {
   private StructLibrary() {}
 

@@ -1,6 +1,6 @@
 package io.vedette.lua.runtime;
 
-/** Reading and writing fields, with metatables. */
+/** Implements Lua's table reads and writes, honoring metatables. */
 public final class Access {
   private static final LuaString INDEX = LuaString.of("__index");
   private static final LuaString NEW_INDEX = LuaString.of("__newindex");

@@ -121,7 +121,7 @@ public final class Arithmetic {
     return power((Object) a, b);
   }
 
-  /** As in C, 1 to any power is 1, and so is -1 to an infinite power. */
+  /** Implements {@code ^}. As in C, 1 to any power is 1, and so is -1 to an infinite power. */
   public static double power(double a, double b) {
     return a == 1 || a == -1 && Double.isInfinite(b) ? 1 : Math.pow(a, b);
   }

@@ -8,7 +8,10 @@ public final class Calls {
 
   private Calls() {}
 
-  /** Wraps a non-function value, so that any error follows the evaluation of the arguments. */
+  /**
+   * Wraps a non-function value that is called, so that its {@code __call} lookup and any error come
+   * after the arguments are evaluated.
+   */
   static final class CalledValue extends LuaFunction {
     private final Object value;
 
@@ -44,7 +47,7 @@ public final class Calls {
     return LuaFunction.first(results);
   }
 
-  /** One of a call's results, from 0. */
+  /** Returns a call's result at a zero-based index. */
   public static Object result(Object results, int index) {
     if (results instanceof Object[] many) {
       return index < many.length ? many[index] : null;

@@ -47,7 +47,7 @@ public final class ChunkDebugInfo {
     return Level.of(source, site, calledLua);
   }
 
-  /** How messages name a chunk: a file's name, or the beginning of the text that was compiled. */
+  /** Returns a chunk's name for messages: a file name, or the start of its source text. */
   public static String displayName(String source) {
     if (source.startsWith("=")) {
       return source.substring(1, Math.min(source.length(), LONGEST_NAME + 1));

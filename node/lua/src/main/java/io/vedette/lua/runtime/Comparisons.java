@@ -1,6 +1,6 @@
 package io.vedette.lua.runtime;
 
-/** Equality, order and truth. */
+/** Implements Lua's equality, ordering and truth tests. */
 public final class Comparisons {
   private static final LuaString EQ = LuaString.of("__eq");
   private static final LuaString LT = LuaString.of("__lt");
@@ -30,7 +30,7 @@ public final class Comparisons {
     return a instanceof Double number && number == b;
   }
 
-  /** Without metatables. */
+  /** Compares two values for equality, ignoring metamethods. */
   public static boolean rawEqual(Object a, Object b) {
     return a instanceof LuaTable || b instanceof LuaTable ? a == b : equal(a, b);
   }

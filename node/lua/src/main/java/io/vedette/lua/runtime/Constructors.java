@@ -15,7 +15,7 @@ public final class Constructors {
     }
   }
 
-  /** The table {@code arg} of a vararg function. */
+  /** Creates the implicit {@code arg} table of a vararg function. */
   public static LuaTable arguments(Object[] varargs) {
     LuaTable table = new LuaTable(varargs.length, 1);
     for (int i = 0; i < varargs.length; i++) {

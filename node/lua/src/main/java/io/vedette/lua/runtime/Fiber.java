@@ -105,7 +105,7 @@ public final class Fiber {
     }
   }
 
-  /** Runs it on this thread until it pauses or ends. */
+  /** Runs the fiber on this thread until it pauses or ends. */
   public void run() {
     if (strand != null) {
       strand.run();

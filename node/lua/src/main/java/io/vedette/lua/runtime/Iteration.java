@@ -11,7 +11,7 @@ public final class Iteration {
   private LuaTable table;
   private int position;
 
-  /** The loop's variables. */
+  /** The current values of the loop's first two variables. */
   public Object first;
 
   public Object second;
@@ -58,7 +58,7 @@ public final class Iteration {
     return first != null;
   }
 
-  /** The third variable and those after it. */
+  /** Returns the current value of the loop's third or a later variable. */
   public Object other(int index) {
     return table == null ? Calls.result(results, index) : null;
   }
@@ -68,7 +68,7 @@ public final class Iteration {
     return step > 0 ? index <= limit : limit <= index;
   }
 
-  /** A bound of a numeric loop. */
+  /** Coerces the initial value (0), limit (1) or step (2) of a numeric loop to a number. */
   public static double bound(Object value, int which) {
     Double number = LuaNumber.of(value);
     if (number == null) {

@@ -43,7 +43,7 @@ public final class LuaError extends RuntimeException {
     return source;
   }
 
-  /** -1 outside Lua code. */
+  /** Returns the line of the error; -1 outside Lua code. */
   public int line() {
     return line;
   }

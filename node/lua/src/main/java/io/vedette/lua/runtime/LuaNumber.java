@@ -5,9 +5,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
 
-/**
- * Numbers as text and text as numbers, by the rules of C Lua ({@code %.14g} and {@code strtod}).
- */
+/** Converts between numbers and text by the rules of C Lua ({@code %.14g} and {@code strtod}). */
 public final class LuaNumber {
   /** The longest text of a number that {@link #isPlain}, with its sign. */
   public static final int LONGEST_PLAIN = 15;
@@ -182,7 +180,10 @@ public final class LuaNumber {
         : Double.parseDouble(digits + "p" + exponent);
   }
 
-  /** Java's parser, unlike C's, also accepts a type suffix. */
+  /**
+   * Whether the text is a decimal number in C's syntax. Java's parser would also accept a type
+   * suffix.
+   */
   private static boolean isDecimal(String text) {
     int at = 0;
     int digits = 0;

@@ -46,7 +46,7 @@ public final class LuaString implements Comparable<LuaString> {
         : to == from ? EMPTY : new LuaString(Arrays.copyOfRange(bytes, from, to));
   }
 
-  /** Not a copy: only for reading. */
+  /** Returns the backing array, which must not be modified. */
   public byte[] bytes() {
     return bytes;
   }
@@ -65,8 +65,8 @@ public final class LuaString implements Comparable<LuaString> {
   }
 
   /**
-   * The hash of C Lua 5.1: the order in which {@code pairs} walks a table depends on it, and with
-   * that the order of fields in replies. Of long strings it takes at most 32 bytes.
+   * Computes the same hash as C Lua 5.1, because it determines the order of {@code pairs} and
+   * therefore of fields in replies. It samples at most 32 bytes of a long string.
    */
   @Override
   public int hashCode() {

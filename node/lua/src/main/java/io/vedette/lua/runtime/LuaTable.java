@@ -110,7 +110,7 @@ public final class LuaTable extends TableNodes {
     }
   }
 
-  /** The key must be neither nil nor NaN. */
+  /** Sets a key's value. The key must be neither nil nor NaN. */
   public void set(Object key, Object value) {
     if (key instanceof Double number) {
       set(number.doubleValue(), value);
@@ -131,7 +131,8 @@ public final class LuaTable extends TableNodes {
   }
 
   /**
-   * A border, as the {@code #} operator finds it: the same one as in C Lua if there are several.
+   * Implements the {@code #} operator. If the table has holes, so that several results are valid,
+   * it returns the same one as C Lua.
    */
   public int length() {
     int size = array.length;
@@ -157,7 +158,7 @@ public final class LuaTable extends TableNodes {
     while (get(high) != null) {
       low = high;
       if (high > Integer.MAX_VALUE / 2) {
-        // Only a table made to mislead the search gets here.
+        // The doubling search would overflow, so search linearly. Only a crafted table gets here.
         int at = 1;
         while (get(at) != null) {
           at++;
@@ -202,7 +203,7 @@ public final class LuaTable extends TableNodes {
         : keyAt(position - array.length - 1);
   }
 
-  /** The key there if it is a number, else NaN. */
+  /** Returns the key at an iteration position if it is a number; otherwise NaN. */
   public double numberKeyOf(int position) {
     if (position <= array.length) {
       return position;

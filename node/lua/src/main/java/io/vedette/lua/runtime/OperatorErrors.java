@@ -18,7 +18,7 @@ final class OperatorErrors {
   static LuaError order(Object left, Object right) {
     String a = LuaType.of(left);
     String b = LuaType.of(right);
-    // C Lua compares one letter of the names.
+    // C Lua decides whether the types are equal by the third letter of their names.
     return text(
         a.charAt(2) == b.charAt(2)
             ? "attempt to compare two " + a + " values"

@@ -121,7 +121,7 @@ public final class ResourceMeter {
     host.onInterval();
   }
 
-  /** A Java function calls back into Lua. Returns what {@link #endNested} needs. */
+  /** Records that a Java function calls back into Lua. Pass the result to {@link #endNested}. */
   public long beginNested() {
     return beginNested(MAX_NESTED_CALLS);
   }
@@ -153,7 +153,7 @@ public final class ResourceMeter {
     this.stackBytes += stackBytes;
   }
 
-  /** How much more of the stack is in use than at a call of {@link #beginNested}. */
+  /** Returns how much the stack usage has grown since a call of {@link #beginNested}. */
   int stackBytesSince(long before) {
     return stackBytes - (int) before;
   }

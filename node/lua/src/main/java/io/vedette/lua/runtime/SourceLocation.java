@@ -33,7 +33,7 @@ public record SourceLocation(String source, int line) {
     return first.where == JAVA ? level(1).where : first.where;
   }
 
-  /** A level from the innermost function (0) outwards. */
+  /** Returns the stack level at this depth, where 0 is the innermost function. */
   public static Level level(int level) {
     return WALKER.walk(frames -> find(frames.iterator(), level));
   }

@@ -142,7 +142,7 @@ abstract class TableNodes {
         chain[main] = free;
         main = free;
       } else {
-        // The node there belongs to another chain: it moves, and the new key gets its place.
+        // The colliding node belongs to another chain. Move it, and give its place to the new key.
         while (chain[owner] != main) {
           owner = chain[owner];
         }

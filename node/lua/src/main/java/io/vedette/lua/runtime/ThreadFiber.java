@@ -34,7 +34,7 @@ final class ThreadFiber {
     return done;
   }
 
-  /** Runs it until it pauses or ends. */
+  /** Runs the fiber until it pauses or ends. */
   void run() {
     runner = Thread.currentThread();
     works = true;

@@ -23,7 +23,7 @@ public sealed interface Expression {
 
   record Varargs() implements Expression {}
 
-  /** A call or {@code ...} in parentheses: one value. */
+  /** A call or {@code ...} in parentheses, which truncate it to one value. */
   record Single(Expression inner) implements Expression {}
 
   record Arithmetic(Operator operator, Expression left, Expression right, int line)
@@ -35,7 +35,7 @@ public sealed interface Expression {
   /** A flattened chain such as {@code a .. b .. c}. */
   record Concatenation(List<Expression> operands, int line) implements Expression {}
 
-  /** {@code and}, {@code or}. */
+  /** A short-circuit {@code and} or {@code or}. */
   record Choice(boolean isAnd, Expression left, Expression right) implements Expression {}
 
   record Not(Expression operand) implements Expression {}
@@ -70,7 +70,7 @@ public sealed interface Expression {
     GREATER_EQUAL
   }
 
-  /** Whether it can give any number of values. */
+  /** Whether the expression can produce any number of values, like a call or {@code ...}. */
   default boolean isMultiple() {
     return this instanceof Call || this instanceof MethodCall || this instanceof Varargs;
   }

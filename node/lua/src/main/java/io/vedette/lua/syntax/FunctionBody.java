@@ -8,7 +8,7 @@ import java.util.List;
 public final class FunctionBody {
   public final FunctionBody outer;
 
-  /** 0 for the chunk. */
+  /** The line on which the function is defined; 0 for the chunk itself. */
   public final int line;
 
   /** The function's index within the chunk. */
@@ -26,7 +26,10 @@ public final class FunctionBody {
   /** The maximum number of locals in scope at once. */
   public int maxLocals;
 
-  /** The table {@code arg} of old vararg functions: nil in those that use {@code ...}. */
+  /**
+   * The implicit {@code arg} table of a Lua 5.0-style vararg function. It is nil if the function
+   * uses {@code ...}.
+   */
   public Local argumentTable;
 
   public Block block;

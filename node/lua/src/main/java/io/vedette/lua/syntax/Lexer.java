@@ -61,7 +61,7 @@ final class Lexer {
     }
   }
 
-  /** The token after the current one, which stays current. */
+  /** Returns the next token without advancing. */
   Token peek() {
     Token current = token;
     LuaString currentString = string;
@@ -250,7 +250,10 @@ final class Lexer {
     }
   }
 
-  /** Reads {@code [==} or {@code ]==}: its level if the second bracket follows, else below 0. */
+  /**
+   * Reads {@code [==} or {@code ]==}. Returns the number of equals signs if a second bracket
+   * follows; otherwise a negative number.
+   */
   private int longBracket() {
     int bracket = character;
     keep();

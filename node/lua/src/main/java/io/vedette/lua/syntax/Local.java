@@ -32,7 +32,7 @@ public final class Local {
     this.owner = owner;
   }
 
-  /** Whether it needs a cell of its own, which functions share. */
+  /** Whether the variable needs a heap cell, because closures capture it and it is reassigned. */
   public boolean isShared() {
     return captured && reassigned;
   }

@@ -46,7 +46,10 @@ final class Scopes {
     visible.subList(mark, visible.size()).clear();
   }
 
-  /** A local that is not visible yet; {@code others} are declared together with it. */
+  /**
+   * Creates a local variable that is not in scope yet. {@code others} is the number of further
+   * variables that count toward the limit on locals.
+   */
   Local create(LuaString name, int others) {
     if (visible.size() - functionStarts.getLast() + others + 1 > MAX_LOCALS) {
       throw tooMany(function(), MAX_LOCALS, "local variables");

@@ -17,13 +17,16 @@ public sealed interface Statement {
 
   record While(Expression condition, Block body, int line) implements Statement {}
 
-  /** The condition sees the body's locals. */
+  /** A {@code repeat ... until} loop. Its condition can use the body's local variables. */
   record Repeat(Block body, Expression condition, int line) implements Statement {}
 
-  /** One condition for each branch, and one branch more if there is an {@code else}. */
+  /**
+   * An {@code if} statement: one condition per branch, plus one more branch if there is an {@code
+   * else}.
+   */
   record If(List<Expression> conditions, List<Block> branches) implements Statement {}
 
-  /** The step is null if none was given. */
+  /** A numeric {@code for} loop. The step is null if none was given. */
   record NumericFor(
       Local local, Expression first, Expression limit, Expression step, Block body, int line)
       implements Statement {}

@@ -78,7 +78,7 @@ enum Token {
     this.text = text;
   }
 
-  /** A reserved word, or a name. */
+  /** Returns the token for a reserved word, or the name token for any other word. */
   static Token ofWord(String word) {
     return WORDS.getOrDefault(word, NAME);
   }
