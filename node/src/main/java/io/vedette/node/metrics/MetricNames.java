@@ -45,7 +45,7 @@ final class MetricNames {
 
   private MetricNames() {}
 
-  /** Parses a table of metric definitions; see {@code Subsystem}. */
+  /** Parses a table of metric definitions; see {@code SubsystemDescriptor} for the format. */
   static List<Entry> entries(String table) {
     return table
         .lines()
