@@ -35,7 +35,7 @@ final class ClusterSizeCommands {
     this.loop = loop;
   }
 
-  /** Answers with the values of these settings. */
+  /** Handles CONFIG GET for the named settings. */
   void get(LocalCall call, List<String> names) {
     get(call, DatabaseSize.TELL, "", names::contains);
   }

@@ -32,7 +32,7 @@ import java.util.List;
 final class CommandRouter implements CommandDispatch {
   private static final int WEB_WORD_BYTES = 6;
 
-  /** The argument of XREAD and XREADGROUP that precedes the keys. */
+  /** The XREAD and XREADGROUP keyword that precedes the keys. */
   private static final String STREAMS = "STREAMS";
 
   private final ProxyCore core;
@@ -167,7 +167,8 @@ final class CommandRouter implements CommandDispatch {
         } else if (route == Route.WAIT) {
           scatter.await(session, batch, command, spec);
         } else if (spec.isWrite() && isResharding()) {
-          // Sent separately, it could reach one shard before slots move and the other after.
+          // While slots move, run the write as one cross-shard transaction. Separate requests could
+          // reach one shard before the move and another shard after it.
           return across(session, batch, command, spec);
         } else {
           if (spec.name().equals("script|flush")) {

@@ -174,7 +174,7 @@ final class KeyShardResolver implements ShardResolver {
    * is neither, or cannot run across shards.
    */
   private CrossShardCommands joint(CommandBatch request, List<byte[]> lacked) {
-    // Skip the client ID preface, which was meant for the original shard.
+    // Skip the client ID that may precede the commands. It was meant for the original shard.
     int first = specOf(request, 0).name().equals(AS) ? 1 : 0;
     boolean isTransaction =
         request.size() > first + 1 && specOf(request, first).name().equals("multi");

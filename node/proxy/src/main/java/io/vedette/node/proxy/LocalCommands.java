@@ -144,8 +144,8 @@ final class LocalCommands {
           describeCommands(call);
       case "info" -> info.info(call);
       case "config", "acl" -> {
-        // Before the first topology, the client may have logged in with a retired password from the
-        // proxy's file.
+        // Until the first topology arrives, the client may have logged in with a password from the
+        // proxy's configuration file that the database has since replaced.
         if (core.routing().shards() == 0 && CHANGES.contains(call.spec().name())) {
           call.error(CommandErrors.NO_TOPOLOGY);
         } else if (family.equals("config")) {
@@ -244,7 +244,7 @@ final class LocalCommands {
     call.out().array(0);
   }
 
-  /** Every copy knows the same commands, so any can describe them or help with them. */
+  /** Forwards the request to one shard. Any shard will do, since all know the same commands. */
   private void describeCommands(LocalCall call) {
     if (core.routing().shards() == 0) {
       call.error(CommandErrors.NO_TOPOLOGY);

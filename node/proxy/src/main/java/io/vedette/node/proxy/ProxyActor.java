@@ -35,10 +35,12 @@ import java.util.function.Consumer;
 public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Command> {
   private static final Duration ANNOUNCE_EVERY = Duration.ofSeconds(1);
 
-  /** Short, because clients cannot be served until a topology is known. */
+  /**
+   * The interval between announcements at startup. It is short because clients cannot be served
+   * until a topology is known.
+   */
   private static final Duration ANNOUNCE_EVERY_AT_START = Duration.ofMillis(200);
 
-  /** A message to this actor. */
   public sealed interface Command {}
 
   /** A sentinel has published a topology. */
@@ -117,7 +119,8 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
     if (topology.isNone()) {
       timers.startTimerWithFixedDelay(Tick.ANNOUNCE, ANNOUNCE_EVERY);
     }
-    // In this order, the old version is still announced after a failure, and the update is resent.
+    // Update the port first. If that fails, the proxy keeps announcing the old version, so the
+    // sentinels resend the topology.
     port.onTopology(published);
     topology = published;
     config.sentinels().follow(published);
@@ -128,7 +131,10 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
     announce();
   }
 
-  /** A deleted user must not log in, so the proxy waits for the users. The topology is resent. */
+  /**
+   * Whether the first topology must be ignored because the ACL users have not arrived yet; a
+   * deleted user could otherwise log in. The sentinels resend the topology.
+   */
   private boolean isWaitingForUsers() {
     return topology.isNone() && !wire.users().hasCompared();
   }

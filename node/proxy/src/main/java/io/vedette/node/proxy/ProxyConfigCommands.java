@@ -138,7 +138,7 @@ final class ProxyConfigCommands {
       String value = pairs.get(i + 1);
       databaseDirectives.nameOf(pairs.get(i)).ifPresent(name -> shared.put(name, value));
     }
-    // A node-local setting must reach every node now.
+    // A node-local setting cannot be published for later, so it must reach every node now.
     return shared.size() * 2 < pairs.size()
         ? Optional.empty()
         : Optional.of(() -> shared.forEach(own::publishSetting));

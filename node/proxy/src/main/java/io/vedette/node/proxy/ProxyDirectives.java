@@ -47,7 +47,10 @@ public final class ProxyDirectives {
 
   static final Directive<String> PASSWORD = LoginDirectives.REQUIREPASS.immutable();
 
-  /** Off by default, because proxies of earlier releases had no protected mode. */
+  /**
+   * Whether protected mode is on. It is off by default, because proxies of earlier releases had
+   * none.
+   */
   static final Directive<Boolean> PROTECTED_MODE =
       Directive.yesNo("protected-mode", false).immutable();
 

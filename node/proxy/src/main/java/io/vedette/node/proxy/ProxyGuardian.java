@@ -47,7 +47,7 @@ public final class ProxyGuardian {
   private static final Logger LOG = LoggerFactory.getLogger("Proxy");
   private static final int RUN_ID_BYTES = 20;
 
-  /** Allows enough time at shutdown to drain the clients gradually. */
+  /** Akka's shutdown settings, which allow enough time to drain the clients gradually. */
   private static final Config END =
       ConfigFactory.parseString(
           "akka.coordinated-shutdown.phases.service-unbind.timeout = "

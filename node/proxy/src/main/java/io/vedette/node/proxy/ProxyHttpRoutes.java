@@ -76,7 +76,8 @@ final class ProxyHttpRoutes {
   void join(ControlTransport control) {
     Dashboard.register(
         routes, config.name(), DashboardQueries.to(config.sentinels(), control.queries()));
-    // A proxy that takes over keeps the address, and shares the HTTP port with a ready process.
+    // Skip the check in a takeover: the address does not change, and the HTTP port is shared with a
+    // process that is already ready.
     if (!values.get(ProxyDirectives.TAKE_OVER)) {
       reachability = control.checkReachability(config.sentinels());
     }

@@ -45,7 +45,10 @@ final class ProxyLoop implements ProxyCore.Shell {
   private static final long TICK_MS = 5;
   private static final long IDLE_CHECK_MS = 1000;
 
-  /** A socket may need three polls: one finds nothing, one signals input, one delivers it. */
+  /**
+   * The number of polls needed to read a socket's input. In the worst case, the first finds
+   * nothing, the second signals input and the third delivers it.
+   */
   private static final int READS = 3;
 
   private static final int KEEP_BATCH_BYTES = 128 * 1024;
@@ -64,7 +67,10 @@ final class ProxyLoop implements ProxyCore.Shell {
   private List<ProxyConnection> touched = new ArrayList<>();
   private List<ProxyConnection> flushing = new ArrayList<>();
 
-  /** Shared by all connections and empty between reads, as most reads hold whole commands. */
+  /**
+   * The input batch that all connections share. It is empty between reads, as most reads hold whole
+   * commands.
+   */
   private CommandBatch batch = new CommandBatch().enableLargeValues();
 
   private final Runnable flushTask = this::flush;
@@ -140,7 +146,8 @@ final class ProxyLoop implements ProxyCore.Shell {
         rules -> {
           User before = users.users().defaultUser().user();
           if (users.applyChanges(rules)) {
-            // A starting proxy has only the password of its file, which may be retired.
+            // A starting proxy knows only the password in its configuration file, which the
+            // database may have replaced.
             boolean isLoginOutdated =
                 !hasTopology && !before.rules().equals(users.users().defaultUser().user().rules());
             List.copyOf(clients).forEach(client -> client.closeIfForbidden(isLoginOutdated));
@@ -402,7 +409,7 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   @Override
   public UpstreamSocket connect(SocketOwner upstream) {
-    // With fewer shards, no node accepts multiplexed connections.
+    // Nodes accept multiplexed connections only if the database has enough shards.
     boolean mayShare =
         upstream.sharesSockets()
             && core.routing().topology().shards().size() >= MuxPorts.MIN_COPIES;

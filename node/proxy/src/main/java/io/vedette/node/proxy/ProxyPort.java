@@ -76,7 +76,7 @@ public final class ProxyPort implements AutoCloseable {
   private volatile boolean isShuttingDown;
   private volatile Topology topology = Topology.none();
 
-  /** Set before the port is visible to other threads. */
+  /** The process-wide state, which is set before the port is visible to other threads. */
   private ProxyProcessInfo processInfo;
 
   private ProxyPort(ProxyConfig config) {

@@ -61,7 +61,7 @@ final class ProxyUsers {
     outlet = others;
   }
 
-  /** Applies replicated user changes; returns whether anything changed. */
+  /** Applies ACL user changes from other processes; returns whether anything changed. */
   boolean applyChanges(Map<String, String> rules) {
     return shared.applyRemoteChanges(rules);
   }

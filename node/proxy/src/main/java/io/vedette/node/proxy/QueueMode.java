@@ -5,33 +5,39 @@ import java.util.Set;
 
 /** How the proxy queues a command between MULTI and EXEC. */
 enum QueueMode {
-  /** In the block that goes to the shards of the transaction's keys. */
+  /** Sent in the MULTI/EXEC block that goes to the shards of the transaction's keys. */
   BLOCK,
 
-  /** In the block; every shard reads for it, atomically with the rest. */
+  /** Sent in the MULTI/EXEC block, and reads every shard atomically with the other commands. */
   READS_ALL_SHARDS,
 
-  /** In the block; it changes every shard, atomically with the rest. */
+  /** Sent in the MULTI/EXEC block, and changes every shard atomically with the other commands. */
   CHANGES_ALL_SHARDS,
 
-  /** In the block if the index is valid; otherwise deferred, which yields the error. */
+  /**
+   * Sent in the MULTI/EXEC block if the database index is valid. Otherwise it is deferred, and the
+   * proxy returns the error.
+   */
   SELECT,
 
-  /** The proxy runs it after the block has succeeded. */
+  /** Run by the proxy after the shards have executed the MULTI/EXEC block. */
   DEFERRED,
 
-  /** Deferred if there are several shards; otherwise in the block. */
+  /** Deferred if there are several shards; otherwise sent in the MULTI/EXEC block. */
   DEFERRED_IF_SHARDED,
 
   /** Refused with an error that makes EXEC discard the transaction. */
   REFUSED;
 
-  /** The proxy answers these outside a transaction, but a shard gives the same reply. */
+  /**
+   * Commands that the proxy normally answers itself, but sends to a shard inside a transaction
+   * because the reply is the same.
+   */
   private static final Set<String> SAME_AT_SHARD = Set.of("ping", "echo", "time", "object|help");
 
   /**
-   * These would have to affect the commands behind them in the block, or change how replies are
-   * sent.
+   * Commands that cannot be deferred, because they affect later commands of the transaction or
+   * change how replies are sent.
    */
   private static final Set<String> NOT_DEFERRABLE =
       Set.of(
@@ -44,7 +50,7 @@ enum QueueMode {
           "client|reply",
           "client|tracking");
 
-  /** The proxy refuses these outside a transaction too. */
+  /** Commands that the proxy refuses outside a transaction too. */
   private static final Set<String> UNSUPPORTED =
       Set.of("client|no-touch", "client|pause", "client|unpause");
 
@@ -75,7 +81,7 @@ enum QueueMode {
           "function|flush",
           "function|restore" ->
           CHANGES_ALL_SHARDS;
-      // The proxy has entries of its own, even with one shard.
+      // The proxy has ACL log entries of its own to merge, even with one shard.
       case "acl|log" -> DEFERRED;
       default -> DEFERRED_IF_SHARDED;
     };

@@ -18,14 +18,17 @@ import java.util.Set;
  * master}. There is one instance per event loop.
  */
 final class ReplicaReadRouter {
-  /** Their cursors or results belong to one copy, or they record an access for eviction. */
+  /**
+   * Reads that must go to the master: their cursors or results are specific to one copy, or they
+   * record an access for eviction.
+   */
   private static final Set<String> MASTER_ONLY =
       Set.of("hscan", "sscan", "zscan", "touch", "object", "memory");
 
   private final ProxyCore core;
   private final boolean isAtomic;
 
-  /** Indexed by command ID. */
+  /** Whether a replica may serve each command, indexed by command ID. */
   private final boolean[] isPlainRead;
 
   /**

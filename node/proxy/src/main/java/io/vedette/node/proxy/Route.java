@@ -2,43 +2,45 @@ package io.vedette.node.proxy;
 
 /** Specifies where the proxy sends a command, or that it answers the command itself. */
 enum Route {
-  /** The shard of its keys. */
+  /** Sent to the shard that owns its keys. */
   ONE_SHARD,
 
   /** Any shard: the command has no keys, and all shards give the same reply. */
   ANY_SHARD,
 
-  /** The shard of its keys, provided that its BY and GET patterns stay on that shard. */
+  /**
+   * Sent to the shard that owns its keys, provided that its BY and GET patterns stay on that shard.
+   */
   SORT,
 
   /** Split by key, so that each shard gets its own keys: MGET, DEL and similar commands. */
   MANY_KEYS,
 
-  /** Every shard. */
+  /** Sent to every shard. */
   ALL_SHARDS,
 
-  /** One shard after the other, by the cursor. */
+  /** Sent to the shard that the cursor names, so that a scan visits the shards in turn. */
   SCAN,
 
-  /** The shard of the channel's slot. */
+  /** Sent to the shard that owns the channel's slot. */
   PUBLISH,
 
-  /** The proxy, which subscribes at the shards for all of its clients together. */
+  /** Handled by the proxy, which subscribes on the shards on behalf of its clients. */
   SUBSCRIBE,
 
-  /** The shards that the client wrote to. */
+  /** Sent to the shards that the client has written to. */
   WAIT,
 
-  /** The shard of its keys, where it may block. Pops may block on several shards. */
+  /** Sent to the shard that owns its keys, where it may block. Pops may block on several shards. */
   BLOCKING,
 
   /** MULTI, EXEC, DISCARD, WATCH and UNWATCH. */
   TRANSACTION,
 
-  /** The proxy itself. */
+  /** Answered by the proxy. */
   LOCAL,
 
-  /** The proxy itself, also between MULTI and EXEC. */
+  /** Answered by the proxy at once, even between MULTI and EXEC. */
   ALWAYS_LOCAL,
 
   /** Refused: it is meaningless on a proxy, or would block the shared connection. */

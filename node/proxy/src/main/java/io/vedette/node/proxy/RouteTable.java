@@ -13,7 +13,9 @@ import java.util.Set;
  * sufficient.
  */
 final class RouteTable {
-  /** Sent to all shards, although their tips lack a request or response policy. */
+  /**
+   * Commands that go to all shards although their command tips lack a request or response policy.
+   */
   private static final Set<String> GATHERED =
       Set.of(
           "acl|log",

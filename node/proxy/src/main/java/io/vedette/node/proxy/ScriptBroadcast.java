@@ -16,7 +16,10 @@ import java.util.Arrays;
  * briefly, because shards can evict scripts.
  */
 final class ScriptBroadcast {
-  /** Must be a power of two. An evicted entry only causes a repeated broadcast. */
+  /**
+   * The size of the cache of recent scripts; must be a power of two. An evicted entry only causes a
+   * repeated broadcast.
+   */
   private static final int REMEMBERED = 4096;
 
   static final long REMEMBERED_MS = 1000;
@@ -29,7 +32,7 @@ final class ScriptBroadcast {
     this.core = core;
   }
 
-  /** Clears the cache. Called when the shards' scripts are flushed. */
+  /** Clears the cache of recently sent scripts. Called when the shards' scripts are flushed. */
   void forget() {
     Arrays.fill(told, 0);
     toldSinceMs = core.nowMs();

@@ -35,7 +35,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /**
- * One event loop of the proxy without sockets: scripted shards, clients of strings, a manual clock.
+ * Runs one proxy event loop without sockets, with scripted shards, fake clients and a manual clock.
  */
 public final class ProxyHarness implements ProxyCore.Shell {
   public static final long PARK_TIMEOUT_MS = 1000;
@@ -205,7 +205,10 @@ public final class ProxyHarness implements ProxyCore.Shell {
     }
   }
 
-  /** A client's command goes to a shard, over a connection that may be new, and is answered. */
+  /**
+   * Sends a client's command, completes any new connection to the shard, and delivers the shard's
+   * replies.
+   */
   public void exchange(FakeClient client, String command, int shard, String... replies) {
     client.send(command);
     accept();
@@ -312,7 +315,10 @@ public final class ProxyHarness implements ProxyCore.Shell {
       iterate();
     }
 
-    /** What arrived since the last call, arguments joined by spaces, commands by commas. */
+    /**
+     * Returns the commands received since the last call, separated by commas, with spaces between
+     * arguments.
+     */
     public String received() {
       String text = received.toString();
       received.setLength(0);

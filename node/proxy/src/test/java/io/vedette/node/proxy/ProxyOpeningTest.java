@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Fifty clients come while the port opens, the topology arrives and the first connections to the
- * shards are made and broken: every command is answered. A failure names the round's seed; {@code
+ * Checks that every command is answered while fifty clients connect, the port opens, the topology
+ * arrives, and the first shard connections open and break. A failure names the round's seed; {@code
  * -Dproxy.openings=N} runs more rounds.
  */
 class ProxyOpeningTest {

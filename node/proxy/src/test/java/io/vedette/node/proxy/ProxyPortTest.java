@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The proxy's sockets: a real port, real connections to scripted shards. */
+/** Tests the proxy on a real port, with real connections to scripted shards. */
 @Timeout(120)
 class ProxyPortTest {
   private final List<ScriptedShard> shards = new ArrayList<>();
@@ -36,7 +36,8 @@ class ProxyPortTest {
     shards.add(new ScriptedShard());
     proxy = ProxyPorts.open(0, 1);
     proxy.onTopology(ProxyPorts.topology(shards, 1));
-    // Loops learn the topology one by one; a key of the first shard leaves the second untouched.
+    // Wait for the event loop to learn the topology. This key is on the first shard, so the second
+    // stays unused.
     try (SocketClient client = new SocketClient(proxy.port())) {
       await().until(() -> client.ask("GET bar").equals("$-1"));
     }

@@ -30,7 +30,10 @@ class ScriptBroadcastTest {
     assertThat(client.replies()).isEqualTo(":1|:1|:2");
   }
 
-  /** Each RESP version has a connection of its own: on another one the script may come too late. */
+  /**
+   * Each RESP version has its own upstream connection. The script must use the client's, or it
+   * could arrive after the client's next command.
+   */
   @Test
   void theScriptGoesAheadOfWhatItsClientAsksNext() {
     client.send("HELLO 3");

@@ -168,7 +168,7 @@ final class MultiShardPop {
   /** Whether the client is marked as blocked. */
   private boolean waits;
 
-  /** Why the wait must end; null while it may continue. */
+  /** The reason to end the wait; null while it may continue. */
   private End end;
 
   MultiShardPop(World world, int keys) {
@@ -275,7 +275,10 @@ final class MultiShardPop {
   }
 
   /**
-   * @param next the first key for which another shard has an element
+   * Pops from the shard that has reported an element.
+   *
+   * @param next the index of the first key for which another shard has an element; only earlier
+   *     keys are tried
    */
   private void take(Look from, int next) {
     state = State.TAKING;

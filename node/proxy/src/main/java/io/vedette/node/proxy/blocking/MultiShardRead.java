@@ -38,7 +38,10 @@ final class MultiShardRead {
      */
     Runnable read(int shard, int[] streams, Part part);
 
-    /** Whether a late reply may hold entries that count as delivered to the client. */
+    /**
+     * Whether the read must wait for every shard, because a late reply may hold entries that
+     * already count as delivered to the client.
+     */
     boolean needsAllReplies();
 
     /** Ends the reads that no shard has received, as if they had found nothing. */
@@ -150,7 +153,7 @@ final class MultiShardRead {
   private Runnable hurry;
   private boolean isMarkedBlocked;
 
-  /** Null while the read is in progress. */
+  /** Why the read ends; null while it is in progress. */
   private End end;
 
   private boolean isDone;

@@ -31,7 +31,10 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
 
   private final PopCommand command;
 
-  /** Shared by the whole event loop; see {@link #isSilent}. */
+  /**
+   * The shards that have missed a reply timeout, shared by the whole event loop; see {@link
+   * #isSilent}.
+   */
   private final Set<ShardState> silent;
 
   private final MultiShardPop pop;

@@ -79,7 +79,7 @@ abstract class VirtualClient implements Requester, WaitLocation {
 
   @Override
   public final void onUnblocked(PendingCommand wait) {
-    // The reply collector gets the result.
+    // Nothing to do: the request's reply collector receives the result.
   }
 
   @Override
@@ -109,7 +109,8 @@ abstract class VirtualClient implements Requester, WaitLocation {
 
   @Override
   public final void mayWaitAt(WaitLocation at) {
-    // A part has followed its slot. It reports its new location when it blocks there.
+    // A subrequest was rerouted after a slot migration. It reports its new location once it blocks
+    // there.
   }
 
   @Override

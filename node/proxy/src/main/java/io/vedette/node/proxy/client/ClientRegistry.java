@@ -62,7 +62,10 @@ public final class ClientRegistry {
     clients.put(client.id(), client);
   }
 
-  /** Frees the client's place. It stays listed until it is {@linkplain #remove removed}. */
+  /**
+   * Stops counting the client toward the client limit. It stays listed until it is {@linkplain
+   * #remove removed}.
+   */
   void onDisconnected(ProxyClientInfo client) {
     monitors.remove(client);
     count.decrementAndGet();

@@ -12,7 +12,10 @@ import java.util.Arrays;
  * Confined to one event loop.
  */
 public final class CrossShardScripts {
-  /** Must be a power of two. On a collision, the newer script replaces the older one. */
+  /**
+   * The size of the table; must be a power of two. On a collision, the newer script replaces the
+   * older one.
+   */
   private static final int REMEMBERED = 4096;
 
   /** A script is forgotten after this many consecutive calls without undeclared keys. */

@@ -25,7 +25,7 @@ final class DeferredCommands {
   private enum State {
     /** Between MULTI and EXEC. */
     QUEUEING,
-    /** The block is at the shards. */
+    /** The shards are executing the transaction's other commands. */
     AWAITING_BLOCK,
     /** The next step may start. */
     READY,
@@ -54,7 +54,7 @@ final class DeferredCommands {
   private int commands;
   private long bytes;
 
-  /** EXEC's place in the client's order of replies. */
+  /** The entry of EXEC in the client's reply order. */
   private PendingCommand place;
 
   private byte[] blockReply = {};
@@ -62,7 +62,7 @@ final class DeferredCommands {
   /** Where each element of {@link #blockReply} starts, and where the last one ends. */
   private int[] offsets = {0};
 
-  /** How many of these elements are in {@link #reply}. */
+  /** The number of elements of the block's reply that have been copied to {@link #reply}. */
   private int copied;
 
   private boolean overflowed;
@@ -156,8 +156,8 @@ final class DeferredCommands {
   }
 
   /**
-   * Replies also arrive while an upstream connection closes or the topology changes: no command may
-   * start then.
+   * Runs the next steps at the end of the loop iteration. They cannot start at once, because a
+   * reply may arrive while an upstream connection closes or the topology changes.
    */
   private void continueLater() {
     state = State.READY;
@@ -204,7 +204,10 @@ final class DeferredCommands {
     copied = position;
   }
 
-  /** Short requests such as INFO have long replies, so the size of the array needs a limit. */
+  /**
+   * Appends to the EXEC reply and limits its size, because short requests such as INFO have long
+   * replies.
+   */
   private void append(byte[] source, int from, int to) {
     overflowed |= (long) reply.size() + to - from > SessionOutput.MAX_OUTPUT_BYTES;
     if (!overflowed) {

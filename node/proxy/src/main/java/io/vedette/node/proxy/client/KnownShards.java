@@ -19,7 +19,7 @@ final class KnownShards {
   private SlotRouting routing = new SlotRouting(Topology.none());
   private ShardState[] shards = {};
 
-  /** Incremented for each shard that loses slots or is removed. */
+  /** The number of times that a shard has lost slots or was removed. */
   private int handovers;
 
   /** Removed shards that may still have commands in flight. */
@@ -106,7 +106,7 @@ final class KnownShards {
         shard.name(), shard.masterCopy().endpoint(), shard.epoch(), shard.masterIncarnation());
   }
 
-  /** The error of a command that only this shard could have answered. */
+  /** Returns the error for a command that only the removed shard could have answered. */
   static String shardRemovedError(ShardState gone) {
     return "MASTERDOWN " + gone.name() + " is no longer part of the database.";
   }

@@ -41,7 +41,7 @@ public record LocalCall(
         batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
   }
 
-  /** The number that an {@linkplain #isInteger integer} argument stands for. */
+  /** Returns the value of an {@linkplain #isInteger integer} argument. */
   public long integer(int argument) {
     return Decimal.parse(
         batch.bytes(), batch.offset(command, argument), batch.length(command, argument));

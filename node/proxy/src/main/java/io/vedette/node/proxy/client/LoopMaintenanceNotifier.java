@@ -13,7 +13,10 @@ import java.util.function.Consumer;
  * slots. Does no I/O.
  */
 public final class LoopMaintenanceNotifier implements MaintenanceNotices.Port<ProxyClientInfo> {
-  /** Shorter waits cause no notice, because they also occur while connecting. */
+  /**
+   * Commands must wait this long before clients are notified. Shorter waits also occur while
+   * connecting.
+   */
   private static final int UNNOTICED_MS = 10;
 
   private static final long NEVER = Long.MAX_VALUE;

@@ -48,7 +48,10 @@ final class MisroutedCommandRouter {
     }
   }
 
-  /** Checks the shard again: the slot may have moved while subscriptions were awaited. */
+  /**
+   * Forwards a PUBLISH after checking its shard again, because the slot may have moved while the
+   * command waited for subscriptions.
+   */
   private void sendMessage(UpstreamConnection upstream, PendingCommand misrouted, int home) {
     if (core.shardResolver().shardOf(misrouted.commands()) == home) {
       pass(upstream, misrouted, home);

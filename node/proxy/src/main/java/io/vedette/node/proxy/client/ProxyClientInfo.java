@@ -10,8 +10,8 @@ import io.vedette.store.client.TrackingReplies;
 import java.util.concurrent.Executor;
 
 /**
- * What CLIENT LIST shows of a client. Written by the client's event loop; read by any, which may
- * see slightly older values.
+ * The client state that CLIENT LIST shows. The client's event loop writes it; other loops may read
+ * slightly stale values.
  */
 public final class ProxyClientInfo extends ClientState {
   /** Closes the connection. Thread-safe. */
@@ -23,7 +23,7 @@ public final class ProxyClientInfo extends ClientState {
 
   volatile boolean gone;
 
-  /** Confined to the client's event loop. */
+  /** The client's session, which only the client's event loop may access. */
   ProxySession session;
 
   /** The CLIENT TRACKING settings; null while tracking is off. */

@@ -470,7 +470,10 @@ public final class ProxyCore implements UpstreamContext {
     scheduleTick();
   }
 
-  /** Runs outside the connection's callbacks, because closing a client changes subscriptions. */
+  /**
+   * Disconnects the subscribers that may have missed messages. It runs outside the connection's
+   * callbacks, because closing a client changes subscriptions.
+   */
   private void closeSubscribersAfterLoss() {
     if (hasMissedMessages) {
       hasMissedMessages = false;

@@ -41,7 +41,7 @@ public final class ProxySession implements SessionReads.Client {
   final SessionOutput output;
   private int db;
 
-  /** Changed only by {@link #transitionTo}. */
+  /** The lifecycle state, which only {@link #transitionTo} changes. */
   private SessionState state = SessionState.OPEN;
 
   /** Whether the client will send no more input (half-close). This can happen in any state. */
@@ -59,7 +59,7 @@ public final class ProxySession implements SessionReads.Client {
   /** The value of {@link ProxyCore#policies} when the upstream connections were chosen. */
   private int policyVersion;
 
-  /** Null while the client reads only from masters. */
+  /** The state of the client's reads from replicas; null while it reads only from masters. */
   private SessionReads reads;
 
   /** Whether a command may have reached a shard, also through an earlier proxy process. */
@@ -459,7 +459,10 @@ public final class ProxySession implements SessionReads.Client {
     unlistIfFinished();
   }
 
-  /** A blocked command is canceled, and no later command has started. */
+  /**
+   * Removes a disconnected client from CLIENT LIST once its commands can have no more effect. A
+   * blocked command counts as finished: it is canceled, and no later command has started.
+   */
   private void unlistIfFinished() {
     if (listedIn != null && !state.startsCommands() && (replies.isEmpty() || blockedCommands > 0)) {
       listedIn.remove(info);

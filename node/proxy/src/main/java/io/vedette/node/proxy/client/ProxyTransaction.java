@@ -47,19 +47,21 @@ public final class ProxyTransaction {
   /** Whether the block has a command that every shard must execute. */
   private boolean needsAllShards;
 
-  /** Whether such a command changes keys, scripts or functions. */
+  /** Whether the block has a command that changes keys, scripts or functions on every shard. */
   private boolean changesAllShards;
 
   /** Whether the block has a SELECT, which must never reach a shared connection. */
   private boolean selects;
 
-  /** What the proxy does after the block has succeeded; null if nothing. */
+  /**
+   * The queued commands that the proxy runs itself after the shards' part; null if there are none.
+   */
   private DeferredCommands deferred;
 
   private boolean writes;
   private int shard = SlotRouting.ANY_SHARD;
 
-  /** Number of commands in the block. */
+  /** The number of commands in the MULTI/EXEC block for the shards. */
   private int count;
 
   private ReplyBuffer block;
@@ -100,8 +102,8 @@ public final class ProxyTransaction {
   }
 
   /**
-   * The upstream connection for a command of this client: its own one if it watches keys of that
-   * shard.
+   * Returns the upstream connection to a shard: the client's dedicated one if it watches keys
+   * there, otherwise the shared one.
    */
   public UpstreamConnection upstreamFor(ShardState to) {
     UpstreamConnection own = watches.to(to);
@@ -294,7 +296,7 @@ public final class ProxyTransaction {
         || only != null && shard != SlotRouting.ANY_SHARD && only.shard().index() != shard;
   }
 
-  /** The shard that will execute what was queued. */
+  /** Returns the index of the shard that will execute or coordinate the queued commands. */
   private int publisher(boolean isAcross) {
     if (!isAcross) {
       return Math.max(0, shard);

@@ -25,7 +25,7 @@ public final class PublishOrder {
 
   /**
    * Whether a client may publish on a shard now. If not, its session pauses until it may. The
-   * permit covers the client's whole batch.
+   * permission lasts for the client's current batch.
    */
   public boolean mayPublish(ProxySession session, int shard) {
     if (session.input.hasPublishPermit(shard)) {
@@ -47,7 +47,7 @@ public final class PublishOrder {
     shell.scheduleFlush();
   }
 
-  /** Returns the round shared by all publishers on a shard in this loop iteration. */
+  /** Returns the group of publishers that wait for this shard in this loop iteration. */
   private Round roundOf(int shard) {
     for (Round round : beginning) {
       if (round.shard == shard) {

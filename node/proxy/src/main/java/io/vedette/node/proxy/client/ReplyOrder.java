@@ -32,7 +32,7 @@ final class ReplyOrder {
     return head == null;
   }
 
-  /** The newest command without a reply to its client, or null. */
+  /** Returns the newest command whose reply has not been sent to the client, or null. */
   PendingCommand last() {
     return tail;
   }

@@ -32,7 +32,7 @@ final class SessionInput {
 
   private boolean resumeScheduled;
 
-  /** The rest of an EXEC, to run at the end of this loop iteration, or null. */
+  /** The remaining steps of an EXEC, to run at the end of this loop iteration, or null. */
   private Runnable continuation;
 
   /** Whether the next command must wait for {@link #grantPublishPermit}. */

@@ -73,15 +73,15 @@ public final class WatchConnections {
     return List.copyOf(keys);
   }
 
-  /** Whether any of the keys may have changed unseen, so that EXEC answers null. */
+  /** Whether a watched key may have changed undetected, so that EXEC must return null. */
   boolean isBroken() {
     return broken || upstreams.values().stream().anyMatch(each -> each.watch().isBroken());
   }
 
-  /** Watches the keys of a WATCH, each at its shard. */
+  /** Handles WATCH by sending each key to its shard. */
   void watch(CommandBatch batch, int command) {
     if (upstreams.values().stream().anyMatch(each -> each.watch().isBroken())) {
-      // EXEC will answer null, whatever else is watched.
+      // EXEC will return null anyway, so there is no need to watch more keys.
       ok();
       return;
     }
@@ -147,7 +147,7 @@ public final class WatchConnections {
         });
   }
 
-  /** UNWATCH: ends watching, and answers OK. */
+  /** Handles UNWATCH. */
   void unwatch() {
     UpstreamConnection only = only();
     if (only != null && !only.watch().isBroken()) {

@@ -22,7 +22,7 @@ public final class ConfigOverlay extends Gather {
     this.own = own;
   }
 
-  /** Asks the first shard. */
+  /** Sends the CONFIG GET to the first shard. */
   public static void ask(
       ProxyCore core, ProxySession session, byte[] request, Map<String, String> own) {
     PendingCommand place = session.begin(Kind.READ, request.length);

@@ -89,7 +89,7 @@ final class DiagnosticsGathers {
       super(core, place, parts, true, Math.max(0, wanted(batch, command)));
     }
 
-    /** The timestamp is the entry's last element, an integer. */
+    /** Returns an entry's timestamp, which is its last element. */
     @Override
     long timeOf(byte[] bytes, int firstElement, int end) {
       int at = end;
@@ -100,7 +100,7 @@ final class DiagnosticsGathers {
     }
   }
 
-  /** The latest entries: SLOWLOG GET. Their ids are unique for each shard only. */
+  /** Merges SLOWLOG GET, keeping the latest entries. Entry IDs are unique only within a shard. */
   static final class Slowest extends ByTime {
     Slowest(ProxyCore core, PendingCommand place, int parts, CommandBatch batch, int command) {
       super(core, place, parts, true, maximum(wanted(batch, command)));
@@ -116,7 +116,7 @@ final class DiagnosticsGathers {
     }
   }
 
-  /** All samples of an event: LATENCY HISTORY. */
+  /** Merges LATENCY HISTORY, keeping all samples of the event. */
   static final class Samples extends ByTime {
     Samples(ProxyCore core, PendingCommand place, int parts) {
       super(core, place, parts, false, Long.MAX_VALUE);
@@ -128,7 +128,7 @@ final class DiagnosticsGathers {
     }
   }
 
-  /** Each event that any shard had, with its latest and its worst sample: LATENCY LATEST. */
+  /** Merges LATENCY LATEST: every event of any shard, with its latest and its worst sample. */
   static final class Events extends Gather {
     private record Event(long time, long latestMs, long worstMs) {
       Event and(Event other) {

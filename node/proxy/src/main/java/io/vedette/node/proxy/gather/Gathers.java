@@ -53,7 +53,7 @@ final class Gathers {
     }
   }
 
-  /** All elements of all shards' arrays, in no order: KEYS. */
+  /** Concatenates the shards' arrays, in no particular order: KEYS. */
   static final class Concatenation extends Gather {
     private final ReplyBuffer elements = new ReplyBuffer();
     private int count;
@@ -117,7 +117,7 @@ final class Gathers {
     }
   }
 
-  /** One of the shards' keys, if any has one: RANDOMKEY. */
+  /** Returns a key from one of the shards, if any has one: RANDOMKEY. */
   static final class Choice extends Gather {
     private final int preferred;
     private byte[] chosen;
@@ -166,7 +166,7 @@ final class Gathers {
 
     @Override
     void merge(int index, byte[] bytes, int from, int to) {
-      // The handshake may have shown meanwhile that the new master lacks writes.
+      // The connection's handshake may since have shown that a new master lacks the writes.
       boolean isLost = client().written().hasLost(asked[index]);
       long count = isLost ? 0 : numberOf(bytes, from);
       minimum = Math.min(minimum, count);
@@ -216,7 +216,8 @@ final class Gathers {
       long replicas = isPair ? numberOf(bytes, afterLine(bytes, second)) : 0;
       minLocally = Math.min(minLocally, locally);
       minReplicas = Math.min(minReplicas, replicas);
-      // A write that only its master has may be lost with it, however durable.
+      // Require a replica too: a write that only the master has can be lost in a failover, even if
+      // it is on disk.
       boolean enough = replicas > 0 && locally >= wantedLocally && replicas >= wantedReplicas;
       if (enough || isLost) {
         client().written().confirmed(asked[index]);

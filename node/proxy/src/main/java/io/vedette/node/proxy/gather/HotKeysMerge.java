@@ -33,7 +33,7 @@ final class HotKeysMerge extends Gather {
   @Override
   void merge(int index, byte[] bytes, int from, int to) {
     if (bytes[from] != '*') {
-      // This master was promoted after the measurement began, or there is none.
+      // No measurement was started, or this master was promoted after it began.
       return;
     }
     int at = ReplyBytes.afterLine(bytes, ReplyBytes.afterLine(bytes, from));

@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
  * common, such as the version, are kept.
  */
 public final class InfoMerge {
-  /** Flags, times, peaks, and counts of what every shard has a copy of. The maximum is reported. */
+  /**
+   * Fields that are merged by taking the maximum: flags, times, peaks, and counts of things that
+   * every shard has a copy of.
+   */
   private static final Set<String> GREATEST =
       Set.of(
           "arch_bits",

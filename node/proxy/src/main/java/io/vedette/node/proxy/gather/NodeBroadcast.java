@@ -23,7 +23,7 @@ import java.util.Optional;
 public final class NodeBroadcast {
   private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
 
-  /** Either RESP version would do, since the reply is OK or an error. */
+  /** The RESP version of the requests. Either would do, since the reply is OK or an error. */
   private static final int PROTOCOL = 2;
 
   private record Asked(String node, int shard, Endpoint copy) {

@@ -32,8 +32,9 @@ final class ScanCursor {
   private ScanCursor() {}
 
   /**
-   * Returns the migration counter stored in cursors; 0 if no slot has ever moved. Its modulus is
-   * prime, because slot handovers come in groups.
+   * Returns the migration counter stored in cursors; 0 if no slot has ever moved. The counter wraps
+   * at a prime, so that the regular groups in which handovers happen rarely bring it back to the
+   * same value.
    */
   static int note(Topology topology) {
     int others = KeyCursor.NOTES - 1;
@@ -83,7 +84,7 @@ final class ScanCursor {
     return of(shard, nextInShard, note);
   }
 
-  /** One call of SCAN: replaces the shard's cursor in its reply. */
+  /** Handles the reply to one SCAN call, and replaces the shard's cursor with the client's. */
   static final class Step extends Gather {
     private final int shard;
     private final int shards;
@@ -105,7 +106,8 @@ final class ScanCursor {
 
     @Override
     boolean isMerged(byte[] bytes, int from) {
-      // A shard that is gone had no slots left.
+      // Ignore the error if slots have moved or the shard was removed. A removed shard had no slots
+      // left to scan.
       return isOvertaken() || shard >= core().routing().shards();
     }
 

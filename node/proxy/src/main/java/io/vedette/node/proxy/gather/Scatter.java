@@ -228,7 +228,10 @@ public final class Scatter {
     return spec.has(CommandFlag.ALLOW_BUSY);
   }
 
-  /** Uses dedicated connections, because a running script blocks the shared one. */
+  /**
+   * Sends the request to each shard on a dedicated connection, because a running script blocks the
+   * shared one.
+   */
   private void sendOnDedicatedConnections(Gather gather, int protocol, byte[] request) {
     List<Shard> shards = core.routing().topology().shards();
     for (int i = 0; i < shards.size(); i++) {
@@ -272,7 +275,7 @@ public final class Scatter {
     add(session, part, shard, request);
   }
 
-  /** SCAN, which goes from shard to shard. */
+  /** Handles SCAN, which visits the shards one after another. */
   public void scan(ProxySession session, CommandBatch batch, int command) {
     long cursor;
     try {
@@ -335,7 +338,7 @@ public final class Scatter {
   private void await(
       ProxySession session, PendingCommand place, boolean durable, long[] number, long sinceMs) {
     long replicas = number[number.length - 2];
-    // Without writes of its own, a client learns how many replicas every shard has.
+    // If the client has not written, ask every shard for its replica count.
     List<ShardState> asked = new ArrayList<>();
     boolean wroteNothing = session.written().count() == 0;
     for (int shard = 0; shard < core.routing().shards(); shard++) {

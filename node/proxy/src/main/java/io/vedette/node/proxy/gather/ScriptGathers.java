@@ -36,7 +36,7 @@ final class ScriptGathers {
     }
   }
 
-  /** Which scripts every shard knows: SCRIPT EXISTS. */
+  /** Merges SCRIPT EXISTS: a script exists only if every shard has it. */
   static final class Everywhere extends Gather {
     private long[] minimum;
 

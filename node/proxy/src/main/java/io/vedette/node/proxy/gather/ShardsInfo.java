@@ -18,7 +18,10 @@ import java.util.regex.Pattern;
  * The proxy's own fields override those of the shards.
  */
 final class ShardsInfo extends Gather {
-  /** Handled separately: proxy clients must not depend on the shards' replication roles. */
+  /**
+   * The INFO section that is not merged like the others, because proxy clients must not depend on
+   * the shards' replication roles.
+   */
   private static final String REPLICATION = "Replication";
 
   private static final String REPLICAS = "connected_slaves";
@@ -59,7 +62,7 @@ final class ShardsInfo extends Gather {
   void finish(ReplyBuffer out) {
     Map<String, Map<String, Object>> all = new LinkedHashMap<>();
     merge.sections().forEach((title, fields) -> all.put(title, new LinkedHashMap<>(fields)));
-    // The masters' ports are not the proxy's.
+    // Omit the masters' ports, which do not apply to the proxy.
     all.values().forEach(fields -> fields.keySet().removeIf(name -> name.startsWith("listener")));
     Map<String, Object> streams = all.remove(REPLICATION);
     own.forEach(

@@ -25,7 +25,7 @@ public final class ReplicaPool {
   private final List<ReplicaUpstream> unflushed = new ArrayList<>();
   private Topology topology = Topology.none();
 
-  /** By shard index; null for a shard whose replicas are not in use. */
+  /** The replica connections by shard index; null for a shard whose replicas are not in use. */
   private ReplicaSet[] sets = {};
 
   private String zone = "";

@@ -61,7 +61,7 @@ final class ReplicaUpstream extends ShardConnection {
   private long lastProgressMs;
   private long laggingUntilMs = Long.MIN_VALUE;
 
-  /** Connects. The backoff must be due. */
+  /** Starts connecting. The backoff delay must have passed. */
   ReplicaUpstream(
       ReplicaPool pool,
       ShardState shard,
@@ -123,7 +123,7 @@ final class ReplicaUpstream extends ShardConnection {
       db = inDb;
       write(CommandText.of("SELECT", Integer.toString(inDb)), selectReply);
     }
-    // Another client's requirement must not hold up this read.
+    // Set this read's own required offset, so that it does not wait for another client's.
     if (offset > reachedOffset || requiredOffset > reachedOffset) {
       requiredOffset = offset;
       write(
@@ -173,7 +173,7 @@ final class ReplicaUpstream extends ShardConnection {
 
   @Override
   protected void requestFlush() {
-    // Each write schedules its own flush, and the replica set reconnects.
+    // Nothing to do: each write schedules its own flush, and ReplicaSet reconnects.
   }
 
   private void onOffset(byte[] bytes, int from) {

@@ -49,7 +49,10 @@ public final class SessionReads {
   private final Client client;
   private final int spread;
 
-  /** By shard index; null for a shard that has had no tracked command. */
+  /**
+   * The client's read state by shard index; null for a shard that it has not used for a plain
+   * command.
+   */
   private ShardReads[] shards = {};
 
   /** The shards whose masters got commands from the current batch. */
@@ -64,7 +67,10 @@ public final class SessionReads {
 
   private boolean hadUntrackedCommand;
 
-  /** While this is set, a position that a master reports may not cover the untracked command. */
+  /**
+   * While this is set, a replication position that a master reports may not include an untracked
+   * command, such as a transaction.
+   */
   private boolean mayHaveUntrackedInFlight;
 
   /**
@@ -122,7 +128,9 @@ public final class SessionReads {
     return null;
   }
 
-  /** Requests the positions behind the commands that have just been queued for masters. */
+  /**
+   * Asks each master for its replication position after the commands that were just queued for it.
+   */
   public void onBatchStarted() {
     settleLastCommand();
     for (int i = 0; i < touched.size(); i++) {
@@ -149,7 +157,10 @@ public final class SessionReads {
     }
   }
 
-  /** A client that only writes does not pay for positions. */
+  /**
+   * Asks the master for its replication position, but only if the client may read from a replica. A
+   * client that only writes is spared the extra request.
+   */
   void requestPosition(ShardReads reads) {
     if (hasRead && !mayHaveUntrackedInFlight && reads.prefersReplica()) {
       reads.requestPosition();

@@ -39,7 +39,7 @@ public final class ShardReads implements ReplyCollector {
   /** The unanswered reads, in the client's order. */
   private final ArrayDeque<Read> reads = new ArrayDeque<>(2);
 
-  /** Covers the client's commands on the master; null while the master has not reported it. */
+  /** The master's replication position after the client's commands; null until it is reported. */
   private MasterPosition position;
 
   /** Counts invalidations of {@link #position}, so that an outdated report is ignored. */
@@ -121,7 +121,8 @@ public final class ShardReads implements ReplyCollector {
       connection = best;
       return best != null;
     }
-    // Switching replicas requires the master, so stay on this one while it is unresponsive.
+    // Switching to another replica needs the master's position, so keep the current replica while
+    // the master is unresponsive.
     return !set.isMasterResponsive()
         && !connection.isClosed()
         && connection.protocol() == session.client().protocol();
@@ -148,7 +149,7 @@ public final class ShardReads implements ReplyCollector {
     version++;
   }
 
-  /** Asks the master for the position behind the commands that the client has sent to it. */
+  /** Asks the master for its replication position after the client's commands so far. */
   void requestPosition() {
     long requested = version;
     SessionReads.Client client = session.client();
@@ -221,7 +222,7 @@ public final class ShardReads implements ReplyCollector {
     if (requiredOffset == StalenessBound.UNKNOWN) {
       fallBack();
     } else if (!isWaiting) {
-      // The round trip that has passed is usually enough.
+      // Retry at once: the replica has usually caught up during the round trip.
       isWaiting = true;
       waitingSinceMs = nowMs;
       retry();
@@ -239,7 +240,7 @@ public final class ShardReads implements ReplyCollector {
     reads.forEach(this::send);
   }
 
-  /** Sends the unanswered reads to the master. The replica must owe no more replies. */
+  /** Sends the unanswered reads to the master. No reply from the replica may be outstanding. */
   void fallBack() {
     if (reads.isEmpty()) {
       return;

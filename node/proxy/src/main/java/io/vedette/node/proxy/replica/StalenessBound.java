@@ -16,7 +16,7 @@ final class StalenessBound {
   static final long MAX_SAMPLE_PERIOD_MS = 500;
   private static final int SAMPLES_PER_LIMIT = 3;
 
-  /** Applies without a configured limit, as long as the master responds. */
+  /** The staleness limit when none is configured. It applies only while the master responds. */
   private static final long DEFAULT_LIMIT_MS = SAMPLES_PER_LIMIT * MAX_SAMPLE_PERIOD_MS;
 
   private static final long MASTER_TIMEOUT_MS = 200;

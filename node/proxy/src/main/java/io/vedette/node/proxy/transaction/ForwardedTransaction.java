@@ -35,7 +35,10 @@ import java.util.List;
  * <p>Confined to one event loop.
  */
 final class ForwardedTransaction {
-  /** Less than the smallest {@code proto-max-bulk-len}. */
+  /**
+   * The size of the pieces in which commands are sent; below the smallest {@code
+   * proto-max-bulk-len}.
+   */
   private static final int CHUNK_BYTES = 512 * 1024;
 
   private static final int MAX_REDIRECTS = 3;
@@ -58,7 +61,7 @@ final class ForwardedTransaction {
   private final CommandBatch parsed;
   private final Requester requester;
 
-  /** Named keys first, then undeclared and watched ones. */
+  /** The keys of the commands: declared ones first, then undeclared and watched ones. */
   private final List<byte[]> keys;
 
   private final List<String> watchedKeys;
@@ -120,7 +123,7 @@ final class ForwardedTransaction {
         }
       }
       case BINDING_WATCHES -> {
-        // A failure shows later: the coordinator then finds the keys unwatched.
+        // Errors are ignored here: the coordinator will find that the keys are not watched.
         if (--unboundWatches == 0) {
           submit(shardOfFirstKey());
         }
@@ -259,7 +262,7 @@ final class ForwardedTransaction {
       core.crossShardScripts().recordExecution(parsed, usedUndeclaredKeys == 1);
     }
     core.answer(place, result, at, to);
-    // No shard tracks these reads, so the client must not keep them.
+    // No shard tracks undeclared keys, so the client must not cache what it has read.
     if (isCached && usedUndeclaredKeys != 0) {
       core.trackers().invalidateAll(session);
     } else if (isCached) {

@@ -87,7 +87,10 @@ final class CommandsBehindScript {
     return !pending.isOwn() && pending.client != scriptClient;
   }
 
-  /** Runs client code, so the queue must already be consistent. */
+  /**
+   * Answers the commands with the error. This runs client code, so the queue must already be
+   * consistent.
+   */
   private void reject(List<PendingCommand> commands) {
     String busy = error;
     for (PendingCommand pending : commands) {

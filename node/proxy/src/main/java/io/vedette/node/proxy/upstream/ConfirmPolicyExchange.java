@@ -41,7 +41,7 @@ final class ConfirmPolicyExchange {
 
   private final ShardState shard;
 
-  /** Null if the connection is for clients with the default policy. */
+  /** The connection's write confirmation policy; null for the default. */
   private final ConfirmPolicy policy;
 
   private int answeredCount;

@@ -90,7 +90,7 @@ final class DirectRequest implements SocketOwner {
 
   @Override
   public void onProgress() {
-    // Only one reply is expected.
+    // Nothing to do: only one reply is expected.
   }
 
   /** Applies the timeout; returns whether the request is still pending. */

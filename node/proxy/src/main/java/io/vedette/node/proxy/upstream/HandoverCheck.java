@@ -8,9 +8,11 @@ import io.vedette.protocol.resp.ProxyCommands;
  */
 final class HandoverCheck {
   private enum State {
-    /** The previous master reported no final position, or the present one lacks a part. */
+    /** The previous master reported no final position, or the current master has not reached it. */
     BROKEN,
-    /** Every handshake asks the present master about the position. */
+    /**
+     * Not verified yet. Each handshake asks the current master whether it has reached the position.
+     */
     PENDING,
     VERIFIED
   }
@@ -36,7 +38,10 @@ final class HandoverCheck {
   private Report ofPresentMaster;
   private Report ofPreviousMaster;
 
-  /** The first generations of the unbroken series of masters, and of the present master. */
+  /**
+   * The connection generations in which the current chain of lossless handovers began, and in which
+   * the current master took over.
+   */
   private long seriesGeneration;
 
   private long masterGeneration;
@@ -60,7 +65,7 @@ final class HandoverCheck {
     ofPresentMaster = null;
   }
 
-  /** Returns the report that a handshake presents to the master, or null. */
+  /** Returns the previous master's report, which the next handshake must verify; null for none. */
   Report toVerify() {
     return ofPreviousMaster;
   }

@@ -40,7 +40,7 @@ final class InDoubtCommands {
   private final UpstreamConnection upstream;
   private final WriteNumbering numbering;
 
-  /** Random; 0 until it is first needed. */
+  /** The random ID of this connection's write sequence; 0 until it is first needed. */
   private long sequenceId;
 
   private long lastGeneration;
@@ -48,7 +48,10 @@ final class InDoubtCommands {
   /** The last generation that a master has accepted. */
   private long generation;
 
-  /** Masters may have lost the generations before this one, and with them their verdicts. */
+  /**
+   * The oldest generation whose "not executed" reports can be trusted. Masters may have lost their
+   * records of earlier ones.
+   */
   private long trustedSince;
 
   private boolean hasAny;
@@ -126,10 +129,11 @@ final class InDoubtCommands {
   }
 
   /**
-   * Called before a batch is sent. Fails the commands that one master declared unexecuted if the
-   * current master may not descend from it, which weak {@code confirm-writes} policies allow.
+   * Called before a batch is sent. Fails the commands that one master reported as not executed, if
+   * the current master may lack that master's history. Weak {@code confirm-writes} policies allow
+   * this.
    *
-   * @return whether it has answered commands
+   * @return whether any command was failed
    */
   boolean failIfVerdictLost(PendingQueue queue, int sent) {
     isResumeSkipped = false;
@@ -172,12 +176,15 @@ final class InDoubtCommands {
     }
     failingSinceMs = NEVER;
     Runnable answers = giveUp(queue);
-    // The waiting commands go without numbers, so that they get the master's own errors.
+    // Send the waiting commands without numbers, so that clients get the master's own errors.
     isResumeSkipped = queue.size() > 0;
     return answers;
   }
 
-  /** With nothing in doubt, clients get {@code -NOREPLICAS} and {@code -BUSY} without delay. */
+  /**
+   * Whether to retry after this error. {@code -NOREPLICAS} and {@code -BUSY} are retried only while
+   * commands are in doubt; otherwise clients get them without delay.
+   */
   private boolean isTransient(ShardError error) {
     return error.isRetryable(false) || hasAny && error.isUnavailable();
   }
@@ -214,7 +221,7 @@ final class InDoubtCommands {
     return () -> {
       answers.forEach(Runnable::run);
       if (!answers.isEmpty()) {
-        // The keys that recovered replies show are no longer tracked.
+        // The master no longer tracks the keys that were read for the recovered replies.
         upstream.invalidateClientCaches();
       }
     };
@@ -268,7 +275,10 @@ final class InDoubtCommands {
     return null;
   }
 
-  /** The new owner of a slot may have imported a write that the former master's successor lacks. */
+  /**
+   * Whether the command's slot may have migrated across a change of master. The slot's new owner
+   * may then have imported a write that this shard's new master lacks.
+   */
   private boolean mayHaveMigrated(PendingCommand pending) {
     return hasMasterChanged
         && (pending.kind == Kind.TRANSACTION

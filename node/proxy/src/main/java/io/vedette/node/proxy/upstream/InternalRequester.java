@@ -23,7 +23,7 @@ public record InternalRequester(int protocol, UnconfirmedWrites written) impleme
 
   @Override
   public void pauseUntilAnswered() {
-    // The client on whose behalf it asks is already waiting.
+    // Nothing to do: the client for which the request is sent is already waiting.
   }
 
   @Override
@@ -43,11 +43,11 @@ public record InternalRequester(int protocol, UnconfirmedWrites written) impleme
 
   @Override
   public void onBlocked(PendingCommand wait, WaitLocation at) {
-    // The collector gets the result.
+    // Nothing to do: the request's reply collector receives the result.
   }
 
   @Override
   public void onUnblocked(PendingCommand wait) {
-    // The collector gets the result.
+    // Nothing to do: the request's reply collector receives the result.
   }
 }

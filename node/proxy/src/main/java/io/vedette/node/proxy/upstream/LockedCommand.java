@@ -61,7 +61,7 @@ final class LockedCommand {
     return refused.sinceMs + core.bufferLimit().timeoutMs() - core.nowMs();
   }
 
-  /** Without a reservation, as after a failover, the command is sent again all the same. */
+  /** Resends the command, even if the keys could not be reserved, as after a failover. */
   private void resume(boolean isReserved) {
     if (isReserved || remainingMs() > 0) {
       behind.addFirst(refused);

@@ -61,7 +61,10 @@ final class MisroutedCommands {
     isMasterHealthy = true;
   }
 
-  /** A transaction locks keys of a command, which then waits as a {@link LockedCommand}. */
+  /**
+   * Records that a transaction has locked a command's keys. The command then waits as a {@link
+   * LockedCommand}.
+   */
   void locked(PendingCommand pending, List<byte[]> keys) {
     pending.lockedKeys = keys;
     holdClient(pending);
@@ -94,7 +97,10 @@ final class MisroutedCommands {
     return queue;
   }
 
-  /** A transaction starts later than a plain command, so the client's next commands must wait. */
+  /**
+   * Whether the command is rerouted as a cross-shard transaction. That starts later than a plain
+   * command, so the client's next commands must wait.
+   */
   private boolean becomesTransaction(PendingCommand pending) {
     return !pending.isOwn()
         && pending.kind != Kind.WAIT
@@ -155,7 +161,8 @@ final class MisroutedCommands {
         core.reroute(upstream, pending);
       }
     }
-    // These can fail at once, so the lists of what waits behind them must be complete first.
+    // Handle these last. They can fail at once, so the client's later commands must already be
+    // queued behind them.
     lacking.forEach(pending -> core.reroute(upstream, pending));
     locked.forEach(LockedCommand::reserve);
   }

@@ -95,7 +95,7 @@ public final class PendingCommand {
   /** The number of replies to skip before this command's own, as of the latest send. */
   int skip;
 
-  /** Whether one of the skipped replies refused the command for now. */
+  /** Whether one of the skipped replies was a temporary refusal. */
   boolean refused;
 
   /** Undeclared keys on other shards that its scripts need; null if none are known. */
@@ -116,7 +116,10 @@ public final class PendingCommand {
    */
   public PendingCommand whole;
 
-  /** Its number while it is in flight or in doubt, otherwise 0; see {@link WriteNumbering}. */
+  /**
+   * The command's exactly-once number while it is in flight or in doubt, otherwise 0; see {@link
+   * WriteNumbering}.
+   */
   long number;
 
   /** For a read, the number of writes that its client had sent before it. */
@@ -125,7 +128,7 @@ public final class PendingCommand {
   /** Whether the command calls a script, which counts as a write but may only read. */
   public boolean callsScript;
 
-  /** Whether it was sent with the hint that it needs no record if it changes nothing. */
+  /** Whether the master was told not to record the reply if the command changes nothing. */
   boolean isRepeatable;
 
   /** The generation in which a master reported that this write was not executed; 0 for none. */
@@ -146,7 +149,7 @@ public final class PendingCommand {
   /** The number of commands that the latency sample represents. */
   private int standsFor;
 
-  /** Whether its next reply goes to the client unchanged. */
+  /** Whether the next reply for this command goes to the client unchanged. */
   boolean isPlain() {
     return skip == 0 && gather == null && (kind == Kind.READ || kind == Kind.WRITE);
   }

@@ -13,9 +13,9 @@ public abstract class ShardConnection implements SocketOwner {
   protected enum Disconnect {
     /** No handshake had been accepted on it. */
     UNUSED,
-    /** The proxy gave it up. */
+    /** The proxy stopped using the socket. */
     ABANDONED,
-    /** It failed, or the copy closed it. */
+    /** The socket failed, or the shard copy closed it. */
     LOST
   }
 
@@ -26,7 +26,7 @@ public abstract class ShardConnection implements SocketOwner {
   private UpstreamState state = UpstreamState.DISCONNECTED;
   private long stateSinceMs;
 
-  /** Null exactly when the state is {@link UpstreamState#DISCONNECTED}. */
+  /** The socket, which is null exactly when the state is {@link UpstreamState#DISCONNECTED}. */
   private UpstreamSocket socket;
 
   /** The copy and epoch of the last handshake, or null before the first one. */

@@ -55,7 +55,7 @@ public enum ShardError {
 
   private static final ShardError[] ALL = values();
 
-  /** Begins the error of an EXEC that was refused itself; the refusal follows. */
+  /** The prefix of the error for an EXEC that was itself refused. The reason follows it. */
   private static final byte[] EXEC_REFUSED = ReplyBytes.ascii("-" + UpstreamErrors.execRefused(""));
 
   private final Retry retry;

@@ -37,7 +37,9 @@ public final class ShardState {
   /** All shared connections: one per RESP version and confirmation policy in use. */
   private UpstreamConnection[] shared;
 
-  /** The most recently used comes first, so that a surplus ages at the end. */
+  /**
+   * The idle WATCH connections, most recently used first, so that surplus ones time out at the end.
+   */
   private final ArrayDeque<IdleUpstream> idleWatchUpstreams = new ArrayDeque<>();
 
   private final Set<UpstreamConnection> watchUpstreams = new LinkedHashSet<>();
@@ -103,7 +105,7 @@ public final class ShardState {
     }
     subscriptions.onMasterChanged();
     if (handovers.toVerify() != null) {
-      // Without a connection, the next handover would go unreported.
+      // Connect now, because a master reports its next handover only on an open connection.
       usual[0].connect();
     }
   }
@@ -206,7 +208,7 @@ public final class ShardState {
   }
 
   /**
-   * An upstream connection for one client that watches keys; null when too many have one.
+   * Returns a dedicated connection for a client that watches keys; null if the limit is reached.
    *
    * @param policy as for {@link #upstream(int, ConfirmPolicy)}
    */
@@ -255,7 +257,7 @@ public final class ShardState {
     return load;
   }
 
-  /** Whether commands wait because no master takes them. */
+  /** Whether commands are waiting because no master accepts them. */
   public boolean awaitsMaster() {
     for (UpstreamConnection upstream : shared) {
       if (upstream.isWaitingForMaster()) {

@@ -305,7 +305,10 @@ public final class SubscriptionConnection extends ShardConnection {
     core.flushSubscriptions();
   }
 
-  /** The backoff restarts only at the first confirmation: a shard may reject every SUBSCRIBE. */
+  /**
+   * Does not reset the backoff. Only the first confirmation does, because a shard may reject every
+   * SUBSCRIBE.
+   */
   @Override
   protected void onConnected(boolean isNewSocket) {
     if (isNewSocket) {

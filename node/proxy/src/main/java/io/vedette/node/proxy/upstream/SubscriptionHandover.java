@@ -64,7 +64,7 @@ final class SubscriptionHandover {
     endDrain();
   }
 
-  /** The same master continues in a new epoch. */
+  /** Called when the same master is reappointed in a new epoch. */
   void onReappointed(boolean isConnected) {
     boolean hasGap = isComplete && !isConnected;
     isComplete = false;

@@ -36,7 +36,7 @@ public final class UnconfirmedWrites {
     }
   }
 
-  /** A cross-shard transaction of the client has written to the shard. */
+  /** Records that a cross-shard transaction of the client has written to the shard. */
   public void addSent(ShardState shard) {
     add(shard);
     sent(shard);
@@ -62,7 +62,10 @@ public final class UnconfirmedWrites {
     return shard.index() < oldest.length && oldest[shard.index()] > CONFIRMED;
   }
 
-  /** Whether such a write went over a connection that is lost, except by a complete handover. */
+  /**
+   * Whether an unconfirmed write was sent on a connection that has since been lost. A complete
+   * handover does not count as a loss.
+   */
   public boolean hasLost(ShardState shard) {
     return hasUnconfirmed(shard)
         && oldest[shard.index()] != shard.generation

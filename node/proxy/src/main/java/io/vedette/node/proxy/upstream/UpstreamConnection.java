@@ -419,7 +419,8 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
   protected void onDisconnected(Disconnect cause) {
     if (cause == Disconnect.LOST) {
       shard.generation++;
-      // Until another master is known, the handover may have been cancelled.
+      // Trust the handover report only if a new master is known. Otherwise the handover may have
+      // been canceled.
       waits.setMasterFenced(waits.isMasterFenced() && isHandshakeOutdated());
     }
     behindScript.end();

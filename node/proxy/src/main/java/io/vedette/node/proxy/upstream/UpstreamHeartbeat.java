@@ -7,12 +7,15 @@ import io.vedette.protocol.resp.CommandText;
  * detects an unresponsive master before a write is sent to it, whose outcome would then be unknown.
  */
 public final class UpstreamHeartbeat {
-  /** A connection that answered something within this time needs no probe. */
+  /** No heartbeat is sent if the connection has received a reply within this time. */
   public static final long AFTER_MS = 50;
 
   private static final long LONGEST_MS = 500;
 
-  /** The interval grows with idle time, since rare commands rarely hit an undetected failure. */
+  /**
+   * The heartbeat interval is the idle time divided by this number. It may grow, since rare
+   * commands rarely hit an undetected failure.
+   */
   private static final int PROBES_BETWEEN_COMMANDS = 20;
 
   static final byte[] PING = CommandText.of("PING");

@@ -8,6 +8,9 @@ public interface WaitLocation {
   /** Cancels a command that may not have blocked yet, because its client's input has ended. */
   void endWait(long id);
 
-  /** Upstream connections use {@link ShardState#cancelClientWaits} instead of this callback. */
+  /**
+   * Called when the client disconnects. Upstream connections use {@link
+   * ShardState#cancelClientWaits} instead.
+   */
   default void onClientDisconnected() {}
 }

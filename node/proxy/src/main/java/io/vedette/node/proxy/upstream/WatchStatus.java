@@ -14,7 +14,9 @@ public final class WatchStatus {
     isAcknowledged |= isAccepted;
   }
 
-  /** A WATCH that the master has not acknowledged is sent again, so it is not lost. */
+  /**
+   * Marks acknowledged watches as broken. An unacknowledged WATCH is sent again, so it is not lost.
+   */
   void onSocketLost() {
     isBroken |= isAcknowledged;
   }

@@ -66,7 +66,10 @@ final class WriteNumbering {
     return isMarked;
   }
 
-  /** The master repeats the setting in each handshake if it is on. */
+  /**
+   * Turns numbering off until the master enables it, which it does in each handshake if the setting
+   * is on.
+   */
   void onHandshake() {
     isEnabled = false;
   }
@@ -106,7 +109,10 @@ final class WriteNumbering {
     return false;
   }
 
-  /** Whether sending must wait, because a write could overtake a read that leaves no record. */
+  /**
+   * Whether sending must wait for the reply to a read that the master does not record. If the read
+   * had to be repeated, it could see a later write.
+   */
   boolean awaitsRead(PendingQueue queue, int sent) {
     if (isActive()) {
       for (int i = 0; i < sent; i++) {
@@ -130,8 +136,9 @@ final class WriteNumbering {
   }
 
   /**
-   * Returns the index at which the next batch ends. A write without a number waits for the replies
-   * to its client's earlier commands: it leaves no record, so they could be repeated after it.
+   * Returns the index at which the next batch ends. A write that is too large to be numbered waits
+   * for the replies to its client's earlier commands. The master keeps no record of it, so those
+   * commands could otherwise be repeated after it.
    */
   int batchEnd(PendingQueue queue, int sent) {
     if (isActive()) {

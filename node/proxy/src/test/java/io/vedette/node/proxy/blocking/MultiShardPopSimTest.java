@@ -145,7 +145,9 @@ class MultiShardPopSimTest {
     }
   }
 
-  /** Offers what is left of a key, as {@code Offers} of the shard does. */
+  /**
+   * Offers a key's remaining elements to waiting clients, as {@code Offers} does on a real shard.
+   */
   private void serve(int key) {
     long offered = waiting.stream().filter(each -> each.offered == key).count();
     for (Waiting each : List.copyOf(waiting)) {

@@ -55,7 +55,7 @@ class WatchPoolTest {
     assertThat(proxy.links).allMatch(link -> link.closed);
   }
 
-  /** Begins a transaction on a connection beside several idle ones. */
+  /** Starts a transaction on a WATCH connection while several others are idle. */
   private ProxyHarness.FakeLink transaction(String command) {
     List<ProxyHarness.FakeClient> others = new ArrayList<>();
     for (int i = 0; i < 16; i++) {
