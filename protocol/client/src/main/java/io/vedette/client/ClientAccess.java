@@ -25,7 +25,9 @@ public record ClientAccess(List<Login> logins, Optional<SSLSocketFactory> encryp
     logins = List.copyOf(logins);
   }
 
-  /** The password of the user {@code default}; empty: none. */
+  /**
+   * Returns access with a password for the user {@code default}; an empty password means no login.
+   */
   public static ClientAccess password(String password) {
     return password.isEmpty()
         ? OPEN

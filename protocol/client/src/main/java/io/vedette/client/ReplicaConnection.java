@@ -66,7 +66,10 @@ public final class ReplicaConnection implements Closeable {
     client.flush();
   }
 
-  /** Like {@link #requestSnapshot}, for a master that is paused for a cut at this Unix time. */
+  /**
+   * Like {@link #requestSnapshot}, for a consistent backup: the master has paused its writes for
+   * the cut at this Unix time.
+   */
   public void requestSnapshotAtCut(long timeMs) throws IOException {
     client.send("REPLCONF", Replconf.CUT_OPTION, Long.toString(timeMs));
     requestSnapshot();
@@ -108,7 +111,10 @@ public final class ReplicaConnection implements Closeable {
     return ask(replicationId, reachedBytes + 1);
   }
 
-  /** A server may reject any of these options; replication works without them. */
+  /**
+   * Sends the replica's REPLCONF options. A server may reject any of them; replication works
+   * without them.
+   */
   private void introduce() throws IOException {
     client.call("REPLCONF", "ip-address", ANNOUNCED_HOST);
     client.call("REPLCONF", "capa", "eof", "capa", "psync2");

@@ -254,7 +254,10 @@ public final class RespClient implements Closeable {
     }
   }
 
-  /** A missing client certificate is detected only when the first reply is read. */
+  /**
+   * Adds an explanation to a failure before the first reply, which is when a missing client
+   * certificate shows.
+   */
   private IOException explained(IOException failure) {
     return socket instanceof SSLSocket && (!hasAnswered || failure instanceof SSLException)
         ? ConnectionFailure.beforeFirstAnswer(failure)

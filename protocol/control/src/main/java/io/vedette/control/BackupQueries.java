@@ -26,10 +26,13 @@ public final class BackupQueries {
   /** Takes names and values, and returns {@code OK} or an error reply. */
   public static final String SET = "backup-config-set";
 
-  /** Returns a sentinel's part in the backup job. */
+  /** Returns the status of the backup job as one sentinel sees it. */
   public static final String STATUS = "backup-status";
 
-  /** The destination receives all data and password hashes, and sentinels write files to it. */
+  /**
+   * The error for a user with limited permissions. All are required because the backup destination
+   * receives all data and password hashes, and sentinels write files to it.
+   */
   public static final String NO_PERMISSION =
       "NOPERM changing the backup-* settings requires a user with all permissions";
 

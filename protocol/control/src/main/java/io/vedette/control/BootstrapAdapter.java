@@ -11,7 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Builds actor system setups that load only the Akka modules they need. */
 public final class BootstrapAdapter {
-  /** Defaults are parsed once per class loader, so reuse speeds up repeated starts in tests. */
+  /**
+   * The class loaders by library list. Defaults are parsed once per class loader, so reuse speeds
+   * up repeated starts in tests.
+   */
   private static final Map<List<Class<?>>, ClassLoader> CHOICES = new ConcurrentHashMap<>();
 
   private static final Config TIMERS =

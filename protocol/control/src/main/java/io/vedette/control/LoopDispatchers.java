@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
- * Makes a dispatcher of each event loop: an actor on dispatcher {@link #name(int)} runs on the
- * thread of loop {@code i}, so that it may touch the channels of that loop without a hop.
+ * Creates an Akka dispatcher for each event loop: an actor on dispatcher {@link #name(int)} runs on
+ * the thread of loop {@code i}, so that it may use that loop's channels without switching threads.
  *
- * <p>Handed to the actor system as a {@link Setup}, from where {@link
+ * <p>The instance is passed to the actor system as a {@link Setup}, from which {@link
  * EventLoopExecutorConfigurator} takes the loops; {@link #config()} is the matching configuration.
  */
 public final class LoopDispatchers extends Setup {

@@ -94,7 +94,7 @@ final class MemberSystemAdapter {
     }
   }
 
-  /** Returns Akka's ID for this stay in the membership. */
+  /** Returns Akka's ID for this member. It changes each time the process joins. */
   long uid() {
     return cluster.selfMember().uniqueAddress().longUid();
   }

@@ -38,7 +38,6 @@ final class MembershipActor extends AbstractOnMessageBehavior<MembershipActor.Co
   private static final Duration FAST_GOSSIP_INTERVAL = Duration.ofSeconds(1);
   private static final int FAST_GOSSIP_ROUNDS = 10;
 
-  /** A message that this actor accepts. */
   sealed interface Command {}
 
   /**
@@ -122,7 +121,7 @@ final class MembershipActor extends AbstractOnMessageBehavior<MembershipActor.Co
       default -> {}
     }
     switch (event) {
-      case MemberDowned _ -> {} // Its removal follows.
+      case MemberDowned _ -> {} // A removal event follows.
       case MemberEvent changed -> publish(changed.member());
       case ReachabilityEvent changed -> publish(changed.member());
       default -> {} // Gossip progress and leader changes.

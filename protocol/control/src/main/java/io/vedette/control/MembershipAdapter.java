@@ -44,7 +44,10 @@ public final class MembershipAdapter {
   /** The query by which a sentinel asks a process to join without waiting for an idle CPU. */
   private static final String INVITATION = "membership invitation";
 
-  /** {@link DeferredStart} is polled at random intervals, so that processes start one by one. */
+  /**
+   * The shortest interval between polls of {@link DeferredStart}. The intervals are random, so that
+   * processes start one by one.
+   */
   private static final int MIN_START_POLL_MS = 2_000;
 
   private static final int MAX_START_POLL_MS = 6_000;
@@ -64,7 +67,7 @@ public final class MembershipAdapter {
 
   private volatile Consumer<MembershipEvent> subscriber = _ -> {};
 
-  /** Empty before the start and between two attempts to join. */
+  /** The membership's actor system; empty before the start and between two attempts to join. */
   private volatile Optional<MemberSystemAdapter> system = Optional.empty();
 
   // Confined to the membership thread.
@@ -129,7 +132,10 @@ public final class MembershipAdapter {
     system.ifPresent(member -> member.downWhenUnreachable(control));
   }
 
-  /** Processes with and without TLS cannot form one cluster, so they use different queries. */
+  /**
+   * Returns the subject of the membership query. It differs with and without TLS, because such
+   * processes cannot form one cluster.
+   */
   private String subject() {
     return wire.tls().isPresent() ? "membership by TLS" : "membership";
   }
@@ -242,7 +248,8 @@ public final class MembershipAdapter {
     }
     wasMember = isMember;
     if (isMember && plan.isLeading(answers) && member.hasPendingChange()) {
-      // Unreachable members block the change. One that is still running rejoins later.
+      // Unreachable members block joins and removals, so down them. One that is still running
+      // rejoins later.
       member.unreachable().stream()
           .filter(control -> !wire.openPeers().contains(control))
           .forEach(member::downWhenUnreachable);

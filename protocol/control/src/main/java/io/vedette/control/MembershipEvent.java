@@ -7,7 +7,7 @@ public sealed interface MembershipEvent {
   /**
    * A process has entered a state.
    *
-   * @param uid Akka's ID for one stay in the membership; a process that rejoins gets a new one
+   * @param uid Akka's ID for the member; a process that rejoins gets a new one
    * @param release empty if the process announced its shutdown before it had joined
    */
   record Changed(

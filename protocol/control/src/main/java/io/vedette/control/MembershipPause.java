@@ -6,10 +6,16 @@ package io.vedette.control;
  * Thread-safe; times are milliseconds on one monotonic clock.
  */
 final class MembershipPause {
-  /** Longer than a failover after a crash, and shorter than Akka's connection timeout. */
+  /**
+   * The duration of a pause: longer than a failover after a crash, and shorter than Akka's
+   * connection timeout.
+   */
   static final int PAUSE_MS = 750;
 
-  /** Limits the pauses, so that connections that keep breaking cannot stop the membership. */
+  /**
+   * The minimum interval between pauses, so that connections that keep breaking cannot stop the
+   * membership.
+   */
   static final int MIN_INTERVAL_MS = 3_000;
 
   private volatile long startMs = Long.MIN_VALUE / 2;

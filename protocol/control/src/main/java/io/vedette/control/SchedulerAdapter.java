@@ -33,7 +33,7 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
   private final long tickNs;
   private final ScheduledThreadPoolExecutor clock;
 
-  /** Akka stops idle dispatchers with timers, which must also fire at shutdown. */
+  /** The timers that also fire at shutdown, because Akka uses them to stop idle dispatchers. */
   private final Set<Timer> fireOnClose = ConcurrentHashMap.newKeySet();
 
   public SchedulerAdapter(Config config, LoggingAdapter unused, ThreadFactory threads) {
@@ -87,7 +87,7 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
     private final Runnable task;
     private final ExecutionContext executor;
 
-    /** 0 for a one-shot timer. */
+    /** The repeat interval; 0 for a one-shot timer. */
     private final long intervalNs;
 
     private final AtomicReference<State> state = new AtomicReference<>(State.SET);

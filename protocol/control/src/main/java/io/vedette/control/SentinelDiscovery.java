@@ -41,7 +41,7 @@ public final class SentinelDiscovery {
   private static final Logger LOG = LoggerFactory.getLogger("Membership");
   private static final String FILE = "sentinels";
 
-  /** Allows for members that are still starting. */
+  /** How long to wait for a member to answer. It allows for members that are still starting. */
   private static final long WAIT_TIMEOUT_MS = 20_000;
 
   private static final long PAUSE_MS = 500;

@@ -19,7 +19,7 @@ final class WebClients {
   private final WebRoutes routes;
   private final WebAuthenticator guard;
 
-  /** Ordered by the time of the last request. */
+  /** The open connections, ordered by the time of their last request. */
   private final Map<WebConnection, Channel> channels = new LinkedHashMap<>();
 
   WebClients(WebRoutes routes, WebAuthenticator guard) {

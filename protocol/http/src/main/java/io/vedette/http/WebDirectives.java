@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The directives of the HTTP port, shared by all kinds of process. */
 public final class WebDirectives {
-  /** 0 disables the HTTP port. */
+  /** The HTTP port; 0 disables it. */
   public static final Directive<Integer> PORT =
       Directive.integer("http-port", 0, 0, 65_535).immutable();
 

@@ -36,7 +36,7 @@ public final class WebRoutes {
     return this;
   }
 
-  /** Null if there is none. */
+  /** Returns the route for a path; null if there is none. */
   Subject find(String path) {
     return byPath.get(path);
   }

@@ -14,7 +14,7 @@ public final class PageMemory {
   /** The free memory that is retained for reuse, which is cheaper than new system memory. */
   private static final long KEPT_BYTES = 8L << 20;
 
-  /** The used size divided by this is retained in addition. */
+  /** In addition, free memory up to the used size divided by this number is retained. */
   private static final int KEPT_DIVISOR = 16;
 
   /** Growth below this size is not reported for heap sizing. */

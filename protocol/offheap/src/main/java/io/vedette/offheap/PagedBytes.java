@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * during the read.
  */
 public final class PagedBytes {
-  /** Shorter values are better off on the heap. */
+  /** The minimum size of an off-heap value. Shorter values are cheaper on the heap. */
   public static final int MIN_BYTES = 64 * 1024;
 
   /** Extra capacity for the bytes that a socket read returns after the value. */
@@ -83,7 +83,7 @@ public final class PagedBytes {
 
   // ---- filling
 
-  /** How many bytes are still to come. */
+  /** Returns the number of bytes that have not arrived yet. */
   public int missing() {
     return (int) Math.max(0, length - filled);
   }
@@ -116,7 +116,7 @@ public final class PagedBytes {
     filled += bytes;
   }
 
-  /** Appends bytes; no more than are missing. */
+  /** Appends bytes, whose count must not exceed the missing bytes. */
   public void fill(byte[] source, int offset, int count) {
     int done = 0;
     while (done < count) {
@@ -128,7 +128,7 @@ public final class PagedBytes {
     }
   }
 
-  /** Appends what a buffer holds; no more than is missing. */
+  /** Appends the buffer's content, which must not exceed the missing bytes. */
   public void fill(ByteBuffer source) {
     while (source.hasRemaining()) {
       ByteBuffer writeBuffer = writeBuffer();

@@ -168,7 +168,10 @@ final class AofManifestText {
         increments.isEmpty() ? newestReplaced() : increments.getLast().sequence());
   }
 
-  /** No new file may take the name of one that is still to be deleted. */
+  /**
+   * Returns the highest sequence number of a replaced incremental file. A new file must not reuse
+   * the name of one that is still to be deleted.
+   */
   private long newestReplaced() {
     return history.stream().mapToLong(AofFile::sequence).max().orElse(0);
   }

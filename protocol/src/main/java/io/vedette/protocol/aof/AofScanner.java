@@ -324,9 +324,9 @@ public final class AofScanner {
   }
 
   /**
-   * A bit flip in a length can make whole blocks look like one incomplete argument. A checksum line
-   * after the last valid block then indicates corruption, not a torn write. This is checked only at
-   * the end, because a complete value may contain any bytes.
+   * Checks for a checksum line after the last valid block, which indicates corruption rather than a
+   * torn write: a bit flip in a length can make whole blocks look like one incomplete argument.
+   * This is checked only at the end, because a complete value may contain any bytes.
    */
   private void checkForSkippedBlocks() {
     if (form == Form.CHECKSUMMED && damage == null && !stopped) {
@@ -338,7 +338,10 @@ public final class AofScanner {
     }
   }
 
-  /** A crash leaves at most one block without a checksum, and blocks are rarely this large. */
+  /**
+   * Treats a very long tail without a checksum as corruption. A crash leaves at most one such
+   * block, and blocks are rarely this large.
+   */
   private void checkTailLength() {
     boolean isLong = base + at - closedAt > MAX_OPEN_BLOCK_BYTES;
     if (form == Form.CHECKSUMMED && damage == null && unitsSinceClosed > 1 && isLong) {

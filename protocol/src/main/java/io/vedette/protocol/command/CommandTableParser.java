@@ -110,7 +110,7 @@ final class CommandTableParser {
     List<KeySpec> keys = new ArrayList<>();
     for (String part : NOTHING.equals(column) ? List.<String>of() : split(column, "; ")) {
       KeySpec spec = keySpec(part);
-      // The plain triple (first, last, step) of COMMAND covers all keys only without gaps.
+      // COMMAND's (first, last, step) triple can describe the keys only if they have no gaps.
       if (!keys.isEmpty()
           && keys.getLast().place() instanceof KeyPosition.Range before
           && spec.place() instanceof KeyPosition.Range range

@@ -97,7 +97,10 @@ public sealed interface KeyPosition {
     }
   }
 
-  /** Keys that no argument names: their names come from data. {@code COMMAND} calls it unknown. */
+  /**
+   * Keys whose names come from the data instead of the arguments. {@code COMMAND} reports their
+   * position as unknown.
+   */
   record FromData() implements KeyPosition {
     @Override
     public int[] in(CommandBatch batch, int command, int base) {

@@ -32,7 +32,7 @@ public sealed interface PayloadHeader {
         }
       }
     } catch (NumberFormatException _) {
-      // Falls through to the refusal below.
+      // Reported as malformed below.
     }
     return new Malformed("Bad protocol from MASTER, no payload announced: " + line);
   }

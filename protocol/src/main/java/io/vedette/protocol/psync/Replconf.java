@@ -48,7 +48,10 @@ public sealed interface Replconf {
   /** {@code vedette-slots}: the peer is not a replica, and requests only these slots. */
   record Slots(SlotSet slots) implements Replconf {}
 
-  /** {@code vedette-cut}: the snapshot is for the cut at this Unix time, and cannot wait. */
+  /**
+   * {@code vedette-cut}: the snapshot is for a consistent backup at this Unix time, and must start
+   * at once.
+   */
   record AtCut(long timeMs) implements Replconf {}
 
   /** {@code vedette-history}: the replica's replication histories and their end offsets. */
@@ -63,7 +66,10 @@ public sealed interface Replconf {
    */
   String EPOCH_OPTION = "vedette-epoch";
 
-  /** The capability to keep the locks and commit records of data format 4. */
+  /**
+   * The capability of a replica that can store cross-shard transaction locks and commit records
+   * (data format 4).
+   */
   String TRANSACTIONS = "vedette-transactions";
 
   /** The capability to acknowledge each piece of the stream after {@code GETACK EACH}. */

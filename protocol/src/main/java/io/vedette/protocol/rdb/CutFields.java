@@ -1,6 +1,9 @@
 package io.vedette.protocol.rdb;
 
-/** The auxiliary fields of a snapshot that was taken at a consistent cut. Redis ignores them. */
+/**
+ * The auxiliary fields of a snapshot that was taken at a cut, the point in time that all shards of
+ * a backup share. Redis ignores them.
+ */
 public final class CutFields {
   /** The Unix time of the cut in milliseconds. The other names begin with this one. */
   public static final String TIME = "vedette-cut";
@@ -14,7 +17,10 @@ public final class CutFields {
   /** The IDs of the transactions that this shard had committed as coordinator, one per line. */
   public static final String COMMITS = TIME + "-commits";
 
-  /** The key that exists in database 0 while a restore is unfinished. A cut reports it. */
+  /**
+   * The key that exists in database 0 while a restore is unfinished. A master reports its presence
+   * when a backup is taken.
+   */
   public static final String RESTORE_MARKER = "vedette:restore";
 
   private CutFields() {}

@@ -10,7 +10,10 @@ import java.util.Arrays;
  * byte the distance back minus one. Not thread safe: the table of seen triples is reused.
  */
 final class Lzf {
-  /** Short strings use fewer hash bits, because clearing the table takes time. */
+  /**
+   * The maximum size of the hash table, in bits. Short strings use fewer, because clearing the
+   * table takes time.
+   */
   private static final int MAX_HASH_BITS = 14;
 
   private static final int MIN_HASH_BITS = 7;

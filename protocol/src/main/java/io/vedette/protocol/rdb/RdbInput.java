@@ -33,7 +33,10 @@ public final class RdbInput {
   private int itemStart;
   private long neededBytes;
 
-  /** A set, because an item is read again after an underflow. */
+  /**
+   * The parts of the current entry that are not kept. It is a set because an item is read again
+   * after an underflow.
+   */
   private final Set<String> skipped = new LinkedHashSet<>();
 
   RdbInput() {

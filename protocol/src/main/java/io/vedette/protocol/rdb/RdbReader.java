@@ -20,7 +20,7 @@ public final class RdbReader {
   private final Slice key = new Slice();
   private final Slice value = new Slice();
 
-  /** Null unless the visitor wants payloads. */
+  /** Captures each value's serialized bytes; null unless the visitor wants payloads. */
   private final ValueBytes valueBytes;
 
   private int version;

@@ -12,10 +12,13 @@ import java.nio.charset.StandardCharsets;
  * the call. Confined to one thread at a time.
  */
 public final class RdbWriter {
-  /** Shorter strings do not benefit from compression. */
+  /** The minimum length of a compressed string. Shorter ones do not benefit from compression. */
   private static final int SHORTEST_COMPRESSED_BYTES = 21;
 
-  /** Compressing longer strings would double their memory and block the thread for too long. */
+  /**
+   * The maximum length of a compressed string. Compressing longer ones would double their memory
+   * and block the thread for too long.
+   */
   static final int LONGEST_COMPRESSED_BYTES = 16 << 20;
 
   /** The longest text of a 32-bit integer. */

@@ -26,7 +26,6 @@ public final class Slice {
     return length;
   }
 
-  /** A copy of the bytes. */
   public byte[] toByteArray() {
     byte[] copy = new byte[length];
     System.arraycopy(bytes, offset, copy, 0, length);

@@ -50,7 +50,8 @@ public record ReadSettings(
         database.word(),
         Long.toString(maxStalenessMs),
         Boolean.toString(confirmsReads),
-        // Proxies of earlier releases do not know in-sync. Both allow the same replica reads.
+        // Proxies of earlier releases do not know in-sync, so send majority, which allows the same
+        // replica reads.
         (confirmPolicy == ConfirmPolicy.IN_SYNC ? ConfirmPolicy.MAJORITY : confirmPolicy).word(),
         String.join(" ", USERS_TYPE.format(users)));
   }
@@ -68,8 +69,9 @@ public record ReadSettings(
   }
 
   /**
-   * Returns whether a client may see everything that a replica has. With {@code confirm-reads}, it
-   * may only if a write is confirmed once the master and one replica have it in memory.
+   * Returns whether a client may read from replicas. With {@code confirm-reads}, reads must not see
+   * unconfirmed writes, so the policy must count a write as confirmed once the master and any one
+   * replica have it in memory.
    *
    * @param clientPolicy the policy of the connection or its user; null for none
    */

@@ -28,7 +28,10 @@ public final class ReplyBuffer {
   private static final int INITIAL_BYTES = 16 * 1024;
   private static final int KEEP_BYTES = 256 * 1024;
 
-  /** The capacity that a limited buffer keeps when cleared. There are few, and they are reused. */
+  /**
+   * The capacity that a limited buffer keeps when cleared. It can be large, because such buffers
+   * are few and are reused.
+   */
   private static final int KEEP_LIMITED_BYTES = 4 * 1024 * 1024;
 
   private static final byte[] OK = ascii("+OK\r\n");

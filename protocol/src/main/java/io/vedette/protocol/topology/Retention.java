@@ -1,8 +1,8 @@
 package io.vedette.protocol.topology;
 
 /**
- * What a shard is expected to keep, from least to most. It decides how long an election waits for
- * an absent copy.
+ * How durable a shard's data is expected to be, from least to most. It decides how long an election
+ * waits for an absent copy.
  */
 public enum Retention {
   /** No copy has files, and no client has waited for replicas. */

@@ -45,7 +45,10 @@ public record SentinelGroup(
     return members.isEmpty();
   }
 
-  /** Returns whether the other group comes from a release that has dropped these changed voters. */
+  /**
+   * Returns whether the other topology has lost this group although its voters have changed. That
+   * happens when it comes from a release that does not know sentinel groups.
+   */
   public boolean isDroppedBy(SentinelGroup other) {
     return changes > 0 && other.isNone();
   }
@@ -66,7 +69,7 @@ public record SentinelGroup(
         .toList();
   }
 
-  /** Returns whether a process that has this committed topology knows these voters. */
+  /** Returns whether a process with this committed topology version knows the current voters. */
   public boolean isKnownAt(TopologyVersion known) {
     return known.isNewerThan(changedAfter);
   }

@@ -25,10 +25,13 @@ import java.util.TreeSet;
  * @param outOfSync the members that are excluded, or that the change in progress excludes
  */
 public record Voters(Map<String, Long> current, Set<String> next, Set<String> outOfSync) {
-  /** No process is recorded, as in a new shard or in a topology of an earlier release. */
+  /**
+   * The incarnation when no process is recorded, as in a new shard or in a topology of an earlier
+   * release.
+   */
   public static final long ANY_PROCESS = 0;
 
-  /** The copy must catch up with the master before an election counts it. */
+  /** The incarnation of a copy that must catch up with the master before an election counts it. */
   public static final long NO_PROCESS = -1;
 
   public Voters {

@@ -128,7 +128,7 @@ public record BindAddress(String host, boolean optional) {
       }
       return true;
     } catch (IOException e) {
-      return false; // Binding fails too, with a clearer error.
+      return false; // The host is unknown. Binding will fail with a clearer error.
     }
   }
 }

@@ -34,7 +34,7 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
   private boolean hasInputEnded;
   private boolean discardsOutput;
 
-  /** Null until the connection is active. */
+  /** The channel; null until the connection is active. */
   protected Channel channel;
 
   protected ClientChannelHandler(Logger log) {

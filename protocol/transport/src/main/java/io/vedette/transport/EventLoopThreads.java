@@ -48,7 +48,9 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
   }
 
   private static final class Loop extends SingleThreadIoEventLoop {
-    /** Limits how long a chain of tasks can delay socket I/O. */
+    /**
+     * The time limit for running tasks, so that a chain of tasks cannot delay socket I/O for long.
+     */
     private static final long TASKS_NS = 100_000_000;
 
     private final LoopTimer timer = new LoopTimer(this);
@@ -65,8 +67,8 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     }
 
     /**
-     * Netty closes the sockets between handling I/O and running tasks. A shutdown requested after
-     * that point needs one more iteration, or the sockets would stay open.
+     * Delays the shutdown by one iteration. Netty closes the sockets between handling I/O and
+     * running tasks, so a shutdown requested after that point would leave them open.
      */
     @Override
     protected boolean confirmShutdown() {
@@ -93,7 +95,7 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     }
 
     private int readAfterPause(long pauseNs) {
-      // With io_uring, the replies are sent only now.
+      // Poll once before pausing, because io_uring sends the queued replies only then.
       isPolling = true;
       int done = super.runIo();
       isPolling = false;

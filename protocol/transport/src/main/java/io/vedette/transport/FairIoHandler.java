@@ -47,7 +47,10 @@ final class FairIoHandler implements IoHandler {
     return sockets.register(new Counted(socket));
   }
 
-  /** Netty has finished with the completion at this point, so it is safe to run any task. */
+  /**
+   * Counts received bytes, and runs the pending tasks when enough have arrived. Netty has finished
+   * with the completion at this point, so it is safe to run any task.
+   */
   private void received(int bytes) {
     receivedBytes += bytes;
     if (receivedBytes >= turnBytes) {
@@ -110,7 +113,8 @@ final class FairIoHandler implements IoHandler {
     private void onReceiveCanceled(Channel channel, IoRegistration registration, IoEvent event) {
       ReceiveBuffers.onReceiveCanceled(channel);
       socket.handle(registration, event);
-      // Netty forgets that reading was turned on again if data arrives before the cancellation.
+      // Resume reading. Netty forgets that reading was turned on again if data arrives before the
+      // cancellation.
       if (channel.isActive() && channel.config().isAutoRead()) {
         channel.read();
       }

@@ -26,7 +26,7 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
   private final RecvByteBufAllocator usual;
   private final Supplier<PagedBytes> incomplete;
 
-  /** Null unless the channel uses io_uring's buffer ring. */
+  /** Lets large values bypass io_uring's buffer ring; null unless the channel uses that ring. */
   private final RingBypass bypass;
 
   private ReceiveBuffers(

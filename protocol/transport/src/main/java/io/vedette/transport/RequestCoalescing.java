@@ -31,7 +31,9 @@ public final class RequestCoalescing {
   /** A pause is at most this fraction of the interval between a connection's requests. */
   private static final int INTERVAL_DIVISOR = 4;
 
-  /** The reads of a window that may have a shorter interval, because intervals vary by chance. */
+  /**
+   * How many reads of a window may come at a shorter interval, because intervals vary by chance.
+   */
   private static final int MAX_OUTLIERS = WINDOW / 16;
 
   /** A pause must be expected to collect this many reads or replicated commands. */
@@ -40,7 +42,10 @@ public final class RequestCoalescing {
   /** Pauses are multiples of the timer slack, up to this factor. */
   private static final int MAX_STEPS = 20;
 
-  /** The reads of this window, indexed by the steps of a pause that their connections tolerate. */
+  /**
+   * The number of reads in this window, indexed by the longest pause, in steps, that their
+   * connection tolerates.
+   */
   private final int[] readsBySteps = new int[MAX_STEPS + 1];
 
   private int allowedSteps;
@@ -112,7 +117,9 @@ public final class RequestCoalescing {
     Arrays.fill(readsBySteps, 0);
   }
 
-  /** Whether a window that ended now would have a rate at which the pause collects enough. */
+  /**
+   * Whether the input rate in the current window is high enough for this pause to collect a batch.
+   */
   private boolean isWorthwhile(long pauseNs, long startNs) {
     return pauseNs * WINDOW >= MIN_BATCH * (turnStartNs - startNs);
   }

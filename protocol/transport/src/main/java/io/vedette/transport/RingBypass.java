@@ -17,7 +17,10 @@ final class RingBypass {
   /** The socket returns to the ring after this many reads in a row without a large value. */
   static final int MAX_SMALL_READS = 32;
 
-  /** Null if this Netty release has no such field; sockets then stay on the ring. */
+  /**
+   * Netty's private field for the buffer ring. Null if this Netty release has no such field;
+   * sockets then stay on the ring.
+   */
   private static final Field RING = findRingField();
 
   private enum State {
@@ -60,7 +63,7 @@ final class RingBypass {
   void onRead(boolean isLargeValue) {
     if (isLargeValue) {
       smallReads = 0;
-      // A cancellation is repeated, because the receive may have ended and been replaced before it.
+      // Cancel again if necessary: a new receive may have replaced the one that was being canceled.
       if (state != State.BYPASSING && !isCancelQueued) {
         state = State.CANCELING;
         isCancelQueued = true;

@@ -7,7 +7,10 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Formats socket addresses and assigns process-wide unique connection ids. Thread-safe. */
 public final class SocketNames {
-  /** Unique in the process, as clients of all copies show up in one log. */
+  /**
+   * The source of connection ids. They are unique in the process, because the clients of all its
+   * shard copies appear in one log.
+   */
   private static final AtomicLong IDS = new AtomicLong();
 
   private SocketNames() {}

@@ -98,7 +98,9 @@ public enum Transport {
     }
   }
 
-  /** Resolved lazily, because some transports may be missing from the class path. */
+  /**
+   * The channel types, resolved lazily because some transports may be missing from the class path.
+   */
   private final Supplier<Channels> channels;
 
   Transport(Supplier<Channels> channels) {
@@ -275,7 +277,10 @@ public enum Transport {
     };
   }
 
-  /** Uses reflection, because Netty's constructor for accepted sockets is not public. */
+  /**
+   * Wraps a socket for io_uring by reflection, because Netty's constructor for accepted sockets is
+   * not public.
+   */
   private static Channel adoptByIoUring(int descriptor) throws IOException {
     try {
       Class<?> socketType = Class.forName("io.netty.channel.uring.LinuxSocket");

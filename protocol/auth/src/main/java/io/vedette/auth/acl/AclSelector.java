@@ -44,13 +44,13 @@ public final class AclSelector {
     return unlimited;
   }
 
-  /** The commands' part of its rules: {@code -@all +get}. */
+  /** Returns the command rules, such as {@code -@all +get}. */
   public String commandRules() {
     String all = futureCommands ? "+@all" : "-@all";
     return commandRules.isEmpty() ? all : all + " " + commandRules;
   }
 
-  /** The keys' part of its rules: {@code ~a* %R~b*}; empty for none. */
+  /** Returns the key rules, such as {@code ~a* %R~b*}; empty for none. */
   public String keyRules() {
     if (allKeys) {
       return "~*";
@@ -62,7 +62,7 @@ public final class AclSelector {
     return rules.toString();
   }
 
-  /** The channels' part of its rules: {@code &a &b*}; empty for none. */
+  /** Returns the channel rules, such as {@code &a &b*}; empty for none. */
   public String channelRules() {
     return allChannels ? "&*" : String.join(" ", channels.stream().map(c -> "&" + c).toList());
   }
@@ -199,7 +199,10 @@ public final class AclSelector {
     return null;
   }
 
-  /** A pattern must equal an allowed pattern, because it could otherwise match denied channels. */
+  /**
+   * Whether a channel or pattern is allowed. A pattern must equal an allowed pattern, because it
+   * could otherwise match denied channels.
+   */
   boolean allowsChannel(String channel, boolean isPattern) {
     if (allChannels || isPattern) {
       return allChannels || channels.contains(channel);

@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The SHA-256 of a password, which is all that is kept of it. */
+/** The SHA-256 hash of a password. The password itself is not stored. */
 public final class PasswordHash {
   private static final int HEX_LENGTH = 64;
 
@@ -58,7 +58,7 @@ public final class PasswordHash {
     return hex.hashCode();
   }
 
-  /** In hexadecimal, as files and {@code ACL GETUSER} have it. */
+  /** Returns the hash in hexadecimal, as in ACL files and {@code ACL GETUSER}. */
   @Override
   public String toString() {
     return hex;

@@ -75,7 +75,9 @@ public record User(
     return selectors.stream().anyMatch(each -> each.allowsChannel(channel, isPattern));
   }
 
-  /** Its line for files and {@code ACL LIST}, without {@code user} and the name. */
+  /**
+   * Returns the user's line for ACL files and {@code ACL LIST}, without {@code user} and the name.
+   */
   public String rules() {
     StringBuilder line = new StringBuilder(String.join(" ", flags()));
     for (PasswordHash password : passwords) {

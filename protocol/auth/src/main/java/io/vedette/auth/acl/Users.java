@@ -16,7 +16,7 @@ public final class Users {
   }
 
   /**
-   * Creates users that consist of {@code default} with all permissions.
+   * Creates an instance with only the user {@code default}, who has all permissions.
    *
    * @param latin1 its password, one char per byte; empty if it needs none
    */

@@ -14,7 +14,7 @@ public final class AuthRateLimiter {
   /** The failures allowed per address and second, which is also the burst size. */
   static final int PER_SECOND = 100;
 
-  /** Addresses that are remembered; the one that failed longest ago is forgotten first. */
+  /** The maximum number of tracked addresses. The one with the oldest failure is evicted first. */
   static final int MAX_ADDRESSES = 4096;
 
   private static final double PER_MS = PER_SECOND / 1000.0;

@@ -1,6 +1,6 @@
 package io.vedette.auth.login;
 
-/** A client as a line of {@code CLIENT LIST}: fields with their values. */
+/** Formats a client as a line of {@code CLIENT LIST}. */
 public final class ClientLine {
   private static final int USUAL_LENGTH = 320;
 

@@ -171,7 +171,7 @@ public final class ClientReplies {
     x.reply().verbatim(lines.toString());
   }
 
-  /** Accepts a single address, or filters. */
+  /** Handles CLIENT KILL with a single address or with filters. */
   private void kill(Request x, ClientState me, Port port, long nowMs) {
     if (x.argumentCount() == 3) {
       String address = x.text(2);

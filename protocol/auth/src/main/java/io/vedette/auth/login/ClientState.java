@@ -22,7 +22,10 @@ public abstract class ClientState {
   private long lastActiveMs;
   private boolean authenticated;
 
-  /** Null for internal commands and the master's stream, which bypass ACL checks. */
+  /**
+   * The client's ACL account; null for internal commands and the master's stream, which bypass ACL
+   * checks.
+   */
   private Account account;
 
   private int protocol = 2;

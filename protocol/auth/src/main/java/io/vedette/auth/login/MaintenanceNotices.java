@@ -19,17 +19,23 @@ public final class MaintenanceNotices<C extends ClientState> {
   /** The interval between calls of {@link #tick} while it returns true. */
   public static final int TICK_MS = 20;
 
-  /** A new master may hold its first replies until it has a lease. */
+  /**
+   * The delay before the end is reported, because a new master may hold its first replies until it
+   * has a lease.
+   */
   static final int LINGER_MS = 250;
 
   /**
-   * Libraries use a timeout of 10 s between the notifications, even for a blocking command that had
-   * none. An earlier end restores the timeout of a blocked command, except in go-redis, which fixes
-   * the deadline when the command starts.
+   * The longest time between a start and an end notification. Client libraries apply a timeout of
+   * 10 s in between, even to a blocking command that had none. Ending sooner restores the timeout
+   * of a blocked command, except in go-redis, which fixes the deadline when the command starts.
    */
   static final int LONGEST_MS = 9_000;
 
-  /** Idle pooled connections are not read, so they are notified only when used again. */
+  /**
+   * Clients that have been idle this long are notified only when they are used again, because
+   * connection pools do not read idle connections.
+   */
   static final int IDLE_MS = 30_000;
 
   /** Why commands wait. Each constant is named after its push notification. */
@@ -70,7 +76,7 @@ public final class MaintenanceNotices<C extends ClientState> {
   private final Port<C> port;
   private final Set<C> notified = new HashSet<>();
 
-  /** Null unless maintenance is in progress. */
+  /** The cause of the maintenance in progress; null if there is none. */
   private Cause cause;
 
   private String shard;

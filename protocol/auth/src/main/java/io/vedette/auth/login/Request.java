@@ -50,7 +50,7 @@ public record Request(CommandBatch batch, int command, CommandSpec spec, ReplyBu
         batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
   }
 
-  /** An argument that must be a number. */
+  /** Parses an argument that must be an integer. */
   long integer(int argument) {
     if (!isInteger(argument)) {
       throw NOT_AN_INTEGER;

@@ -31,7 +31,7 @@ public final class HeartbeatResponder {
   /** The last published state; null before the first. */
   private HealthReport state;
 
-  /** The same state with its revision. */
+  /** The last published state together with its revision. */
   private HealthReport published;
 
   private long publishedMs;
@@ -42,7 +42,7 @@ public final class HeartbeatResponder {
     publishedMs = report.clockMs();
     HealthReport current = report.state();
     if (!current.equals(state)) {
-      // Counting from the random incarnation keeps the revisions of two processes apart.
+      // Start from the random incarnation, so that two processes do not use the same revisions.
       long previous = state == null ? report.incarnation() : published.revision();
       state = current;
       published = current.withRevision(previous + 1);

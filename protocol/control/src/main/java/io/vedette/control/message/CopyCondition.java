@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The part of a {@link HealthReport} that recovery and changes of the voters depend on.
  *
- * @param retention the most that this process has been expected to keep
+ * @param retention the highest {@link Retention} level that has applied to this process
  * @param loading whether the copy is loading its files, and so cannot answer a fence
  * @param isolated whether this master has lost contact with a majority of the voters, and is not
  *     acknowledging writes without them

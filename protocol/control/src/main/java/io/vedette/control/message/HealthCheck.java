@@ -26,7 +26,10 @@ public record HealthCheck(
     int leaseMs,
     List<DownVote> down)
     implements ToMember {
-  /** Ten seconds at the default check interval. */
+  /**
+   * The number of checks between reports of memory use and load: ten seconds at the default
+   * interval.
+   */
   private static final int CHECKS_PER_WEIGHT = 50;
 
   public HealthCheck {

@@ -11,7 +11,10 @@ import java.util.List;
 public record HeartbeatReply(
     Endpoint from, String node, long clockMs, List<Unchanged> unchanged, List<HealthReport> changed)
     implements ToSentinel {
-  /** Stands for the report of this revision, as the answer to check number {@code seq}. */
+  /**
+   * Replaces a report that is unchanged since this revision, as the reply to check number {@code
+   * seq}.
+   */
   public record Unchanged(String shard, long seq, long revision) {}
 
   public HeartbeatReply {
@@ -32,7 +35,7 @@ public record HeartbeatReply(
     out.writeList(reply.changed, HeartbeatReply::writeReport);
   }
 
-  /** The length comes first, so that later releases can append fields to a report. */
+  /** Writes a report with a length prefix, so that later releases can append fields. */
   private static void writeReport(WireWriter out, HealthReport report) {
     WireWriter fields = new WireWriter();
     MemberMessages.write(fields, report);

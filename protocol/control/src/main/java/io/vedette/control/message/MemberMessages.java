@@ -287,7 +287,10 @@ final class MemberMessages {
         in.readString(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean());
   }
 
-  /** This field ends its message, because release 0.4 does not send it. */
+  /**
+   * Reads the optional synced epoch. It comes last in its message, because release 0.4 does not
+   * send it.
+   */
   private static ReplicationProgress readSyncedEpoch(WireReader in, ReplicationProgress read) {
     return in.hasMore()
         ? new ReplicationProgress(

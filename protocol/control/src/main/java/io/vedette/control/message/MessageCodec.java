@@ -168,7 +168,10 @@ public final class MessageCodec {
     }
   }
 
-  /** Writes a flag for a capability that all supported releases have, and that some still check. */
+  /**
+   * Writes a capability flag that is always set. All supported releases have the capability, but
+   * some still check the flag.
+   */
   static void writeCapability(WireWriter out) {
     out.writeBoolean(true);
   }

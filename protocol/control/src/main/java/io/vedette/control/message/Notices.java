@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * What the operator should know about a process that is working.
+ * Warnings for the operator about a process that is otherwise healthy.
  *
- * @param warnings sentences that follow the name of the process
+ * @param warnings phrases that are shown after the process's name
  * @param certificateDays whole days until its TLS certificate or CA expires; empty without TLS
  */
 public record Notices(List<String> warnings, OptionalLong certificateDays) {

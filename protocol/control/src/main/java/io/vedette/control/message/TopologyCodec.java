@@ -22,7 +22,7 @@ import java.util.TreeMap;
 
 /** Encodes and decodes topologies for control messages and journal records. */
 public final class TopologyCodec {
-  /** Begins a topology whose slots move, or have moved. */
+  /** The marker that starts the extended format, used once any slot migration has begun. */
   private static final long EXTENDED = -1;
 
   // The flags of a copy. Earlier formats have a boolean for the first one in the same byte.

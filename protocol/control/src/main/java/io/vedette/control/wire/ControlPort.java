@@ -70,7 +70,10 @@ final class ControlPort {
 
   private static final Logger LOG = LoggerFactory.getLogger("Control");
 
-  /** Every running process sends to every sentinel several times within this period. */
+  /**
+   * A peer counts as running if it has sent a frame within this period. Every running process sends
+   * to every sentinel several times in it.
+   */
   private static final int RECENT_MS = 4_000;
 
   private static final Role[] ROLES = Role.values();
@@ -269,10 +272,13 @@ final class ControlPort {
     private final long number = ++acceptedCallers;
     private final DownListDeduplication downLists = new DownListDeduplication();
 
-    /** Null until the peer is admitted. */
+    /** The peer's identity; null until the peer is admitted. */
     private ControlFrames.Greeting peer;
 
-    /** Whether the peer uses the connection. It does not if it meant to reach another process. */
+    /**
+     * Whether the peer has sent a frame after the greeting. It sends none if it meant to reach
+     * another process.
+     */
     private boolean isConfirmed;
 
     private long lastReceivedMs = PeerState.NEVER;
@@ -300,7 +306,7 @@ final class ControlPort {
         isConfirmed = true;
         replaceFormer();
       }
-      // These two come from a process that does not listen on its control port yet.
+      // These two kinds of frame come from a process that does not listen on its control port yet.
       if (kind != ControlFrames.INQUIRY && kind != ControlFrames.TAKEOVER) {
         lastReceivedMs = PeerConnection.nowMs();
       }
@@ -334,7 +340,10 @@ final class ControlPort {
       }
     }
 
-    /** A connection to a local address has that same address as its source. */
+    /**
+     * Whether the peer is on this machine. A connection to a local address has that same address as
+     * its source.
+     */
     private boolean isLocal() {
       return channel.localAddress() instanceof InetSocketAddress here
           && here.getAddress().equals(remoteHost(channel));

@@ -151,7 +151,10 @@ public final class ControlTransport implements AutoCloseable {
     loop.execute(this::runTick);
   }
 
-  /** Ticks are aligned to the clock, as heartbeats are, so that one wake-up serves both. */
+  /**
+   * Runs a tick and schedules the next. Ticks are aligned to the clock, as heartbeats are, so that
+   * one wake-up serves both.
+   */
   private void runTick() {
     tick.run();
     long intervalNs =
@@ -191,8 +194,9 @@ public final class ControlTransport implements AutoCloseable {
   }
 
   /**
-   * During a takeover, two processes have the same control address. The old one sends its changes
-   * to the new one, which forwards them. The new one cannot reply, so the old one keeps repeating.
+   * Sends a frame with users or settings. During a takeover, two processes have the same control
+   * address, and the old one sends its changes to the new one, which forwards them. The new one
+   * cannot reply, so the old one keeps repeating them.
    */
   private void sendReplicationFrame(Endpoint to, byte[] frame) {
     if (takeover.hasYielded()) {

@@ -11,10 +11,13 @@ import java.util.List;
  * number of shards. Each end of a connection has its own instance.
  */
 final class DownListDeduplication {
-  /** Shorter lists are cheap enough to send every time. */
+  /**
+   * The minimum length of a list that is deduplicated. Shorter lists are cheap enough to send every
+   * time.
+   */
   private static final int MIN_VOTES = 16;
 
-  /** Stands for the previous list. */
+  /** The placeholder that is sent when the list equals the previous one. */
   private static final List<DownVote> UNCHANGED = List.of(new DownVote("", "", 0, false));
 
   private List<DownVote> previous = List.of();

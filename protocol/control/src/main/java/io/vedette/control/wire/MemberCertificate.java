@@ -24,7 +24,10 @@ final class MemberCertificate {
   private static final String ECDSA_WITH_SHA256 = "1.2.840.10045.4.3.2";
   private static final String COMMON_NAME = "2.5.4.3";
 
-  /** The dates are not checked: a certificate is valid while its secret is in the file. */
+  /**
+   * The nominal validity period. Dates are not checked: a certificate is valid while its secret is
+   * in {@code control-secret-file}.
+   */
   private static final Duration VALIDITY = Duration.ofDays(36_500);
 
   private MemberCertificate() {}

@@ -13,7 +13,10 @@ import javax.crypto.spec.SecretKeySpec;
  * presents the first secret and accepts any of them, which allows secret rotation without downtime.
  */
 record MemberSecrets(List<Secret> all) {
-  /** A shorter secret could be brute-forced from a single captured handshake. */
+  /**
+   * The minimum length of a secret. A shorter one could be brute-forced from a single captured
+   * handshake.
+   */
   static final int MIN_CHARS = 32;
 
   private static final String ALGORITHM = "HmacSHA256";

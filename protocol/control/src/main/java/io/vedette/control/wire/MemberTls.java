@@ -45,7 +45,10 @@ public final class MemberTls {
   /** The first two bytes of a handshake record. */
   private static final byte[] RECORD = {0x16, 0x03};
 
-  /** With several groups, a client would generate key shares that are not used. */
+  /**
+   * The only key exchange group. With several, a client would generate key shares that are not
+   * used.
+   */
   private static final String[] GROUPS = {"x25519"};
 
   private static final String CONTROL_SUFFIX = ".control";
@@ -55,7 +58,10 @@ public final class MemberTls {
 
   private final SecretFile file;
 
-  /** By secret id. Cleared when the file changes, so that no earlier session is resumed. */
+  /**
+   * The TLS contexts by secret id. They are cleared when the file changes, so that no earlier
+   * session is resumed.
+   */
   private final Map<Long, Contexts> contexts = new HashMap<>();
 
   private MemberSecrets contextSecrets;

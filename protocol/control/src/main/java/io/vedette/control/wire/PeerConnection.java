@@ -54,7 +54,7 @@ final class PeerConnection {
   private final PeerState state = new PeerState(nowMs());
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-  /** Null unless the connection is open. */
+  /** The channel; null unless the connection is open. */
   private Channel channel;
 
   private DownListDeduplication downLists;

@@ -42,8 +42,9 @@ public final class PeerQueries {
   private final Map<Long, CompletableFuture<String>> open = new HashMap<>();
 
   /**
-   * A poll of the peer at index i has the ID -1 - i; other questions have positive IDs. The sender
-   * of a reply may be known under another name than the one that was polled.
+   * The peers that are being polled. A poll of the peer at index i has the ID -1 - i, while other
+   * queries have positive IDs. The ID identifies the peer, whose reply may carry another name than
+   * the one that was polled.
    */
   private final List<Endpoint> polled = new ArrayList<>();
 

@@ -22,7 +22,10 @@ final class PeerState {
   /** The interval that suffices while the connection is open. */
   static final int SETTLED_TICK_MS = 5 * TICK_MS;
 
-  /** The kernel retransmits a SYN after a second and then backs off. A new attempt is faster. */
+  /**
+   * The connect timeout. The kernel retransmits a SYN after a second and then backs off, so a new
+   * attempt is faster.
+   */
   static final int CONNECT_TIMEOUT_MS = 1_000;
 
   static final int HANDSHAKE_TIMEOUT_MS = 1_500;
@@ -46,7 +49,10 @@ final class PeerState {
   /** The connection is closed after this time without traffic in either direction. */
   static final int IDLE_TIMEOUT_MS = 30_000;
 
-  /** Stands for a time that does not exist. It is earlier than any other and safe to subtract. */
+  /**
+   * The timestamp of an event that has not happened. It is earlier than any other and safe to
+   * subtract.
+   */
   static final long NEVER = Long.MIN_VALUE / 2;
 
   enum Phase {
@@ -137,7 +143,10 @@ final class PeerState {
     return nowMs - lastReceivedMs < PING_INTERVAL_MS;
   }
 
-  /** Records that the peer receives nothing, so this connection may have failed on its own. */
+  /**
+   * Records the peer's report that it receives nothing. This connection may have failed although
+   * the peer's own still works.
+   */
   void onPeerMissesTraffic() {
     isPingUrgent = phase == Phase.OPEN;
   }

@@ -30,7 +30,11 @@ final class ReachabilityCheck {
   /** The subject of the poll. Earlier releases reply with an error, which serves as proof too. */
   static final String SUBJECT = "running-peers";
 
-  /** Longer than common DNS caches. A firewall may keep two nodes' control ports apart for good. */
+  /**
+   * After this time, readiness no longer waits for peers that have not replied, because a firewall
+   * may block the control ports between two nodes permanently. It exceeds common DNS cache
+   * lifetimes.
+   */
   static final int MAX_WAIT_MS = 120_000;
 
   /** The report of a sentinel that has stopped replying is outdated after this time. */

@@ -22,7 +22,7 @@ final class RelayedConnections {
   private final EventLoop loop;
   private final Set<Channel> open = new HashSet<>();
 
-  /** Null until Akka has started. */
+  /** The address of Akka remoting; null until Akka has started. */
   private volatile InetSocketAddress remoting;
 
   private volatile Runnable onClosed;
@@ -71,7 +71,10 @@ final class RelayedConnections {
             });
   }
 
-  /** Resets all connections from a host, so that Akka reconnects. Their processes are unknown. */
+  /**
+   * Resets all relayed connections from a host, so that Akka reconnects. The relay cannot tell
+   * which process a connection belongs to.
+   */
   void reset(InetAddress host) {
     for (Channel each : List.copyOf(open)) {
       if (each.isActive() && Objects.equals(ControlPort.remoteHost(each), host)) {

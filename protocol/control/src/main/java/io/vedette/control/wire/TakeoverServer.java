@@ -19,7 +19,10 @@ final class TakeoverServer {
   private static final Logger LOG = LoggerFactory.getLogger("Control");
   private static final int RETRY_MS = 200;
 
-  /** A closed port is released only when its event loop polls again. */
+  /**
+   * How long to wait after closing the port, which is released only when its event loop polls
+   * again.
+   */
   private static final int FREE_MS = 20;
 
   private final EventLoop loop;

@@ -26,7 +26,8 @@ public final class Dashboard {
   private static final CommandSpec SLOW_LOG = CommandTable.standard().find("slowlog|get");
 
   /**
-   * Lets the browser run and fetch only the dashboard's own files, whatever text the data holds.
+   * The security headers. They let the browser run and fetch only the dashboard's own files,
+   * whatever text the data holds.
    */
   private static final Map<String, String> POLICY =
       Map.of(

@@ -57,7 +57,7 @@ public final class ConfigSet {
     return directives;
   }
 
-  @SuppressWarnings("unchecked") // values only ever pairs a Directive<T> with a T
+  @SuppressWarnings("unchecked") // Safe: the map only pairs a Directive<T> with a T.
   public <T> T get(Directive<T> directive) {
     Object value = values.get(directive);
     return value == null ? directive.defaultValue() : (T) value;
@@ -253,7 +253,7 @@ public final class ConfigSet {
     return directive.format(get(directive));
   }
 
-  @SuppressWarnings("unchecked") // values only ever pairs a Directive<T> with a T
+  @SuppressWarnings("unchecked") // Safe: the map only pairs a Directive<T> with a T.
   private static <T> void parseInto(
       Map<Directive<?>, Object> values, Directive<T> directive, List<String> arguments)
       throws InvalidValueException {
@@ -261,7 +261,7 @@ public final class ConfigSet {
     values.put(directive, directive.parse(arguments, current));
   }
 
-  @SuppressWarnings("unchecked") // values only ever pairs a Directive<T> with a T
+  @SuppressWarnings("unchecked") // Safe: the map only pairs a Directive<T> with a T.
   private static <T> void parseLineInto(
       Map<Directive<?>, Object> values, Directive<T> directive, List<String> arguments)
       throws InvalidValueException {

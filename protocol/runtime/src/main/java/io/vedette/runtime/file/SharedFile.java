@@ -117,9 +117,10 @@ public final class SharedFile {
   }
 
   /**
-   * Pads with blank lines, first to claim the space and then to cover the old tail. A full disk or
-   * a killed process therefore leaves the old or the new text. Each step is synced before the next:
-   * NFS reports a full disk only then, and a new length must not become durable with the old text.
+   * Overwrites a file in place. It pads with blank lines, first to reserve the space and then to
+   * cover the end of the old text. A full disk or a killed process therefore leaves the old or the
+   * new text. Each step is synced before the next: NFS reports a full disk only then, and a new
+   * length must not become durable with the old text.
    */
   static void overwrite(Path target, byte[] text) throws IOException {
     try (FileChannel channel = FileChannel.open(target, StandardOpenOption.WRITE)) {

@@ -42,7 +42,7 @@ public final class ServerLog implements SLF4JServiceProvider {
   /** Redis's role marker: M for a master, S for a replica, X for a sentinel. */
   private static volatile char role = 'M';
 
-  /** Null unless {@code syslog-enabled}. */
+  /** The syslog destination; null unless {@code syslog-enabled} is set. */
   private static volatile SystemLog system;
 
   private final Map<String, Logger> loggers = new ConcurrentHashMap<>();

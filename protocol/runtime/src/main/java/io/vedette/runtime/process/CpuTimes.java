@@ -37,7 +37,7 @@ public record CpuTimes(double userSeconds, double systemSeconds) {
     }
   }
 
-  /** I/O wait counts as idle time. */
+  /** Parses the idle time from the kernel's CPU totals, counting I/O wait as idle. */
   static long idleMs(String sums) {
     String[] fields = sums.split(" +");
     long ticks =
@@ -53,7 +53,10 @@ public record CpuTimes(double userSeconds, double systemSeconds) {
     }
   }
 
-  /** Counts fields from the end of the command name, which may contain spaces. */
+  /**
+   * Parses a {@code stat} line. Fields are counted from the end of the command name, which may
+   * contain spaces.
+   */
   static CpuTimes parse(String stat) {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
     return new CpuTimes(

@@ -1,6 +1,8 @@
 package io.vedette.runtime.process;
 
-/** Ties a temporary process to the one that started it, even if that one is killed with SIGKILL. */
+/**
+ * Lets a temporary process stop when its parent exits, even if the parent is killed with SIGKILL.
+ */
 public final class ParentProcess {
   static final String PID_PROPERTY = "vedette.parent.pid";
 

@@ -55,7 +55,10 @@ final class Daemon {
     }
   }
 
-  /** Checks for redirection, because an exiting process also closes its standard error. */
+  /**
+   * Whether the daemon has redirected its standard error. The end of that stream proves nothing,
+   * because an exiting process closes it too.
+   */
   private static boolean isDetached(Process daemon) {
     try {
       Path error = Path.of("/proc", Long.toString(daemon.pid()), "fd", "2");

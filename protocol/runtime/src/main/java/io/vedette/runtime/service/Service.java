@@ -25,7 +25,7 @@ public final class Service {
   private final boolean daemon;
   private final Path directory;
 
-  /** Null if no pid file was written. */
+  /** The pid file; null if none was written. */
   private Path pidFile;
 
   /**
@@ -103,7 +103,7 @@ public final class Service {
     }
   }
 
-  /** As in redis-server, a failure to write the pid file is not fatal. */
+  /** Writes the pid file. As in redis-server, a failure is not fatal. */
   private void writePid(Path file) {
     try {
       pidFile = Files.writeString(file, ProcessHandle.current().pid() + "\n");

@@ -9,7 +9,7 @@ import java.util.List;
 public final class ServiceDirectives {
   public static final Directive<LogLevel> LOGLEVEL = Directive.choice("loglevel", LogLevel.NOTICE);
 
-  /** Empty to log to standard output. */
+  /** The log file; empty to log to standard output. */
   public static final Directive<String> LOGFILE = Directive.text("logfile", "").immutable();
 
   public static final Directive<Boolean> SYSLOG_ENABLED =
@@ -19,7 +19,7 @@ public final class ServiceDirectives {
   public static final Directive<SystemLog.Facility> SYSLOG_FACILITY =
       Directive.choice("syslog-facility", SystemLog.Facility.LOCAL0).immutable();
 
-  /** If empty, only a daemon writes a pid file. */
+  /** The pid file. If it is empty, only a daemon writes one. */
   public static final Directive<String> PIDFILE = Directive.text("pidfile", "").immutable();
 
   public static final Directive<Boolean> DAEMONIZE =

@@ -99,7 +99,10 @@ public final class Dialer {
                   : caller);
     }
 
-    /** Null for a multiplexed stream, because its socket also reads data for other streams. */
+    /**
+     * Returns the partly received large value. It is null for a multiplexed stream, whose socket
+     * also reads data for other streams.
+     */
     private PagedBytes incomplete() {
       return channel instanceof MuxStream ? null : caller.incomplete();
     }

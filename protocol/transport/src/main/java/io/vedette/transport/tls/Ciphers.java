@@ -94,7 +94,8 @@ record Ciphers(List<String> protocols, List<String> suites, List<String> older) 
   }
 
   /**
-   * The native provider is faster, but lacks some old ciphers and cannot restrict TLS 1.3 suites.
+   * Chooses OpenSSL if it supports this configuration, otherwise the JDK. OpenSSL is faster, but
+   * lacks some old ciphers and cannot restrict TLS 1.3 suites.
    */
   SslProvider provider(List<String> named) {
     boolean all = !protocols.contains(NEWER) || Set.copyOf(suites).equals(Set.copyOf(SUITES));

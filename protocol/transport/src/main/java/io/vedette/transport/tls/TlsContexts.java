@@ -55,7 +55,10 @@ record TlsContexts(
     }
   }
 
-  /** Only sentinels that take backups need the JDK's TLS implementation. */
+  /**
+   * Builds the factory for blocking sockets on first use, because only sentinels that take backups
+   * need the JDK's TLS implementation.
+   */
   private static final class ClientSockets implements Supplier<SSLSocketFactory> {
     private final SslContextBuilder builder;
     private SSLSocketFactory factory;
@@ -153,7 +156,10 @@ record TlsContexts(
           config.get(TlsDirectives.CIPHERSUITES));
     }
 
-    /** The DH parameters are not used, but an invalid file is still reported to the operator. */
+    /**
+     * Validates the DH parameter file. It is not used, but an invalid one is still reported to the
+     * operator.
+     */
     private void checkParameters() throws IOException {
       if (!config.get(TlsDirectives.DH_PARAMETERS).isEmpty()) {
         PemFile.checkParameters(file(TlsDirectives.DH_PARAMETERS));

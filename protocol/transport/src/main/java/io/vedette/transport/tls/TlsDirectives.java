@@ -15,7 +15,7 @@ public final class TlsDirectives {
     OPTIONAL
   }
 
-  /** 0 disables the TLS port. */
+  /** The TLS port; 0 disables it. */
   public static final Directive<Integer> PORT = Directive.integer("tls-port", 0, 0, 65_535);
 
   /** Whether connections that the process makes to servers are encrypted. */
