@@ -70,7 +70,8 @@ final class DatabaseDefaultUser {
    */
   void follow(ControlTransport control, List<Endpoint> sentinels, Consumer<Endpoint> onConnection) {
     control.users().subscribe(this::onUsersChanged);
-    // Without a reply, a sentinel that does not know this one would take it for an old node.
+    // Answer this query too. Otherwise a sentinel that does not know this one would take it for a
+    // node of an earlier release.
     control
         .queries()
         .answer(
@@ -134,7 +135,7 @@ final class DatabaseDefaultUser {
         });
   }
 
-  /** Records the passwords that another sentinel knows the database to have had. */
+  /** Records the hashes of the database's earlier passwords, as reported by another sentinel. */
   synchronized void onHistory(SentinelPassword password, List<String> hashes) {
     password.addHistory(hashes);
     notifyListeners();

@@ -42,7 +42,6 @@ import java.util.random.RandomGenerator;
  * restart must begin from the journal, with a new incarnation.
  */
 public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor.Command> {
-  /** A message that this actor accepts. */
   sealed interface Command permits Input, LedgerActor.Notice {}
 
   /** An input for the core. Ignored until the ledger has been recovered. */

@@ -34,7 +34,10 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 final class SentinelControlAdapter implements SentinelControl, LivenessConnection.Listener {
-  /** The actor answers every request while it runs, so this only has to outlast a pause. */
+  /**
+   * The timeout of requests to the actor. The actor answers every request while it runs, so this
+   * only has to outlast a process pause.
+   */
   private static final Duration ASK_TIMEOUT = Duration.ofHours(1);
 
   private final ActorRef<SentinelActor.Command> sentinel;

@@ -175,7 +175,7 @@ public final class SentinelCore {
   public List<Effect> onMembership(MembershipEvent event, long nowMs) {
     monitor.members().onEvent(event, nowMs);
     List<Effect> effects = new ArrayList<>(tick(nowMs));
-    // The tick of an idle sentinel may skip the search for work.
+    // Look for work explicitly, because the tick of an idle sentinel may skip that.
     effects.addAll(act(nowMs));
     return effects;
   }
@@ -356,7 +356,7 @@ public final class SentinelCore {
 
   private List<Effect> act(long nowMs) {
     if (isRemoved) {
-      // Another heartbeat would ask the others to add this sentinel again.
+      // Send no more heartbeats: they would ask the others to add this sentinel again.
       return effects(nowMs);
     }
     monitor.evaluateHealth(tilt.isActive(), nowMs, out);

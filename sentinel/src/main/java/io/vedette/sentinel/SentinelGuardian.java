@@ -193,7 +193,10 @@ final class SentinelGuardian {
         recovery);
   }
 
-  /** Until a sentinel votes, it exchanges users and settings only with its configured contacts. */
+  /**
+   * Adopts the topology's sentinel group once this sentinel is a voter in it. Until then, it
+   * exchanges users and settings only with its configured contacts.
+   */
   private void followGroup(Topology topology) {
     if (topology.sentinels().contains(config.control())) {
       sentinels.follow(topology);

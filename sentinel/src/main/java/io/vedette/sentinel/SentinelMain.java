@@ -135,7 +135,7 @@ public final class SentinelMain {
     wire.users()
         .subscribe(
             rules -> {
-              // DefaultUserSource supplies the user default.
+              // Skip the default user, which DefaultUserSource keeps up to date.
               Map<String, String> others = new HashMap<>(rules);
               others.remove(User.DEFAULT);
               users.applyRemoteChanges(others);

@@ -30,7 +30,10 @@ final class SentinelPassword {
     this.history = new TreeSet<>(store.load());
   }
 
-  /** Takes note of a definition of the database's user, at run time or in a configuration. */
+  /**
+   * Records the passwords of the database's user {@code default}, whether they were set at run time
+   * or in a configuration.
+   */
   synchronized void compareWith(User databaseUser) {
     if (!databaseUser.needsNoPassword()) {
       addHistory(databaseUser.passwords().stream().map(PasswordHash::toString).toList());

@@ -181,7 +181,7 @@ public final class SentinelSettings {
   Map<String, String> visible() {
     Map<String, String> visible = new TreeMap<>(values.matching(List.of("*")));
     visible.keySet().removeAll(SECRET);
-    // These can change at run time, so CONFIG GET reports them.
+    // Omit the backup settings. They can change at run time, so CONFIG GET reports them.
     return BackupQueries.withoutSettings(visible);
   }
 

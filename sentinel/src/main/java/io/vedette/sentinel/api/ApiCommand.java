@@ -12,7 +12,6 @@ import java.util.List;
  * @param handler null for a container
  */
 record ApiCommand(CommandSpec spec, List<ApiCommand> subcommands, Handler handler) {
-  /** Executes a command. */
   @FunctionalInterface
   interface Handler {
     /**

@@ -27,7 +27,7 @@ public final class CopyQuery extends SimpleChannelInboundHandler<ByteBuf> {
   private static final int CONNECT_TIMEOUT_MS = 1_000;
   private static final int TIMEOUT_MS = 5_000;
 
-  /** About ten times the size of a reply that lists all directives. */
+  /** The maximum reply size: about ten times that of a reply that lists all directives. */
   private static final int MAX_REPLY_BYTES = 256 * 1024;
 
   private final Endpoint copy;

@@ -44,7 +44,8 @@ final class SentinelConfigCommands {
   private void get(SentinelSession session, String[] args, ReplyBuffer out) {
     List<String> names = List.of(args).subList(2, args.length);
     if (names.stream().allMatch(BackupQueries::isSetting)) {
-      // The request queues behind a change that this client has just published.
+      // Reply through the sentinel's queue, so that the reply includes a change that this client
+      // has just made.
       ViewReply.send(
           context.control(),
           session,

@@ -237,7 +237,10 @@ final class SentinelSubcommands {
             });
   }
 
-  /** If a node and a sentinel share a name, it means the node. A control address is unambiguous. */
+  /**
+   * Whether a name refers to a sentinel. If a node and a sentinel share the name, it refers to the
+   * node; a control address is unambiguous.
+   */
   private static boolean isSentinel(String name, SentinelViews views) {
     List<Role> roles =
         views.processes().stream()
@@ -295,7 +298,10 @@ final class SentinelSubcommands {
     return out.toByteArray();
   }
 
-  /** Unlike Redis Sentinel, never returns a vote, because elections use the control plane. */
+  /**
+   * Answers IS-MASTER-DOWN-BY-ADDR. Unlike Redis Sentinel, it never returns a vote, because
+   * elections use the control plane.
+   */
   private void replyIsMasterDown(SentinelSession session, String[] args, ReplyBuffer out) {
     long port = number(args[3]);
     if (port < 0 || number(args[4]) < 0) {

@@ -49,8 +49,8 @@ public final class Electorate {
   }
 
   /**
-   * Returns how many sentinels must consider a master down. A configured quorum that is the
-   * majority of the configured sentinels stays the majority when their number changes.
+   * Returns how many sentinels must consider a master down. If the configured quorum is a majority
+   * of the configured sentinels, it stays a majority when their number changes.
    */
   public int quorum() {
     return config.quorum() == config.sentinels().size() / 2 + 1
@@ -59,8 +59,8 @@ public final class Electorate {
   }
 
   /**
-   * Returns whether this sentinel may run for election. One whose removal is not committed yet may,
-   * because it could be the only sentinel that has accepted the removal.
+   * Returns whether this sentinel may run for election. It may do so until its removal is
+   * committed, because it could be the only sentinel that has accepted the removal.
    */
   public boolean isMember() {
     return voters().contains(config.control())

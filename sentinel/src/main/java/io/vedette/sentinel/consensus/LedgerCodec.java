@@ -111,7 +111,10 @@ public final class LedgerCodec {
     }
   }
 
-  /** Omits trailing defaults, because earlier releases reject a record with extra bytes. */
+  /**
+   * Writes the fields that later releases added. Trailing defaults are omitted, because earlier
+   * releases reject a record with extra bytes.
+   */
   private static void writeAdditions(WireWriter out, Topology... topologies) {
     boolean hasVoters = Arrays.stream(topologies).anyMatch(TopologyCodec::hasVoters);
     if (hasVoters || Arrays.stream(topologies).anyMatch(Topology::hasZones)) {

@@ -344,7 +344,8 @@ public final class Election {
         && monitor.sentinels().hasOldRelease(request.from())) {
       return Optional.of(VoteRejection.OLD_RELEASE);
     }
-    // A candidate without a topology is checked when it proposes the one that it has recovered.
+    // Skip this check for a candidate without a topology. It is checked when it proposes the
+    // topology that it has recovered.
     TopologyStamp candidate = new TopologyStamp(ledger.accepted().databaseId(), request.accepted());
     if (request.accepted().epoch() > 0 && monitor.members().hasNewerTopologyThan(candidate)) {
       return Optional.of(VoteRejection.NODE_HAS_NEWER_TOPOLOGY);

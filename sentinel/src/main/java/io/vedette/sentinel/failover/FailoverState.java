@@ -41,13 +41,17 @@ public sealed interface FailoverState {
   }
 
   /**
-   * The consequences of an election that did not have half of the trusted voters.
+   * The consequences of an election in which fewer than half of the voters were trusted to have all
+   * confirmed writes.
    *
    * @param forgotten the nodes whose copies an operator has given up
    * @param dataLoss see {@link Shard#dataLoss}
    */
   record Recovery(Set<String> forgotten, String dataLoss) {
-    /** The new master may be the only holder of a write, so no other copy stays trusted. */
+    /**
+     * Applies these consequences to the shard. The new master may be the only holder of a write, so
+     * all other copies must catch up before an election counts them.
+     */
     Shard applyTo(Shard shard) {
       Shard next = dataLoss.isEmpty() ? shard : shard.withDataLoss(dataLoss);
       for (String node : forgotten) {

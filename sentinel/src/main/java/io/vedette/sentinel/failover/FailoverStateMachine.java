@@ -200,7 +200,10 @@ public final class FailoverStateMachine {
     }
   }
 
-  /** Ignores the master's reply, because the replicas cannot catch up with an isolated master. */
+  /**
+   * Selects a successor for an isolated master. The master's own reply is ignored, because the
+   * replicas cannot catch up with it.
+   */
   private void decideIsolation(Fencing fencing, long nowMs, Outbox out) {
     MasterSelection selection = selection(replicaAnswers(fencing), nowMs);
     FenceQuorum.Verdict verdict = selection.verdict();

@@ -72,7 +72,10 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
         .count();
   }
 
-  /** A master that served without its replicas has more on its disk than a failover may lose. */
+  /**
+   * Returns whether every answering copy lacks writes that the master acknowledged while it was cut
+   * off from its replicas. Its disk then holds more than a failover may lose.
+   */
   private boolean lacksSoloWrites(List<Answer> answers) {
     long soloOffset = lastMasterCondition().map(CopyCondition::soloOffset).orElse(0L);
     return soloOffset > 0

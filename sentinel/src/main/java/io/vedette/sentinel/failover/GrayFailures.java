@@ -69,8 +69,9 @@ final class GrayFailures {
   }
 
   /**
-   * The replicas must have reached this master before. Otherwise a network that separates all nodes
-   * would move the master from one to the next.
+   * Returns whether the master is cut off from replicas that could take over. They must have synced
+   * with this master before; otherwise a network that separates all nodes would move the master
+   * from one node to the next.
    */
   private boolean isIsolated(Shard shard, HealthReport master) {
     if (master.condition().filter(CopyCondition::isolated).isEmpty()) {

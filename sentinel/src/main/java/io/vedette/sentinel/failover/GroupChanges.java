@@ -146,7 +146,8 @@ public final class GroupChanges {
     SentinelGroup committed = ledger.committed().sentinels();
     SentinelGroup group = current(nowMs);
     if (committed.isNone()) {
-      // A silent sentinel may run an earlier release, so only a change is worth that risk.
+      // A silent sentinel may run an earlier release, so record the first group only if all
+      // sentinels are running or a change needs it.
       List<DownVotes> running = monitor.sentinels().running(nowMs);
       boolean isDue =
           leaving.isPresent()

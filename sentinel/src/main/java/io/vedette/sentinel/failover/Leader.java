@@ -128,7 +128,8 @@ public final class Leader {
   }
 
   public void onFenceAck(FenceAck ack, long nowMs, Outbox out) {
-    // The answer to a change of master does not say that the shard's slots are free of locks.
+    // If the shard's master is being changed, the reply is for that fence. It does not prove that
+    // the shard's slots are free of locks, so a slot handover must not use it.
     machine(ack.shard())
         .ifPresentOrElse(
             machine -> machine.onFenceAck(ack, nowMs, out),
@@ -269,13 +270,17 @@ public final class Leader {
       return next;
     }
     List<Shard> shards = next.shards().stream().map(this::recordProcesses).toList();
-    // This ID does not depend on the leader, because an earlier release may drop it again.
+    // Derive the ID from the configuration, so that any leader computes the same one if an earlier
+    // release drops it.
     long id = config.sentinels().stream().map(Endpoint::toString).sorted().toList().hashCode();
     return next.withShards(shards)
         .withDatabaseId(next.databaseId() == Topology.NO_ID ? id | 1 : next.databaseId());
   }
 
-  /** Keeps the voters trusted until they have caught up with the master of the new epoch. */
+  /**
+   * Records which process holds each voter's data. The voters then stay trusted until they have
+   * caught up with the master of the new epoch.
+   */
   private Shard recordProcesses(Shard shard) {
     Shard before = ledger.committed().shard(shard.name()).orElse(shard);
     boolean isRecovery =
@@ -315,7 +320,10 @@ public final class Leader {
                     && nowMs - fencing.sinceMs() < MAX_BATCH_WAIT_MS);
   }
 
-  /** An election counts the voters that it started with, so they must not change meanwhile. */
+  /**
+   * Applies the planned changes of shards that keep their masters. A shard's voters must not change
+   * during its failover, which counts the voters that it started with.
+   */
   private Topology update(Topology topology, LeaderPlan plan) {
     List<Shard> changed = new ArrayList<>();
     for (LeaderPlan.Update update : plan.updates()) {
@@ -341,7 +349,7 @@ public final class Leader {
     Topology created =
         InitialPlacement.place(
             new TopologyVersion(epoch, 0), nodes, config.shards(), config.replicas());
-    // The incarnation is a random number.
+    // The incarnation is a random number, so it can serve as the database ID.
     return monitor.isUpgradeInProgress(nowMs)
         ? created
         : created
@@ -413,7 +421,7 @@ public final class Leader {
     }
   }
 
-  /** A shard that owns no slots yet has no data to wait for. */
+  /** Moves failed shards that own no slots yet to another node. They have no data to wait for. */
   private Topology relocateUnusedShards(Topology topology, LeaderPlan plan, long nowMs) {
     Topology next = topology;
     for (Shard shard : plan.failovers()) {

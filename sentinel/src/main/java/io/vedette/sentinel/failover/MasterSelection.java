@@ -17,7 +17,10 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
     return quorum.judge(asAnswers(), nowMs);
   }
 
-  /** Returns the copy with the most data; empty if the shard must wait, or that copy is barred. */
+  /**
+   * Returns the copy with the most data; empty if the shard must wait, or if that copy may not be
+   * promoted.
+   */
   Optional<Selected> select(FenceQuorum.Verdict verdict, boolean released) {
     return switch (verdict) {
       case WAIT -> Optional.empty();
@@ -51,7 +54,9 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
         .map(chosen -> recover(chosen, lost, forcedLoss(chosen)));
   }
 
-  /** Among copies with the same data, a voter is preferred. */
+  /**
+   * Returns the answer of the copy with the most data. Among equal copies, a voter is preferred.
+   */
   private Optional<FenceAck> newest() {
     return ReplicaSelector.select(answers)
         .map(

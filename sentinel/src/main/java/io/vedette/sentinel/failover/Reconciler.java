@@ -190,7 +190,10 @@ public final class Reconciler {
         monitor.electorate().forced().or(() -> nextGroup));
   }
 
-  /** Planning reads the state of every copy, so it does not run at every tick. */
+  /**
+   * Plans changes of copies and voters at intervals. Planning reads the state of every copy, so it
+   * does not run at every tick.
+   */
   private void planCopyChanges(Topology committed, long nowMs) {
     long passedMs = nowMs - placedAtMs;
     if (committed == placedIn
@@ -217,7 +220,10 @@ public final class Reconciler {
     placedAtMs = nowMs;
   }
 
-  /** Any copy can raise the retention, but lowering it takes all of them. */
+  /**
+   * Updates the shard's retention level from its copies' reports. Any copy can raise it, but
+   * lowering it takes all of them.
+   */
   private Shard recordRetention(Shard shard, long nowMs) {
     Retention retention = Retention.CACHE;
     for (CopyLocation copy : shard.copies()) {

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
  */
 public final class TopologyRecovery {
   /**
-   * The epochs that are skipped. Lost votes and proposals that no node has seen lie far below, so a
-   * sentinel that returns with them cannot override the recovered topology.
+   * How many epochs a recovered topology skips. Lost votes and proposals that no node has seen have
+   * much lower epochs, so a sentinel that returns with them cannot override the recovered topology.
    */
   static final long SKIPPED_EPOCHS = 1_000_000;
 
@@ -126,7 +126,10 @@ public final class TopologyRecovery {
     return offered.version().epoch() + SKIPPED_EPOCHS;
   }
 
-  /** A node of an earlier release stores no topology, and knows one only while it runs. */
+  /**
+   * Returns the version of a node's newest topology. A node of an earlier release stores no
+   * topology, and knows one only while it runs.
+   */
   private static TopologyVersion newest(Announce node) {
     return node.stored().map(TopologyStamp::version).orElse(node.known());
   }

@@ -10,7 +10,7 @@ import io.vedette.sentinel.consensus.LedgerState;
  * and thread-safe.
  */
 public final class LedgerSerializer extends SerializerWithStringManifest {
-  /** Stored in every record; never change or reuse it. */
+  /** The serializer ID, which is stored in every record. Never change or reuse it. */
   private static final int IDENTIFIER = 86_783_302;
 
   private static final String EVENT = "e";

@@ -22,7 +22,10 @@ final class RecordFormat {
   /** Longest body; far above any event of a sentinel. */
   static final int MAX_BODY_BYTES = 16 * 1024 * 1024;
 
-  /** Sector writes are atomic, so a torn write leaves zeros up to a sector boundary. */
+  /**
+   * The disk sector size. Sector writes are atomic, so a torn write leaves zeros up to a sector
+   * boundary.
+   */
   private static final int SECTOR_BYTES = 512;
 
   private static final byte[] MAGIC = {'V', 'D', 'J', 'O', 'U', 'R', 'N', 'L'};
@@ -35,7 +38,7 @@ final class RecordFormat {
 
   private static final int BODY_CRC_OFFSET = 9;
 
-  /** Kind, sequence number and end mark. */
+  /** The size of a body without its payload: kind, sequence number and end mark. */
   private static final int BODY_FRAME_BYTES = 10;
 
   private RecordFormat() {}
@@ -122,7 +125,10 @@ final class RecordFormat {
     return new Read.Damaged("unknown record type " + code);
   }
 
-  /** An invalid record counts as torn only if it is the last one and has a zeroed sector. */
+  /**
+   * Classifies an invalid record. It counts as torn only if it is the last one and has a zeroed
+   * sector.
+   */
   private static Read unsound(byte[] file, int start, int end, String reason) {
     if (end == file.length && hasZeroSector(file, start, end)) {
       return new Read.Torn();

@@ -32,7 +32,7 @@ public final class CopyFailureDetector {
   private long lastCheckMs = Long.MIN_VALUE;
   private long skippedMs = Long.MIN_VALUE;
 
-  /** Measured on the {@link AwakeClock}, like all silence. */
+  /** When the copy last responded, by the {@link AwakeClock}. */
   private long lastSeenAwakeMs;
 
   private Optional<HealthReport> report = Optional.empty();
@@ -50,7 +50,7 @@ public final class CopyFailureDetector {
   private TopologyVersion converting = TopologyVersion.NONE;
   private Optional<CopyWeight> weight = Optional.empty();
 
-  /** Weights reported under a topology older than this version are ignored. */
+  /** Size and load reports that were made under an older topology than this are ignored. */
   private TopologyVersion weighedSince = TopologyVersion.NONE;
 
   private SlotSet slots = SlotSet.NONE;
@@ -100,7 +100,7 @@ public final class CopyFailureDetector {
         || Math.floorDiv(nowMs, intervalMs) != Math.floorDiv(lastRoundMs, intervalMs);
   }
 
-  /** Whether the copy is a leased master or a connected replica, and has missed no check. */
+  /** Whether the copy is a master with a lease or a connected replica, and has missed no check. */
   boolean isWell(int intervalMs, long nowMs) {
     return !isDown()
         && nowMs - Math.max(reportedMs, skippedMs) < intervalMs + intervalMs / 2
@@ -125,13 +125,18 @@ public final class CopyFailureDetector {
     return isReplicating;
   }
 
-  /** Lets a round pass without a check. The round still counts toward the next weight. */
+  /**
+   * Skips one health check. It still counts toward the next request for the copy's size and load.
+   */
   void skipCheck(long nowMs) {
     seq++;
     skippedMs = nowMs;
   }
 
-  /** Whether the next check asks for the weight, which only the copy's thread can compute. */
+  /**
+   * Whether the next check asks for the copy's size and load, which only the copy's thread can
+   * compute.
+   */
   boolean isWeightDue() {
     return HealthCheck.asksForWeight(seq + 1);
   }
@@ -165,7 +170,8 @@ public final class CopyFailureDetector {
       return false;
     }
     if (report.isPresent() && news.seq() < report.get().seq()) {
-      // The weight from a busy copy arrives after its node's replies to later checks.
+      // Keep the size and load from this outdated report. A busy copy sends them after its node has
+      // replied to later checks.
       if (news.incarnation() == report.get().incarnation()) {
         recordWeight(news);
       }

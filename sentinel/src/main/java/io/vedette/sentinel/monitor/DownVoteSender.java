@@ -52,7 +52,8 @@ final class DownVoteSender {
       return;
     }
     sent = down;
-    // An empty list waits for the next review, so that it shares a wake-up with the heartbeats.
+    // Send an empty list at the next periodic review, so that it shares a wake-up with the
+    // heartbeats.
     dueMs = down.isEmpty() ? TickScheduler.nextReviewMs(nowMs) : nowMs + INTERVAL_MS;
     DownVotes votes =
         new DownVotes(

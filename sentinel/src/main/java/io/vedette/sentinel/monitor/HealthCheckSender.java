@@ -34,7 +34,10 @@ final class HealthCheckSender {
   /** The number of shards up to which all copies get single checks in every round. */
   private static final int MAX_SHARDS_PER_TURN = 12;
 
-  /** Keeps the down votes that single checks carry from expiring at the copies. */
+  /**
+   * The maximum number of rounds between two single checks of a copy. It keeps the down votes that
+   * these checks carry from expiring at the copies.
+   */
   private static final int MAX_TURNS = 8;
 
   private final SentinelConfig config;
@@ -138,7 +141,8 @@ final class HealthCheckSender {
         || !leaseGrants.mayGrant(shard, ledger.committed().version().epoch(), nowMs)) {
       return false;
     }
-    // A master without the group counts any grants, up to the majority of its configuration.
+    // A master that does not know the current sentinel group counts grants from any sentinel, so
+    // only voters may send it one.
     SentinelGroup group = ledger.committed().sentinels();
     HealthReport report = copy.report().get();
     boolean isVoter = group.isNone() || group.contains(config.control());

@@ -121,7 +121,9 @@ public final class HealthMonitor {
     return electorate;
   }
 
-  /** Returns the shards whose master may count its lease among an earlier group of sentinels. */
+  /**
+   * Returns the shards whose master may still count lease grants from an earlier sentinel group.
+   */
   public List<Shard> shardsBehindGroup() {
     Topology topology = ledger.committed();
     return topology.shards().stream()
@@ -420,7 +422,10 @@ public final class HealthMonitor {
     downVoteSender.send(copies.values(), peers, asksToJoin(nowMs), nowMs, out);
   }
 
-  /** A new voter raises the majority, so the masters must have its grants before it joins. */
+  /**
+   * Returns whether this sentinel is ready to become a voter. A new voter raises the majority, so
+   * it must already be granting leases to all masters.
+   */
   private boolean asksToJoin(long nowMs) {
     if (electorate.isMember()
         || ledger.committed().isNone()
@@ -437,7 +442,10 @@ public final class HealthMonitor {
             .isEmpty();
   }
 
-  /** A node that was down while the sentinels changed may know none of the current ones. */
+  /**
+   * Sends the topology to silent nodes. A node that was down while the sentinels changed may know
+   * none of the current ones.
+   */
   private void inviteSilentNodes(long nowMs, Outbox out) {
     Topology topology = ledger.committed();
     if (topology.sentinels().changes() > 0 && nowMs >= nextInvitationMs) {

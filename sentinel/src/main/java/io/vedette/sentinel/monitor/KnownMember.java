@@ -8,7 +8,7 @@ import io.vedette.protocol.topology.Endpoint;
 /**
  * The latest member event for one control address.
  *
- * @param uid Akka's ID for this stay in the membership
+ * @param uid Akka's ID for the member, which changes each time the process joins
  * @param sinceMs when the process entered this state, on the sentinel's monotonic clock
  */
 public record KnownMember(

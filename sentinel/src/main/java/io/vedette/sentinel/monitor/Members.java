@@ -83,7 +83,7 @@ public final class Members {
       }
       changed = known.withState(changed.state(), changed.sinceMs());
     } else if (changed.state().isRemoved() && !hasSentHeartbeat(changed)) {
-      return; // It concerns an earlier process at this address.
+      return; // The event concerns an earlier process at this address.
     }
     KnownMember member = changed;
     membership.putLast(member.control(), member);
@@ -99,7 +99,10 @@ public final class Members {
     }
   }
 
-  /** All processes that stop before they have joined report the uid 0. */
+  /**
+   * Whether both events concern the same member. The uid is not enough, because all processes that
+   * stop before they have joined report 0.
+   */
   private static boolean isSameStay(KnownMember known, KnownMember changed) {
     return known.uid() == changed.uid()
         && (known.uid() != 0 || known.attributes().equals(changed.attributes()));

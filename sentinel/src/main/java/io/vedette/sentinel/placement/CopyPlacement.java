@@ -49,7 +49,7 @@ public final class CopyPlacement {
 
   private long stableSinceMs = Long.MIN_VALUE;
 
-  /** Rebalancing continues without a further delay once it has begun. */
+  /** Whether rebalancing has begun, after which it continues without a further delay. */
   private boolean isSpreading;
 
   private long askedUntilMs = Long.MIN_VALUE;
@@ -65,7 +65,7 @@ public final class CopyPlacement {
   }
 
   /**
-   * @param forgotten nodes whose copies are to go even if nothing replaces them
+   * @param forgotten nodes whose copies are removed even if nothing replaces them
    */
   public Plan next(Topology topology, Set<String> forgotten, long nowMs) {
     return monitor.isUpgradeInProgress(nowMs)
@@ -192,8 +192,9 @@ public final class CopyPlacement {
     }
 
     /**
-     * Adds a learner to a shard that has forgotten copies and has lost its master. The node may
-     * still have the files of a forgotten copy, which only a copy can offer to an election.
+     * Adds a learner to a shard that has lost its master and has too few copies. The chosen node
+     * may still have the files of a copy that the operator gave up, and an election sees those
+     * files only if the node hosts a copy again.
      */
     private Optional<Shard> withReturningCopy(Shard shard) {
       return shard.copies().size() < copies.wanted() && !shard.slots().isEmpty()
@@ -201,7 +202,10 @@ public final class CopyPlacement {
           : Optional.empty();
     }
 
-    /** Prefers members, but redundancy does not wait for a node to become a member. */
+    /**
+     * Chooses the node for a missing copy. Nodes that have joined the membership are preferred, but
+     * restoring redundancy does not wait for that.
+     */
     private Optional<CopyLocation> home(Shard shard, Predicate<Announce> isAllowed) {
       return spread.missing(
           shard,
@@ -210,7 +214,9 @@ public final class CopyPlacement {
           node -> monitor.members().isAdmitted(node, nowMs));
     }
 
-    /** A leaving master hands over once its shard has enough other voters. */
+    /**
+     * Plans the handover of a master whose node is leaving, once its shard has enough other voters.
+     */
     private Optional<HandOver> handover(Set<String> changing) {
       return steadyShards(changing)
           .filter(shard -> !copies.isStaying(shard, shard.master()))
@@ -232,7 +238,10 @@ public final class CopyPlacement {
           .min(Comparator.comparingLong(masters).thenComparing(Comparator.naturalOrder()));
     }
 
-    /** Waits for a period of stability, so that a short-lived node receives no copies. */
+    /**
+     * Returns the next step of rebalancing. It waits for a period of stability, so that a
+     * short-lived node receives no copies.
+     */
     private Optional<Shard> spreading() {
       boolean isDue = nowMs - stableSinceMs >= spreadAfterMs();
       Optional<Shard> step =

@@ -7,14 +7,16 @@ import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import java.util.List;
 
-/** Answers what placement needs to know about each shard copy, as of one moment. */
+/** A snapshot of the state of each shard copy, for placement decisions. */
 record CopyStates(HealthMonitor monitor, long nowMs) {
   /** Returns whether the copy is neither lost nor on a node that an operator is removing. */
   boolean isStaying(Shard shard, String node) {
     return !isAskedToLeave(node) && !isLost(shard, node);
   }
 
-  /** A node that is only shutting down keeps its copies. */
+  /**
+   * Whether an operator is removing the node. A node that is only shutting down keeps its copies.
+   */
   private boolean isAskedToLeave(String node) {
     return monitor.desiredState().leaving().incarnations().containsKey(node)
         && monitor.isLeaving(node);

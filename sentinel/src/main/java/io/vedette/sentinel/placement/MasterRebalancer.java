@@ -89,7 +89,10 @@ public final class MasterRebalancer {
     }
   }
 
-  /** The successor's {@code replica-priority} must be at least as good as the master's. */
+  /**
+   * Whether a replica may take over as master. Its {@code replica-priority} must be at least as
+   * good as the master's.
+   */
   private boolean mayTake(Shard shard, CopyLocation replica) {
     if (monitor.isLeaving(replica.node())) {
       return false;

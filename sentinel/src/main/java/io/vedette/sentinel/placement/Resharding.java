@@ -136,7 +136,7 @@ public final class Resharding {
         .toList();
   }
 
-  /** A new shard has only a master; {@link CopyPlacement} adds its replicas. */
+  /** Creates a new shard with only a master; {@link CopyPlacement} adds its replicas. */
   private static Shard shard(Topology topology, List<Announce> nodes, int k, long epoch) {
     Map<String, Integer> masters = new HashMap<>();
     Map<String, Integer> mastersByZone = new HashMap<>();
@@ -218,13 +218,16 @@ public final class Resharding {
     };
   }
 
-  /** The target reports FOLLOWING until it has persisted the last migrated writes. */
+  /** Whether the target has persisted the last migrated writes. It reports FOLLOWING until then. */
   private boolean isSaved(Topology topology, SlotMove move) {
     return report(topology, move.to()).isPresent()
         && !is(topology, move, move.to(), SlotMoveProgress.Stage.FOLLOWING);
   }
 
-  /** Slots move only to a shard that has as many voters as their current one. */
+  /**
+   * Whether the target shard has as many voters as the source, or the desired number if that is
+   * lower. Slots move only then.
+   */
   private boolean hasEnoughTargetVoters(Topology topology, SlotMove move) {
     Shard from = topology.shard(move.from()).orElseThrow();
     Shard to = topology.shard(move.to()).orElseThrow();

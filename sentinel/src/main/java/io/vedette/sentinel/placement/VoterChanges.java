@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
  * a majority of the new voters, but none of those that it removes.
  *
  * <p>Under {@code confirm-writes in-sync}, the same change excludes the unavailable voters when the
- * others are no majority, and readmits them when they have caught up.
+ * others do not form a majority, and readmits them when they have caught up.
  *
- * @param forgotten nodes whose copies are to go even if nothing replaces them
+ * @param forgotten nodes whose copies are removed even if nothing replaces them
  */
 record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten) {
   /**
@@ -43,7 +43,8 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
           && master.condition().filter(CopyCondition::nextVotersReady).isPresent()) {
         return shard.withVotersChanged();
       }
-      // Writes need both majorities, so a change that cannot finish must not stay.
+      // Cancel a change that cannot finish, because writes need a majority of both sets while it
+      // lasts.
       return hasMajority(shard, master, voters.next())
           ? shard
           : shard.withVoters(voters.changingTo(Set.of()));
@@ -77,8 +78,9 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
   }
 
   /**
-   * The master's view comes first, so that a sentinel that is cut off from a replica excludes
-   * nothing. A failed disk counts because cross-shard commits wait for it.
+   * Whether a voter can confirm writes. The master's view takes precedence, so that a sentinel that
+   * is cut off from a replica does not exclude it. A copy with a failed disk is unavailable,
+   * because cross-shard commits wait for that disk.
    */
   private boolean isAvailable(Shard shard, InSyncReport inSync, String node) {
     return !hasDisk(shard, node, disk -> disk == DiskHealth.FAILED)
@@ -88,7 +90,8 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
 
   private boolean isNeedless(Shard shard, String learner, Set<String> target) {
     if (shard.voters().isMember(learner)) {
-      // The replacement must vote first, or the policy majority would count fewer copies.
+      // Remove a member only after its replacement votes. Otherwise "confirm-writes majority" would
+      // count fewer copies.
       return !target.contains(learner) && shard.voters().members().containsAll(target);
     }
     if (!copies.isStaying(shard, learner) || forgotten.contains(learner)) {
@@ -99,7 +102,7 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
         && (copies.isDown(shard, learner) || isRejected && !copies.hasSyncingCopy(shard));
   }
 
-  /** Returns the members that the shard should have, of the copies that can be members now. */
+  /** Returns the nodes that should be the shard's members, among those that are eligible now. */
   private Set<String> target(Shard shard) {
     Shard candidates = shard;
     for (CopyLocation copy : shard.replicas()) {

@@ -35,7 +35,7 @@ final class NotificationScripts {
     int attempts;
     long atMs;
 
-    /** Null until it has started. */
+    /** The script's process; null until it has started. */
     volatile Process process;
 
     volatile boolean hasFailed;

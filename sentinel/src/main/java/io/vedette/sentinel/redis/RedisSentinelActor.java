@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
  * sentinel does not vote from a partly updated state.
  */
 final class RedisSentinelActor {
-  /** A message that this actor accepts. */
   sealed interface Command {}
 
   private record Tick() implements Command {}

@@ -31,7 +31,10 @@ import java.util.function.Consumer;
  * Clients that connect before the actor has started wait for it.
  */
 final class RedisSentinelAdapter implements RedisSentinelBackend {
-  /** The actor answers every request while it runs, so this only has to outlast a pause. */
+  /**
+   * The timeout of requests to the actor. The actor answers every request while it runs, so this
+   * only has to outlast a process pause.
+   */
   private static final Duration ASK_TIMEOUT = Duration.ofHours(1);
 
   final SentinelPort port;

@@ -141,7 +141,7 @@ final class ServerLinkAdapter {
 
     @Override
     public void replied(RedisReply reply) {
-      // message, channel, text
+      // A Pub/Sub message is an array of "message", the channel and the text.
       if (reply.items().size() == 3 && reply.items().get(2).text() != null) {
         String text = reply.items().get(2).text();
         actor.tell(new HelloReceived(text));

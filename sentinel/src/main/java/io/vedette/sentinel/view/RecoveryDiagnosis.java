@@ -64,7 +64,10 @@ final class RecoveryDiagnosis {
     return new RecoveryReport(problems, losses, blocked, offered, silent);
   }
 
-  /** Judges the last reports as an election would judge the answers to its fence. */
+  /**
+   * Reports why no master can be elected, by evaluating the copies' last reports as a failover
+   * would evaluate their fence replies.
+   */
   private void checkElection(Shard shard) {
     List<HealthReport> ready =
         copies(shard)

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What keeps a cluster from healing itself, as one sentinel sees it.
+ * The problems that prevent a cluster from recovering automatically, as one sentinel sees them.
  *
- * @param problems one sentence for each
+ * @param problems one sentence per problem
  * @param dataLosses the recorded losses that no operator has acknowledged
  * @param blocked the shards that have no master, or no majority of voters
  * @param offeredTopology the version that this sentinel, which has no topology, has received from a

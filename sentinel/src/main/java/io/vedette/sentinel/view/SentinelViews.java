@@ -70,7 +70,7 @@ public interface SentinelViews {
   /** The availability zones, and what the loss of each would cost. */
   ZoneReport zones();
 
-  /** What keeps the cluster from healing itself, and the data that it has lost. */
+  /** Returns the problems that prevent automatic recovery, and the recorded data losses. */
   RecoveryReport recovery();
 
   /** The voting sentinels, and what is wrong with them. */

@@ -65,7 +65,7 @@ final class StateMaps {
     return map;
   }
 
-  /** The database as a whole: a master whose address is the proxy's. */
+  /** Describes the whole database as a master with the proxy's address. */
   SequencedMap<String, String> proxy(
       Endpoint endpoint,
       long incarnation,

@@ -42,7 +42,7 @@ class DefaultUserGuardTest {
     start("on nopass ~* &* +@all");
     assertThat(client.call("AUTH default anything")).contains("OK");
     setRules("on >secret ~* &* +@all");
-    // The event loop has applied the rules when it has accepted a later connection.
+    // Once the event loop accepts a later connection, it has applied the rules.
     try (RespProbe later = fixture.connect()) {
       later.call("PING");
     }

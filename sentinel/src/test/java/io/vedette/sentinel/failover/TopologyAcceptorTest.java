@@ -49,7 +49,7 @@ class TopologyAcceptorTest {
           0,
           "");
 
-  /** As committed, in epoch 6. */
+  /** The shard as committed in epoch 6. */
   private static final Shard BEFORE =
       new Shard("shard-0", SlotSet.even(0, 1), 6, "a", 1, List.of(copy("a", 11), copy("b", 12)));
 

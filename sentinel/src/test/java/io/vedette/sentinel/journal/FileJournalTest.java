@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The plugins under a real event-sourced actor, across restarts of the actor system. */
+/**
+ * Tests the journal and snapshot plugins with a real event-sourced actor, across restarts of the
+ * actor system.
+ */
 class FileJournalTest {
   private static final String ID = "notes";
 

@@ -133,7 +133,9 @@ class ChaosSimTest {
       return this == RESTARTS_WITH_FILES;
     }
 
-    /** Short enough for masters to be spread between the faults. */
+    /**
+     * Returns a rebalancing delay that is short enough for masters to be spread between the faults.
+     */
     int spreadAfterMs() {
       return this == SPREADING ? 500 : 60_000;
     }

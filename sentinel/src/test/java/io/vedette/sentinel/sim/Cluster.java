@@ -27,7 +27,10 @@ final class Cluster {
   /** Whether copies without disks report that no client waits for confirmation. */
   boolean isCache;
 
-  /** Longer than the node outages in most fault schedules. */
+  /**
+   * The delay before a copy is replaced. It is longer than the node outages in most fault
+   * schedules.
+   */
   static final int REPLACE_AFTER_MS = 20_000;
 
   final World world;

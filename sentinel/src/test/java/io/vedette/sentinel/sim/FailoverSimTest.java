@@ -134,7 +134,8 @@ class FailoverSimTest {
   }
 
   /**
-   * No vote suspended this master's grants, so it has a lease again when a successor is selected.
+   * No vote has suspended lease grants to this master, so it regains its lease before a successor
+   * is selected.
    */
   @Test
   void aMasterThatFailsBrieflyWhileALeaderIsAtOtherWorkGetsItsReplicaBack() {

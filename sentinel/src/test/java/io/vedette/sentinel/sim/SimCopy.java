@@ -256,7 +256,7 @@ final class SimCopy {
         > voters.size() / 2;
   }
 
-  /** Returns the weight for every fifth health check. */
+  /** Returns the copy's size and load for every fifth health check. */
   private Optional<CopyWeight> weight(long seq) {
     if (node.cluster.slotBytes == null || seq % 5 != 1) {
       return Optional.empty();
@@ -312,7 +312,10 @@ final class SimCopy {
             100));
   }
 
-  /** A client's write; acknowledged to the checker once a majority of the copies holds it. */
+  /**
+   * Executes a client's write. The checker counts it as acknowledged once a majority of the copies
+   * has it.
+   */
   void write(long number) {
     if (mayWrite() && !shard.slots().isEmpty()) {
       long own = SimSlots.numberIn(shard.slots(), number);

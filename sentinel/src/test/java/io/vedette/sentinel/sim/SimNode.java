@@ -189,7 +189,10 @@ final class SimNode extends Process {
             : message);
   }
 
-  /** Depends on the incarnation, so a restart can be an upgrade or a rollback. */
+  /**
+   * Whether this process simulates the previous release. That depends on the incarnation, so a
+   * restart can be an upgrade or a rollback.
+   */
   boolean isPreviousRelease() {
     return mixesReleases && incarnation % 2 == 0;
   }

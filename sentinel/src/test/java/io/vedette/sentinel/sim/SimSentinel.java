@@ -20,8 +20,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * A real core with a disk that takes a millisecond to sync, or longer for a while. A write that a
- * crash interrupts may be on the disk or not.
+ * A sentinel with the real core and a simulated disk, whose sync takes a millisecond unless it is
+ * slowed down. A write that a crash interrupts may or may not be on the disk.
  */
 final class SimSentinel extends Process {
   private static final int SYNC_MS = 1;
@@ -29,7 +29,7 @@ final class SimSentinel extends Process {
   /** The sync time of a disk whose writes never complete. */
   static final int NEVER = Integer.MAX_VALUE;
 
-  /** Read at each start. */
+  /** The configuration, which is read at each start. */
   SentinelConfig config;
 
   private final Cluster cluster;
@@ -174,7 +174,7 @@ final class SimSentinel extends Process {
     }
   }
 
-  /** The host's kernel answers, even for a paused process. */
+  /** Opens a liveness connection. The host's kernel accepts it even if the process is paused. */
   private void connect(Endpoint endpoint) {
     if (!livenessConnections.contains(endpoint)) {
       return;

@@ -12,7 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a sentinel shows and publishes before, during and after a failover, as clients rely on it.
+ * Tests the state and events that a sentinel reports to clients before, during and after a
+ * failover.
  */
 class ViewsSimTest {
   private final Cluster cluster = new Cluster(5, 3, 3, 3, 2);

@@ -43,7 +43,10 @@ record DatasetStatus(
     return loadedOwnSnapshot ? offsetIn(before) > after.forkOffset : after.keys < expectedKeys;
   }
 
-  /** Tells a dataset that was loaded from disk from one that started empty, without offsets. */
+  /**
+   * Whether the dataset has at least half of the expected keys. Without offsets, this distinguishes
+   * a server that loaded its files from one that started empty.
+   */
   boolean hasHalfOf(long expectedKeys) {
     return 2 * keys >= expectedKeys;
   }

@@ -12,7 +12,10 @@ import java.util.Map;
 final class MasterMonitor {
   private static final long BUSY_INFO_MS = 1_000;
 
-  /** The INFO interval for a server that is about to have another dataset. */
+  /**
+   * The INFO interval for a server whose dataset is about to change, because it is loading or
+   * waiting to resync.
+   */
   private static final long CHANGING_INFO_MS = 200;
 
   private static final long MIN_PING_MS = 20;

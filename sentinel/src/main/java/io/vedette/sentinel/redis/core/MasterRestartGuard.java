@@ -8,7 +8,10 @@ package io.vedette.sentinel.redis.core;
  * handshake. A pause expires by itself, so a sentinel that dies leaves nothing to undo.
  */
 final class MasterRestartGuard {
-  /** Short, because the pause also delays the command that turns the master into a replica. */
+  /**
+   * The duration of one CLIENT PAUSE. It is short, because the pause also delays the command that
+   * turns the master into a replica.
+   */
   private static final long PAUSE_MS = 1_000;
 
   /** How long the replicas have to report data that a restarted master lacks. */
@@ -35,13 +38,16 @@ final class MasterRestartGuard {
     return isHolding;
   }
 
-  /** The reply to a pending pause was lost with the previous connection. */
+  /**
+   * Makes the next pause due at once, because the reply to a pending one was lost with the previous
+   * connection.
+   */
   void onMasterConnected() {
     pauseDueMs = 0;
   }
 
   /**
-   * Updates {@link MonitoredMaster#trusted}, unless a restart is still in question.
+   * Updates {@link MonitoredMaster#trusted}, unless a restart may have lost data.
    *
    * @param isNewProcess whether this is the first INFO with this run ID
    */
@@ -67,12 +73,15 @@ final class MasterRestartGuard {
     }
   }
 
-  /** Outlasts a leader that dies, after which its voters wait before they start an election. */
+  /**
+   * Returns the longest time that the master is kept paused. It allows for a leader that dies,
+   * after which its voters wait before they start an election.
+   */
   private long maxHoldMs() {
     return master.settings.failoverTimeoutMs + 2 * context.ms(SentinelInterval.ELECTION_TIMEOUT);
   }
 
-  /** Starts, renews or ends the hold. */
+  /** Starts, renews or ends the pause of the master's clients. */
   void advance() {
     boolean wasHolding = isHolding;
     isHolding = master.hasRestarted() && RedisReplicaSelector.hasCandidateAhead(master, context);

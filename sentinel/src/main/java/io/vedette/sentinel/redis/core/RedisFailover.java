@@ -217,7 +217,8 @@ final class RedisFailover {
     } else if (outcome == RedisElection.Outcome.SPLIT && lostElections < MAX_QUICK_REPEATS) {
       lostElections++;
       abort(NOT_ELECTED);
-      // The stagger was too short, so use the maximum. The first candidate retries immediately.
+      // The candidates started too close together, so use the maximum delay between them. The first
+      // one retries immediately.
       notBeforeMs =
           ownTurnMs(
               peer -> peer.leaderEpoch == epoch && peer.runId().equals(peer.leader), MAX_TURN_MS);
@@ -285,7 +286,8 @@ final class RedisFailover {
 
   private void promote() {
     if (chosenHadData && !RedisReplicaSelector.hasData(chosen, master)) {
-      // It restarted, or a restarted master overwrote it. Another replica may still have the data.
+      // The chosen replica restarted, or a restarted master overwrote it. Another replica may still
+      // have the data.
       abort("-failover-abort-no-good-slave");
     } else if (chosen.info.isMaster() && chosen.hasInfoSince(stepMs)) {
       promoted();

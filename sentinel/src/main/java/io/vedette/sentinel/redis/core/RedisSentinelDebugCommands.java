@@ -43,7 +43,7 @@ final class RedisSentinelDebugCommands {
     out.ok();
   }
 
-  /** Each call replaces the previous crash points. */
+  /** Handles SENTINEL SIMULATE-FAILURE. Each call replaces the previous crash points. */
   void simulateFailure(List<String> words, ReplyBuffer out) {
     context.crashPoints.clear();
     if (words.stream().anyMatch("help"::equalsIgnoreCase)) {

@@ -58,8 +58,8 @@ final class SentinelContext {
   }
 
   /**
-   * Returns commands before the save, because they carry no votes and a delayed candidate attracts
-   * rivals. Events and scripts follow the save.
+   * Removes and returns the pending effects. Commands precede the save, because they carry no votes
+   * and a delayed candidate would let rivals start. Events and scripts follow the save.
    */
   List<RedisSentinelEffect> drainEffects() {
     List<RedisSentinelEffect> taken = crash == null ? effects : new ArrayList<>();

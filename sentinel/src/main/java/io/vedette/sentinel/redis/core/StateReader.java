@@ -145,7 +145,7 @@ final class StateReader {
     }
   }
 
-  /** A host name need not resolve yet, because that host may start later. */
+  /** Parses an address. A host name need not resolve yet, because that host may start later. */
   private Endpoint address(String host, String port) {
     if (!sentinelCore.context.names.isAllowed(host)) {
       throw new IllegalArgumentException("host names require 'sentinel resolve-hostnames yes'");

@@ -28,7 +28,10 @@ final class RedisSimulation {
   private static final int TICK_MS = 40;
   private static final int RECONNECT_MS = 1_000;
 
-  /** Longer than a sentinel needs to reconnect; see the remaining risks in ADR 34. */
+  /**
+   * The duration of a full resync. It is longer than a sentinel needs to reconnect; see the
+   * remaining risks in ADR 34.
+   */
   private static final int FULL_RESYNC_MS = 150;
 
   private static final String NO_ID = "0".repeat(40);
