@@ -31,7 +31,10 @@ enum GrowingTable {
   /** Entries that are added and flushed first, to warm up the JIT compiler. */
   private static final int WARM_UP = 500_000;
 
-  /** Large enough that only one in 400 of 10 million random numbers is a duplicate. */
+  /**
+   * The range of random keys. It is so large that only one in 400 of 10 million random numbers is a
+   * duplicate.
+   */
   private static final int RANGE = 2_000_000_000;
 
   private final String title;
@@ -70,7 +73,7 @@ enum GrowingTable {
     return longestMs;
   }
 
-  /** All rounds must have the same number of steps. */
+  /** Returns the highest of the per-step medians. All rounds must have the same number of steps. */
   static double longestOfMediansMs(List<List<Double>> rounds) {
     double longestMs = 0;
     for (int i = 0; i < rounds.getFirst().size(); i++) {

@@ -47,7 +47,7 @@ final class KeyBench extends Benchmark {
     MIXES.put("4 GET, 1 SET", 1);
   }
 
-  /** The servers alternate often, because machine speed can drift within a second. */
+  /** Alternations between the servers per round; machine speed can drift within a second. */
   private static final int TURNS = 9;
 
   private static final int WARM_UP_TURNS = 4;

@@ -14,7 +14,7 @@ import java.util.Locale;
 final class LargeValues {
   private static final int SET_MEMBERS = 10_000;
 
-  /** JIT compilation of a command takes a second or two. */
+  /** The number of warm-up rounds. JIT compilation of a command takes a second or two. */
   private static final int WARM_UP_ROUNDS = 3;
 
   private final BenchServer vedette;

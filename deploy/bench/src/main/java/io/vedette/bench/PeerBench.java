@@ -80,7 +80,10 @@ final class PeerBench extends Benchmark {
           Load.single("SET", "-d 32 -t set"),
           Load.single("GET", "-t get"));
 
-  /** The JIT compilers of four processes share the cores with the load, so they take longer. */
+  /**
+   * The warm-up passes for a cluster. It needs more, because the JIT compilers of four processes
+   * share the cores with the load.
+   */
   private static final int CLUSTER_WARM_UP_PASSES = 5;
 
   @Option(
@@ -225,7 +228,10 @@ final class PeerBench extends Benchmark {
     }
   }
 
-  /** Gives the JIT compiler time to compile the load. New keys go to all servers equally. */
+  /**
+   * Gives the JIT compiler time to compile the load. A load that adds keys runs once on every
+   * server, so that their data sets stay equal.
+   */
   private void warmUp(List<BenchTarget> servers, Load load) {
     progress(load.name());
     boolean addsKeys = load.keys() > KEYS;

@@ -214,7 +214,7 @@ final class PersistenceBench extends Benchmark {
     loads("load of the AOF", "aof", directives);
   }
 
-  /** Times from the start of the process to its first PONG. */
+  /** Measures the time from the start of the process to its first PONG. */
   private void loads(String name, String directory, String... directives) throws IOException {
     rows.add(
         Row.ofTurns(

@@ -32,10 +32,16 @@ final class ScriptBench extends Benchmark {
   /** The range of random keys and of the timestamps passed to the rate limiter. */
   private static final int RANGE = 10_000;
 
-  /** The JIT compiler fully optimizes a method after tens of thousands of calls or iterations. */
+  /**
+   * The number of warm-up calls. The JIT compiler fully optimizes a method only after tens of
+   * thousands of calls or iterations.
+   */
   private static final int WARM_UP_CALLS = 15;
 
-  /** The measured CPU time includes the JIT compiler's threads. */
+  /**
+   * The number of warm-up rounds. The JIT compiler must have finished, because the measured CPU
+   * time includes its threads.
+   */
   private static final int WARM_UP_ROUNDS = 8;
 
   private static final int JSON_RECORDS = 1_000;
@@ -43,7 +49,10 @@ final class ScriptBench extends Benchmark {
   private static final int NEW_SCRIPTS = 100;
   private static final int MANY_SCRIPTS = 10_000;
 
-  /** Redis 7.4 keeps 500 scripts of EVAL; this benchmark loaded two more. */
+  /**
+   * The limit on cached scripts: the 500 EVAL scripts that Redis 7.4 keeps, plus two that this
+   * benchmark has loaded.
+   */
   private static final int MAX_KEPT = 502;
 
   private static final String GET = "return redis.call('get', KEYS[1])";

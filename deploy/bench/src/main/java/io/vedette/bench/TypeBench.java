@@ -25,7 +25,10 @@ import picocli.CommandLine.Option;
             + " values, memory use and hash table growth.",
     mixinStandardHelpOptions = true)
 final class TypeBench extends Benchmark {
-  /** Memory is measured several times, because heap usage has a granularity of 2 MiB. */
+  /**
+   * How many times memory is measured. Once is not enough, because heap usage has a granularity of
+   * 2 MiB.
+   */
   private static final int FILLINGS = 3;
 
   private static final int USED_BYTES = 400;

@@ -16,7 +16,7 @@ public final class CacheLoad {
   private static final double EXPONENT = 0.99;
   private static final int VALUE_BYTES = 200;
 
-  /** The first requests fill the cache and do not count. */
+  /** The first {@code 1 / WARM_UP_PART} of the requests fill the cache and are not counted. */
   private static final int WARM_UP_PART = 2;
 
   private final double[] cumulated;

@@ -64,7 +64,7 @@ public final class Churn {
     }
   }
 
-  /** Value sizes are log-uniform: 100 to 200 bytes is as likely as 1 to 2 MB. */
+  /** Writes a random value. Sizes are log-uniform: 100 to 200 bytes is as likely as 1 to 2 MB. */
   private static void send(RespClient client, Random random, int maximum) throws IOException {
     String key = "key:" + random.nextInt(KEYS);
     double logarithm = random.nextDouble() * Math.log((double) maximum / SMALLEST_BYTES);

@@ -22,7 +22,7 @@ public record ExpiryLoad(long usedBytes, double longestWaitMs) {
 
   private static final String VALUE = "v".repeat(200);
 
-  /** Writes keys that live for one second, at a fixed rate. The memory is that at the end. */
+  /** Writes keys that live for one second, at a fixed rate, and measures the memory at the end. */
   public static ExpiryLoad shortLivedKeys(BenchServer server, int divisor) throws IOException {
     try (RespClient writer = server.connect();
         RespClient other = server.connect()) {
@@ -43,7 +43,7 @@ public record ExpiryLoad(long usedBytes, double longestWaitMs) {
     }
   }
 
-  /** Writes keys that all expire at the same moment. The memory is that one second later. */
+  /** Writes keys that all expire at the same moment, and measures the memory one second later. */
   public static ExpiryLoad massExpiry(BenchServer server, int divisor) throws IOException {
     try (RespClient client = server.connect()) {
       int keys = MASS_KEYS / divisor;
