@@ -113,7 +113,10 @@ class ServingStateTest {
     assertThat(state.writeRefusal(null)).startsWith("MASTERDOWN");
   }
 
-  /** The copy does not know the shard's number of copies yet. */
+  /**
+   * The error is MASTERDOWN, not one about the policy, because the copy does not know its shard's
+   * number of copies yet.
+   */
   @Test
   void aCopyWithoutARoleIsNotBlamedForItsSettings() throws Exception {
     rig.config.change(List.of("confirm-writes", "majority"), false);

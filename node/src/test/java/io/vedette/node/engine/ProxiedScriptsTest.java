@@ -143,7 +143,10 @@ class ProxiedScriptsTest {
     assertThat(direct.send(script)).isEqualTo("-MASTERDOWN No lease.");
   }
 
-  /** The wait may end while the script is paused, and the proxy ignores an end without a start. */
+  /**
+   * The wait may end while the script is paused, and the proxy ignores the end of a wait that it
+   * has not seen start.
+   */
   @Test
   void theStartOfAWaitIsSentBeforeAScriptRuns() {
     rig.commands.register("vedette|wait", x -> x.reply().simple("WAITING"));

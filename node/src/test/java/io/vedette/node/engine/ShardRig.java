@@ -78,7 +78,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** A shard's core with its commands, without sockets: lines in, RESP text out. */
+/**
+ * A test fixture that runs a shard's core without sockets. It takes inline commands and returns
+ * RESP text.
+ */
 public final class ShardRig {
   public final SetCopyState state = new SetCopyState();
 

@@ -46,7 +46,10 @@ class ReplicationHistoryTest {
         .isInstanceOf(IllegalArgumentException.class);
   }
 
-  /** C became master at offset 20 and D at 30. A continued to 25 and then restarted as B. */
+  /**
+   * A to D are replication IDs. C branched from A at offset 20, and D from C at 30. The former
+   * master continued A to 25 and then restarted as B.
+   */
   @Test
   void aMasterKnowsHowMuchOfAFormerOnesDataItHas() {
     ReplicationHistory old = new ReplicationHistory(A);

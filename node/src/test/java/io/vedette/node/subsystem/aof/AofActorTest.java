@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 class AofActorTest {
-  /** Large enough to qualify for incremental deletion. */
+  /** A file size that is large enough for incremental deletion. */
   private static final int FILE_BYTES = 40 << 20;
 
   private static final String NAME = "appendonly.aof";

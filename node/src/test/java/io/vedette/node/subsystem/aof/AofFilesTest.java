@@ -33,7 +33,7 @@ class AofFilesTest {
   private final AofChain chain = new AofChain(NAME);
   private AofFiles files;
 
-  /** The stream of offset 0 and later. */
+  /** The replication stream from offset 0. */
   private final ByteArrayOutputStream stream = new ByteArrayOutputStream();
 
   @BeforeEach
@@ -244,7 +244,7 @@ class AofFilesTest {
     return stream.toString(StandardCharsets.US_ASCII).substring(from);
   }
 
-  /** What a start after a crash at this moment would execute. */
+  /** Returns the commands that a restart would replay after a crash at this moment. */
   private String loaded() throws Exception {
     Path manifest = directory.resolve(AofManifest.fileName(NAME));
     if (!Files.exists(manifest)) {

@@ -155,7 +155,7 @@ class AppendOnlyFileSimTest {
       }
     }
 
-    /** A batch of a client: refused, held back by the disk, or executed. */
+    /** Submits a client's batch, which is refused, delayed by the disk or executed. */
     private void write(int bytes) {
       if (aof.writeRefusal() != null || aof.holdsWrites()) {
         return;

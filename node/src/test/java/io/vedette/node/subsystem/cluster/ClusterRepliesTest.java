@@ -92,7 +92,10 @@ class ClusterRepliesTest {
     return new CopyLocation(node, new Endpoint(host, port), new Endpoint(host, 9));
   }
 
-  /** The copy of the first shard on node a answers; that of the second on node b is down. */
+  /**
+   * The state as seen by the first shard's copy on node a. The second shard's copy on node b is
+   * down.
+   */
   private final class Known implements ClusterReplies.Knowledge {
     @Override
     public boolean isSelf(ClusterNode node) {

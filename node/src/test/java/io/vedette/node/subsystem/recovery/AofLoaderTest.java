@@ -172,7 +172,7 @@ class AofLoaderTest {
     return recovered.keyspace().database(database).peek(bytes, 0, bytes.length) != null;
   }
 
-  /** The append-only file reaches offset 1000 + the length of a SET in epoch 3. */
+  /** Writes a snapshot, and an append-only file of epoch 3 that ends one SET after offset 1000. */
   private void snapshotBesideAof(long snapshotOffset, long snapshotAgeMs) throws IOException {
     file(NAME + ".1.base.rdb", rdb(ID, 1000, "base"));
     file(NAME + ".1.incr.aof", increment(head(ID, 1000, 3, 0), command("SET", "logged", "1")));

@@ -11,9 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three copies under random writes, broken connections and failovers. Whatever the schedule: no
- * write that WAIT reported is lost as long as the most advanced copy is promoted, and in the end
- * all copies hold the same data at the same offset of the same history.
+ * Simulates three copies under random writes, broken connections and failovers. No write that WAIT
+ * confirmed may be lost as long as the most advanced copy is promoted. In the end, all copies must
+ * have the same data, offset and replication ID.
  */
 class ReplicationSimTest {
   private static final int SCHEDULES = Integer.getInteger("vedette.sim.replication", 200);

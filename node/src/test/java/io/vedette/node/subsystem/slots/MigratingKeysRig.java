@@ -95,7 +95,7 @@ final class MigratingKeysRig {
     topology(true, "shard-1", "shard-0", Phase.CLEANING, true);
   }
 
-  /** The database's first move is cancelled. */
+  /** Cancels the database's first slot migration. */
   void dropping() {
     topology(false, "shard-1", "shard-0", Phase.DROPPING, false);
   }
@@ -134,12 +134,12 @@ final class MigratingKeysRig {
     own.redirect(new ClusterRedirection(shard.copy, control, moving, directory));
   }
 
-  /** The replica catches up with its master. */
+  /** Makes the replica catch up with its master. */
   void synced() {
     control.onSynced();
   }
 
-  /** The copy starts empty, as a replica. */
+  /** Starts the copy as an empty replica. */
   void joined() {
     epoch++;
     Shard first = shard(0, SlotSet.even(0, 1));
@@ -147,14 +147,14 @@ final class MigratingKeysRig {
     replaced();
   }
 
-  /** A sentinel lets the master serve for a minute. */
+  /** Grants the master a lease for a minute. */
   void lease() {
     long nowMs = shard.copy.clock().leaseMs();
     control.onHealthCheck(
         new HealthCheck(new Endpoint("s", 1), "shard-0", epoch, epoch, nowMs, 60_000), nowMs);
   }
 
-  /** Another node has the master now. */
+  /** Moves the master to another node. */
   void replaced() {
     epoch++;
     CopyLocation next =
@@ -164,7 +164,7 @@ final class MigratingKeysRig {
     holds(topology.with(first).at(new TopologyVersion(epoch, 1)));
   }
 
-  /** This copy is the master again, after {@link #replaced}. */
+  /** Makes this copy the master again, after {@link #replaced}. */
   void promoted() {
     epoch++;
     Shard first = topology.shards().getFirst().withMaster("node-0", 1, epoch);

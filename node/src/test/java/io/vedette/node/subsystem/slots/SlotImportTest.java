@@ -216,7 +216,10 @@ class SlotImportTest {
     assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.FOLLOWING);
   }
 
-  /** Otherwise the source master would have to buffer its writes meanwhile. */
+  /**
+   * The replication stream is read while the snapshot's keys are imported. Otherwise the source
+   * master would have to buffer its writes meanwhile.
+   */
   @Test
   void theStreamGoesOnWhileKeysAreTaken() {
     copying.onFlushed();

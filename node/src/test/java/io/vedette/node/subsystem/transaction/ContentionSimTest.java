@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ContentionSimTest {
   private static final int CLIENTS = 16;
 
-  // Of three shards the first has b, the second c, the third a.
+  // Key b is on the first of the three shards, c on the second, and a on the third.
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})

@@ -70,7 +70,7 @@ class CrossShardSimTest {
           "MULTI|SELECT 1|APPEND K V|RENAME K K|SELECT 0|GET K|EXEC",
           "MULTI|SET K V|SELECT 1|FLUSHDB|SELECT 0|EXEC");
 
-  /** Replies and content are those of one server. */
+  /** The replies and the data must equal those of a single server. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void threeShardsAnswerAsOne(long seed) {
@@ -111,7 +111,7 @@ class CrossShardSimTest {
         .isEqualTo(one.keyspace.size());
   }
 
-  /** Members of sets come in any order. */
+  /** Sorts a reply's elements, because set members come in any order. */
   private static List<String> sorted(String reply) {
     return java.util.Arrays.stream(reply.split(" ")).sorted().toList();
   }

@@ -223,7 +223,7 @@ final class ShardsRig {
     String name =
         new String(command.copy(0, 1 % command.argumentCount(0), 9), StandardCharsets.UTF_8);
     if (name.equals("WAIT")) {
-      // All replicas have everything.
+      // Answer as if all replicas had every write.
       String id = new String(command.copy(0, 2, 20), StandardCharsets.UTF_8);
       wire.replies.add("+OK\r\n".getBytes(StandardCharsets.UTF_8));
       wire.replies.add(
@@ -233,7 +233,7 @@ final class ShardsRig {
     }
   }
 
-  /** Requests and replies have the same form. */
+  /** Splits bytes into RESP frames. This works for both requests and replies. */
   private static void split(byte[] bytes, ArrayDeque<byte[]> to) {
     int at = 0;
     try {
@@ -261,7 +261,7 @@ final class ShardsRig {
     peerWires.forEach(wire -> wire.isSilent = true);
   }
 
-  /** A connection between two shards breaks. */
+  /** Breaks a connection between two shards. */
   void breakPeerConnection() {
     if (!peerWires.isEmpty()) {
       PeerWire wire = peerWires.get(random.nextInt(peerWires.size()));
@@ -269,7 +269,7 @@ final class ShardsRig {
     }
   }
 
-  /** The connections that a shard has opened break. */
+  /** Breaks the connections that a shard has opened to other shards. */
   void breakPeerConnectionsFrom(ShardRig shard) {
     List.copyOf(peerWires).stream()
         .filter(wire -> wire.from == shard)

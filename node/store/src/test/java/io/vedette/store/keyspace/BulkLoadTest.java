@@ -16,7 +16,10 @@ class BulkLoadTest {
     return keyspace;
   }
 
-  /** Keys that repeat, numbers, long values, expiries; more than any batch or segment holds. */
+  /**
+   * Uses duplicate keys, numbers, long values and expiry times, and more keys than a batch or
+   * segment holds.
+   */
   @Test
   void putsWhatPutStringPuts() {
     Random random = new Random(42);

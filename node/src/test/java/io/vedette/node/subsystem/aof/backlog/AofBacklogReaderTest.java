@@ -27,7 +27,7 @@ class AofBacklogReaderTest {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** A file of some commands that begins where the last one ended. */
+  /** Writes an incremental file that continues where the previous one ended. */
   private void increment(int number, int commands, String select) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     byte[] line = new byte[AofAnnotation.HISTORY_BYTES];

@@ -25,7 +25,7 @@ class BacklogActorTest {
   private static final long READER = 7;
   private static final byte[] STREAM = CommandText.of("SET", "k", "v".repeat(200));
 
-  /** Far enough into the file that a leading SELECT cannot be part of the range. */
+  /** An offset far enough into the file that a leading SELECT cannot be part of the range. */
   private static final int FROM = 100;
 
   private final ActorTestKit kit = ActorTestKit.create("backlog");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ListRdbTest {
   private static final HexFormat HEX = HexFormat.ofDelimiter(" ");
 
-  /** a, 1, b, two. */
+  /** A ziplist with the elements a, 1, b and two. */
   private static final byte[] ZIPLIST =
       HEX.parseHex("18 00 00 00 12 00 00 00 04 00 00 01 61 03 f2 02 01 62 03 03 74 77 6f ff");
 

@@ -222,7 +222,7 @@ class StreamRdbFormatTest {
         .hasMessageContaining("Stream length is 3, but the number of entries is 2");
   }
 
-  /** The entry flags 2 in every integer encoding. */
+  /** Each value encodes the entry flags, 2, in a different integer encoding. */
   @ParameterizedTest
   @ValueSource(
       strings = {

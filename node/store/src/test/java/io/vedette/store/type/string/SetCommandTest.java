@@ -175,7 +175,7 @@ class SetCommandTest {
     assertThat(redis.run("DELEX k IFEQ")).startsWith("-ERR wrong number of arguments");
   }
 
-  /** Values of xxhsum 0.8. */
+  /** The expected digests come from xxhsum 0.8. */
   @ParameterizedTest
   @CsvSource({
     "1, e6c632b61e964e1f, a",

@@ -21,7 +21,7 @@ class ScoreTreeTest {
     return ScoredMember.of(score, bytes, 0, bytes.length);
   }
 
-  /** Few scores, so that many members tie, both zeros and infinity among them. */
+  /** Draws from a few scores, including both zeros and infinity, so that many members tie. */
   private byte[] draw() {
     double score =
         switch (random.nextInt(8)) {

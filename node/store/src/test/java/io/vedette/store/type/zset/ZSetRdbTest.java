@@ -44,7 +44,7 @@ class ZSetRdbTest {
   @CsvSource({
     // ziplist: b 1, a 2.5
     "12, 18 00 00 00 12 00 00 00 04 00 00 01 62 03 f2 02 01 61 03 03 32 2e 35 ff",
-    // listpack: the same
+    // listpack: b 1, a 2.5
     "17, 14 00 00 00 04 00 81 62 02 01 01 81 61 02 83 32 2e 35 04 ff",
     // listpack that is not in order
     "17, 14 00 00 00 04 00 81 61 02 83 32 2e 35 04 81 62 02 01 01 ff",
