@@ -17,7 +17,7 @@ final class SourceTree {
   /** The directory of the lint rules, which the root Maven project runs. */
   private static final Path RULES = TOP.resolve("deploy/rules");
 
-  /** Deep enough for {@code deploy/bench/pom.xml}. */
+  /** The search depth for modules, which is enough for {@code deploy/bench/pom.xml}. */
   private static final int MODULE_DEPTH = 3;
 
   private SourceTree() {}

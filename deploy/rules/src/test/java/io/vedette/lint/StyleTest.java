@@ -46,7 +46,7 @@ class StyleTest {
   private static final List<Source> SOURCES = SourceTree.all();
   private static final String THIS = "StyleTest";
 
-  /** Only reports them, because length alone is no reason to split a file. */
+  /** Reports long files without failing, because length alone is no reason to split a file. */
   @Test
   void reportsLongFiles(TestReporter reporter) {
     for (Source source : SOURCES) {
@@ -103,7 +103,10 @@ class StyleTest {
         .isEmpty();
   }
 
-  /** A search for a class name must have one answer. Tests may repeat names among themselves. */
+  /**
+   * Main class names are unique, so that a search finds one file. Tests may repeat names among
+   * themselves.
+   */
   @Test
   void classNamesAreUnique() {
     Map<String, List<Source>> byName =

@@ -61,7 +61,10 @@ class LostWriteCheckTest {
     assertThat(today(many(null, "x"), "HDEL", "h", "a", "b")).isEqualTo(LostWriteStatus.DIFFERS);
   }
 
-  /** The replicated MAXLEN is the length at that time; it would now delete newer entries. */
+  /**
+   * The replicated MAXLEN is the stream's length at the time of the write. Replaying it would
+   * delete newer entries.
+   */
   @Test
   void anEntryIsPlayedBackWithoutTrimming() {
     LostWrite add = write("XADD", "s", "MAXLEN", "=", "1", "LIMIT", "5", "7-0", "f", "v");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupContentsTest {
   private static final int HASH = 4;
 
-  /** Enough for a hash to span several reads. */
+  /** The number of receipts, which is enough for a hash to span several reads. */
   private static final int RECEIPTS = 30_000;
 
   @TempDir private Path directory;

@@ -106,7 +106,9 @@ class ApplicationsIT {
     }
   }
 
-  /** Otherwise some queues would keep growing while others drain. */
+  /**
+   * Finishes all applications at once. Otherwise some queues would keep growing while others drain.
+   */
   private static void finishTogether(Map<ApplicationKind, Application> running) {
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       Map<ApplicationKind, CompletableFuture<String>> accounts =

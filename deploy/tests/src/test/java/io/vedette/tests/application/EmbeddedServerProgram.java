@@ -53,7 +53,7 @@ final class EmbeddedServerProgram {
         redis.flush();
       }
     }
-    // Fails unless it is empty.
+    // This fails if the server has left files behind.
     Files.delete(directory);
     await().atMost(WAIT_TIMEOUT).until(EmbeddedServerProgram::threads, List::isEmpty);
     return STARTS + " servers left no thread and no file";

@@ -17,7 +17,10 @@ import redis.clients.jedis.exceptions.JedisException;
 final class JedisSession implements AutoCloseable {
   private static final long RETRY_NANOS = 20_000_000;
 
-  /** Longer than a proxy holds a command, so a failed command cannot execute later. */
+  /**
+   * The reply timeout. It is longer than a proxy holds a command, so a failed command cannot
+   * execute later.
+   */
   private static final int ANSWER_MS = 25_000;
 
   private final HostAndPort at;

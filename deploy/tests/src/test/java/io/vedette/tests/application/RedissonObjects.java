@@ -21,7 +21,10 @@ import org.redisson.config.Config;
 final class RedissonObjects {
   private static final int ATTEMPTS = 8;
 
-  /** Longer than a proxy holds a command, so a retry does not execute it twice. */
+  /**
+   * The reply timeout. It is longer than a proxy holds a command, so a retry does not execute it
+   * twice.
+   */
   private static final int ANSWER_MS = 25_000;
 
   private RedissonObjects() {}

@@ -24,7 +24,10 @@ final class SharedLockApplication implements Application {
 
   private static final long WAIT_SECONDS = 10;
 
-  /** Long enough that a thread holds the lock whenever a master is killed. */
+  /**
+   * How long a thread holds the lock. It is long enough that the lock is held whenever a master is
+   * killed.
+   */
   private static final long SALE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final List<RedissonClient> shops;

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Lists the directories of this build that contain a {@code pom.xml}. */
 final class Modules {
-  /** Deep enough for {@code deploy/bench/pom.xml}. */
+  /** The search depth for modules, which is enough for {@code deploy/bench/pom.xml}. */
   private static final int DEPTH = 3;
 
   private Modules() {}

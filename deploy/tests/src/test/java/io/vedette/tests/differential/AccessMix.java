@@ -174,7 +174,7 @@ final class AccessMix implements CommandMix {
         && spec.keySpecs().stream().anyMatch(keys -> keys.place().in(batch, 0, 0).length == 0);
   }
 
-  /** Passwords, keys and channels. */
+  /** Extracts the passwords, keys and channels from a reply to ACL GETUSER. */
   private static List<RespReply> told(RespReply user) {
     return List.of(user.items().get(3), user.items().get(7), user.items().get(9));
   }

@@ -1,6 +1,6 @@
 package io.vedette.tests.differential;
 
-/** The random commands of one type. */
+/** Generates random commands for one data type. */
 public interface CommandMix {
   /** Returns the name used in reports and to select the mix. */
   String name();

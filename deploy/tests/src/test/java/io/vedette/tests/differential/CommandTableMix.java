@@ -22,7 +22,10 @@ final class CommandTableMix implements CommandMix {
   private static final long FAR_UNIX_TIME_S = 4_000_000_000L;
   private static final String NONDETERMINISTIC = "nondeterministic_output";
 
-  /** SPOP chooses at random, and the others name another server or take a serialized value. */
+  /**
+   * Commands that cannot be compared: SPOP chooses at random, and the others name another server or
+   * take a serialized value.
+   */
   private static final Set<String> SKIPPED = Set.of("spop", "migrate", "restore", "restore-asking");
 
   private static final List<CommandDoc> COMMANDS =
@@ -90,7 +93,10 @@ final class CommandTableMix implements CommandMix {
     }
   }
 
-  /** Waits are short. Expiry times are far away and far apart, so that no reply depends on time. */
+  /**
+   * Returns a value for an argument. Timeouts are short, and expiry times are far away and far
+   * apart, so that no reply depends on time.
+   */
   private String value(DocArgument argument) {
     String name = argument.name();
     if (name.equals("timeout") || "BLOCK".equals(argument.token())) {

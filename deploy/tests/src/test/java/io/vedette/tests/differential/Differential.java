@@ -19,7 +19,10 @@ import java.util.Locale;
 final class Differential implements Closeable {
   private static final int BATCH_COMMANDS = 100;
 
-  /** Fits the sockets' buffers, so that a batch is sent before its replies are read. */
+  /**
+   * The batch size. It fits the sockets' buffers, so that a batch is sent before its replies are
+   * read.
+   */
   private static final int BATCH_BYTES = 32 * 1024;
 
   private static final int CHECKPOINT_COMMANDS = 5_000;

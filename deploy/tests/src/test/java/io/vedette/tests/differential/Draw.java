@@ -13,7 +13,7 @@ import java.util.Random;
 public final class Draw {
   private static final int KEYS = 8;
 
-  /** Includes invalid and non-canonical integers. */
+  /** Boundary integers, including invalid and non-canonical ones. */
   private static final List<String> BOUNDARIES =
       List.of(
           "0",
@@ -166,7 +166,7 @@ public final class Draw {
     return bytes(oneIn(2) ? (100 + below(900)) + "000000" : pick(ODD_TIMES));
   }
 
-  /** A string: text, numbers, binary bytes, empty, rarely some kilobytes. */
+  /** Returns a string value: text, a number, binary bytes, empty, or rarely several kilobytes. */
   public byte[] value() {
     return switch (below(8)) {
       case 0 -> integer();
@@ -179,7 +179,7 @@ public final class Draw {
     };
   }
 
-  /** Random bytes, in one of several densities of ones. */
+  /** Returns random bytes, with a randomly chosen share of 1 bits. */
   public byte[] binary(int length) {
     byte[] bytes = new byte[length];
     switch (below(4)) {
@@ -194,7 +194,7 @@ public final class Draw {
     return bytes;
   }
 
-  /** One of few members or fields, seldom anything else. */
+  /** Returns a member or field name, usually from a small set. */
   public byte[] member() {
     return oneIn(12) ? value() : bytes("m" + below(20));
   }

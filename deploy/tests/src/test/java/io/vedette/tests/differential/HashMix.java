@@ -53,7 +53,9 @@ final class HashMix extends FormMix {
         : command;
   }
 
-  /** Scan results are comparable only if the scan finishes in one call. */
+  /**
+   * Returns the comparison rule. Scan results are comparable only if the scan finishes in one call.
+   */
   @Override
   public ReplyRule rule(byte[][] command) {
     if (!isNamed(command, "HSCAN")) {

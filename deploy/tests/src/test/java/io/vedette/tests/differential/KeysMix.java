@@ -36,7 +36,7 @@ final class KeysMix extends FormMix {
     form(1, "FLUSHALL|FLUSHDB ASYNC|SYNC|i?");
   }
 
-  /** A dumped string, seldom with an unknown type or a broken end. */
+  /** Returns the DUMP payload of a string, occasionally with an unknown type or a corrupt end. */
   private static byte[] payload(Draw draw) {
     byte[] text = draw.value();
     int type = draw.oneIn(10) ? 60 : 0;
@@ -47,7 +47,9 @@ final class KeysMix extends FormMix {
     return payload;
   }
 
-  /** Scan results are comparable only if the scan finishes in one call. */
+  /**
+   * Returns the comparison rule. Scan results are comparable only if the scan finishes in one call.
+   */
   @Override
   public ReplyRule rule(byte[][] command) {
     ReplyRule rule = super.rule(command);

@@ -30,7 +30,10 @@ class OneServerSimIT {
   private static final int BATCHES_PER_WATCH = 4;
   private static final int CACHED_HASHES = 400;
 
-  /** Random commands that would race with the clock or the worker: all keys, or a short TTL. */
+  /**
+   * Matches the random commands that are skipped because their result depends on timing: those on
+   * all keys, and those with a short TTL.
+   */
   private static final Pattern RACES =
       Pattern.compile(
           "^(DBSIZE|KEYS|RANDOMKEY|FLUSHALL|FLUSHDB|SWAPDB)\\b"
@@ -243,7 +246,7 @@ class OneServerSimIT {
 
     private static ReplyRule scenarioRule(byte[][] command) {
       return switch (new String(command[0], StandardCharsets.ISO_8859_1)) {
-        // A subscriber that gets its message by a replay is not counted.
+        // The count omits a subscriber that gets the message by replay after a handover.
         case "PUBLISH", "SPUBLISH" -> ReplyRule.SAME_KIND;
 
         // The length of a queue depends on how fast the worker is.

@@ -10,10 +10,10 @@ public interface ReplyRule {
   /** Returns whether the replies are equivalent. Called only if their bytes differ. */
   boolean agree(RespReply redis, RespReply vedette);
 
-  /** Byte for byte. */
+  /** Accepts only identical bytes. */
   ReplyRule EXACT = (redis, vedette) -> false;
 
-  /** An aggregate of equal elements in whatever order. */
+  /** Accepts aggregates with the same elements in any order. */
   ReplyRule ANY_ORDER =
       (redis, vedette) ->
           redis.type() == vedette.type()
@@ -21,7 +21,7 @@ public interface ReplyRule {
               && vedette.isAggregate()
               && sorted(redis.items()).equals(sorted(vedette.items()));
 
-  /** A flat array of pairs, or a map, in whatever order. */
+  /** Accepts maps, or flat arrays of pairs, with the same pairs in any order. */
   ReplyRule PAIRS_IN_ANY_ORDER =
       (redis, vedette) ->
           redis.type() == vedette.type()
@@ -37,7 +37,7 @@ public interface ReplyRule {
               && !redis.isError()
               && (!redis.isAggregate() || redis.items().size() == vedette.items().size());
 
-  /** A cursor, which differs, and elements in whatever order. For scans that end in one call. */
+  /** Accepts any cursor, and the same elements in any order. For scans that end in one call. */
   ReplyRule SCAN =
       (redis, vedette) ->
           redis.isAggregate()
@@ -46,7 +46,7 @@ public interface ReplyRule {
               && (redis.items().getLast().equals(vedette.items().getLast())
                   || ANY_ORDER.agree(redis.items().getLast(), vedette.items().getLast()));
 
-  /** A cursor and elements, which depend on the order in which each server keeps them. */
+  /** For scans whose cursor and elements depend on each server's internal order. */
   ReplyRule OTHER_SCAN =
       (redis, vedette) ->
           redis.isAggregate()

@@ -66,7 +66,9 @@ final class SetMix extends FormMix {
         : command;
   }
 
-  /** Scan results are comparable only if the scan finishes in one call. */
+  /**
+   * Returns the comparison rule. Scan results are comparable only if the scan finishes in one call.
+   */
   @Override
   public ReplyRule rule(byte[][] command) {
     if (!isNamed(command, "SSCAN")) {

@@ -9,7 +9,10 @@ import java.util.List;
  * {@code *} depends on each server's clock.
  */
 final class StreamMix extends FormMix {
-  /** Far in the future, so that an auto-generated ID depends only on the last ID. */
+  /**
+   * The time in the first stream ID. It is far in the future, so that an auto-generated ID depends
+   * only on the last ID.
+   */
   private static final long FIRST_MS = 10_000_000_000_000L;
 
   private static final List<String> ODD_IDS =

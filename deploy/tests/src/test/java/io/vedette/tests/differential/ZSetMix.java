@@ -177,7 +177,9 @@ final class ZSetMix extends FormMix {
     return new String(command[0], ISO_8859_1).toUpperCase(Locale.ROOT);
   }
 
-  /** Scan results are comparable only if the scan finishes in one call. */
+  /**
+   * Returns the comparison rule. Scan results are comparable only if the scan finishes in one call.
+   */
   @Override
   public ReplyRule rule(byte[][] command) {
     return switch (name(command)) {

@@ -39,7 +39,7 @@ class HostFaultIT {
   private static final int STARTS = Integer.getInteger("hosts.starts", 1);
   private static final int BUSY = Integer.getInteger("hosts.busy", 0);
 
-  /** On two CPUs with thirty busy processes, startup takes minutes. */
+  /** The startup timeout. On two CPUs with thirty busy processes, startup takes minutes. */
   private static final Duration START = Duration.ofSeconds(120 + 15L * BUSY);
 
   private static TestHosts hosts;
@@ -187,7 +187,10 @@ class HostFaultIT {
     }
   }
 
-  /** Writes resume before the remaining replica has connected to the new master. */
+  /**
+   * Returns whether {@code vedette status} reports the lost host and one replica in sync. Writes
+   * resume before that replica has connected to the new master.
+   */
   private static boolean isMissed(int lostHost, int byHost) {
     try {
       ExternalProgram.Output status = hosts.vedette(byHost, "status");

@@ -52,7 +52,7 @@ final class NameServer implements AutoCloseable {
         }
       }
     } catch (IOException _) {
-      // It was closed.
+      // The socket was closed.
     }
   }
 

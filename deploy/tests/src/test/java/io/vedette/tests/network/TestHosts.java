@@ -60,7 +60,7 @@ final class TestHosts implements AutoCloseable {
     this.directory = directory;
   }
 
-  /** Makes the hosts and configures them. */
+  /** Creates and configures the hosts. */
   static TestHosts create(Path directory) throws IOException {
     TestHosts hosts = new TestHosts(directory);
     try {
@@ -143,7 +143,7 @@ final class TestHosts implements AutoCloseable {
     }
   }
 
-  /** Uses IPv6, because all other tests cover IPv4. */
+  /** Returns a host's address. It is IPv6, because all other tests cover IPv4. */
   private static String address(int host) {
     return "fd79::" + host;
   }
@@ -185,13 +185,16 @@ final class TestHosts implements AutoCloseable {
     return directory.resolve("made").resolve(name(host)).resolve(role + ".conf");
   }
 
-  /** Makes a user of the database, through one host's proxy, for {@link #vedette}. */
+  /** Creates the database user for {@link #vedette}, through one host's proxy. */
   void addOperator(int host) throws IOException {
     callWithLongTimeout(
         proxy(host), "ACL", "SETUSER", OPERATOR, "on", ">" + password, "~*", "&*", "+@all");
   }
 
-  /** Runs a command on the clients' host that finds the cluster by one host's sentinel. */
+  /**
+   * Runs a {@code vedette} command on the client host. It finds the cluster through the given
+   * host's sentinel.
+   */
   ExternalProgram.Output vedette(int host, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of(there(CLIENT)));
     command.add("VEDETTE_BUILD=never");

@@ -242,7 +242,7 @@ class BadInputIT {
     }
   }
 
-  /** A connection that stays until the test ends. */
+  /** Opens a connection that stays open until the test ends. */
   private Socket open() throws IOException {
     Socket socket = connect();
     opened.add(socket);

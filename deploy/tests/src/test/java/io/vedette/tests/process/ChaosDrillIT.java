@@ -13,9 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Runs {@code vedette drill chaos} briefly: the verdict is green and the cluster is restored. */
+/** Runs {@code vedette drill chaos} briefly, and checks that it passes and restores the cluster. */
 class ChaosDrillIT {
-  /** Puts the slow restart of a node last, so that a slow machine still runs the other faults. */
+  /**
+   * A seed that puts the slow restart of a node last, so that a slow machine still runs the other
+   * faults.
+   */
   private static final int SEED = 7;
 
   private static final Duration DRILL_TIMEOUT = Duration.ofMinutes(5);

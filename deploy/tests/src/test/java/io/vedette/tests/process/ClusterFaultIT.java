@@ -296,8 +296,8 @@ class ClusterFaultIT {
   }
 
   /**
-   * One copy of three may not decide alone. A restarted replica does not change that, because the
-   * stopped master may have saved writes that only these two had confirmed.
+   * A single copy out of three must not become the master. A restarted replica does not change
+   * that, because the stopped master may have saved writes that only it and that replica had.
    */
   @Test
   @Order(6)
@@ -347,7 +347,7 @@ class ClusterFaultIT {
     cluster.awaitReady();
   }
 
-  /** Without persistence the data is gone, but not the cluster. */
+  /** Without persistence the data is lost, but the cluster serves again. */
   @Test
   @Order(7)
   void itServesAgainAfterAllNodesDied() {

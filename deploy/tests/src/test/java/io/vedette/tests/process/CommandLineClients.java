@@ -30,7 +30,7 @@ final class CommandLineClients {
     assertThat(cli(at, "no-such-command")).startsWith("ERR unknown command 'no-such-command'");
   }
 
-  /** Mass insertion, as redis-cli offers it. */
+  /** Runs a mass insertion with {@code redis-cli --pipe}. */
   private static String piped(Address at) {
     StringBuilder commands = new StringBuilder();
     for (int i = 0; i < KEYS; i++) {

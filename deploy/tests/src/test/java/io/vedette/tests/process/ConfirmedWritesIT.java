@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code confirm-writes}: an OK means that another process has the write. */
+/** Tests {@code confirm-writes}, under which an OK means that another process has the write. */
 @Tag("quick")
 class ConfirmedWritesIT {
   private static final Reply OK = new Reply.Text("OK");

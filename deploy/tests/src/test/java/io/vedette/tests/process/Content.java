@@ -17,7 +17,9 @@ final class Content {
 
   private Content() {}
 
-  /** The libraries, and every key of the first databases with its value and its expiry. */
+  /**
+   * Returns the function libraries, and every key of the first databases with its value and expiry.
+   */
   static Map<String, String> of(RespClient client) throws IOException {
     Map<String, String> content = new TreeMap<>();
     for (int database = 0; database < DATABASES; database++) {

@@ -53,7 +53,7 @@ final class CountingWriter {
     return name;
   }
 
-  /** Waits until its connection is gone. */
+  /** Waits until the writer's connection is closed. */
   void awaitEnd() throws InterruptedException, IOException {
     thread.join(TIMEOUT_MS);
     client.close();
@@ -64,7 +64,7 @@ final class CountingWriter {
     return acknowledged;
   }
 
-  /** The key that its transaction of this number sets. */
+  /** Returns the key that a writer's transaction with this number sets. */
   static String key(String writer, long number) {
     return "of:" + writer + ":" + number;
   }

@@ -4,9 +4,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * {@code kill -9} at random moments under load: what is there after the restart is an exact prefix
- * of the stream of commands, and holds what the policy promises. {@code -Dvedette.crash.runs=50}
- * repeats it, {@code -Dvedette.seed=N} chooses the moments.
+ * Kills a server with SIGKILL at random moments under load. After the restart, the data must be an
+ * exact prefix of the writes and include all that the policy promises. {@code
+ * -Dvedette.crash.runs=50} repeats it, {@code -Dvedette.seed=N} chooses the moments.
  */
 class CrashIT {
   private static final int RUNS = Integer.getInteger("vedette.crash.runs", 3);

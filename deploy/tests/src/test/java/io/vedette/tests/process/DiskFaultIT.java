@@ -142,7 +142,7 @@ class DiskFaultIT {
       awaitDisk(client);
       for (int i = 0; reply.is("OK"); i++) {
         if (i % 100 == 0) {
-          // Else clients may be far ahead of the disk.
+          // Wait for the disk, or the writes could get far ahead of it.
           client.call("WAITAOF", "1", "0", "1000");
         }
         String key = "key:" + i;

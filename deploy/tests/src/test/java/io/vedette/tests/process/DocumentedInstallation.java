@@ -100,7 +100,10 @@ final class DocumentedInstallation implements AutoCloseable {
     addServices();
   }
 
-  /** The examples have no password. Their comments say where to set one. */
+  /**
+   * Configures the Debian package's example files. They have no password, but their comments say
+   * where to set one.
+   */
   private void debian() throws IOException {
     for (String file : List.of("node.conf", "proxy.conf")) {
       configure(

@@ -60,7 +60,10 @@ class EarlierFilesIT {
             assertThat(Servers.call(proxy, "GET", "kept")).isEqualTo(new Reply.Text("1")));
   }
 
-  /** It was killed while a transfer from b to a had locked b, and it has leaked commit records. */
+  /**
+   * These files are from a cluster that was killed while a transfer from b to a had locked b. They
+   * also contain leaked commit records.
+   */
   @Test
   void transactionsOfFormat3AreResolved() throws IOException {
     withCluster(

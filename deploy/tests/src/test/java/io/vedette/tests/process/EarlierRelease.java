@@ -24,7 +24,10 @@ final class EarlierRelease {
 
   private EarlierRelease() {}
 
-  /** Skips the running test unless the property asks for it: building takes a minute or two. */
+  /**
+   * Returns the earlier release's launcher. Skips the test unless {@code earlier.release} is set,
+   * because the build takes a minute or two.
+   */
   static Launcher launcher() {
     String wanted = System.getProperty("earlier.release");
     Assumptions.assumeTrue(wanted != null, "runs with -Dearlier.release=build");

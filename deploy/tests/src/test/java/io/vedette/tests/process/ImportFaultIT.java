@@ -163,7 +163,10 @@ class ImportFaultIT {
     }
   }
 
-  /** A renewal may be on its way even if the target is in sync, so only the source expires keys. */
+  /**
+   * A TTL extension may be in transit even if the target is in sync, so only the source may expire
+   * keys.
+   */
   @Test
   void nothingExpiresOnTheTargetUntilTheImportEnds() throws Exception {
     AtomicBoolean isComparing = new AtomicBoolean();

@@ -13,7 +13,7 @@ import io.vedette.cluster.view.ClusterView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Nodes leave a database and come back, while clients use it. */
+/** Tests nodes that leave a database and rejoin it under client load. */
 class LeaveIT {
   private static ExternalProgram.Output leave(TestDeployment cluster, String node) {
     return Launcher.ofCheckout()

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 class LostWritesIT {
   private static final Reply OK = new Reply.Text("OK");
 
-  /** Enough to overflow the socket buffers between a master and a stalled replica. */
+  /**
+   * The number of filler writes, which is enough to overflow the socket buffers between a master
+   * and a stalled replica.
+   */
   private static final int FILLERS = 48;
 
   private static final String FILLER = "x".repeat(1 << 20);

@@ -52,7 +52,7 @@ class MultiShardBlockingIT {
     return left;
   }
 
-  /** Does one job after the other until it finds {@link #END}. */
+  /** Takes jobs one at a time until it receives {@link #END}. */
   private static final class Worker {
     private final List<String> done = Collections.synchronizedList(new ArrayList<>());
     private final List<String> errors = Collections.synchronizedList(new ArrayList<>());

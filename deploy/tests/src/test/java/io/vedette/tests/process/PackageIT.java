@@ -30,7 +30,9 @@ class PackageIT {
   /** The smallest cluster that can fail over. It starts in half the time of the default one. */
   private static final String SMALL_CLUSTER = "--nodes 2 --replicas 1 --sentinels 1";
 
-  /** Outside the checkout, which other users may not be able to read. */
+  /**
+   * The working directory. It is outside the checkout, which other users may not be able to read.
+   */
   private static Path directory;
 
   private static Path tarball;
@@ -201,7 +203,10 @@ class PackageIT {
     assertThat(verdict).isEmpty();
   }
 
-  /** A service may have other arguments and another watchdog than those of the package. */
+  /**
+   * The new proxy gets the running proxy's arguments and watchdog timeout, which may differ from
+   * those in the package's service files.
+   */
   @Test
   void aProxyThatTakesOverIsLikeTheFormer() {
     String launcher = launcherWithJava("echo", "#!/bin/sh\\necho \"$WATCHDOG_USEC $*\"\\n");

@@ -90,7 +90,8 @@ class PointInTimeRecoveryIT {
     workload.interrupt();
     workload.join();
     String listing = run(0, "backup", "--list", destination.toString());
-    // An overloaded machine can go without cuts for a while, but must not lose a stream.
+    // An overloaded machine may record no consistent cut for a while, but the archive must not lose
+    // part of a replication stream.
     assertThat(listing).doesNotContain("missing", "backlog", "unrelated", "no base");
     Matcher flush =
         Pattern.compile("FLUSHALL on shard-0, shard-1, shard-2; to undo it: --until (\\S+)")
@@ -118,7 +119,7 @@ class PointInTimeRecoveryIT {
     assertThat(call("GET", "kept").text()).isEqualTo("v");
     assertThat(call("KEYS", "*").items()).hasSize(ACCOUNTS + OLD_KEYS + 2);
     long before = transfersByTimeMs.lowerEntry(timeMs).getValue();
-    // The next transfer restarts the count if it follows the flush.
+    // The count restarts after the flush, so the next value may be lower.
     long after = Math.max(before, transfersByTimeMs.higherEntry(timeMs).getValue());
     assertThat(Long.parseLong(call("GET", "transfers").text())).isBetween(before, after + 1);
   }
@@ -198,7 +199,10 @@ class PointInTimeRecoveryIT {
     archivers.add(Thread.ofPlatform().start(archiver::run));
   }
 
-  /** An overloaded machine can also cause gaps without losing a stream. */
+  /**
+   * Prints an archiver's log line, and counts the gaps caused by a lost replication stream. An
+   * overloaded machine can also cause gaps by recording no cut.
+   */
   private void log(String line) {
     System.out.println(line);
     if (line.contains("has a gap") && !line.contains("no cut was recorded")) {

@@ -42,7 +42,7 @@ class PortAccessIT {
   private static final Set<String> ENDING =
       Set.of("shutdown", "debug", "sentinel|simulate-failure");
 
-  /** No arguments, few, many and odd ones. */
+  /** The argument lists that each command is tried with: none, few, many and unusual ones. */
   private static final List<List<String>> ARGUMENTS =
       List.of(
           List.of(),

@@ -128,7 +128,7 @@ class PubSubIT {
     subscriber.setReadTimeoutMs(TIMEOUT_MS);
   }
 
-  /** A connection to the shard's master once that accepts messages. */
+  /** Returns a connection to the shard's master, once it accepts PUBLISH. */
   private static RespClient newMaster(TestDeployment cluster, int shard) throws IOException {
     await()
         .atMost(WAIT_TIMEOUT)

@@ -203,7 +203,9 @@ class RedisSentinelIT {
         .untilAsserted(() -> write(pool, key));
   }
 
-  /** Which fields clients find for a master, a replica and a sentinel. */
+  /**
+   * Returns the field names that a sentinel reports for a master, a replica and another sentinel.
+   */
   private static List<Set<String>> fieldsReportedBy(Address at) {
     try (Jedis sentinel = new Jedis(at.host(), at.port())) {
       return List.of(

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Runs {@code vedette drill restore}: the verdict is green and nothing is left behind. */
+/** Runs {@code vedette drill restore}, and checks that it passes and leaves nothing behind. */
 class RestoreDrillIT {
 
   @Test

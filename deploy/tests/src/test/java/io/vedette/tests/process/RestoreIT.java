@@ -42,7 +42,7 @@ class RestoreIT {
       Launcher.checkout().resolve("deploy/tests/src/test/resources");
   private static final Path EARLIER_BACKUP = RESOURCES.resolve("released/78e37f04/backup");
 
-  /** Holds every type, small and large. */
+  /** An RDB file with small and large values of every type. */
   private static final Path ALL_TYPES =
       RESOURCES.resolve("released/78e37f04/server-snapshot/dump.rdb");
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** Tests the S3 storage and scheduled backups against a real S3 server. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class S3BackupIT extends BackupStorageContract {
-  /** Needs a multipart upload. */
+  /** A file size that needs a multipart upload. */
   private static final int LARGE_BYTES = 6 << 20;
 
   private static SeaweedServer server;

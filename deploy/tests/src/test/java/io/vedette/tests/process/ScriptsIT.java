@@ -96,7 +96,7 @@ class ScriptsIT {
     }
   }
 
-  /** The interrupted script's writes must not reach any file. */
+  /** Shuts the server down during a script, whose writes must not reach any file. */
   private static void endAmidAScript(TestServer server) throws IOException {
     Address at = server.address();
     call(at, "CONFIG", "SET", "busy-reply-threshold", "100");
@@ -194,7 +194,10 @@ class ScriptsIT {
     running.require("CONFIG", "SET", "busy-reply-threshold", "5000");
   }
 
-  /** A write that was in flight when its master failed may be answered by UNKNOWN. */
+  /**
+   * Checks that every shard has the script and the function. A write that was in flight when its
+   * master failed may return UNKNOWN.
+   */
   private static void assertKnown(RespClient client, String sha) throws IOException {
     for (int i = 0; i < 20; i++) {
       assertThat(client.call("EVALSHA", sha, "1", "k" + i).text()).matches("\\d+|UNKNOWN .*");

@@ -36,7 +36,7 @@ public final class Servers {
     }
   }
 
-  /** Starts something on a free port, and on another one if that was taken meanwhile. */
+  /** Starts a server on a free port, and retries on another if that port was taken meanwhile. */
   static <T> T onFreePort(IntFunction<T> start) {
     for (int tried = 1; ; tried++) {
       try {
@@ -53,7 +53,7 @@ public final class Servers {
     return RespClient.connect(at, TIMEOUT_MS);
   }
 
-  /** One command on a connection of its own. */
+  /** Sends one command on a new connection. */
   static Reply call(Address at, String... command) throws IOException {
     try (RespClient client = connect(at)) {
       return client.call(command);
@@ -78,7 +78,7 @@ public final class Servers {
     }
   }
 
-  /** One field; empty if it is not there. */
+  /** Returns one INFO field; empty if it is absent. */
   static String info(RespClient client, String section, String field) throws IOException {
     return info(client, section).getOrDefault(field, "");
   }

@@ -126,7 +126,7 @@ final class Survival {
     return acknowledged.isEmpty() ? -1 : System.nanoTime() - acknowledged.getFirst().atNanos();
   }
 
-  /** Returns how many transactions survived, of all runs. */
+  /** Checks the recovered data, and returns the number of surviving transactions over all runs. */
   private static long check(RespClient client, List<CountingWriter> writers, long promisedUntil)
       throws Exception {
     long survived = number(client, "all");

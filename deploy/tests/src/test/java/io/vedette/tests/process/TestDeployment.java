@@ -120,7 +120,7 @@ public final class TestDeployment implements AutoCloseable {
     return RespClient.connect(proxy(), TIMEOUT_MS, state.password());
   }
 
-  /** Kills it and waits until it is gone. */
+  /** Kills a process and waits for its exit. */
   public void kill(Running process) {
     process.id().signal("KILL");
     assertThat(Await.until(WAIT_TIMEOUT, () -> !process.id().isAlive())).isTrue();

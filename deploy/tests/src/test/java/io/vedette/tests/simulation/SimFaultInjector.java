@@ -298,7 +298,8 @@ final class SimFaultInjector {
     awaitHealthy();
     isLossless &= scenario.confirmsWrites();
     SimNode master = cluster.node(randomShard().master());
-    // A disk that has hung takes no master for a while, and every shard needs one that does.
+    // A node whose disk has hung cannot become master for a while, so leave one node per shard that
+    // can.
     if (!slowDisks.contains(master) && slowDisks.size() == scenario.replicas()) {
       return;
     }

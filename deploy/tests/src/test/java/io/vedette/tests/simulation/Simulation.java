@@ -28,7 +28,10 @@ final class Simulation {
   /** The shortest time limit of exactly-once writes: the default {@code confirm-timeout-ms}. */
   private static final long MIN_INDETERMINATE_MS = 1_000;
 
-  /** Longer than the timeout of the blocking commands that lost connections leave behind. */
+  /**
+   * The quiet period at the end of a run. It is longer than the timeout of the blocking commands
+   * that lost connections leave behind.
+   */
   private static final long QUIET_MS = 300;
 
   /**
@@ -177,7 +180,10 @@ final class Simulation {
     state.checkCopies(lists);
   }
 
-  /** With exactly-once writes, only an operation that has reached a limit may end unknown. */
+  /**
+   * With exactly-once writes, an outcome may be unknown only after a timeout or during a slot
+   * migration.
+   */
   private void checkDeterminate() {
     if (scenario.isExactlyOnce() && scenario.confirmsWrites() && faults.isLossless()) {
       history.indeterminate().stream()

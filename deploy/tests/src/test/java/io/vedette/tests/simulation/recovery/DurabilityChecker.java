@@ -119,7 +119,8 @@ final class DurabilityChecker {
     replicated.or(locator.inAllCopies());
     // Only an operator's command removes a copy, which then deletes its files.
     snapshots.keySet().retainAll(holders());
-    // A copy keeps one generation of replaced files, so moving them aside ends its obligation.
+    // A copy keeps only one generation of replaced files, so the writes in them no longer have to
+    // survive.
     snapshots.forEach((copy, writes) -> writes.andNot(locator.inReplacedFiles(copy)));
   }
 

@@ -20,7 +20,7 @@ class LastGoodDataSimTest {
   private static final long SEED = Long.getLong("vedette.seed", 1);
   private static final long TIMEOUT_MS = 30_000;
 
-  /** Several times the sentinels' {@code failover-timeout}. */
+  /** The length of an outage: several times the sentinels' {@code failover-timeout}. */
   private static final long OUTAGE_MS = 10_000;
 
   private RecoverySimulation simulation;

@@ -214,7 +214,7 @@ final class RecoveryFaultInjector {
 
   private List<Runnable> lose(SimNode node) {
     if (cluster.nodes().size() == 1) {
-      // Later faults need a victim.
+      // Keep the last node, so that later faults have a target.
       return List.of();
     }
     destroy("lose for good", List.of(node), cluster::removeNode);

@@ -40,7 +40,10 @@ final class SimOperator {
 
   private final List<SimNode> departed = new ArrayList<>();
 
-  /** The leaving nodes are one setting, so of two simultaneous requests only the last counts. */
+  /**
+   * Whether a removal is pending. All leaving nodes share one setting, so of two simultaneous
+   * requests only the last would count.
+   */
   private boolean isLeaveInFlight;
 
   SimOperator(SimCluster cluster, SimProcess host, DurabilityChecker checker, SimFaultLog log) {

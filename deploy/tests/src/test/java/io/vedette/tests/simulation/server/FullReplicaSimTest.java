@@ -23,14 +23,14 @@ class FullReplicaSimTest {
   private static final long SEED = Long.getLong("vedette.seed", System.nanoTime());
   private static final long TIMEOUT_MS = 30_000;
 
-  /** Holds 12.5 MB of data and logs. */
+  /** A heap size that holds 12.5 MB of data and logs. */
   private static final long HEAP_BYTES = 56L << 20;
 
   private static final int VALUE_BYTES = 60_000;
 
   private final Scheduler scheduler = new Scheduler(SEED);
 
-  /** Its latency hardly varies, so a snapshot arrives in several parts. */
+  /** A network whose latency hardly varies, so that a snapshot arrives in several parts. */
   private final SimNetwork network = new SimNetwork(scheduler, 55);
 
   private final SimClients clients = new SimClients(network);

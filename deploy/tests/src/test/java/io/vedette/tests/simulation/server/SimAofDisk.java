@@ -52,7 +52,7 @@ final class SimAofDisk implements AofDisk {
                 done.inForce()));
   }
 
-  /** The only thread cannot block, so the wait always times out. */
+  /** Submits the task and reports a timeout, because the simulation's only thread cannot block. */
   @Override
   public boolean submitAndAwait(long chain, AofTask task, long maxNs) {
     submit(chain, task);

@@ -84,7 +84,8 @@ public final class SimCluster {
     leaving
         .map(all -> Map.of(LeavingNodes.SETTING, all.toString()))
         .ifPresent(settings -> sentinels.forEach(each -> each.setSettings(settings)));
-    // A sentinel that has not heard from a restarted node names its previous process.
+    // Treat the request as rejected if the sentinel named the node's previous incarnation, which
+    // happens before it hears from the restarted node.
     return leaving
         .filter(it -> !node.isAlive() || it.has(node.host(), node.incarnation()))
         .isPresent();

@@ -50,7 +50,10 @@ import java.util.stream.Stream;
 final class SimCopy implements ShardClock, CopyHost {
   private static final int TICK_MS = 100;
 
-  /** The event loop polls its sockets before it runs a timer, even one without a delay. */
+  /**
+   * The minimum timer delay. A real event loop polls its sockets before it runs a timer, even one
+   * without a delay.
+   */
   private static final long MIN_TIMER_US = 20;
 
   private static final ProcessInfo FACTS = new JvmProcessInfo("simulated", "", Supervision.NO);

@@ -23,7 +23,10 @@ import java.util.Optional;
 
 /** Connects the real {@link Replication} of a copy to the simulated network and disk. */
 final class SimReplicationPort implements ReplicationPort {
-  /** The event loop polls its sockets before it runs a timer, even one without a delay. */
+  /**
+   * The minimum timer delay. A real event loop polls its sockets before it runs a timer, even one
+   * without a delay.
+   */
   private static final long MIN_DELAY_US = 20;
 
   private final SimCopy copy;

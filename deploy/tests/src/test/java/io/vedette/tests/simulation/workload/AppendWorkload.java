@@ -170,7 +170,7 @@ public final class AppendWorkload implements SimWorkload {
       case COMMAND -> plain;
       case MULTI -> SimRespConnection.transaction(plain);
       case SCRIPT -> List.of(eval(SCRIPT, steps, steps.size()));
-      // A proxy remembers the scripts that use undeclared keys, so these get texts of their own.
+      // A proxy remembers the scripts that use undeclared keys, so vary the script's text.
       case SCRIPT_WITH_UNDECLARED_KEYS ->
           List.of(eval(SCRIPT + "-- " + scheduler.random().nextInt(4), steps, 1));
       case SCRIPT_WITH_LISTING -> List.of(eval(LISTING_SCRIPT, steps, 1));

@@ -26,7 +26,7 @@ public interface SimWorkload {
    */
   void check(Map<String, List<String>> lists, boolean isLossless);
 
-  /** Reports to the history if the content of a backup is not one instant of this workload. */
+  /** Reports a violation if a backup does not show this workload's data at a single instant. */
   default void checkBackup(Map<String, List<String>> lists, boolean isLossless) {}
 
   /** Returns key names with a random suffix, so that their slots differ from seed to seed. */
