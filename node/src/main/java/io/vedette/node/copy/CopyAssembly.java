@@ -303,7 +303,7 @@ public final class CopyAssembly {
         recovery);
   }
 
-  // ---- the receivers of the events that replaced adapters produce
+  // ---- accessors for simulations, which replace the network and disk adapters
 
   public Replication replication() {
     return replication;

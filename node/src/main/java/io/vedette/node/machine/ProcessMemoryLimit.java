@@ -29,7 +29,7 @@ public final class ProcessMemoryLimit {
    */
   private static final int MAX_STALL_MS = 100;
 
-  /** Less shared memory than this cannot be the heap. */
+  /** With at least this much shared memory, the process has its heap there, as under ZGC. */
   private static final long MIN_SHARED_HEAP_BYTES = 2L << 20;
 
   /**

@@ -41,7 +41,10 @@ public final class MembershipAdapter {
   /** Ends a membership query, {@code CONTROL UID [ATTRIBUTE...]}, that announces a shutdown. */
   private static final String LEAVES = " leaves";
 
-  /** The query by which a sentinel asks a process to join without waiting for an idle CPU. */
+  /**
+   * The query by which a sentinel asks a process to join the Akka cluster now. Otherwise the
+   * process joins when its CPU is idle.
+   */
   private static final String INVITATION = "membership invitation";
 
   /**

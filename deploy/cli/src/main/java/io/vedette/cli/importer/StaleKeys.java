@@ -89,7 +89,10 @@ final class StaleKeys {
     }
   }
 
-  /** Records FLUSHALL or FLUSHDB, which also deletes keys that are ahead. */
+  /**
+   * Handles FLUSHALL or FLUSHDB. The flush also deletes the keys that were copied at a later
+   * offset, so those are copied again.
+   */
   void onFlush(long offset) {
     keysAhead(offset).forEach(this::markStale);
   }
@@ -128,10 +131,10 @@ final class StaleKeys {
   }
 
   /**
-   * Returns the keys to copy now, with linked keys next to each other. There are none until the
-   * stream has reached the offsets of the previous round.
+   * Returns the keys to copy again, with the keys of each multi-key write adjacent. There are none
+   * until the stream has reached the offsets at which the previous round copied its keys.
    *
-   * @param offset the position in the stream; all admitted writes have their result
+   * @param offset the position in the stream; the target has answered all writes sent to it
    */
   List<Key> beginRound(long offset) {
     if (offset < aheadUntilOffset) {

@@ -4,7 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tracks the cuts that delay this master's writes. Each connection has at most one cut.
+ * Delays this master's writes while a backup takes a consistent cut (one point in time across all
+ * shards). Each connection has at most one cut.
  *
  * <pre>
  * NONE --begin--> BLOCKING_COMMITS --pause--> PAUSED

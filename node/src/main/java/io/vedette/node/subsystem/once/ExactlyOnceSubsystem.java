@@ -44,7 +44,7 @@ public final class ExactlyOnceSubsystem implements Subsystem {
 
   /** The latest use of a sequence on this copy. */
   private static final class Use {
-    /** Null if no proxy has resumed the sequence here. */
+    /** The numbering of the proxy's commands; null until VEDETTE RESUME reaches this copy. */
     NumberedCommands commands;
 
     /** Null if the socket is closed. */

@@ -295,8 +295,8 @@ final class TransactionSteps {
   }
 
   /**
-   * Returns the shards that a command over all keys concerns. Any other shard is about to be
-   * removed, or gets the effect in the stream from which it imports its first slots.
+   * Returns the shards that run a command on all keys, such as FLUSHALL. A shard without slots is
+   * about to be removed, or receives the write through the migration of its first slots.
    */
   List<String> shardsWithSlots() {
     return topology.shards().stream()

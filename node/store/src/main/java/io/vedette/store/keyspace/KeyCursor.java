@@ -8,7 +8,7 @@ package io.vedette.store.keyspace;
  * wide     30 bits: prefix                            5 bits: depth   9 bits: home
  * compact  1, then as many bits of the prefix as      5 bits: 31      9 bits: home
  *          the depth specifies
- * noted    the same, then 5 bits: a note              5 bits: 30      9 bits: home
+ * counted  the same, then 5 bits: a counter           5 bits: 30      9 bits: home
  * </pre>
  *
  * <p>JavaScript and PHP represent integers exactly only up to 2<sup>53</sup>, and print them in
@@ -18,7 +18,7 @@ package io.vedette.store.keyspace;
  * part in a scan. Given a compact cursor, they resume at an earlier position: they repeat keys but
  * skip none.
  *
- * <p>Only proxies use the noted format. They remove the note before they send the cursor to a
+ * <p>Only proxies use the counted format. They remove the counter before they send the cursor to a
  * shard.
  *
  * <p>A script that scans the keys of all shards gets marked cursors: the wide format with one more
@@ -38,17 +38,17 @@ public final class KeyCursor {
   private static final int COMPACT = (1 << DEPTH_BITS) - 1;
 
   /**
-   * The depth value that marks the noted format. No real directory this deep would fit in memory.
+   * The depth value that marks the counted format. No real directory this deep would fit in memory.
    */
-  private static final int NOTED = COMPACT - 1;
+  private static final int COUNTED = COMPACT - 1;
 
-  private static final int NOTE_BITS = 5;
+  private static final int COUNTER_BITS = 5;
 
   /**
-   * The exclusive upper bound of a note, the small number by which a proxy detects that slots have
+   * The exclusive upper bound of the migration counter, by which a proxy detects that slots have
    * moved since it issued the cursor.
    */
-  public static final int NOTES = 1 << NOTE_BITS;
+  public static final int COUNTER_LIMIT = 1 << COUNTER_BITS;
 
   private static final int HOME_MASK = (1 << HOME_BITS) - 1;
 
@@ -82,26 +82,26 @@ public final class KeyCursor {
     return 1L << depth(wide) | prefix >>> PREFIX_BITS - depth(wide);
   }
 
-  /** Attaches a note, which must be below {@link #NOTES}, to a cursor. Never returns 0. */
-  public static long noted(long cursor, int note) {
+  /** Adds a migration counter below {@link #COUNTER_LIMIT} to a cursor. Never returns 0. */
+  public static long withCounter(long cursor, int counter) {
     long wide = wide(cursor);
-    long field = field(wide) << NOTE_BITS | note;
-    return (field << DEPTH_BITS | NOTED) << HOME_BITS | wide & HOME_MASK;
+    long field = field(wide) << COUNTER_BITS | counter;
+    return (field << DEPTH_BITS | COUNTED) << HOME_BITS | wide & HOME_MASK;
   }
 
-  /** The note that a cursor has; negative if it has none. */
-  public static int note(long cursor) {
-    boolean isNoted = depth(cursor) == NOTED;
-    return isNoted ? (int) (cursor >>> DEPTH_BITS + HOME_BITS) & NOTES - 1 : -1;
+  /** Returns a cursor's migration counter; negative if it has none. */
+  public static int migrationCounter(long cursor) {
+    boolean hasCounter = depth(cursor) == COUNTED;
+    return hasCounter ? (int) (cursor >>> DEPTH_BITS + HOME_BITS) & COUNTER_LIMIT - 1 : -1;
   }
 
   /** The wide form of a cursor in any form. */
   public static long wide(long cursor) {
-    boolean isNoted = depth(cursor) == NOTED;
-    long field = cursor >>> DEPTH_BITS + HOME_BITS + (isNoted ? NOTE_BITS : 0);
+    boolean hasCounter = depth(cursor) == COUNTED;
+    long field = cursor >>> DEPTH_BITS + HOME_BITS + (hasCounter ? COUNTER_BITS : 0);
     int depth = Long.SIZE - 1 - Long.numberOfLeadingZeros(field);
-    boolean isWide = !isNoted && depth(cursor) != COMPACT;
-    if (isWide || depth < (isNoted ? 0 : 1) || depth > PREFIX_BITS) {
+    boolean isWide = !hasCounter && depth(cursor) != COMPACT;
+    if (isWide || depth < (hasCounter ? 0 : 1) || depth > PREFIX_BITS) {
       return cursor;
     }
     long prefix = (field ^ 1L << depth) << PREFIX_BITS - depth;

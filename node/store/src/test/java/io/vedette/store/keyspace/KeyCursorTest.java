@@ -32,20 +32,20 @@ class KeyCursorTest {
   }
 
   @Property
-  void aNoteChangesNothingElse(
+  void aCounterChangesNothingElse(
       @ForAll long hash,
       @ForAll @IntRange(max = 24) int depth,
       @ForAll @IntRange(max = 511) int home,
-      @ForAll @IntRange(max = KeyCursor.NOTES - 1) int note) {
+      @ForAll @IntRange(max = KeyCursor.COUNTER_LIMIT - 1) int counter) {
     long wide = wide(prefix(hash, depth), depth, home);
     long compact = KeyCursor.compact(wide);
-    assertThat(KeyCursor.note(wide)).isNegative();
-    assertThat(KeyCursor.note(compact)).isNegative();
-    long noted = KeyCursor.noted(compact, note);
-    assertThat(noted).isPositive().isEqualTo(KeyCursor.noted(wide, note));
-    assertThat(KeyCursor.note(noted)).isEqualTo(note);
-    assertThat(KeyCursor.wide(noted)).isEqualTo(wide);
-    assertThat(noted << 10).isLessThan(1L << 55);
+    assertThat(KeyCursor.migrationCounter(wide)).isNegative();
+    assertThat(KeyCursor.migrationCounter(compact)).isNegative();
+    long counted = KeyCursor.withCounter(compact, counter);
+    assertThat(counted).isPositive().isEqualTo(KeyCursor.withCounter(wide, counter));
+    assertThat(KeyCursor.migrationCounter(counted)).isEqualTo(counter);
+    assertThat(KeyCursor.wide(counted)).isEqualTo(wide);
+    assertThat(counted << 10).isLessThan(1L << 55);
   }
 
   @Property

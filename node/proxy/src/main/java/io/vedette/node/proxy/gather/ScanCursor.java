@@ -36,18 +36,18 @@ final class ScanCursor {
    * at a prime, so that the regular groups in which handovers happen rarely bring it back to the
    * same value.
    */
-  static int note(Topology topology) {
-    int others = KeyCursor.NOTES - 1;
+  static int migrationCounter(Topology topology) {
+    int others = KeyCursor.COUNTER_LIMIT - 1;
     return topology.hasMoved() ? 1 + topology.handovers() % others : 0;
   }
 
   /** Whether slots have moved since the cursor was issued. */
-  static boolean isOutdated(long cursor, int note) {
-    return cursor != 0 && Math.max(0, KeyCursor.note(cursor >>> SHARD_BITS)) != note;
+  static boolean isOutdated(long cursor, int counter) {
+    return cursor != 0 && Math.max(0, KeyCursor.migrationCounter(cursor >>> SHARD_BITS)) != counter;
   }
 
-  private static long of(int shard, long inShard, int note) {
-    long compact = note == 0 ? KeyCursor.compact(inShard) : KeyCursor.noted(inShard, note);
+  private static long of(int shard, long inShard, int counter) {
+    long compact = counter == 0 ? KeyCursor.compact(inShard) : KeyCursor.withCounter(inShard, counter);
     return compact << SHARD_BITS | shard;
   }
 
@@ -77,31 +77,31 @@ final class ScanCursor {
   }
 
   /** Returns the client's next cursor, given the shard's next one (0 when it is done). */
-  static long next(int shard, long nextInShard, int shards, int note) {
+  static long next(int shard, long nextInShard, int shards, int counter) {
     if (nextInShard == 0) {
-      return shard + 1 < shards ? of(shard + 1, 0, note) : 0;
+      return shard + 1 < shards ? of(shard + 1, 0, counter) : 0;
     }
-    return of(shard, nextInShard, note);
+    return of(shard, nextInShard, counter);
   }
 
   /** Handles the reply to one SCAN call, and replaces the shard's cursor with the client's. */
   static final class Step extends Gather {
     private final int shard;
     private final int shards;
-    private final int note;
+    private final int counter;
     private long next = INVALID;
     private byte[] elements;
 
-    Step(ProxyCore core, PendingCommand place, int shard, int shards, int note) {
+    Step(ProxyCore core, PendingCommand place, int shard, int shards, int counter) {
       super(core, place, 1);
-      this.note = note;
+      this.counter = counter;
       this.shard = shard;
       this.shards = shards;
     }
 
     /** Whether slots moved while the request was in flight. */
     private boolean isOvertaken() {
-      return note(core().routing().topology()) != note;
+      return migrationCounter(core().routing().topology()) != counter;
     }
 
     @Override
@@ -123,7 +123,7 @@ final class ScanCursor {
       int rest = afterLine(bytes, number);
       long nextInShard = parse(bytes, number, rest - number - 2);
       if (nextInShard >= 0 && nextInShard <= MAX_IN_SHARD) {
-        next = next(shard, nextInShard, shards, note);
+        next = next(shard, nextInShard, shards, counter);
         elements = Arrays.copyOfRange(bytes, rest, to);
       }
     }
@@ -135,7 +135,7 @@ final class ScanCursor {
         return;
       }
       if (next == 0 && isOvertaken()) {
-        next = of(0, 0, note(core().routing().topology()));
+        next = of(0, 0, migrationCounter(core().routing().topology()));
       }
       out.array(2);
       out.bulkLong(next);

@@ -284,8 +284,8 @@ public final class Scatter {
       session.error(e.getMessage());
       return;
     }
-    int note = ScanCursor.note(core.routing().topology());
-    if (ScanCursor.isOutdated(cursor, note)) {
+    int counter = ScanCursor.migrationCounter(core.routing().topology());
+    if (ScanCursor.isOutdated(cursor, counter)) {
       cursor = 0;
     }
     // A made-up cursor may go to any shard, which also validates the options.
@@ -300,7 +300,7 @@ public final class Scatter {
       copy(request, batch, command, i);
     }
     PendingCommand place = session.begin(Kind.READ, request.size());
-    Gather gather = new ScanCursor.Step(core, place, shard, core.routing().shards(), note);
+    Gather gather = new ScanCursor.Step(core, place, shard, core.routing().shards(), counter);
     add(session, gather.part(0, Kind.READ, session.db()), shard, request);
   }
 
