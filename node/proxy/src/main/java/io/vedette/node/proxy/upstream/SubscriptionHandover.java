@@ -87,9 +87,13 @@ final class SubscriptionHandover {
    * @param old the socket that delivered messages, which this object now closes; null if none did
    */
   void onMasterChanged(UpstreamSocket old) {
+    boolean hasSkippedMaster = needsReplay && old == null;
     needsReplay = true;
     if (old == null) {
       isComplete = false;
+      if (hasSkippedMaster) {
+        core.onMessagesMissed();
+      }
       return;
     }
     draining = old;

@@ -204,6 +204,22 @@ class ProxyPubSubTest {
   }
 
   @Test
+  void aMasterThatIsReplacedBeforeItsReplayLeavesAGap() {
+    proxy.core.setClosesSubscribersOnLoss(true);
+    subscribe(client, "a");
+    for (ProxyHarness.FakeLink link : List.of(proxy.messages(0), proxy.messages(1))) {
+      link.upstream.onSetupReply(new byte[] {'+'}, 0, 1);
+      link.reply(">3|$8|handover|:1|$3|h:7");
+    }
+    proxy.topology(ProxyHarness.topology(2, 2, 2));
+    proxy.advance(100);
+    assertThat(client.closed).isFalse();
+    proxy.topology(ProxyHarness.topology(2, 3, 3));
+    proxy.advance(100);
+    assertThat(client.closed).isTrue();
+  }
+
+  @Test
   void doesNotTakeAnOlderConfirmationForALaterSubscription() {
     subscribe(client, "a");
     client.replies();
