@@ -48,6 +48,12 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   /** The extra time that {@code in-sync} gives the sentinels to exclude replicas that fail. */
   private static final long EXCLUSION_MS = 3_000;
 
+  /**
+   * Under {@code in-sync}, a connected replica counts as missing after this silence. Replicas
+   * acknowledge once a second, even without writes.
+   */
+  private static final long MAX_SILENCE_MS = 2_000;
+
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final String NO_REPLICAS = "NOREPLICAS Not enough good replicas to write.";
 
@@ -265,8 +271,11 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
       return;
     }
     held.advanceTime(passedMs);
-    long maxLagMs = replication.settings().minReplicasMaxLagMs;
     for (ConfirmedOffset each : thresholds) {
+      long maxLagMs =
+          each.policy == ConfirmPolicy.IN_SYNC
+              ? MAX_SILENCE_MS
+              : replication.settings().minReplicasMaxLagMs;
       each.trackMissingReplicas(replica -> replica.isGood(maxLagMs, nowMs), passedMs);
       fallBackIfDue(each);
     }

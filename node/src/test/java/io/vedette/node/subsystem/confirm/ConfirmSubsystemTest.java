@@ -140,6 +140,21 @@ class ConfirmSubsystemTest {
   }
 
   @Test
+  void inSyncRefusesWritesWhileConnectedReplicasAreSilent() throws Exception {
+    vote(fiveVoters());
+    confirm("in-sync");
+    after(10_000);
+    assertThat(rig.confirm.writeRefusal(null)).isNull();
+    for (long silentMs = 0; silentMs < 6_500; silentMs += TICK_MS) {
+      rig.nowMs += TICK_MS;
+      rig.tick();
+    }
+    assertThat(rig.confirm.writeRefusal(null)).startsWith("NOREPLICAS");
+    after(TICK_MS);
+    assertThat(rig.confirm.writeRefusal(null)).isNull();
+  }
+
+  @Test
   void aMajorityIsMoreThanHalfOfAllCopies() throws Exception {
     confirm("majority");
     vote(fiveVoters());
