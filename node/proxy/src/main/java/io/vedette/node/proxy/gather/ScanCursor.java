@@ -47,7 +47,8 @@ final class ScanCursor {
   }
 
   private static long of(int shard, long inShard, int counter) {
-    long compact = counter == 0 ? KeyCursor.compact(inShard) : KeyCursor.withCounter(inShard, counter);
+    long compact =
+        counter == 0 ? KeyCursor.compact(inShard) : KeyCursor.withCounter(inShard, counter);
     return compact << SHARD_BITS | shard;
   }
 

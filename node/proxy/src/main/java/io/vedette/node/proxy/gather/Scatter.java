@@ -361,10 +361,11 @@ public final class Scatter {
         });
     for (int i = 0; i < shards.length; i++) {
       PendingCommand part = gather.part(i, Kind.WAIT, session.db());
-      if (session.written().hasLost(shards[i])) {
+      if (session.written().hasLost(shards[i]) && !shards[i].isHandingOver()) {
         core.answer(part, UpstreamWaits.NONE);
       } else {
         part.waitId = core.nextWaitId();
+        part.waitsForReplicas = true;
         ReplyBuffer request = core.request();
         request.clear();
         request.array(3 + number.length);

@@ -65,6 +65,11 @@ final class HandoverCheck {
     ofPresentMaster = null;
   }
 
+  /** Whether the master of this epoch is handing over, or has yet to verify its takeover. */
+  boolean isInProgress(long epoch) {
+    return state == State.PENDING || ofPresentMaster != null && ofPresentMaster.epoch() == epoch;
+  }
+
   /** Returns the previous master's report, which the next handshake must verify; null for none. */
   Report toVerify() {
     return ofPreviousMaster;

@@ -109,7 +109,9 @@ final class InFlightCommands {
       core.pool().give(pending);
     } else if (pending.kind == Kind.WATCHED_EXEC
         || pending.kind == Kind.WATCHED_READS
-        || pending.kind == Kind.WAIT && !confirmable) {
+        || pending.kind == Kind.WAIT
+            && !confirmable
+            && !pending.followsHandover(upstream.shard())) {
       log.release(pending);
       ended.add(pending);
     } else {

@@ -128,6 +128,9 @@ public final class PendingCommand {
   /** Whether the command calls a script, which counts as a write but may only read. */
   public boolean callsScript;
 
+  /** Whether this is a client's WAIT or WAITAOF, and not another kind of wait. */
+  public boolean waitsForReplicas;
+
   /** Whether the master was told not to record the reply if the command changes nothing. */
   boolean isRepeatable;
 
@@ -228,6 +231,11 @@ public final class PendingCommand {
     return kind == Kind.PROBE || kind == Kind.UNBLOCK || kind == Kind.RESUME || kind == Kind.SCRIPT;
   }
 
+  /** Whether this is a client's WAIT that continues on the next master after a lost socket. */
+  boolean followsHandover(ShardState shard) {
+    return waitsForReplicas && client.written().followsHandover(shard);
+  }
+
   public boolean mayWaitForKeys() {
     return kind == Kind.BLOCKING || kind == Kind.BLOCKING_READ;
   }
@@ -299,6 +307,7 @@ public final class PendingCommand {
       pending.number = 0;
       pending.writesBefore = 0;
       pending.callsScript = false;
+      pending.waitsForReplicas = false;
       pending.isRepeatable = false;
       pending.clearedIn = 0;
       pending.carried = null;

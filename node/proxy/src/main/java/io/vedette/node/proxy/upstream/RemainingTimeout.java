@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.upstream;
 
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ProxyCommands;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
@@ -43,9 +44,10 @@ final class RemainingTimeout {
     return new String(bytes, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
   }
 
-  /** Stream reads take their timeout in milliseconds, all other commands in seconds. */
+  /** Stream reads and replication waits count in milliseconds, all other commands in seconds. */
   private static boolean isInMillis(CommandBatch commands, int command) {
-    return text(commands, command, 0).startsWith("X");
+    String name = text(commands, command, 0);
+    return name.startsWith("X") || name.equals(ProxyCommands.VEDETTE);
   }
 
   private static int timeoutOf(CommandBatch commands, int command) {

@@ -110,6 +110,11 @@ public final class ShardState {
     }
   }
 
+  /** Whether a planned change of master has begun and is not verified yet. */
+  public boolean isHandingOver() {
+    return target != null && handovers.isInProgress(target.epoch());
+  }
+
   /** Handles a new epoch with the same master, which keeps its connections and writes. */
   private void onNewEpoch() {
     for (UpstreamConnection upstream : shared) {

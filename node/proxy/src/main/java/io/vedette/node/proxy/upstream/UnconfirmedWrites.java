@@ -72,6 +72,15 @@ public final class UnconfirmedWrites {
         && !shard.handovers.covers(oldest[shard.index()], shard.generation);
   }
 
+  /**
+   * Whether a WAIT that has lost its connection may continue on the next master. Its reply counts
+   * only if {@link #hasLost} is false by then.
+   */
+  boolean followsHandover(ShardState shard) {
+    return shard.isHandingOver()
+        || hasUnconfirmed(shard) && oldest[shard.index()] != shard.generation && !hasLost(shard);
+  }
+
   /** Whether anything was ever written to the shard. */
   public boolean wroteTo(ShardState shard) {
     return shard.index() < oldest.length && oldest[shard.index()] != NEVER_WROTE;

@@ -16,10 +16,10 @@ import java.util.Map;
  * Tracks the requests that are blocked on a shard: {@code VEDETTE WAIT}, {@code WAITAOF}, and
  * commands that block on keys.
  *
- * <p>When the socket is lost, the first two return 0 replicas, because their writes can no longer
- * be confirmed. A command that blocks on keys may have removed an element and lost only the reply.
- * With exactly-once writes it returns to the queue, in doubt. After a handover it has removed
- * nothing and continues. Otherwise it fails.
+ * <p>When the socket is lost, the first two continue on the next master after a handover. Otherwise
+ * they return 0 replicas, because their writes can no longer be confirmed. A command that blocks on
+ * keys may have removed an element and lost only the reply. With exactly-once writes it returns to
+ * the queue, in doubt. After a handover it has removed nothing and continues. Otherwise it fails.
  */
 public final class UpstreamWaits {
   /** The reply of a wait that no replica is known to have confirmed. */
@@ -34,7 +34,7 @@ public final class UpstreamWaits {
   private final ResendBuffer resendBuffer;
   private final Map<Long, PendingCommand> begun = new HashMap<>();
 
-  /** The waits that block on keys, by ID. */
+  /** The waits that can continue on another master, by ID. */
   private final Map<Long, MovableWait> movable = new HashMap<>();
 
   /** The write numbers of the waits whose replies the master records, by ID. */
@@ -81,7 +81,7 @@ public final class UpstreamWaits {
       return false;
     }
     begun.put(wait.waitId, wait);
-    if (wait.mayWaitForKeys()) {
+    if (wait.mayWaitForKeys() || wait.waitsForReplicas) {
       Map<Integer, String> pinned = WaitingStatus.pinnedArguments(reply, from, to);
       byte[] request =
           pinned.isEmpty()
@@ -136,7 +136,7 @@ public final class UpstreamWaits {
   /** Unblocks a command, unless it has already finished. */
   void interrupt(long id, boolean byError) {
     MovableWait wait = movable.get(id);
-    if (wait != null) {
+    if (wait != null && begun.get(id).mayWaitForKeys()) {
       wait.unblock(byError);
       upstream.addInternal(Kind.UNBLOCK, interruption(id, byError));
     }
@@ -149,8 +149,9 @@ public final class UpstreamWaits {
     movable.forEach(
         (id, wait) -> {
           byte[] request = wait.request;
-          if (!core.isRoutedCorrectly(
-              upstream, BufferedRequest.parse(request, 0, request.length, -1))) {
+          if (begun.get(id).mayWaitForKeys()
+              && !core.isRoutedCorrectly(
+                  upstream, BufferedRequest.parse(request, 0, request.length, -1))) {
             wait.leaves();
             upstream.addInternal(Kind.UNBLOCK, interruption(id, true));
           }
@@ -176,15 +177,16 @@ public final class UpstreamWaits {
       return;
     }
     PendingCommand wait = begun.remove(id);
-    MovableWait forKeys = movable.remove(id);
+    MovableWait request = movable.remove(id);
     if (wait != null) {
       dropNumber(wait);
       wait.client.onUnblocked(wait);
     }
-    if (forKeys != null
-        && forKeys.shouldContinue(
+    if (request != null
+        && wait.mayWaitForKeys()
+        && request.shouldContinue(
             bytes, countFrom, to, upstream.isExactlyOnce() || isMasterFenced)) {
-      resend(wait, forKeys);
+      resend(wait, request);
       return;
     }
     boolean isReply = countFrom < to && ":*-".indexOf(bytes[countFrom]) >= 0;
@@ -211,6 +213,7 @@ public final class UpstreamWaits {
     resent.gather = (part, bytes, from, to) -> core.answer(blocked, bytes, from, to);
     resent.whole = blocked;
     resent.waitId = blocked.waitId;
+    resent.waitsForReplicas = blocked.waitsForReplicas;
     resent.db = blocked.db;
     resent.sinceMs = core.nowMs();
     resendBuffer.store(resent, request, 0, request.length);
@@ -229,14 +232,15 @@ public final class UpstreamWaits {
             .filter(
                 wait ->
                     numbers.containsKey(wait.waitId)
+                        || wait.followsHandover(upstream.shard())
                         || isMasterFenced && wait.mayWaitForKeys()
                         || wait.kind == Kind.BLOCKING_READ && upstream.isExactlyOnce())
             .sorted(Comparator.comparingLong(wait -> -wait.waitId))
             .toList();
     for (PendingCommand wait : resumable) {
       begun.remove(wait.waitId);
-      MovableWait forKeys = movable.remove(wait.waitId);
-      PendingCommand again = forKeys == null ? wait : repetitionOf(wait, forKeys);
+      MovableWait request = movable.remove(wait.waitId);
+      PendingCommand again = request == null ? wait : repetitionOf(wait, request);
       again.number = numbers.getOrDefault(wait.waitId, 0L);
       queue.addFirst(again);
       wait.client.onUnblocked(wait);

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /** Key {@code bar} is in the first of two shards, {@code foo} in the second. */
 class ScatterTest {
+  private static final String HANDOVER = ">3|$8|handover|:1|$9|history:1";
+
   private final ProxyHarness proxy = new ProxyHarness();
   private final ProxyHarness.FakeClient client = proxy.client();
 
@@ -340,6 +342,55 @@ class ScatterTest {
     proxy.link(1).reply("+OK");
     proxy.link(1).lose();
     assertThat(client.replies()).isEqualTo("+OK|:0");
+  }
+
+  @Test
+  void aBlockedWaitContinuesOnTheNextMasterAfterAHandover() {
+    proxy.exchange(client, "SET foo 1", 1, "+OK");
+    client.send("WAIT 1 500");
+    proxy.link(1).reply("+OK", HANDOVER);
+    proxy.advance(100);
+    proxy.link(1).lose();
+    finishHandover("VEDETTE WAIT 1 1 400");
+  }
+
+  @Test
+  void aWaitInFlightContinuesOnTheNextMasterAfterAHandover() {
+    proxy.exchange(client, "SET foo 1", 1, "+OK");
+    client.send("WAIT 1 500");
+    proxy.link(1).reply(HANDOVER);
+    proxy.link(1).lose();
+    finishHandover("VEDETTE WAIT 1 1 500");
+  }
+
+  @Test
+  void aWaitBetweenTwoMastersIsSentToTheNext() {
+    proxy.exchange(client, "SET foo 1", 1, "+OK");
+    proxy.link(1).reply(HANDOVER);
+    proxy.link(1).lose();
+    client.send("WAIT 1 500");
+    finishHandover("VEDETTE WAIT 1 1 500");
+  }
+
+  @Test
+  void aWaitConfirmsNothingIfTheNextMasterHasNotTakenOverByTheHandover() {
+    proxy.exchange(client, "SET foo 1", 1, "+OK");
+    client.send("WAIT 1 500");
+    proxy.link(1).reply("+OK", HANDOVER);
+    proxy.link(1).lose();
+    proxy.topology(topology(2, 2, 2));
+    proxy.topology(topology(2, 3, 3));
+    proxy.accept();
+    assertThat(client.replies()).isEqualTo("+OK|:0");
+  }
+
+  private void finishHandover(String resent) {
+    assertThat(client.replies()).isEqualTo("+OK");
+    proxy.topology(topology(2, 2, 2));
+    proxy.accept();
+    assertThat(proxy.link(1).received()).isEqualTo(resent);
+    proxy.link(1).reply("+OK", ">3|$4|wait|:1|:1");
+    assertThat(client.replies()).isEqualTo(":1");
   }
 
   @Test
