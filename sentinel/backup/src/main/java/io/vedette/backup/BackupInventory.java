@@ -29,6 +29,9 @@ public final class BackupInventory {
   /** The directory of the scheduled backups within a destination. */
   public static final String DIRECTORY = "backups/";
 
+  /** The file that every destination has. It names the database that owns the destination. */
+  public static final String OWNER = "vedette-owner";
+
   /** The format of the times in the names of a destination's files and directories. */
   public static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);

@@ -191,7 +191,14 @@ public final class BackupWriter {
   }
 
   private void requireNoBackup() throws IOException, BackupException {
-    if (storage.list().contains(BackupManifest.NAME)) {
+    List<String> names = storage.list();
+    // A restore from the destination would prefer this backup to all later scheduled ones.
+    if (names.contains(BackupInventory.OWNER)) {
+      throw new BackupException(
+          storage
+              + " is the destination of scheduled backups; back up to another directory, or use --list to see its backups");
+    }
+    if (names.contains(BackupManifest.NAME)) {
       throw new BackupException(
           storage + " already contains a backup; use a separate directory for each backup");
     }

@@ -34,7 +34,11 @@ public record StoredBackup(BackupStorage storage, BackupManifest manifest) {
     try {
       return new StoredBackup(storage, BackupManifest.parse(storage.read(BackupManifest.NAME)));
     } catch (NoSuchFileException _) {
-      throw new BackupException("no backup found in " + storage);
+      throw new BackupException(
+          storage.list().contains(BackupInventory.OWNER)
+              ? storage
+                  + " is the destination of scheduled backups; name one of the backups that 'vedette backup --list' shows"
+              : "no backup found in " + storage);
     }
   }
 

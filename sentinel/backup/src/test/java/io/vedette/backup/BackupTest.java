@@ -84,6 +84,16 @@ class BackupTest {
   }
 
   @Test
+  void theDestinationOfScheduledBackupsIsNotTakenForABackupDirectory() throws Exception {
+    new DirectoryStorage(directory).write("vedette-owner", new byte[1]);
+    byte[] rdb = rdb();
+    assertThatThrownBy(() -> backUp(answer("$" + rdb.length, rdb, "")))
+        .hasMessageContaining("destination of scheduled backups");
+    assertThat(directory.resolve(BackupManifest.NAME)).doesNotExist();
+    assertThatThrownBy(this::verify).hasMessageContaining("--list");
+  }
+
+  @Test
   void keepsWhatTheServerSentAndWhereItStands() throws Exception {
     byte[] rdb = rdb();
     BackupManifest made = backUp(answer("$" + rdb.length, rdb, ""));

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * they are random and durable, whereas most databases have the default name.
  */
 final class BackupDestination {
-  static final String OWNER = "vedette-owner";
+  static final String OWNER = BackupInventory.OWNER;
 
   private static final String RETENTION = "vedette-retention";
   private static final String BACKUPS = BackupInventory.DIRECTORY;
