@@ -132,6 +132,8 @@ public final class BackupJob {
       try {
         if (changes.tryAcquire(waitMs, TimeUnit.MILLISECONDS)) {
           changes.drainPermits();
+          // New settings may need a second pass, which must not wait for the old backoff.
+          failures = 0;
         }
       } catch (InterruptedException _) {
         // The loop ends if the job was stopped.

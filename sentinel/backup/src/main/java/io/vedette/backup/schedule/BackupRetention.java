@@ -6,6 +6,7 @@ import io.vedette.backup.archive.ArchivePruner;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -20,9 +21,13 @@ final class BackupRetention {
   /** Another process's upload is abandoned after this long without a write. */
   private static final long MAX_UPLOAD_IDLE_MS = 3_600_000;
 
+  /** With fewer backups, no period between two of them remains restorable. */
+  private static final int MIN_BACKUPS_IN_GRACE = 2;
+
   private final BackupStorage storage;
   private final BackupDestination destination;
   private final BackupInventory inventory;
+  private final LongSupplier clockMs;
   private final LongSupplier monotonicMs;
   private final Consumer<String> log;
   private final Consumer<String> warn;
@@ -47,19 +52,21 @@ final class BackupRetention {
       BackupStorage storage,
       BackupDestination destination,
       BackupInventory inventory,
+      LongSupplier clockMs,
       LongSupplier monotonicMs,
       Consumer<String> log,
       Consumer<String> warn) {
     this.storage = storage;
     this.destination = destination;
     this.inventory = inventory;
+    this.clockMs = clockMs;
     this.monotonicMs = monotonicMs;
     this.graceUpdatedMs = monotonicMs.getAsLong();
     this.log = log;
     this.warn = warn;
   }
 
-  /** Describes what a shortened retention is about to delete; empty if none waits. Thread-safe. */
+  /** Describes what the end of the grace period deletes; empty if nothing waits. Thread-safe. */
   String notice() {
     return notice;
   }
@@ -69,14 +76,14 @@ final class BackupRetention {
     discardUploads(nowMs);
     Planner planner = planner(settings, nowMs);
     updateGrace(settings, planner);
-    long windowMs = nowMs - grace.appliedMs();
+    long windowMs = grace.windowMs(grace.appliedMs());
     RetentionPlan plan = planner.plan(windowMs);
     if (plan.expiredBackups() > 0 || plan.keepFromMs() != prunedFromMs) {
       plan = verifiedPlan(settings, windowMs, nowMs);
     }
     delete(plan);
     // This comes last, because a full destination has room only after the deletions.
-    if (!grace.equals(storedGrace)) {
+    if (storedGrace == null || grace.isNewerThan(storedGrace)) {
       destination.writeRetention(grace);
       storedGrace = grace;
     }
@@ -117,18 +124,29 @@ final class BackupRetention {
     return isGood;
   }
 
-  boolean isInGracePeriod(BackupSettings settings, long nowMs) throws IOException {
+  boolean isShortening(BackupSettings settings, long nowMs) throws IOException {
     updateGrace(settings, planner(settings, nowMs));
-    return grace.isPending();
+    return grace.isShortening();
+  }
+
+  /** Whether the archive ends before the retention period that is in force. */
+  boolean hasArchiveExpired(BackupSettings settings, long nowMs) throws IOException {
+    return !isShortening(settings, nowMs)
+        && ArchivePruner.endMs(storage) < grace.windowMs(grace.appliedMs());
   }
 
   /**
-   * Deletes the oldest backup that the configured retention does not cover, without waiting for the
-   * grace period. Returns false if there is none.
+   * Deletes the oldest backup that the configured retention does not cover. A shortened retention
+   * need not have waited, as long as two good backups remain. Returns false if there is none.
    */
   boolean deleteOldest(BackupSettings settings, long nowMs) throws IOException {
     Planner planner = planner(settings, nowMs);
-    long limitMs = nowMs - settings.retention().toMillis();
+    updateGrace(settings, planner);
+    long limitMs =
+        Math.clamp(
+            planner.startOfNewestGood(MIN_BACKUPS_IN_GRACE),
+            grace.windowMs(grace.appliedMs()),
+            grace.windowMs(grace.wantedMs()));
     OptionalLong windowMs =
         LongStream.concat(
                 planner.entries.stream().mapToLong(Entry::startMs), LongStream.of(limitMs))
@@ -145,6 +163,16 @@ final class BackupRetention {
   private record Planner(List<Entry> entries, Predicate<Entry> isBase, long nowMs) {
     RetentionPlan plan(long windowMs) {
       return RetentionPlan.of(entries, isBase, windowMs, nowMs);
+    }
+
+    /** Returns when the oldest of this many newest good backups started; 0 if there are fewer. */
+    long startOfNewestGood(int count) {
+      return entries.reversed().stream()
+          .filter(entry -> entry.isGood() && entry.isPast(nowMs))
+          .skip(count - 1)
+          .mapToLong(Entry::startMs)
+          .findFirst()
+          .orElse(0);
     }
   }
 
@@ -191,37 +219,59 @@ final class BackupRetention {
   private void updateGrace(BackupSettings settings, Planner planner) throws IOException {
     long wantedMs = settings.retention().toMillis();
     RetentionPlan wanted = planner.plan(planner.nowMs - wantedMs);
+    boolean cutsArchive = settings.isArchiving() && wanted.base().isPresent();
     if (grace == null) {
       storedGrace = destination.readRetention().orElse(null);
       grace =
           Objects.requireNonNullElse(
               storedGrace,
-              wanted.expiredBackups() > 0
+              wanted.expiredBackups() > 0 || cutsArchive
                   ? RetentionGrace.UNKNOWN
                   : RetentionGrace.inForce(wantedMs));
     }
     RetentionGrace before = grace;
     long elapsedMs = monotonicMs.getAsLong() - graceUpdatedMs;
     graceUpdatedMs += elapsedMs;
-    grace = grace.next(settings, elapsedMs);
-    notice = grace.isPending() ? describe(settings, wanted, planner) : "";
-    if (grace.isPending() && grace.wantedMs() != before.wantedMs()) {
+    grace = grace.next(settings, clockMs.getAsLong(), elapsedMs);
+    notice = describe(settings, wanted, planner, cutsArchive);
+    if (grace.isShortening() && grace.wantedMs() != before.wantedMs()
+        || grace.jumpMs() > before.jumpMs()) {
       warn.accept(notice);
     }
   }
 
-  private String describe(BackupSettings settings, RetentionPlan wanted, Planner planner) {
-    boolean cutsArchive = settings.isArchiving() && wanted.base().isPresent();
+  private String describe(
+      BackupSettings settings, RetentionPlan wanted, Planner planner, boolean cutsArchive) {
+    long endMs = grace.clockMs() + settings.retentionGrace().toMillis();
+    List<String> changes = new ArrayList<>();
+    if (grace.isShortening()) {
+      changes.add(
+          "the shorter backup-retention "
+              + BackupSettings.format(settings.retention())
+              + " applies from "
+              + inSeconds(endMs - grace.waitedMs()));
+    }
+    if (grace.jumpMs() > 0) {
+      changes.add(
+          "a clock jump or downtime of "
+              + BackupStatus.span(grace.jumpMs() / 1000)
+              + " counts for the retention from "
+              + inSeconds(endMs - grace.jumpWaitedMs()));
+    }
+    if (changes.isEmpty()) {
+      return "";
+    }
     return String.format(
         Locale.ROOT,
-        "the shorter backup-retention %s applies from %s; it would now delete %d of %d backups%s",
-        BackupSettings.format(settings.retention()),
-        Instant.ofEpochSecond((planner.nowMs + grace.remainingMs(settings)) / 1000),
+        "%s; it would now delete %d of %d backups%s; lower backup-retention-grace to apply it sooner",
+        String.join(", and ", changes),
         wanted.expiredBackups(),
         planner.entries.stream().filter(entry -> entry.backup().isPresent()).count(),
-        cutsArchive
-            ? " and the archive before " + Instant.ofEpochSecond(wanted.keepFromMs() / 1000)
-            : "");
+        cutsArchive ? " and the archive before " + inSeconds(wanted.keepFromMs()) : "");
+  }
+
+  private static Instant inSeconds(long timeMs) {
+    return Instant.ofEpochSecond(timeMs / 1000);
   }
 
   /**

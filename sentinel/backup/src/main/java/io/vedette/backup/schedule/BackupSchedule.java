@@ -70,7 +70,8 @@ final class BackupSchedule {
     this.storage = storage;
     this.destination = new BackupDestination(storage);
     this.inventory = new BackupInventory(storage);
-    this.retention = new BackupRetention(storage, destination, inventory, monotonicMs, log, warn);
+    this.retention =
+        new BackupRetention(storage, destination, inventory, clockMs, monotonicMs, log, warn);
     this.clockMs = clockMs;
     this.log = log;
     this.warn = warn;
@@ -198,7 +199,7 @@ final class BackupSchedule {
    * good backup stays, so the final step deletes only the archive.
    */
   private boolean deleteOldest(BackupSettings settings, long nowMs) throws IOException {
-    if (earlyDeletions >= MAX_EARLY_DELETIONS && retention.isInGracePeriod(settings, nowMs)) {
+    if (earlyDeletions >= MAX_EARLY_DELETIONS && retention.isShortening(settings, nowMs)) {
       return false;
     }
     // Counted first, because a write can fail after the backup is already gone.
@@ -208,7 +209,7 @@ final class BackupSchedule {
     }
     earlyDeletions--;
     return settings.isArchiving()
-        && ArchivePruner.endMs(storage) < nowMs - settings.retention().toMillis()
+        && retention.hasArchiveExpired(settings, nowMs)
         && deleteArchive();
   }
 

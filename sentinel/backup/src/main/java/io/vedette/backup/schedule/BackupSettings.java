@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * The settings of scheduled backups.
  *
  * @param destination an absolute directory or an S3 URL; empty if backups are off
- * @param retentionGrace how long a shortened retention waits before it applies
+ * @param retentionGrace how long a shortened retention or a clock jump waits before it applies
  */
 public record BackupSettings(
     String destination,

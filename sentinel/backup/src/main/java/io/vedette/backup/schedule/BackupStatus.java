@@ -13,7 +13,7 @@ import java.util.Map;
  * @param sentinel the name of the sentinel that runs the job; empty if none does
  * @param ageSeconds the age of the last good backup; -1 if there is none or it is unknown
  * @param archiveLagMs the age of the newest restorable point; -1 if there is none
- * @param retentionNotice what a shortened retention is about to delete; empty if none is pending
+ * @param retentionNotice what the end of a grace period deletes; empty outside a grace period
  * @param error why the last attempt failed; empty after a success
  */
 public record BackupStatus(
@@ -139,7 +139,7 @@ public record BackupStatus(
     return String.join(", ", parts) + (retentionNotice.isEmpty() ? "" : "; " + retentionNotice);
   }
 
-  private static String span(long seconds) {
+  static String span(long seconds) {
     if (seconds < 120) {
       return seconds + " s";
     }

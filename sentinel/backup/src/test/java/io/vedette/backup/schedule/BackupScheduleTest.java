@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupScheduleTest {
   private final SimDestination sim = new SimDestination(1);
@@ -117,12 +119,38 @@ class BackupScheduleTest {
   }
 
   @Test
-  void aFullDestinationRecoversWhenTheRetentionIsLowered() {
+  void aFullDestinationRecoversWhenTheRetentionAndItsGracePeriodAreLowered() {
     fillWithTheArchive();
     long fullMs = sim.nowMs;
-    sim.configure(100, 10, 1_000, true);
+    sim.configure(100, 10, 0, true);
     sim.runFor(20);
     assertThat(sim.schedule.lastGoodMs()).isGreaterThan(fullMs);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aFullDestinationWithFewBackupsLosesNothingDuringTheGracePeriod(int backups) {
+    sim.configure(100, 1_000, 300, true);
+    sim.runFor(100 * backups - 10);
+    sim.capacityBytes = 0;
+    Set<String> files = Set.copyOf(sim.store.files.keySet());
+    sim.configure(100, 1, 300, true);
+    sim.runFor(300);
+    assertThat(sim.store.files.keySet()).containsAll(files);
+    assertThat(sim.schedule.retentionNotice()).contains("lower backup-retention-grace");
+    sim.runFor(30);
+    assertThat(hasArchive()).isFalse();
+  }
+
+  @Test
+  void aFullDestinationOfAnEarlierReleaseKeepsItsArchiveDuringTheGracePeriod() {
+    fillWithTheArchive();
+    sim.store.files.remove("vedette-retention");
+    sim.capacityBytes = 0;
+    sim.takeOver();
+    sim.configure(100, 1, 300, true);
+    sim.runFor(200);
+    assertThat(hasArchive()).isTrue();
   }
 
   @Test
@@ -223,11 +251,104 @@ class BackupScheduleTest {
     sim.runFor(50);
     sim.configure(1_000, 1, 60, false);
     sim.runFor(10);
-    sim.clockJumpMs = 120 * SimDestination.MINUTE_MS;
-    sim.nowMs += sim.clockJumpMs;
+    jumpClock(120);
     sim.runFor(10);
     sim.takeOver();
     sim.runFor(40);
+    assertThat(sim.goodBackups()).hasSize(5);
+    sim.runFor(10);
+    assertThat(sim.goodBackups()).hasSize(1);
+  }
+
+  private void jumpClock(long minutes) {
+    sim.clockJumpMs += minutes * SimDestination.MINUTE_MS;
+    sim.nowMs += minutes * SimDestination.MINUTE_MS;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aClockJumpExpiresNothingUntilTheGracePeriodEnds(boolean isNewSentinel) throws Exception {
+    sim.configure(20, 1_000, 60, true);
+    sim.runFor(100);
+    long cutMs = sim.nowMs - 50 * SimDestination.MINUTE_MS;
+    List<String> backups = sim.goodBackups().stream().map(Entry::path).toList();
+    jumpClock(10_000);
+    if (isNewSentinel) {
+      sim.takeOver();
+    }
+    sim.runFor(30);
+    sim.takeOver();
+    sim.runFor(30);
+    assertThat(sim.goodBackups()).extracting(Entry::path).containsAll(backups);
+    assertThat(new StoredArchive(sim.store, Set.of()).catalog().cutAt(cutMs).timeMs())
+        .isEqualTo(cutMs);
+    assertThat(sim.schedule.retentionNotice()).contains("clock", "4 of 8 backups");
+    sim.runFor(10);
+    assertThat(sim.goodBackups().getFirst().path()).isEqualTo(backups.getLast());
+    assertThat(sim.schedule.retentionNotice()).isEmpty();
+  }
+
+  @Test
+  void aCorrectedClockCancelsTheGracePeriodAndTheNextJumpStartsAnother() throws IOException {
+    sim.configure(20, 1_000, 60, false);
+    sim.runFor(100);
+    String oldest = sim.goodBackups().getFirst().path();
+    for (int i = 0; i < 2; i++) {
+      jumpClock(10_000);
+      sim.takeOver();
+      sim.runFor(50);
+      jumpClock(-10_000);
+      sim.runFor(10);
+      assertThat(sim.goodBackups().getFirst().path()).isEqualTo(oldest);
+      assertThat(sim.schedule.retentionNotice()).isEmpty();
+    }
+  }
+
+  @Test
+  void aClockJumpAtTheEndOfAGracePeriodGetsItsOwn() throws IOException {
+    sim.configure(20, 2_000, 60, false);
+    sim.runFor(100);
+    String oldest = sim.goodBackups().getFirst().path();
+    sim.configure(20, 1_000, 60, false);
+    sim.runFor(50);
+    jumpClock(10_000);
+    sim.runFor(60);
+    assertThat(sim.goodBackups().getFirst().path()).isEqualTo(oldest);
+  }
+
+  @Test
+  void aFullDestinationLosesNothingToAClockJump() {
+    sim.configure(20, 1_000, 300, true);
+    sim.runFor(100);
+    sim.capacityBytes = 0;
+    Set<String> files = Set.copyOf(sim.store.files.keySet());
+    jumpClock(10_000);
+    sim.runFor(100);
+    sim.takeOver();
+    sim.runFor(100);
+    assertThat(sim.store.files.keySet()).containsAll(files);
+  }
+
+  @Test
+  void aTakeoverWithTheRightClockStartsNoGracePeriod() {
+    sim.configure(1_000, 2_000, 60, false);
+    sim.runFor(500);
+    sim.takeOver();
+    sim.runFor(10);
+    assertThat(sim.warnings).isEmpty();
+  }
+
+  @Test
+  void aRetentionFileWithoutAClockKeepsItsGracePeriod() throws IOException {
+    sim.configure(10, 1_000, 60, false);
+    sim.runFor(50);
+    sim.store.write(
+        "vedette-retention",
+        "applied-ms 60000000\nwanted-ms 60000\nwaited-ms 2400000\n"
+            .getBytes(StandardCharsets.US_ASCII));
+    sim.takeOver();
+    sim.configure(1_000, 1, 60, false);
+    sim.runFor(10);
     assertThat(sim.goodBackups()).hasSize(5);
     sim.runFor(10);
     assertThat(sim.goodBackups()).hasSize(1);
