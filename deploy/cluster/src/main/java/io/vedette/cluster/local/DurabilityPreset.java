@@ -29,13 +29,14 @@ public enum DurabilityPreset {
   }
 
   /**
-   * Returns the values that a node's configuration has for the directives of a preset; none if an
-   * earlier release wrote it without a preset.
+   * Returns the values that a node's configuration has for the directives of a preset. An earlier
+   * release may have written only some of these directives, or none.
    */
   static List<Setting> settingsIn(Map<String, String> directives) {
-    List<String> names = SAFE.settings.stream().map(Setting::directive).toList();
-    return directives.keySet().containsAll(names)
-        ? names.stream().map(name -> new Setting(name, directives.get(name))).toList()
-        : List.of();
+    return SAFE.settings.stream()
+        .map(Setting::directive)
+        .filter(directives::containsKey)
+        .map(name -> new Setting(name, directives.get(name)))
+        .toList();
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.cluster.local.PreviousCluster.Shape;
 import io.vedette.cluster.process.ClusterMember;
 import java.nio.file.Path;
@@ -13,6 +14,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PreviousClusterTest {
   private static final Path DIR = Path.of("/cluster");
@@ -57,6 +60,16 @@ class PreviousClusterTest {
     zoned.put("node-3", Map.of("availability-zone", "zone-3"));
     assertThat(PreviousCluster.of(zoned, true).orElseThrow().zones()).isEqualTo(3);
     assertThat(PreviousCluster.of(WRITTEN, true).orElseThrow().zones()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"appendonly, yes", "confirm-writes, majority"})
+  void aDurabilitySettingIsRememberedWithoutTheOther(String directive, String value) {
+    Map<String, Map<String, String>> written = new HashMap<>(WRITTEN);
+    written.put("node-2", Map.of(directive, value));
+    assertThat(PreviousCluster.of(written, true).orElseThrow().durability())
+        .containsExactly(new Setting(directive, value));
+    assertThat(PreviousCluster.of(WRITTEN, true).orElseThrow().durability()).isEmpty();
   }
 
   @Test
