@@ -171,8 +171,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: vedette}
             exp_annotations:
-              summary: 'A shortened backup-retention is about to delete backups'
-              description: 'Run "vedette status" to see what will be deleted and when. If it is a mistake, raise backup-retention again.'
+              summary: 'A shortened backup-retention or a clock jump is about to delete backups'
+              description: 'Run "vedette status" to see what will be deleted and when. If it is a mistake, raise backup-retention or correct the clock.'
       - alertname: VedetteArchiveLags
         eval_time: 80m
         exp_alerts:

@@ -121,8 +121,8 @@ groups:
         expr: max by (job) (vedette_backup_retention_pending) == 1
         labels: {severity: warning}
         annotations:
-          summary: 'A shortened backup-retention is about to delete backups'
-          description: 'Run "vedette status" to see what will be deleted and when. If it is a mistake, raise backup-retention again.'
+          summary: 'A shortened backup-retention or a clock jump is about to delete backups'
+          description: 'Run "vedette status" to see what will be deleted and when. If it is a mistake, raise backup-retention or correct the clock.'
       - alert: VedetteArchiveLags
         expr: max by (job) (vedette_backup_archive_lag_seconds) > 60 or (max by (job) (vedette_backup_archive_lag_seconds) == -1 and max by (job) (vedette_backup_archive_enabled) == 1)
         for: 10m

@@ -25,7 +25,7 @@ public final class BackupMetrics {
         status.error().isEmpty() ? 0 : 1);
     out.gauge(
         "vedette_backup_retention_pending",
-        "1 while a shortened backup-retention waits for its grace period",
+        "1 while a shortened backup-retention or a clock jump waits for its grace period",
         status.retentionNotice().isEmpty() ? 0 : 1);
     out.gauge(
         "vedette_backup_archive_enabled",

@@ -257,7 +257,7 @@ final class CutRecorder {
       isLogStored = true;
       storedUntilMs = last.untilMs();
       if (bytes.length > MAX_LOG_BYTES) {
-        // The next log repeats the last cut, so that it can extend it.
+        // The next log starts with the last restore point, whose end time can still advance.
         log.subList(0, log.size() - 1).clear();
       }
     }

@@ -194,7 +194,7 @@ public final class BackupJob {
     }
   }
 
-  /** The archiver retries its own failures. After any other, the next pass starts a new one. */
+  /** Runs the archiver. If it fails unexpectedly, the next pass starts a new one. */
   private void archive(Archiver started) {
     try {
       started.run();
