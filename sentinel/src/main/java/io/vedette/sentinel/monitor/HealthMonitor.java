@@ -121,9 +121,7 @@ public final class HealthMonitor {
     return electorate;
   }
 
-  /**
-   * Returns the shards whose master may still count lease grants from an earlier sentinel group.
-   */
+  /** Returns the shards whose master may still count leases from an earlier sentinel group. */
   public List<Shard> shardsBehindGroup() {
     Topology topology = ledger.committed();
     return topology.shards().stream()
@@ -442,10 +440,7 @@ public final class HealthMonitor {
             .isEmpty();
   }
 
-  /**
-   * Sends the topology to silent nodes. A node that was down while the sentinels changed may know
-   * none of the current ones.
-   */
+  /** Sends the topology to silent nodes, which may know none of the current sentinels. */
   private void inviteSilentNodes(long nowMs, Outbox out) {
     Topology topology = ledger.committed();
     if (topology.sentinels().changes() > 0 && nowMs >= nextInvitationMs) {

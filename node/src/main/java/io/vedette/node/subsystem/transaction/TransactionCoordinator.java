@@ -63,10 +63,7 @@ final class TransactionCoordinator {
   /** How long a transaction that locks whole shards waits for one shard's lock. */
   private static final long WHOLE_SHARD_TIMEOUT_MS = 1_000;
 
-  /**
-   * The attempts to lock whole shards. Together they outlast a failover or a replica stall. Waiting
-   * commands run between the attempts.
-   */
+  /** Enough to outlast a failover or a replica stall. Waiting commands run between attempts. */
   private static final int MAX_WHOLE_SHARD_ATTEMPTS = 3;
 
   /** How long the members of a batch wait for a lock that only some of them may need. */
@@ -101,9 +98,8 @@ final class TransactionCoordinator {
   private LocalExecution execution;
 
   /**
-   * The Unix time at which a transaction with watched keys executes. It precedes every check of
-   * those keys, so a key that passed a check has not expired at this time. Other transactions use
-   * the current time.
+   * The Unix time at which a transaction with watched keys executes; others use the current time.
+   * It precedes every check of those keys, so a key that passed has not expired at this time.
    */
   private long attemptStartedAtMs;
 
@@ -186,8 +182,7 @@ final class TransactionCoordinator {
     List<DatabaseKey> keys = undeclared.keys();
     plan = new TransactionPlan(steps, context.shard(), keys, call.request().watchedKeys());
     checkAdmission();
-    // If watched keys have moved to another shard, the watch is broken, but their old shard may no
-    // longer be a participant that could report it.
+    // Moving a watched key breaks the watch, but its old shard may no longer be a participant.
     if (plan.watchedShardCount() != call.request().watchConnections()) {
       throw new CommandError(TransactionErrors.WATCH_BROKEN);
     }
@@ -318,10 +313,7 @@ final class TransactionCoordinator {
     return false;
   }
 
-  /**
-   * Runs the transaction's local steps. It releases the coordinator's own lock first, which is safe
-   * because nothing else runs in the meantime.
-   */
+  /** Runs the local steps. Unlocking this shard first is safe, since nothing else runs now. */
   private void runSteps(Session session) {
     Runnable endTiming = context.commands.startTiming(session, steps.commands());
     Lock own = context.locks.get(id);
@@ -386,8 +378,7 @@ final class TransactionCoordinator {
               : KeyDiscovery.TOO_MANY_VALUES);
     } else if (missing.stream().anyMatch(key -> steps.ownerOf(key.name()).equals(context.shard()))
         || hasNewQuery && !locks.tryLockOwnShard(steps.isWrite())) {
-      // Another transaction has locked a key on this shard. Restart, because waiting for a lock is
-      // safe only in shard order.
+      // A key on this shard is locked. Restart, because waiting is safe only in shard order.
       beginAttempt();
     } else {
       beginRound();

@@ -459,10 +459,7 @@ public final class ProxySession implements SessionReads.Client {
     unlistIfFinished();
   }
 
-  /**
-   * Removes a disconnected client from CLIENT LIST once its commands can have no more effect. A
-   * blocked command counts as finished: it is canceled, and no later command has started.
-   */
+  /** Removes a disconnected client from CLIENT LIST once its commands have ended or blocked. */
   private void unlistIfFinished() {
     if (listedIn != null && !state.startsCommands() && (replies.isEmpty() || blockedCommands > 0)) {
       listedIn.remove(info);
