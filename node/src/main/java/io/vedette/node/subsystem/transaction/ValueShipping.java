@@ -60,9 +60,7 @@ final class ValueShipping {
     }
     for (DatabaseKey key : whole) {
       // Record an access, so that LRU and LFU eviction see that the key is in use.
-      if (entry(keyspace, key) instanceof Object entry) {
-        keyspace.noteAccess(entry);
-      }
+      database(keyspace, key.database()).recordAccess(key.bytes());
     }
     if (payloadBytes(values) > TransactionErrors.MAX_SHIPPED_BYTES) {
       throw new CommandError(TransactionErrors.TOO_LARGE);

@@ -93,11 +93,12 @@ public final class AccessClock {
     return seconds - Entry.accessClock(entry) & MASK;
   }
 
+  /** Sets an entry's idle time. Call {@link Database#changedSilently} afterwards. */
   public void setIdleSeconds(Object entry, long idleSeconds) {
     Entry.setAccessClock(entry, (int) (seconds - idleSeconds) & MASK);
   }
 
-  /** Sets an entry's logarithmic LFU counter. */
+  /** Sets an entry's LFU counter. Call {@link Database#changedSilently} afterwards. */
   public void setFrequency(Object entry, int steps) {
     Entry.setAccessClock(entry, minutes << 8 | steps & COUNTER_MASK);
   }

@@ -117,21 +117,24 @@ public final class ActiveExpiry {
 
   /** Deletes what has expired; returns whether any value still has expired fields. */
   private boolean expireDue(Database current, Segment segment) {
-    Object[] due = new Object[segment.expiring];
+    byte[][] due = new byte[segment.expiring][];
     int dueCount = 0;
     List<Object> partlyDue = segment.partlyExpiring == 0 ? List.of() : new ArrayList<>();
     long earliest = Long.MAX_VALUE;
-    for (Object entry : segment.slots) {
-      if (entry != null) {
-        long expiresAtMs = Entry.expiresAtMs(entry);
-        if (expiresAtMs >= 0 && expiresAtMs <= keyspace.nowMs() && !keyspace.isPinned(entry)) {
-          due[dueCount++] = entry;
+    for (int slot = 0; slot < Segment.SLOTS; slot++) {
+      if (segment.isUsed(slot)) {
+        long expiresAtMs = segment.expiresAtMs(slot);
+        if (expiresAtMs >= 0
+            && expiresAtMs <= keyspace.nowMs()
+            && !keyspace.isPinned(segment.entryInBuffer(slot))) {
+          due[dueCount++] = segment.copyKey(slot);
           continue;
         }
         if (expiresAtMs >= 0) {
           earliest = Math.min(earliest, expiresAtMs);
         }
-        PartlyExpiring value = segment.partlyExpiring == 0 ? null : FieldExpiryPolicy.of(entry);
+        Object entry = segment.partlyExpiring == 0 ? null : segment.object(slot);
+        PartlyExpiring value = FieldExpiryPolicy.of(entry);
         if (value != null
             && value.earliestExpiryMs() <= keyspace.nowMs()
             && !keyspace.isPinned(entry)) {
@@ -144,9 +147,9 @@ public final class ActiveExpiry {
     segment.earliestExpiryMs = earliest;
     deleted += dueCount;
     for (int i = 0; i < dueCount; i++) {
-      long hash = Entry.hash(current.table().seed, due[i]);
+      long hash = current.hash(due[i], 0, due[i].length);
       Segment home = current.table().segmentOf(hash);
-      current.expiration.expire(home, home.indexOf(hash, due[i]));
+      current.expiration.expire(home, home.find(hash, due[i], 0, due[i].length));
     }
     boolean more = false;
     for (Object entry : partlyDue) {
@@ -161,8 +164,8 @@ public final class ActiveExpiry {
     Segment home = current.table().segmentOf(hash);
     PartlyExpiring value = FieldExpiryPolicy.of(entry);
     long fields = value.elements();
-    boolean isGone =
-        FieldExpiryPolicy.removeSome(keyspace, current, home, home.indexOf(hash, entry));
+    int slot = home.find(hash, Entry.keyBytes(entry), 0, Entry.keyLength(entry));
+    boolean isGone = FieldExpiryPolicy.removeSome(keyspace, current, home, slot);
     deleted += isGone ? 1 : fields - value.elements();
     if (isGone) {
       return false;

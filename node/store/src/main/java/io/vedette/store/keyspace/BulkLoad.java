@@ -68,7 +68,7 @@ public final class BulkLoad {
     int clock = keyspace.accessClock().fresh();
     for (int i = 0; i < count; i++) {
       byte[] entry = entries[i];
-      PackedEntry.setAccessClock(entry, clock);
+      PackedEntry.setAccessClock(entry, 0, clock);
       // Look the segment up again, because an earlier insertion may have split it.
       Segment segment = table.segmentOf(hashes[i]);
       int slot =
@@ -92,8 +92,7 @@ public final class BulkLoad {
     for (int i = 0; i < count; i++) {
       Segment segment = segments[i];
       int home = (int) hashes[i] & Segment.MASK;
-      sum += segment.tags[home] + segment.count;
-      sum += segment.slots[home] == null ? 0 : 1;
+      sum += segment.tagAt(home) + segment.count;
     }
     touched += sum;
     Arrays.fill(segments, 0, count, null);

@@ -9,8 +9,9 @@ import java.util.function.Consumer;
  * One numbered database, which maps keys to values with an optional expiry.
  *
  * <p>A key is passed as a range of the caller's array and is copied only when it is stored. Every
- * write notifies the key's watchers. A returned entry is valid until the next call. An entry from
- * {@link #findForWrite} may also be modified in place; the caller must then call {@link #changed}.
+ * write notifies the key's watchers. A small entry is returned as a copy, because the table keeps
+ * it in a {@link Slab}. An entry from {@link #findForWrite} may be modified in place; the caller
+ * must then call {@link #changed} before anything else happens to the key.
  */
 public final class Database {
   /** The expiry of an entry that does not expire. */
@@ -18,6 +19,15 @@ public final class Database {
 
   /** An expiry argument that keeps the key's current expiry. */
   public static final long KEEP_EXPIRY = -2;
+
+  /** An access clock argument that records the write as an access. */
+  private static final int ACCESSED = -1;
+
+  /** The options of {@link #lookUp}. */
+  private static final int WRITE = 1;
+
+  private static final int RECORD_ACCESS = 2;
+  private static final int IN_BUFFER = 4;
 
   private final Keyspace keyspace;
   private final int index;
@@ -100,18 +110,20 @@ public final class Database {
    * Returns a live key's entry for a read, or null. Counts a hit or miss and records the access.
    */
   public Object find(byte[] key, int offset, int length) {
-    Object entry = findUntouched(key, offset, length);
-    if (entry != null) {
-      keyspace.noteAccess(entry);
-    }
-    return entry;
+    return counted(lookUp(key, offset, length, RECORD_ACCESS), key, offset, length);
   }
 
-  /**
-   * Like {@link #find}, but does not record the access. For commands that inspect the key itself.
-   */
+  /** Like {@link #find}, but allocates nothing. The entry is valid only until the next call. */
+  public Object findInBuffer(byte[] key, int offset, int length) {
+    return counted(lookUp(key, offset, length, RECORD_ACCESS | IN_BUFFER), key, offset, length);
+  }
+
+  /** Like {@link #find}, but does not record the access. For commands that inspect the key. */
   public Object findUntouched(byte[] key, int offset, int length) {
-    Object entry = peek(key, offset, length);
+    return counted(peek(key, offset, length), key, offset, length);
+  }
+
+  private Object counted(Object entry, byte[] key, int offset, int length) {
     if (entry == null) {
       keyspace.onKeyMissed(index, key, offset, length);
     } else {
@@ -133,37 +145,49 @@ public final class Database {
 
   /** Returns a live key's entry, or null. Its only side effect is lazy expiry. */
   public Object peek(byte[] key, int offset, int length) {
-    keyspace.beforeAccess(this, key, offset, length, false);
-    long hash = table.hash(key, offset, length);
-    Segment segment = table.segmentOf(hash);
-    int slot = segment.find(hash, key, offset, length);
-    if (slot < 0 || expiration.isGone(segment, slot)) {
-      return null;
-    }
-    return segment.slots[slot];
+    return lookUp(key, offset, length, 0);
+  }
+
+  /** Records an access to a key for LRU and LFU eviction, without counting a hit or miss. */
+  public void recordAccess(byte[] key) {
+    lookUp(key, 0, key.length, RECORD_ACCESS);
   }
 
   /** Returns a live key's entry, or null. After modifying it in place, call {@link #changed}. */
   public Object findForWrite(byte[] key, int offset, int length) {
-    keyspace.beforeAccess(this, key, offset, length, true);
+    return lookUp(key, offset, length, WRITE | RECORD_ACCESS);
+  }
+
+  /** Like {@link #findForWrite}, but the entry is valid only up to and in the next call. */
+  public Object findForWriteInBuffer(byte[] key, int offset, int length) {
+    return lookUp(key, offset, length, WRITE | RECORD_ACCESS | IN_BUFFER);
+  }
+
+  private Object lookUp(byte[] key, int offset, int length, int options) {
+    keyspace.beforeAccess(this, key, offset, length, (options & WRITE) != 0);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
     if (slot < 0 || expiration.isGone(segment, slot)) {
       return null;
     }
-    Object entry = segment.slots[slot];
-    table.beforeChange(segment, slot);
+    if ((options & WRITE) != 0) {
+      table.beforeChange(segment, slot);
+    }
+    if ((options & RECORD_ACCESS) != 0 && keyspace.recordsAccess()) {
+      segment.recordAccess(slot, keyspace.accessClock());
+    }
+    return (options & IN_BUFFER) != 0 ? segment.entryInBuffer(slot) : segment.entry(slot);
+  }
 
-    keyspace.noteAccess(entry);
-    return entry;
+  /** Like {@link #changed}, but does not notify watchers. */
+  public void changedSilently(Object entry) {
+    table.writeBack(entry);
   }
 
   /** Must be called after every in-place change of an entry. */
   public void changed(Object entry) {
-    if (entry instanceof ObjectEntry object) {
-      table.reaccount(object);
-    }
+    table.writeBack(entry);
     if (!watched.hasNoListeners()) {
       watched.touch(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry), false);
     }
@@ -181,12 +205,13 @@ public final class Database {
     }
   }
 
-  /** Removes an entry on the server's own initiative, as in an eviction, and returns it. */
-  Object drop(Segment segment, int slot) {
-    Object entry = table.remove(segment, slot);
-    touch(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry), true);
-    Entry.end(entry);
-    return entry;
+  /** Removes an entry on the server's own initiative, as in an eviction, and returns its key. */
+  byte[] drop(Segment segment, int slot) {
+    byte[] key = segment.copyKey(slot);
+    Object object = table.remove(segment, slot);
+    touch(key, 0, key.length, true);
+    Entry.end(object);
+    return key;
   }
 
   /**
@@ -209,25 +234,13 @@ public final class Database {
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = expiration.expireIfDue(segment, segment.find(hash, key, offset, length));
-    if (slot < 0) {
-      long expiry = absolute(expiresAtMs, null);
-      byte[] entry =
-          PackedEntry.ofBytes(keyspace.arrays(), key, offset, length, value, at, bytes, expiry);
-      put(hash, segment, slot, entry);
+    long expiry = absolute(expiresAtMs, segment, slot);
+    if (slot >= 0 && table.overwriteString(segment, slot, value, at, bytes, expiry)) {
+      segment.recordAccess(slot, keyspace.accessClock());
     } else {
-      Object old = segment.slots[slot];
-      long expiry = absolute(expiresAtMs, old);
-      long oldExpiry = Entry.expiresAtMs(old);
-      table.beforeChange(segment, slot);
-      if (old instanceof byte[] packed
-          && PackedEntry.overwriteBytes(packed, value, at, bytes, expiry)) {
-        overwritten(segment, packed, oldExpiry, expiry);
-      } else {
-        byte[] entry =
-            PackedEntry.ofBytes(keyspace.arrays(), key, offset, length, value, at, bytes, expiry);
-        put(hash, segment, slot, entry);
-        keyspace.arrays().recycle(old);
-      }
+      byte[] entry =
+          PackedEntry.ofBytes(table.slabs, key, offset, length, value, at, bytes, expiry);
+      put(hash, segment, slot, entry, ACCESSED);
     }
     touch(key, offset, length, false);
   }
@@ -238,17 +251,9 @@ public final class Database {
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = expiration.expireIfDue(segment, segment.find(hash, key, offset, length));
-    Object old = slot < 0 ? null : segment.slots[slot];
-    long expiry = absolute(expiresAtMs, old);
-    long oldExpiry = old == null ? NO_EXPIRY : Entry.expiresAtMs(old);
-    if (old != null) {
-      table.beforeChange(segment, slot);
-    }
-    if (old instanceof byte[] packed && PackedEntry.overwriteInteger(packed, value, expiry)) {
-      overwritten(segment, packed, oldExpiry, expiry);
-    } else {
-      put(hash, segment, slot, PackedEntry.ofInteger(key, offset, length, value, expiry));
-    }
+    long expiry = absolute(expiresAtMs, segment, slot);
+    byte[] entry = PackedEntry.ofInteger(table.slabs, key, offset, length, value, expiry);
+    put(hash, segment, slot, entry, ACCESSED);
     touch(key, offset, length, false);
   }
 
@@ -263,13 +268,17 @@ public final class Database {
    * Returns the entry.
    */
   public Object putSilently(byte[] key, int offset, int length, Value value, long expiresAtMs) {
+    return putSilently(key, offset, length, value, expiresAtMs, ACCESSED);
+  }
+
+  private Object putSilently(
+      byte[] key, int offset, int length, Value value, long expiresAtMs, int clock) {
     keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = expiration.expireIfDue(segment, segment.find(hash, key, offset, length));
-    long expiry = absolute(expiresAtMs, slot < 0 ? null : segment.slots[slot]);
-    Object entry = Entry.of(key, offset, length, value, expiry);
-    put(hash, segment, slot, entry);
+    Object entry = Entry.of(key, offset, length, value, absolute(expiresAtMs, segment, slot));
+    put(hash, segment, slot, entry, clock);
     return entry;
   }
 
@@ -281,24 +290,23 @@ public final class Database {
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
-    Object old = slot < 0 ? null : segment.slots[slot];
-    int clock = old == null ? keyspace.accessClock().fresh() : Entry.accessClock(old);
+    Object old = slot < 0 ? null : segment.object(slot);
+    int clock = slot < 0 ? keyspace.accessClock().fresh() : segment.accessClock(slot);
     if (value instanceof PackableValue packable && packable.isPacked() && packable.from() > 0) {
       byte[] entry = packable.bytes();
       PackedEntry.setForm(entry, packable.form());
       if (entry != old) {
-        put(hash, segment, slot, entry);
-        PackedEntry.setAccessClock(entry, clock);
+        put(hash, segment, slot, entry, clock);
       }
       touch(key, offset, length, false);
     } else if (old instanceof ObjectEntry object && object.value() == value) {
       Value settled = value instanceof PartlyExpiring partly ? partly.settled() : value;
       if (settled != value) {
-        Entry.setAccessClock(putSilently(key, offset, length, settled, KEEP_EXPIRY), clock);
+        putSilently(key, offset, length, settled, KEEP_EXPIRY, clock);
       }
       changed(settled == value ? object : table.get(key, offset, length));
     } else {
-      Entry.setAccessClock(putSilently(key, offset, length, value, KEEP_EXPIRY), clock);
+      putSilently(key, offset, length, value, KEEP_EXPIRY, clock);
       touch(key, offset, length, false);
     }
   }
@@ -308,7 +316,7 @@ public final class Database {
    * clients.
    */
   public void putBackSilently(byte[] key, int offset, int length) {
-    table.reaccount((ObjectEntry) table.get(key, offset, length));
+    changedSilently(table.get(key, offset, length));
   }
 
   /** Sets a key to a copy of another entry's value. */
@@ -330,44 +338,38 @@ public final class Database {
     byte[] entry = PackedEntry.withKey((byte[]) removed, key, offset, length, expiresAtMs);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
-    put(hash, segment, segment.find(hash, key, offset, length), entry);
+    put(hash, segment, segment.find(hash, key, offset, length), entry, ACCESSED);
     touch(key, offset, length, false);
   }
 
-  private void put(long hash, Segment segment, int slot, Object entry) {
-    AccessClock clock = keyspace.accessClock();
+  private void put(long hash, Segment segment, int slot, Object entry, int clock) {
+    AccessClock now = keyspace.accessClock();
     if (slot < 0) {
-      Entry.setAccessClock(entry, clock.fresh());
+      Entry.setAccessClock(entry, clock == ACCESSED ? now.fresh() : clock);
       table.add(hash, entry);
       keyspace.onKeyCreated(index, entry);
     } else {
-      Entry.setAccessClock(entry, clock.used(Entry.accessClock(segment.slots[slot])));
+      Entry.setAccessClock(entry, clock == ACCESSED ? now.used(segment.accessClock(slot)) : clock);
       table.replace(segment, slot, entry);
     }
   }
 
-  private void overwritten(Segment segment, byte[] entry, long oldExpiry, long newExpiry) {
-    int before = PackedEntry.accessClock(entry);
-    PackedEntry.setAccessClock(entry, keyspace.accessClock().used(before));
-    table.onExpiryChange(segment, oldExpiry, newExpiry);
-  }
-
-  private long absolute(long expiresAtMs, Object old) {
+  private long absolute(long expiresAtMs, Segment segment, int slot) {
     if (expiresAtMs != KEEP_EXPIRY) {
       return expiresAtMs;
     }
-    return old == null || isExpired(old) ? NO_EXPIRY : Entry.expiresAtMs(old);
+    return slot < 0 || isPast(segment.expiresAtMs(slot)) ? NO_EXPIRY : segment.expiresAtMs(slot);
   }
 
   /** Removes a live key; returns whether it existed. */
   public boolean delete(byte[] key, int offset, int length) {
     Object entry = remove(key, offset, length);
-    keyspace.arrays().recycle(entry);
-    return Entry.end(entry);
+    Entry.end(entry);
+    return entry != null;
   }
 
   /**
-   * Removes a live key and returns its entry, which the caller then owns; null if there is none.
+   * Removes a live key and returns its entry, which the caller then owns; null if it is missing.
    */
   public Object remove(byte[] key, int offset, int length) {
     keyspace.beforeAccess(this, key, offset, length, true);
@@ -377,7 +379,7 @@ public final class Database {
     if (slot < 0 || expiration.isGone(segment, slot)) {
       return null;
     }
-    Object entry = segment.slots[slot];
+    Object entry = segment.entry(slot);
     table.remove(segment, slot);
     touch(key, offset, length, true);
     return entry;
@@ -394,14 +396,7 @@ public final class Database {
     }
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
-    long oldExpiry = Entry.expiresAtMs(entry);
-    if (Entry.overwriteExpiry(entry, expiresAtMs)) {
-      table.onExpiryChange(segment, oldExpiry, expiresAtMs);
-    } else {
-      byte[] moved = PackedEntry.withExpiry((byte[]) entry, expiresAtMs);
-      put(hash, segment, segment.indexOf(hash, entry), moved);
-      PackedEntry.setAccessClock(moved, PackedEntry.accessClock((byte[]) entry));
-    }
+    table.setExpiry(segment, segment.find(hash, key, offset, length), entry, expiresAtMs);
     touch(key, offset, length, false);
     return true;
   }
@@ -431,7 +426,10 @@ public final class Database {
 
   /** Whether the entry is past its expiry time and the current policy treats it as missing. */
   public boolean isExpired(Object entry) {
-    long expiresAtMs = Entry.expiresAtMs(entry);
+    return isPast(Entry.expiresAtMs(entry));
+  }
+
+  boolean isPast(long expiresAtMs) {
     return expiresAtMs >= 0 && expiresAtMs <= keyspace.nowMs() && keyspace.expires();
   }
 

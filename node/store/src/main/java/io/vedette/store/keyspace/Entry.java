@@ -8,8 +8,6 @@ import java.util.Arrays;
  * single array.
  */
 public final class Entry {
-  private static final int CACHE_LINE_BYTES = 64;
-
   /** The longest string for which Redis uses the {@code embstr} encoding. */
   private static final int EMBEDDED_BYTES = 44;
 
@@ -27,7 +25,7 @@ public final class Entry {
 
   static boolean hasKey(Object entry, byte[] key, int offset, int length) {
     if (entry instanceof byte[] packed) {
-      return PackedEntry.hasKey(packed, key, offset, length);
+      return PackedEntry.hasKey(packed, 0, key, offset, length);
     }
     byte[] own = ((ObjectEntry) entry).key;
     return own.length == length && Bytes.equal(own, 0, key, offset, length);
@@ -76,7 +74,7 @@ public final class Entry {
   /** Unix milliseconds, or {@link Database#NO_EXPIRY}. */
   public static long expiresAtMs(Object entry) {
     return entry instanceof byte[] packed
-        ? PackedEntry.expiresAtMs(packed)
+        ? PackedEntry.expiresAtMs(packed, 0)
         : ((ObjectEntry) entry).expiresAtMs;
   }
 
@@ -91,31 +89,26 @@ public final class Entry {
 
   static int accessClock(Object entry) {
     return entry instanceof byte[] packed
-        ? PackedEntry.accessClock(packed)
+        ? PackedEntry.accessClock(packed, 0)
         : ((ObjectEntry) entry).accessClock;
   }
 
   static void setAccessClock(Object entry, int clock) {
     if (entry instanceof byte[] packed) {
-      PackedEntry.setAccessClock(packed, clock);
+      PackedEntry.setAccessClock(packed, 0, clock);
     } else {
       ((ObjectEntry) entry).accessClock = clock;
     }
   }
 
-  /**
-   * Frees a removed entry's off-heap memory at once. The entry must not be used afterwards.
-   *
-   * @return whether the entry is not null
-   */
-  static boolean end(Object removed) {
+  /** Frees a removed entry's off-heap memory at once. The entry must not be used afterwards. */
+  static void end(Object removed) {
     if (removed instanceof ObjectEntry entry && entry.value() instanceof StringValue string) {
       string.end();
     }
-    return removed != null;
   }
 
-  /** Estimate of the heap that the entry occupies, without its slot in the table. */
+  /** Returns the entry's size as a heap object, without its slot. It is less in a slab. */
   public static long memoryBytes(Object entry) {
     return entry instanceof byte[] packed
         ? PackedEntry.memoryBytes(packed)
@@ -129,13 +122,5 @@ public final class Entry {
 
   static long hash(long seed, Object entry) {
     return KeyHash.hash(seed, keyBytes(entry), keyOffset(entry), keyLength(entry));
-  }
-
-  /** Prefetches the start of an entry, which may be null, into the CPU cache. */
-  static int touch(Object entry) {
-    // Even a short entry often spans two cache lines.
-    return entry instanceof byte[] packed
-        ? packed[0] + packed[Math.min(packed.length - 1, CACHE_LINE_BYTES)]
-        : 0;
   }
 }

@@ -31,9 +31,15 @@ final class EntryTable {
   private static final long EXPIRY_CLAMP_MS = 1L << 40;
 
   final long seed;
+  final SlabAllocator slabs = new SlabAllocator(this::onMoved);
 
   /** Maps hash prefixes to segments. Its length is 2^({@code 64 - shift}), at least 2. */
   private Segment[] directory;
+
+  /** Arrays that splits reuse, so that a growing table leaves no garbage between its chunks. */
+  private long[] spareSlots;
+
+  private long[] splitHashes;
 
   private int shift;
   private int segments;
@@ -71,7 +77,7 @@ final class EntryTable {
     segments = 1 << depth;
     directory = new Segment[1 << 64 - shift];
     for (int i = 0; i < segments; i++) {
-      link(new Segment(depth, depth == 0 ? 0 : (long) i << 64 - depth, 0));
+      link(new Segment(slabs, depth, depth == 0 ? 0 : (long) i << 64 - depth, 0));
     }
   }
 
@@ -90,16 +96,14 @@ final class EntryTable {
 
   /** See {@link Database#prefetchSlot}. */
   int prefetchSlot(long hash) {
-    Segment segment = segmentOf(hash);
-    int home = (int) hash & Segment.MASK;
-    return segment.tags[home] + (segment.slots[home] == null ? 0 : 1);
+    return segmentOf(hash).tagAt((int) hash & Segment.MASK);
   }
 
   /** See {@link Database#touchEntry}. */
   int prefetchEntry(long hash) {
     Segment segment = segmentOf(hash);
     int slot = segment.alike(hash, -1);
-    return slot >= 0 ? Entry.touch(segment.slots[slot]) : 0;
+    return slot >= 0 ? segment.prefetch(slot) : 0;
   }
 
   /** The entry of a key, whatever its expiry, or null. */
@@ -107,7 +111,12 @@ final class EntryTable {
     long hash = hash(key, offset, length);
     Segment segment = segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
-    return slot < 0 ? null : segment.slots[slot];
+    return slot < 0 ? null : segment.entry(slot);
+  }
+
+  private void onMoved(Slab slab, long from, long to) {
+    long hash = PackedEntry.hash(seed, slab.chunk(to), slab.offset(to));
+    segmentOf(hash).onMoved(hash, slab, from, to);
   }
 
   Segment segmentOf(long hash) {
@@ -172,7 +181,7 @@ final class EntryTable {
     if (snapshot == null) {
       segment.markAllTaken(snapshotNumber);
     } else if (!segment.isTaken(slot, snapshotNumber)) {
-      snapshot.take(snapshotDatabase, segment.slots[slot]);
+      snapshot.take(snapshotDatabase, segment.entry(slot));
       segment.taken(slot, snapshotNumber);
     }
   }
@@ -215,19 +224,49 @@ final class EntryTable {
   /** Puts another entry of the same key into a slot. */
   void replace(Segment segment, int slot, Object entry) {
     beforeChange(segment, slot);
-    Object old = segment.slots[slot];
-    onExpiryChange(segment, Entry.expiresAtMs(old), Entry.expiresAtMs(entry));
+    Object old = segment.object(slot);
+    long oldExpiryMs = segment.expiresAtMs(slot);
+    long oldBytes = segment.accountedBytes(slot);
+    segment.set(slot, entry);
+    onExpiryChange(segment, oldExpiryMs, Entry.expiresAtMs(entry));
     updateFieldExpiryCounts(segment, old, entry);
-    discount(old);
+    entryBytes -= oldBytes;
     account(entry);
-    segment.slots[slot] = entry;
     if (old instanceof ObjectEntry before && !before.sharesValue(entry)) {
       Entry.end(old);
     }
   }
 
+  /** Overwrites a string that is too long for a slab in place; returns whether the value fits. */
+  boolean overwriteString(
+      Segment segment, int slot, byte[] value, int at, int bytes, long expiryMs) {
+    if (!(segment.object(slot) instanceof byte[] packed)) {
+      return false;
+    }
+    long oldExpiryMs = Entry.expiresAtMs(packed);
+    beforeChange(segment, slot);
+    if (!PackedEntry.overwriteBytes(packed, value, at, bytes, expiryMs)) {
+      return false;
+    }
+    onExpiryChange(segment, oldExpiryMs, expiryMs);
+    return true;
+  }
+
+  /** Changes the expiry of a slot's entry, which the caller has looked up for writing. */
+  void setExpiry(Segment segment, int slot, Object entry, long expiresAtMs) {
+    long oldExpiryMs = Entry.expiresAtMs(entry);
+    if (Entry.overwriteExpiry(entry, expiresAtMs)) {
+      segment.set(slot, entry);
+      onExpiryChange(segment, oldExpiryMs, expiresAtMs);
+    } else {
+      byte[] resized = PackedEntry.withExpiry((byte[]) entry, expiresAtMs);
+      Entry.setAccessClock(resized, Entry.accessClock(entry));
+      replace(segment, slot, resized);
+    }
+  }
+
   /** Updates the expiry statistics when an entry's expiry changes. */
-  void onExpiryChange(Segment segment, long fromMs, long toMs) {
+  private void onExpiryChange(Segment segment, long fromMs, long toMs) {
     if (fromMs == toMs) {
       return;
     }
@@ -255,20 +294,20 @@ final class EntryTable {
     }
   }
 
-  /** Removes an entry and returns it. */
+  /** Removes an entry. Returns it if it is an object, and null if it was in a slab. */
   Object remove(Segment segment, int slot) {
     beforeChange(segment, slot);
-    Object entry = segment.slots[slot];
-    onExpiryChange(segment, Entry.expiresAtMs(entry), Database.NO_EXPIRY);
-    updateFieldExpiryCounts(segment, entry, null);
-    discount(entry);
+    if (moving != null) {
+      moving.changed(segment.hash(seed, slot), segment.entry(slot), -1);
+    }
+    Object object = segment.object(slot);
+    onExpiryChange(segment, segment.expiresAtMs(slot), Database.NO_EXPIRY);
+    updateFieldExpiryCounts(segment, object, null);
+    entryBytes -= segment.accountedBytes(slot);
     segment.removeAt(slot);
     size--;
-    if (moving != null) {
-      moving.changed(Entry.hash(seed, entry), entry, -1);
-    }
     mergeIfSparse(segment);
-    return entry;
+    return object;
   }
 
   private void account(Object entry) {
@@ -280,24 +319,28 @@ final class EntryTable {
     entryBytes += bytes;
   }
 
-  private void discount(Object entry) {
-    entryBytes -= accountedBytes(entry);
-  }
-
-  /** Returns an entry's last accounted size, without inspecting the value. */
-  static long accountedBytes(Object entry) {
-    return entry instanceof ObjectEntry object ? object.accountedBytes : Entry.memoryBytes(entry);
-  }
-
   /**
-   * Updates the memory accounting and the earliest field expiry of a value that was changed in
-   * place.
+   * Completes a change in place. Stores the copy of an entry that is in a slab; for a value object,
+   * updates the memory accounting and the earliest field expiry.
    */
-  void reaccount(ObjectEntry entry) {
-    discount(entry);
-    account(entry);
-    if (partlyExpiring > 0 && entry.value() instanceof PartlyExpiring value) {
-      segmentOf(Entry.hash(seed, entry)).noteExpiry(value.earliestExpiryMs());
+  void writeBack(Object entry) {
+    if (entry instanceof ObjectEntry object) {
+      entryBytes -= object.accountedBytes;
+      account(object);
+      if (partlyExpiring > 0 && object.value() instanceof PartlyExpiring value) {
+        segmentOf(Entry.hash(seed, object)).noteExpiry(value.earliestExpiryMs());
+      }
+    } else if (SlabAllocator.accepts(entry)) {
+      byte[] packed = (byte[]) entry;
+      int offset = PackedEntry.keyOffset(packed);
+      int length = PackedEntry.keyLength(packed);
+      long hash = hash(packed, offset, length);
+      Segment segment = segmentOf(hash);
+      int slot = segment.find(hash, packed, offset, length);
+      if (slot < 0 || SlabAllocator.length(segment.address(slot)) != packed.length) {
+        throw new IllegalStateException("the key was replaced while its entry was being changed");
+      }
+      segment.set(slot, packed);
     }
   }
 
@@ -312,7 +355,12 @@ final class EntryTable {
     if (segment.depth == 64 - shift) {
       doubleDirectory();
     }
-    Segment[] halves = segment.split(seed, snapshotNumber);
+    if (splitHashes == null) {
+      spareSlots = new long[Segment.SLOTS];
+      splitHashes = new long[Segment.SLOTS];
+    }
+    Segment[] halves = segment.split(seed, snapshotNumber, spareSlots, splitHashes);
+    spareSlots = segment.words;
     link(halves[0]);
     link(halves[1]);
     segments++;
@@ -369,9 +417,9 @@ final class EntryTable {
   /** Visits every entry in the order of prefixes; the visitor must not change the table. */
   void forEach(Consumer<Object> visitor) {
     for (Segment segment = first(); segment != null; segment = after(segment)) {
-      for (Object entry : segment.slots) {
-        if (entry != null) {
-          visitor.accept(entry);
+      for (int slot = 0; slot < Segment.SLOTS; slot++) {
+        if (segment.isUsed(slot)) {
+          visitor.accept(segment.entry(slot));
         }
       }
     }
@@ -390,7 +438,15 @@ final class EntryTable {
   /** Frees the off-heap values of a discarded table, unless a snapshot still reads it. */
   void release() {
     if (hadPages && snapshot == null) {
-      PageMemory.releaseLater(() -> forEach(Entry::end));
+      PageMemory.releaseLater(this::endObjects);
+    }
+  }
+
+  private void endObjects() {
+    for (Segment segment = first(); segment != null; segment = after(segment)) {
+      for (Object entry : segment.objects) {
+        Entry.end(entry);
+      }
     }
   }
 

@@ -46,7 +46,7 @@ public final class Eviction {
   private final EvictionListener listener;
   private final EvictionPool pool = new EvictionPool();
   private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
-  private Object[] sample = new Object[5];
+  private int sampleSize = 5;
   private int nextDatabase;
 
   public Eviction(Keyspace keyspace, EvictionListener listener) {
@@ -67,7 +67,7 @@ public final class Eviction {
 
   /** {@code maxmemory-samples}. */
   public void samples(int count) {
-    sample = new Object[count];
+    sampleSize = count;
   }
 
   /**
@@ -126,7 +126,7 @@ public final class Eviction {
   private boolean sampleAll() {
     boolean any = false;
     for (int i = 0; i < keyspace.databases(); i++) {
-      any |= sampleOf(i, sample.length);
+      any |= sampleOf(i, sampleSize);
     }
     return any;
   }
@@ -147,15 +147,7 @@ public final class Eviction {
     if (database == null || (policy.onlyExpiring ? database.expiring() : database.size()) == 0) {
       return false;
     }
-    EntryTable table = database.table();
-    int found = take(table, wanted);
-    for (int i = 0; i < found; i++) {
-      long rank = rank(sample[i]);
-      if (pool.wants(rank)) {
-        pool.add(index, Entry.hash(table.seed, sample[i]), rank);
-      }
-      sample[i] = null;
-    }
+    sample(database, wanted);
     return true;
   }
 
@@ -163,7 +155,8 @@ public final class Eviction {
    * Samples adjacent entries from a random position. A random hash selects a segment roughly in
    * proportion to its entries, so the sample is about uniform.
    */
-  private int take(EntryTable table, int wanted) {
+  private void sample(Database database, int wanted) {
+    EntryTable table = database.table();
     RandomGenerator random = keyspace.random();
     Segment segment = table.segmentOf(random.nextLong());
     int found = 0;
@@ -171,9 +164,13 @@ public final class Eviction {
       if ((policy.onlyExpiring ? segment.expiring : segment.count) > 0) {
         int start = random.nextInt(Segment.SLOTS);
         for (int i = 0; i < Segment.SLOTS && found < wanted; i++) {
-          Object entry = segment.slots[start + i & Segment.MASK];
-          if (entry != null && (!policy.onlyExpiring || Entry.expiresAtMs(entry) >= 0)) {
-            sample[found++] = entry;
+          int slot = start + i & Segment.MASK;
+          if (segment.isUsed(slot) && (!policy.onlyExpiring || segment.expiresAtMs(slot) >= 0)) {
+            found++;
+            long rank = rank(segment.entryInBuffer(slot));
+            if (pool.wants(rank)) {
+              pool.add(database.index(), segment.hash(table.seed, slot), rank);
+            }
           }
         }
       }
@@ -183,7 +180,6 @@ public final class Eviction {
       segment = table.after(segment);
       segment = segment == null ? table.first() : segment;
     }
-    return found;
   }
 
   /** Returns the eviction rank. Lower ranks are evicted first. */
@@ -204,7 +200,7 @@ public final class Eviction {
     Database database = keyspace.existing(index);
     Segment segment = database.table().segmentOf(hash);
     for (int slot = segment.alike(hash, -1); slot >= 0; slot = segment.alike(hash, slot)) {
-      Object entry = segment.slots[slot];
+      Object entry = segment.entryInBuffer(slot);
       long present = rank(entry);
       if (keyspace.isLocked(entry)) {
         lockedCandidates++;
@@ -214,11 +210,9 @@ public final class Eviction {
         hasImportedCandidate = true;
         lockedCandidates++;
       } else if (present <= rank && (!policy.onlyExpiring || Entry.expiresAtMs(entry) >= 0)) {
-        database.drop(segment, slot);
+        byte[] key = database.drop(segment, slot);
         keyspace.stats().evictedKeys++;
-        int offset = Entry.keyOffset(entry);
-        listener.onEvicted(index, Entry.keyBytes(entry), offset, Entry.keyLength(entry));
-        keyspace.arrays().recycle(entry);
+        listener.onEvicted(index, key, 0, key.length);
         return true;
       }
     }

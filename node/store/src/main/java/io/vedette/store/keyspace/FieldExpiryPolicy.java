@@ -31,7 +31,7 @@ final class FieldExpiryPolicy {
    * @return whether no field is left for the caller to see
    */
   static boolean isGone(Keyspace keyspace, Database database, Segment segment, int slot) {
-    Object entry = segment.slots[slot];
+    Object entry = segment.object(slot);
     PartlyExpiring value = keyspace.expires() ? due(entry, keyspace.nowMs()) : null;
     if (value == null) {
       return false;
@@ -51,7 +51,7 @@ final class FieldExpiryPolicy {
    * @return whether the key was deleted
    */
   static boolean removeSome(Keyspace keyspace, Database database, Segment segment, int slot) {
-    Object entry = segment.slots[slot];
+    Object entry = segment.object(slot);
     PartlyExpiring value = due(entry, keyspace.nowMs());
     if (value == null) {
       return false;

@@ -11,11 +11,11 @@ final class KeyExpiry {
   }
 
   boolean isGone(Segment segment, int slot) {
-    if (segment.expiring == 0 || !database.isExpired(segment.slots[slot])) {
+    if (segment.expiring == 0 || !database.isPast(segment.expiresAtMs(slot))) {
       return segment.partlyExpiring > 0
           && FieldExpiryPolicy.isGone(keyspace, database, segment, slot);
     }
-    if (mayExpire(segment.slots[slot])) {
+    if (mayExpire(segment.entry(slot))) {
       expire(segment, slot);
     }
     return true;
@@ -29,7 +29,7 @@ final class KeyExpiry {
     long hash = database.table().hash(key, 0, key.length);
     Segment segment = database.table().segmentOf(hash);
     int slot = segment.find(hash, key, 0, key.length);
-    if (slot >= 0 && Entry.expiresAtMs(segment.slots[slot]) == expiresAtMs) {
+    if (slot >= 0 && segment.expiresAtMs(slot) == expiresAtMs) {
       expire(segment, slot);
     }
   }
@@ -38,8 +38,8 @@ final class KeyExpiry {
   int expireIfDue(Segment segment, int slot) {
     if (slot >= 0
         && segment.expiring > 0
-        && database.isExpired(segment.slots[slot])
-        && mayExpire(segment.slots[slot])) {
+        && database.isPast(segment.expiresAtMs(slot))
+        && mayExpire(segment.entry(slot))) {
       expire(segment, slot);
       return -1;
     }
@@ -52,8 +52,6 @@ final class KeyExpiry {
 
   /** Removes an expired entry and reports it. */
   void expire(Segment segment, int slot) {
-    byte[] key = Entry.copyKey(segment.slots[slot]);
-    keyspace.arrays().recycle(database.drop(segment, slot));
-    keyspace.onKeyExpired(database.index(), key);
+    keyspace.onKeyExpired(database.index(), database.drop(segment, slot));
   }
 }

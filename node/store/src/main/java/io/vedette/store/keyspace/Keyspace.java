@@ -25,7 +25,6 @@ public final class Keyspace {
   private final AccessClock accessClock;
   private final LazyFree lazyFree = new LazyFree();
   private long maxStringBytes = RespLimits.AUTHENTICATED.maxBulkBytes();
-  private final EntryArrayPool arrays = new EntryArrayPool();
   private final KeyspaceStats stats = new KeyspaceStats();
   private final PackedLimits limits = new PackedLimits();
   private final FunctionLibraries libraries = new FunctionLibraries();
@@ -180,14 +179,8 @@ public final class Keyspace {
     activeExpiryEnabled = now;
   }
 
-  public void noteAccess(Object entry) {
-    if (recordsAccess) {
-      Entry.setAccessClock(entry, accessClock.used(Entry.accessClock(entry)));
-    }
-  }
-
-  EntryArrayPool arrays() {
-    return arrays;
+  boolean recordsAccess() {
+    return recordsAccess;
   }
 
   /** Returns the maximum length of a string that a client may build: {@code proto-max-bulk-len}. */

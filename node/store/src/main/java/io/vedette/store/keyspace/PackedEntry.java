@@ -1,5 +1,7 @@
 package io.vedette.store.keyspace;
 
+import java.util.Arrays;
+
 /**
  * A small value with its key in one byte array: a string, or a collection in its packed form.
  *
@@ -7,6 +9,8 @@ package io.vedette.store.keyspace;
  * little-endian int), 8 bytes of expiry if flagged (Unix milliseconds), length of the key as a
  * varint, key, value. An integer value is 8 bytes, little endian, and flagged; so a counter changes
  * in place whatever its number of digits.
+ *
+ * <p>Methods with a {@code start} parameter read an entry that starts there in a {@link Slab}.
  */
 public final class PackedEntry {
   /** Longest value that is packed; a longer one becomes a {@link Value} of its own. */
@@ -26,9 +30,9 @@ public final class PackedEntry {
 
   private PackedEntry() {}
 
-  /** Creates a string entry, reusing a pooled array of the right size if there is one. */
+  /** Creates a string entry in a {@linkplain SlabAllocator#buffer shared buffer}. */
   static byte[] ofBytes(
-      EntryArrayPool spare,
+      SlabAllocator slabs,
       byte[] key,
       int keyOffset,
       int keyLength,
@@ -36,13 +40,18 @@ public final class PackedEntry {
       int at,
       int length,
       long expiresAtMs) {
-    int fixed = HEADER_BYTES + (expiresAtMs >= 0 ? EXPIRY_BYTES : 0) + varintBytes(keyLength);
-    byte[] entry = spare.take(fixed + keyLength + length);
-    if (entry == null) {
-      return ofBytes(key, keyOffset, keyLength, value, at, length, expiresAtMs);
-    }
+    byte[] entry = slabs.buffer(size(keyLength, length, expiresAtMs));
     fill(entry, 0, key, keyOffset, keyLength, expiresAtMs);
     System.arraycopy(value, at, entry, entry.length - length, length);
+    return entry;
+  }
+
+  /** Creates an integer entry in a {@linkplain SlabAllocator#buffer shared buffer}. */
+  static byte[] ofInteger(
+      SlabAllocator slabs, byte[] key, int keyOffset, int keyLength, long value, long expiresAtMs) {
+    byte[] entry = slabs.buffer(size(keyLength, Long.BYTES, expiresAtMs));
+    fill(entry, IS_INTEGER, key, keyOffset, keyLength, expiresAtMs);
+    setInteger(entry, value);
     return entry;
   }
 
@@ -98,10 +107,14 @@ public final class PackedEntry {
 
   private static byte[] allocate(
       int flags, byte[] key, int keyOffset, int keyLength, int valueLength, long expiresAtMs) {
-    int fixed = HEADER_BYTES + (expiresAtMs >= 0 ? EXPIRY_BYTES : 0) + varintBytes(keyLength);
-    byte[] entry = new byte[Math.addExact(fixed + valueLength, keyLength)];
+    byte[] entry = new byte[size(keyLength, valueLength, expiresAtMs)];
     fill(entry, flags, key, keyOffset, keyLength, expiresAtMs);
     return entry;
+  }
+
+  private static int size(int keyLength, int valueLength, long expiresAtMs) {
+    int fixed = HEADER_BYTES + (expiresAtMs >= 0 ? EXPIRY_BYTES : 0) + varintBytes(keyLength);
+    return Math.addExact(fixed + valueLength, keyLength);
   }
 
   /** Writes the header, expiry and key of an entry, overwriting the array's previous content. */
@@ -127,38 +140,56 @@ public final class PackedEntry {
     return value < 0x80 ? 1 : (38 - Integer.numberOfLeadingZeros(value)) / 7;
   }
 
-  private static int keyLengthAt(byte[] entry) {
-    return HEADER_BYTES + ((entry[0] & HAS_EXPIRY) << 3);
+  private static int keyLengthAt(byte[] bytes, int start) {
+    return start + HEADER_BYTES + ((bytes[start] & HAS_EXPIRY) << 3);
   }
 
   public static int keyLength(byte[] entry) {
-    int at = keyLengthAt(entry);
-    int length = entry[at] & 0x7f;
-    for (int bits = 7; entry[at] < 0; bits += 7) {
-      length |= (entry[++at] & 0x7f) << bits;
+    return keyLength(entry, 0);
+  }
+
+  private static int keyLength(byte[] bytes, int start) {
+    int at = keyLengthAt(bytes, start);
+    int length = bytes[at] & 0x7f;
+    for (int bits = 7; bytes[at] < 0; bits += 7) {
+      length |= (bytes[++at] & 0x7f) << bits;
     }
     return length;
   }
 
   public static int keyOffset(byte[] entry) {
-    int at = keyLengthAt(entry);
-    while (entry[at] < 0) {
+    return keyOffset(entry, 0);
+  }
+
+  private static int keyOffset(byte[] bytes, int start) {
+    int at = keyLengthAt(bytes, start);
+    while (bytes[at] < 0) {
       at++;
     }
     return at + 1;
   }
 
-  static boolean hasKey(byte[] entry, byte[] key, int offset, int length) {
+  static boolean hasKey(byte[] bytes, int start, byte[] key, int offset, int length) {
     if (length < 0x80) {
-      int at = keyLengthAt(entry);
-      return entry[at] == length && Bytes.equal(entry, at + 1, key, offset, length);
+      int at = keyLengthAt(bytes, start);
+      return bytes[at] == length && Bytes.equal(bytes, at + 1, key, offset, length);
     }
-    return keyLength(entry) == length && Bytes.equal(entry, keyOffset(entry), key, offset, length);
+    return keyLength(bytes, start) == length
+        && Bytes.equal(bytes, keyOffset(bytes, start), key, offset, length);
+  }
+
+  static byte[] copyKey(byte[] bytes, int start) {
+    int at = keyOffset(bytes, start);
+    return Arrays.copyOfRange(bytes, at, at + keyLength(bytes, start));
+  }
+
+  static long hash(long seed, byte[] bytes, int start) {
+    return KeyHash.hash(seed, bytes, keyOffset(bytes, start), keyLength(bytes, start));
   }
 
   /** Where the value starts; it goes to the end of the array. */
   public static int valueOffset(byte[] entry) {
-    int at = keyLengthAt(entry);
+    int at = keyLengthAt(entry, 0);
     int first = entry[at];
     return first >= 0 ? at + 1 + first : keyOffset(entry) + keyLength(entry);
   }
@@ -182,8 +213,10 @@ public final class PackedEntry {
   }
 
   /** Unix milliseconds, or {@link Database#NO_EXPIRY}. */
-  static long expiresAtMs(byte[] entry) {
-    return (entry[0] & HAS_EXPIRY) == 0 ? Database.NO_EXPIRY : Bytes.getLong(entry, HEADER_BYTES);
+  static long expiresAtMs(byte[] bytes, int start) {
+    return (bytes[start] & HAS_EXPIRY) == 0
+        ? Database.NO_EXPIRY
+        : Bytes.getLong(bytes, start + HEADER_BYTES);
   }
 
   /** Overwrites the expiry in place if the entry has room for it. */
@@ -228,24 +261,15 @@ public final class PackedEntry {
     return true;
   }
 
-  /** Overwrites an integer value and the expiry in place if the entry has the room. */
-  static boolean overwriteInteger(byte[] entry, long value, long expiresAtMs) {
-    if (!isInteger(entry) || !overwriteExpiry(entry, expiresAtMs)) {
-      return false;
-    }
-    setInteger(entry, value);
-    return true;
-  }
-
-  static int accessClock(byte[] entry) {
-    return Bytes.getInt(entry, 0) >>> 8;
+  static int accessClock(byte[] bytes, int start) {
+    return Bytes.getInt(bytes, start) >>> 8;
   }
 
   /** Stores the access clock; writes only when it changed, to leave the cache line clean. */
-  static void setAccessClock(byte[] entry, int clock) {
-    int header = Bytes.getInt(entry, 0);
+  static void setAccessClock(byte[] bytes, int start, int clock) {
+    int header = Bytes.getInt(bytes, start);
     if (header >>> 8 != clock) {
-      Bytes.putInt(entry, 0, header & 0xff | clock << 8);
+      Bytes.putInt(bytes, start, header & 0xff | clock << 8);
     }
   }
 

@@ -50,9 +50,9 @@ final class RandomEntry {
       if (random.nextLong() >>> 1 >>> 63 - table.weightBits(segment) != 0) {
         continue;
       }
-      Object entry = segment.slots[random.nextInt(Segment.SLOTS)];
-      if (entry != null) {
-        return entry;
+      int slot = random.nextInt(Segment.SLOTS);
+      if (segment.isUsed(slot)) {
+        return segment.entry(slot);
       }
     }
   }
@@ -77,7 +77,8 @@ final class RandomEntry {
   private static Object firstLiveEntry(Database database, Keyspace keyspace) {
     EntryTable table = database.table();
     for (Segment segment = table.first(); segment != null; segment = table.after(segment)) {
-      for (Object entry : segment.slots) {
+      for (int slot = 0; slot < Segment.SLOTS; slot++) {
+        Object entry = segment.isUsed(slot) ? segment.entry(slot) : null;
         if (entry != null && !database.isExpired(entry) && !keyspace.migration().hides(entry)) {
           return entry;
         }

@@ -1,5 +1,7 @@
 package io.vedette.store.keyspace;
 
+import java.util.Arrays;
+
 /**
  * One segment of an {@link EntryTable}: a few hundred slots with linear probing, for the entries
  * whose hashes share a prefix.
@@ -11,18 +13,17 @@ package io.vedette.store.keyspace;
  * <p>The six bits include those that select the half in the next splits. Most splits therefore need
  * not read and hash the keys, which would cost a cache miss for each entry.
  */
-final class Segment {
+final class Segment extends EntrySlots {
   static final int SLOTS = 512;
   static final int MASK = SLOTS - 1;
 
   /**
-   * A segment splits beyond this many entries. At that load (86%), a miss probes about 26 two-byte
-   * tags.
+   * A segment splits beyond this many entries. At that load (86%), a miss probes about 26 slots.
    */
   static final int MAX_ENTRIES = 440;
 
-  /** The heap size of an empty segment: this object, its tags and its slots. */
-  static final long BYTES = 64 + (12 + 2L * SLOTS + 4) + (16 + 8L * SLOTS);
+  /** The accounted size of a segment: its slots, and a margin for the references to objects. */
+  static final long BYTES = 96 + 10L * SLOTS;
 
   private static final int USED = 0x8000;
   private static final int HOME_BITS = Integer.numberOfTrailingZeros(SLOTS);
@@ -34,9 +35,6 @@ final class Segment {
    * hash prefix bits stored in a tag.
    */
   private static final int SPLITS_PER_REHASH = 4;
-
-  final char[] tags = new char[SLOTS];
-  final Object[] slots = new Object[SLOTS];
 
   /** Number of leading hash bits that all entries here share. */
   final int depth;
@@ -70,7 +68,12 @@ final class Segment {
   /** The number of the snapshot to which {@link #taken} applies. */
   private long takenBy;
 
-  Segment(int depth, long prefix, long snapshotSeen) {
+  Segment(SlabAllocator slabs, int depth, long prefix, long snapshotSeen) {
+    this(new long[SLOTS], slabs, depth, prefix, snapshotSeen);
+  }
+
+  private Segment(long[] words, SlabAllocator slabs, int depth, long prefix, long snapshotSeen) {
+    super(words, slabs);
     this.depth = depth;
     this.prefix = prefix;
     this.tagShift = Long.SIZE - PREFIX_BITS - (depth - depth % SPLITS_PER_REHASH);
@@ -94,8 +97,8 @@ final class Segment {
   int find(long hash, byte[] key, int offset, int length) {
     char tag = tag(hash);
     int slot = (int) hash & MASK;
-    for (char found = tags[slot]; found != 0; found = tags[slot]) {
-      if (found == tag && Entry.hasKey(slots[slot], key, offset, length)) {
+    for (char found = tagAt(slot); found != 0; found = tagAt(slot)) {
+      if (found == tag && hasKey(slot, key, offset, length)) {
         return slot;
       }
       slot = slot + 1 & MASK;
@@ -103,24 +106,24 @@ final class Segment {
     return -1;
   }
 
-  /** Returns the slot that holds this entry object, or -1. */
-  int indexOf(long hash, Object entry) {
-    int slot = (int) hash & MASK;
-    while (tags[slot] != 0) {
-      if (slots[slot] == entry) {
-        return slot;
+  /** Updates the slot of the entry with this hash after the entry has moved within its slab. */
+  void onMoved(long hash, Slab slab, long from, long to) {
+    for (int slot = alike(hash, -1); slot >= 0; slot = alike(hash, slot)) {
+      long address = address(slot);
+      if (isInSlab(address) && slabs.slab(address) == slab && SlabAllocator.cell(address) == from) {
+        setAddress(slot, SlabAllocator.address(to, SlabAllocator.length(address)));
+        return;
       }
-      slot = slot + 1 & MASK;
     }
-    return -1;
+    throw new IllegalStateException("no slot refers to the moved cell " + from);
   }
 
   /** Returns the next slot whose tag matches the hash, or -1. Pass -1 to find the first. */
   int alike(long hash, int previous) {
     char tag = tag(hash);
     int slot = previous < 0 ? (int) hash & MASK : previous + 1 & MASK;
-    while (tags[slot] != 0) {
-      if (tags[slot] == tag) {
+    while (isUsed(slot)) {
+      if (tagAt(slot) == tag) {
         return slot;
       }
       slot = slot + 1 & MASK;
@@ -131,10 +134,10 @@ final class Segment {
   /** Returns the entry at this index in iteration order. */
   Object ranked(int rank) {
     int slot = 0;
-    for (int before = rank; before > 0 || tags[slot] == 0; slot++) {
-      before -= tags[slot] == 0 ? 0 : 1;
+    for (int before = rank; before > 0 || !isUsed(slot); slot++) {
+      before -= isUsed(slot) ? 1 : 0;
     }
-    return slots[slot];
+    return entry(slot);
   }
 
   boolean isFull() {
@@ -158,7 +161,7 @@ final class Segment {
   /** Marks all occupied slots before {@code end} as done for the snapshot. */
   void markTakenBefore(int end, long snapshot) {
     for (int slot = 0; slot < end; slot++) {
-      if (slots[slot] != null) {
+      if (isUsed(slot)) {
         taken(slot, snapshot);
       }
     }
@@ -177,23 +180,22 @@ final class Segment {
 
   /** Adds an entry whose key is not here; there must be room. Returns its slot. */
   int add(long hash, Object entry) {
-    countExpiry(entry);
-    return insert(tag(hash), entry);
+    int slot = insert(tag(hash), store(entry));
+    countExpiry(Entry.expiresAtMs(entry), entry);
+    return slot;
   }
 
-  private int insert(char tag, Object entry) {
+  private int insert(char tag, long address) {
     int slot = home(tag);
-    while (tags[slot] != 0) {
+    while (isUsed(slot)) {
       slot = slot + 1 & MASK;
     }
-    tags[slot] = tag;
-    slots[slot] = entry;
+    words[slot] = address << TAG_BITS | tag;
     count++;
     return slot;
   }
 
-  private void countExpiry(Object entry) {
-    long expiresAtMs = Entry.expiresAtMs(entry);
+  private void countExpiry(long expiresAtMs, Object entry) {
     if (expiresAtMs >= 0) {
       expiryAdded(expiresAtMs);
     }
@@ -216,14 +218,14 @@ final class Segment {
 
   /** Empties a slot and closes the gap by shifting later entries backward. */
   void removeAt(int slot) {
+    long address = address(slot);
     count--;
     int hole = slot;
     int next = slot + 1 & MASK;
-    for (char tag = tags[next]; tag != 0; tag = tags[next]) {
+    for (char tag = tagAt(next); tag != 0; tag = tagAt(next)) {
       boolean homeIsAtOrBeforeHole = (next - home(tag) & MASK) >= (next - hole & MASK);
       if (homeIsAtOrBeforeHole) {
-        tags[hole] = tag;
-        slots[hole] = slots[next];
+        words[hole] = words[next];
         if (taken != null) {
           moveTaken(next, hole);
         }
@@ -231,44 +233,51 @@ final class Segment {
       }
       next = next + 1 & MASK;
     }
-    tags[hole] = 0;
-    slots[hole] = null;
+    words[hole] = 0;
     if (taken != null) {
       taken[hole >> 6] &= ~(1L << hole);
     }
+    release(address);
   }
 
   /**
-   * Splits this segment in two by the next hash bit.
+   * Splits this segment in two by the next hash bit. This segment is unchanged.
    *
    * @param snapshot the number of the latest snapshot, whose progress the halves inherit
+   * @param spare an unused array that becomes the slots of the low half
+   * @param hashes a scratch array with an element for each slot
    */
-  Segment[] split(long seed, long snapshot) {
+  Segment[] split(long seed, long snapshot, long[] spare, long[] hashes) {
     long next = Long.MIN_VALUE >>> depth;
-    Segment low = new Segment(depth + 1, prefix, snapshotSeen);
-    Segment high = new Segment(depth + 1, prefix | next, snapshotSeen);
+    Arrays.fill(spare, 0);
+    Segment low = new Segment(spare, slabs, depth + 1, prefix, snapshotSeen);
+    Segment high = new Segment(slabs, depth + 1, prefix | next, snapshotSeen);
     // A loop of its own lets the cache misses for the entries overlap.
-    long[] hashes = new long[SLOTS];
     boolean rehashes = low.tagShift != tagShift;
     for (int i = 0; i < SLOTS; i++) {
-      if (tags[i] != 0) {
-        hashes[i] = rehashes ? Entry.hash(seed, slots[i]) : knownHashBits(tags[i]);
+      if (isUsed(i)) {
+        hashes[i] = rehashes ? hash(seed, i) : knownHashBits(tagAt(i));
       }
     }
-    boolean hasExpiries = expiring > 0 || partlyExpiring > 0;
     for (int i = 0; i < SLOTS; i++) {
-      if (tags[i] != 0) {
+      if (isUsed(i)) {
         Segment half = (hashes[i] & next) == 0 ? low : high;
-        int slot = half.insert(half.tag(hashes[i]), slots[i]);
-        if (hasExpiries) {
-          half.countExpiry(slots[i]);
-        }
+        int slot = half.moveFrom(this, i, hashes[i]);
         if (isTaken(i, snapshot)) {
           half.taken(slot, snapshot);
         }
       }
     }
     return new Segment[] {low, high};
+  }
+
+  /** Adds the entry of another segment's slot, without copying it. Returns its new slot. */
+  private int moveFrom(Segment source, int from, long hash) {
+    int slot = insert(tag(hash), adopt(source, source.address(from)));
+    if (source.expiring > 0 || source.partlyExpiring > 0) {
+      countExpiry(expiresAtMs(slot), object(slot));
+    }
+    return slot;
   }
 
   /**
@@ -278,7 +287,7 @@ final class Segment {
    */
   static Segment merge(Segment low, Segment high, long seed, long snapshot) {
     long seen = Math.min(low.snapshotSeen, high.snapshotSeen);
-    Segment merged = new Segment(low.depth - 1, low.prefix, seen);
+    Segment merged = new Segment(low.slabs, low.depth - 1, low.prefix, seen);
     merged.addAll(low, seed, snapshot);
     merged.addAll(high, seed, snapshot);
     return merged;
@@ -287,9 +296,8 @@ final class Segment {
   private void addAll(Segment half, long seed, long snapshot) {
     boolean done = half.snapshotSeen == snapshot && snapshotSeen != snapshot;
     for (int i = 0; i < SLOTS; i++) {
-      Object entry = half.slots[i];
-      if (entry != null) {
-        int slot = add(Entry.hash(seed, entry), entry);
+      if (half.isUsed(i)) {
+        int slot = moveFrom(half, i, half.hash(seed, i));
         if (done || half.isTaken(i, snapshot)) {
           taken(slot, snapshot);
         }

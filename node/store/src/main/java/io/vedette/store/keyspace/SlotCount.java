@@ -44,7 +44,8 @@ final class SlotCount {
   /** Counts the next segment of the table. */
   void step(EntryTable table) {
     Segment segment = table.segmentOf(passed);
-    for (Object entry : segment.slots) {
+    for (int slot = 0; slot < Segment.SLOTS; slot++) {
+      Object entry = segment.isUsed(slot) ? segment.entryInBuffer(slot) : null;
       // A merged segment may contain entries that were already counted.
       if (entry != null
           && which.has(entry)

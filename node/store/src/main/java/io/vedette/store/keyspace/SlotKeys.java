@@ -60,7 +60,8 @@ public final class SlotKeys {
   }
 
   private void see(Database database, Segment segment) {
-    for (Object entry : segment.slots) {
+    for (int i = 0; i < Segment.SLOTS; i++) {
+      Object entry = segment.isUsed(i) ? segment.entryInBuffer(i) : null;
       if (entry != null && !keyspace.migration().hides(entry) && !database.isExpired(entry)) {
         int of =
             Slots.slotOf(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));

@@ -56,11 +56,12 @@ public final class SlotMemoryEstimator {
   }
 
   private void see(Segment segment) {
-    for (Object entry : segment.slots) {
+    for (int i = 0; i < Segment.SLOTS; i++) {
+      Object entry = segment.isUsed(i) ? segment.entryInBuffer(i) : null;
       if (entry != null) {
         int slot =
             Slots.slotOf(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
-        long bytes = EntryTable.accountedBytes(entry) + Segment.BYTES / Segment.SLOTS;
+        long bytes = segment.accountedBytes(i) + Segment.BYTES / Segment.SLOTS;
         seen[slot] += bytes;
         total += bytes;
       }

@@ -100,22 +100,19 @@ public final class SlotSweep {
   }
 
   private boolean sweep(Database current, Segment segment) {
-    List<Object> entries = new ArrayList<>();
-    for (Object entry : segment.slots) {
-      if (entry != null && which.has(entry)) {
-        entries.add(entry);
+    List<byte[]> keys = new ArrayList<>();
+    for (int slot = 0; slot < Segment.SLOTS; slot++) {
+      if (segment.isUsed(slot) && which.has(segment.entryInBuffer(slot))) {
+        keys.add(segment.copyKey(slot));
       }
     }
-    if (entries.isEmpty()) {
+    if (keys.isEmpty()) {
       return false;
     }
-    List<byte[]> keys = new ArrayList<>(entries.size());
-    for (Object entry : entries) {
-      keys.add(Entry.copyKey(entry));
-      EntryTable table = current.table();
-      long hash = Entry.hash(table.seed, entry);
-      Segment home = table.segmentOf(hash);
-      keyspace.arrays().recycle(current.drop(home, home.indexOf(hash, entry)));
+    for (byte[] key : keys) {
+      long hash = current.hash(key, 0, key.length);
+      Segment home = current.table().segmentOf(hash);
+      current.drop(home, home.find(hash, key, 0, key.length));
     }
     deleted += keys.size();
     listener.deleted(current.index(), keys);

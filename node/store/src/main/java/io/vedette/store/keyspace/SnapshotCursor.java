@@ -116,14 +116,13 @@ public final class SnapshotCursor {
   boolean take(int database, Segment segment, long number) {
     touch(segment);
     for (int slot = 0; slot < Segment.SLOTS; slot++) {
-      Object entry = segment.slots[slot];
-      if (entry != null && !segment.isTaken(slot, number)) {
+      if (segment.isUsed(slot) && !segment.isTaken(slot, number)) {
         if (bytesLeft <= 0) {
           segment.markTakenBefore(slot, number);
           return false;
         }
-        bytesLeft -= EntryTable.accountedBytes(entry);
-        consumer.entry(database, entry);
+        bytesLeft -= segment.accountedBytes(slot);
+        consumer.entry(database, segment.entryInBuffer(slot));
         handedOver++;
       }
     }
@@ -133,10 +132,8 @@ public final class SnapshotCursor {
   /** Prefetches a segment's entries, so that their cache misses overlap. */
   private void touch(Segment segment) {
     int sum = 0;
-    for (Object entry : segment.slots) {
-      if (entry instanceof byte[] packed) {
-        sum += packed[packed.length - 1];
-      }
+    for (int slot = 0; slot < Segment.SLOTS; slot++) {
+      sum += segment.isUsed(slot) ? segment.prefetch(slot) : 0;
     }
     touched = sum;
   }

@@ -64,11 +64,11 @@ final class TableScan {
     int width = until - from;
     for (int i = 0; i < Segment.SLOTS; i++) {
       int slot = from + i & Segment.MASK;
-      char tag = segment.tags[slot];
+      char tag = segment.tagAt(slot);
       if (tag != 0) {
         int home = Segment.home(tag);
         if (home >= from && home < until) {
-          visitor.accept(segment.slots[slot]);
+          visitor.accept(segment.entry(slot));
           visited++;
         }
       } else if (i >= width) {

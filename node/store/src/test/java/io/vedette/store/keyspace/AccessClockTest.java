@@ -53,7 +53,9 @@ class AccessClockTest {
 
   @Test
   void losesOneForEachMinuteWithoutUse() {
-    clock.setFrequency(peek(database, "k"), 100);
+    Object entry = peek(database, "k");
+    clock.setFrequency(entry, 100);
+    database.changedSilently(entry);
     keyspace.advanceTo(START_MS + 30 * MINUTE_MS);
     assertThat(frequency()).isEqualTo(70);
     clock.decayMinutes(10);

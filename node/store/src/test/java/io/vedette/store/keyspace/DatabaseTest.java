@@ -45,37 +45,15 @@ class DatabaseTest {
   }
 
   @Test
-  void overwritesEqualSizesInPlace() {
-    set(database, "k", "aaaa", START_MS + 5);
+  void overwritesALongStringOfEqualSizeInPlace() {
+    set(database, "k", "a".repeat(2_000), START_MS + 5);
     Object entry = peek(database, "k");
-    set(database, "k", "bbbb", START_MS + 9);
+    set(database, "k", "b".repeat(2_000), START_MS + 9);
     assertThat(peek(database, "k")).isSameAs(entry);
-    assertThat(get(database, "k")).isEqualTo("bbbb");
+    assertThat(get(database, "k")).isEqualTo("b".repeat(2_000));
     assertThat(Entry.expiresAtMs(entry)).isEqualTo(START_MS + 9);
-    set(database, "k", "longer");
+    set(database, "k", "c".repeat(2_001));
     assertThat(peek(database, "k")).isNotSameAs(entry);
-  }
-
-  @Test
-  void newEntriesTakeTheArraysOfReplacedDeletedAndExpiredOnes() {
-    set(database, "a", "four");
-    Object first = peek(database, "a");
-    set(database, "a", "longer");
-    set(database, "b", "more");
-    assertThat(peek(database, "b")).isSameAs(first);
-    assertThat(get(database, "a") + get(database, "b")).isEqualTo("longermore");
-
-    delete(database, "b");
-    set(database, "c", "last");
-    assertThat(peek(database, "c")).isSameAs(first);
-
-    set(database, "d", "passing", START_MS + 1);
-    Object passing = peek(database, "d");
-    keyspace.advanceTo(START_MS + 1);
-    assertThat(get(database, "d")).isNull();
-    set(database, "e", "staying", START_MS + 9);
-    assertThat(peek(database, "e")).isSameAs(passing);
-    assertThat(get(database, "e")).isEqualTo("staying");
   }
 
   @Test

@@ -146,6 +146,7 @@ final class RestoreCommand {
       } else if (entry != null) {
         clock.setIdleSeconds(entry, options.idleSeconds);
       }
+      db.changedSilently(entry);
     }
     x.markChanged();
   }

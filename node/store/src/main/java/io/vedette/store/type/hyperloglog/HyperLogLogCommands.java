@@ -77,7 +77,7 @@ public final class HyperLogLogCommands {
       estimate = registers.estimate();
       if (x.mayReplicate()) {
         Object entry = x.db().findForWrite(x.bytes(), x.offset(KEY), x.length(KEY));
-        registers.cache(estimate);
+        HyperLogLog.in(StringBytes.of(entry)).cache(estimate);
         x.db().changed(entry);
         x.markChanged();
       }

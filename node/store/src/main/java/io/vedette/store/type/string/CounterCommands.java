@@ -36,7 +36,7 @@ final class CounterCommands {
 
   private static void add(Execution x, long amount) {
     Database db = x.db();
-    Object entry = db.findForWrite(x.bytes(), x.offset(KEY), x.length(KEY));
+    Object entry = db.findForWriteInBuffer(x.bytes(), x.offset(KEY), x.length(KEY));
     long before = entry == null ? 0 : StringEntry.integer(entry);
     long sum = before + amount;
     if (((before ^ sum) & (amount ^ sum)) < 0) {

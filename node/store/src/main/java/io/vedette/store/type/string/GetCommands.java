@@ -15,7 +15,11 @@ final class GetCommands {
   private GetCommands() {}
 
   static void get(Execution x) {
-    StringEntry.reply(x.reply(), find(x, KEY));
+    StringEntry.reply(x.reply(), findInBuffer(x, KEY));
+  }
+
+  private static Object findInBuffer(Execution x, int key) {
+    return x.db().findInBuffer(x.bytes(), x.offset(key), x.length(key));
   }
 
   private static Object find(Execution x, int key) {
@@ -25,7 +29,7 @@ final class GetCommands {
   static void mGet(Execution x) {
     x.reply().array(x.argumentCount() - 1);
     for (int i = 1; i < x.argumentCount(); i++) {
-      Object entry = find(x, i);
+      Object entry = findInBuffer(x, i);
       StringEntry.reply(x.reply(), StringEntry.isString(entry) ? entry : null);
     }
   }
