@@ -27,6 +27,12 @@ public final class SoftHeapLimit {
   /** The minimum headroom for garbage. With only 32 MB, ZGC collects continuously. */
   private static final long ROOM_BYTES = 256L << 20;
 
+  /**
+   * The further headroom for each millisecond that a full collection takes. A heap of slabs is
+   * collected quickly and needs little; a heap of small objects gets up to half of its size.
+   */
+  private static final long ROOM_BYTES_PER_GC_MS = 256L << 10;
+
   /** The minimum heap target, however much off-heap memory is in use. */
   private static final long MIN_BYTES = 64L << 20;
 
@@ -48,6 +54,8 @@ public final class SoftHeapLimit {
   /** Identifies ZGC's beans for collection cycles, as opposed to those for pauses. */
   private static final String COLLECTIONS = "Cycles";
 
+  private static final String FULL_COLLECTIONS = "Major";
+
   private final IdleGcPolicy garbage = new IdleGcPolicy();
   private final AtomicLong dataBytes = new AtomicLong();
   private volatile boolean isCollectionRequested;
@@ -55,6 +63,9 @@ public final class SoftHeapLimit {
 
   /** Heap use after the last collection; {@link #ANY} until one has been observed. */
   private long aliveBytes = ANY;
+
+  /** The duration of the last full collection. */
+  private long fullGcMs;
 
   private long allocatedBytes;
 
@@ -159,14 +170,21 @@ public final class SoftHeapLimit {
 
   private void collected(Notification notification) {
     if (notification.getUserData() instanceof CompositeData data) {
-      Map<String, MemoryUsage> pools =
-          GarbageCollectionNotificationInfo.from(data).getGcInfo().getMemoryUsageAfterGc();
+      GarbageCollectionNotificationInfo info = GarbageCollectionNotificationInfo.from(data);
+      if (info.getGcName().contains(FULL_COLLECTIONS)) {
+        setFullGcMs(info.getGcInfo().getDuration());
+      }
+      Map<String, MemoryUsage> pools = info.getGcInfo().getMemoryUsageAfterGc();
       aim(
           pools.entrySet().stream()
               .filter(pool -> pool.getKey().startsWith(ZGC))
               .mapToLong(pool -> pool.getValue().getUsed())
               .sum());
     }
+  }
+
+  private synchronized void setFullGcMs(long durationMs) {
+    fullGcMs = durationMs;
   }
 
   private synchronized void aim(long collectedBytes) {
@@ -181,8 +199,8 @@ public final class SoftHeapLimit {
   }
 
   private void aim() {
-    long wanted = of(aliveBytes, pageBytes, Runtime.getRuntime().maxMemory());
-    if (Math.abs(wanted - goalBytes) > goalBytes / 16) {
+    long wanted = of(aliveBytes, fullGcMs, pageBytes, Runtime.getRuntime().maxMemory());
+    if (Math.abs(wanted - goalBytes) > Math.min(goalBytes / 16, ROOM_BYTES / 8)) {
       goalBytes = wanted;
       ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
           .setVMOption(OPTION, Long.toString(wanted));
@@ -193,11 +211,13 @@ public final class SoftHeapLimit {
    * Returns the target heap size.
    *
    * @param aliveBytes the live data on the heap
+   * @param fullGcMs the duration of the last full collection
    * @param outsideBytes the off-heap memory, for which the heap leaves room
    * @param limitBytes the maximum heap size
    */
-  static long of(long aliveBytes, long outsideBytes, long limitBytes) {
+  static long of(long aliveBytes, long fullGcMs, long outsideBytes, long limitBytes) {
     long left = Math.min(limitBytes, Math.max(MIN_BYTES, limitBytes - outsideBytes));
-    return aliveBytes >= left ? left : Math.min(left, aliveBytes + aliveBytes / 2 + ROOM_BYTES);
+    long roomBytes = ROOM_BYTES + Math.min(aliveBytes / 2, fullGcMs * ROOM_BYTES_PER_GC_MS);
+    return Math.min(left, aliveBytes + roomBytes);
   }
 }
