@@ -37,7 +37,7 @@ record DebugKeys(ValueViews views, ToLongFunction<Object> dumped) {
             String.format(
                 Locale.ROOT,
                 "Value at:0x%x refcount:1 encoding:%s%s lru:%d lru_seconds_idle:%d",
-                System.identityHashCode(entry),
+                Arrays.hashCode(Entry.copyKey(entry)),
                 Entry.encoding(entry),
                 length,
                 x.nowMs() / 1000 - idleSeconds & 0xffffff,

@@ -52,7 +52,7 @@ record KeyListing(Map<Integer, Long> sizes, List<KeyValue> keys) {
 
   private void addMatches(Keyspace keyspace, Database database, byte[] pattern) {
     boolean matchesAll = pattern.length == 1 && pattern[0] == '*';
-    List<Object> found = new ArrayList<>();
+    long[] bytes = {ValueShipping.payloadBytes(keys)};
     database.forEach(
         entry -> {
           byte[] key = Entry.keyBytes(entry);
@@ -61,25 +61,17 @@ record KeyListing(Map<Integer, Long> sizes, List<KeyValue> keys) {
           if ((matchesAll || Glob.matches(pattern, 0, pattern.length, key, offset, length, false))
               && !database.isExpired(entry)
               && !keyspace.migration().hides(entry)) {
-            found.add(entry);
-            if (keys.size() + found.size() > MAX_KEYS) {
+            if (keys.size() >= MAX_KEYS) {
               throw new CommandError(TOO_MANY_KEYS);
             }
+            bytes[0] += length;
+            if (bytes[0] > TransactionErrors.MAX_SHIPPED_BYTES) {
+              throw new CommandError(TransactionErrors.TOO_LARGE);
+            }
+            DatabaseKey name = new DatabaseKey(database.index(), key, offset, length);
+            keys.add(ValueShipping.placeholder(name, entry));
           }
         });
-    long nameBytes = found.stream().mapToLong(Entry::keyLength).sum();
-    if (nameBytes + ValueShipping.payloadBytes(keys) > TransactionErrors.MAX_SHIPPED_BYTES) {
-      throw new CommandError(TransactionErrors.TOO_LARGE);
-    }
-    for (Object entry : found) {
-      DatabaseKey key =
-          new DatabaseKey(
-              database.index(),
-              Entry.keyBytes(entry),
-              Entry.keyOffset(entry),
-              Entry.keyLength(entry));
-      keys.add(ValueShipping.placeholder(key, entry));
-    }
   }
 
   void addTo(RespArrayBuilder words) {

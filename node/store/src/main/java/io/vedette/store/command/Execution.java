@@ -275,7 +275,8 @@ public final class Execution {
     return found != null ? found : kind.create().get();
   }
 
-  private static <V extends Value> V typed(Object entry, ValueKind<V> kind) {
+  /** Returns the value of an entry, or null. Throws WRONGTYPE if it has another type. */
+  public static <V extends Value> V typed(Object entry, ValueKind<V> kind) {
     if (entry == null) {
       return null;
     }

@@ -5,6 +5,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.ScanOptions;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -12,18 +13,20 @@ import java.util.function.Predicate;
 
 /** KEYS and SCAN. */
 public final class IterationCommands {
+  private record Visited(byte[] key, ValueType type, boolean hasExpiry) {}
+
   private IterationCommands() {}
 
   static void keys(Execution x) {
     Database db = x.db();
     Predicate<Object> wanted = matching(x, 1);
-    List<Object> found = new ArrayList<>();
+    List<byte[]> found = new ArrayList<>();
     db.forEach(
         entry -> {
           if (wanted.test(entry)
               && !db.isExpired(entry)
               && !x.keyspace().migration().hides(entry)) {
-            found.add(entry);
+            found.add(Entry.copyKey(entry));
           }
         });
     replyKeys(x, found);
@@ -47,27 +50,31 @@ public final class IterationCommands {
       Predicate<Object> wanted,
       LongConsumer replyCursor) {
     Database db = x.db();
-    List<Object> visited = new ArrayList<>();
-    long next = db.scan(cursor, options.count(), visited::add);
-    List<Object> found = new ArrayList<>();
-    for (Object entry : visited) {
+    List<Visited> visited = new ArrayList<>();
+    long next =
+        db.scan(
+            cursor,
+            options.count(),
+            entry -> {
+              if (matches(options, entry)
+                  && wanted.test(entry)
+                  && !x.keyspace().migration().hides(entry)) {
+                visited.add(
+                    new Visited(
+                        Entry.copyKey(entry), Entry.type(entry), Entry.expiresAtMs(entry) >= 0));
+              }
+            });
+    List<byte[]> found = new ArrayList<>();
+    for (Visited each : visited) {
       // The lookup deletes an expired key, as any access does, even if TYPE would filter it out.
-      if (matches(options, entry)
-          && wanted.test(entry)
-          && !x.keyspace().migration().hides(entry)
-          && (Entry.expiresAtMs(entry) < 0 || isLiving(db, entry))
-          && (options.type() == null || Entry.type(entry).wireName().equals(options.type()))) {
-        found.add(entry);
+      if ((!each.hasExpiry || db.peek(each.key, 0, each.key.length) != null)
+          && (options.type() == null || each.type.wireName().equals(options.type()))) {
+        found.add(each.key);
       }
     }
     x.reply().array(2);
     replyCursor.accept(next);
     replyKeys(x, found);
-  }
-
-  private static boolean isLiving(Database db, Object entry) {
-    byte[] key = Entry.keyBytes(entry);
-    return db.peek(key, Entry.keyOffset(entry), Entry.keyLength(entry)) != null;
   }
 
   private static boolean matches(ScanOptions options, Object entry) {
@@ -92,10 +99,10 @@ public final class IterationCommands {
             false);
   }
 
-  private static void replyKeys(Execution x, List<Object> entries) {
-    x.reply().array(entries.size());
-    for (Object entry : entries) {
-      x.reply().bulk(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
+  private static void replyKeys(Execution x, List<byte[]> keys) {
+    x.reply().array(keys.size());
+    for (byte[] key : keys) {
+      x.reply().bulk(key);
     }
   }
 }

@@ -118,6 +118,11 @@ public final class Database {
     return counted(lookUp(key, offset, length, RECORD_ACCESS | IN_BUFFER), key, offset, length);
   }
 
+  /** Records an access to a key for LRU and LFU eviction, without counting a hit or miss. */
+  public void recordAccess(byte[] key) {
+    lookUp(key, 0, key.length, RECORD_ACCESS | IN_BUFFER);
+  }
+
   /** Like {@link #find}, but does not record the access. For commands that inspect the key. */
   public Object findUntouched(byte[] key, int offset, int length) {
     return counted(peek(key, offset, length), key, offset, length);
@@ -135,11 +140,8 @@ public final class Database {
   /** Like {@link #findUntouched}, but emits no key miss notification. */
   public Object findWithoutMissEvent(byte[] key, int offset, int length) {
     Object entry = peek(key, offset, length);
-    if (entry == null) {
-      keyspace.stats().misses++;
-    } else {
-      keyspace.stats().hits++;
-    }
+    keyspace.stats().misses += entry == null ? 1 : 0;
+    keyspace.stats().hits += entry == null ? 0 : 1;
     return entry;
   }
 
@@ -148,17 +150,15 @@ public final class Database {
     return lookUp(key, offset, length, 0);
   }
 
-  /** Records an access to a key for LRU and LFU eviction, without counting a hit or miss. */
-  public void recordAccess(byte[] key) {
-    lookUp(key, 0, key.length, RECORD_ACCESS);
-  }
-
   /** Returns a live key's entry, or null. After modifying it in place, call {@link #changed}. */
   public Object findForWrite(byte[] key, int offset, int length) {
     return lookUp(key, offset, length, WRITE | RECORD_ACCESS);
   }
 
-  /** Like {@link #findForWrite}, but the entry is valid only up to and in the next call. */
+  /**
+   * Like {@link #findForWrite}, but allocates nothing. Any call but {@link #changed} invalidates
+   * the entry.
+   */
   public Object findForWriteInBuffer(byte[] key, int offset, int length) {
     return lookUp(key, offset, length, WRITE | RECORD_ACCESS | IN_BUFFER);
   }
@@ -363,15 +363,17 @@ public final class Database {
 
   /** Removes a live key; returns whether it existed. */
   public boolean delete(byte[] key, int offset, int length) {
-    Object entry = remove(key, offset, length);
+    Object entry = remove(key, offset, length, IN_BUFFER);
     Entry.end(entry);
     return entry != null;
   }
 
-  /**
-   * Removes a live key and returns its entry, which the caller then owns; null if it is missing.
-   */
+  /** Removes a live key and returns its entry, which the caller then owns, or null. */
   public Object remove(byte[] key, int offset, int length) {
+    return remove(key, offset, length, 0);
+  }
+
+  private Object remove(byte[] key, int offset, int length, int options) {
     keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
@@ -379,7 +381,7 @@ public final class Database {
     if (slot < 0 || expiration.isGone(segment, slot)) {
       return null;
     }
-    Object entry = segment.entry(slot);
+    Object entry = options == IN_BUFFER ? segment.entryInBuffer(slot) : segment.entry(slot);
     table.remove(segment, slot);
     touch(key, offset, length, true);
     return entry;
@@ -412,14 +414,17 @@ public final class Database {
    *
    * @param cursor 0 to begin, otherwise the result of the previous call
    * @param count the approximate number of entries to visit
-   * @param visitor receives the entries, including expired ones; must not change the database
+   * @param visitor as for {@link #forEach}
    * @return the next cursor, or 0 at the end; never negative and at most 44 bits long
    */
   public long scan(long cursor, long count, Consumer<Object> visitor) {
     return TableScan.scan(table, cursor, count, visitor);
   }
 
-  /** Visits every entry, expired ones included; the visitor must not change the database. */
+  /**
+   * Visits every entry, expired ones included. The visitor must neither keep an entry nor change
+   * the database.
+   */
   public void forEach(Consumer<Object> visitor) {
     table.forEach(visitor);
   }

@@ -108,7 +108,7 @@ public final class Entry {
     }
   }
 
-  /** Returns the entry's size as a heap object, without its slot. It is less in a slab. */
+  /** Returns the size of the entry as a heap object, without its slot. */
   public static long memoryBytes(Object entry) {
     return entry instanceof byte[] packed
         ? PackedEntry.memoryBytes(packed)

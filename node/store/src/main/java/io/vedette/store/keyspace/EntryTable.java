@@ -414,12 +414,12 @@ final class EntryTable {
     return directory[0];
   }
 
-  /** Visits every entry in the order of prefixes; the visitor must not change the table. */
+  /** Visits every entry in the order of prefixes; see {@link Database#forEach}. */
   void forEach(Consumer<Object> visitor) {
     for (Segment segment = first(); segment != null; segment = after(segment)) {
       for (int slot = 0; slot < Segment.SLOTS; slot++) {
         if (segment.isUsed(slot)) {
-          visitor.accept(segment.entry(slot));
+          visitor.accept(segment.entryInBuffer(slot));
         }
       }
     }

@@ -6,8 +6,8 @@ package io.vedette.store.keyspace;
  *
  * <p>For a packed value, an instance is only a view for one command: it reads and edits the entry's
  * array starting at {@link #from}. An edit that changes the length creates a new array with the
- * same prefix, and {@link Database#putBack} replaces the entry with it. A newly created value has
- * its bytes at offset 0 until it is stored.
+ * same prefix. Every edit must be stored with {@link Database#putBack}, because the array can be a
+ * copy. A newly created value has its bytes at offset 0 until it is stored.
  */
 public abstract class PackableValue implements Value {
   private byte[] bytes;

@@ -206,7 +206,7 @@ public final class PackedEntry {
 
   /**
    * Replaces the value of an {@linkplain #isInteger integer} entry in place. The entry must come
-   * from {@link Database#findForWrite}.
+   * from {@link Database#findForWrite}, and {@link Database#changed} must follow.
    */
   public static void setInteger(byte[] entry, long value) {
     Bytes.putLong(entry, entry.length - Long.BYTES, value);

@@ -68,7 +68,7 @@ final class TableScan {
       if (tag != 0) {
         int home = Segment.home(tag);
         if (home >= from && home < until) {
-          visitor.accept(segment.entry(slot));
+          visitor.accept(segment.entryInBuffer(slot));
           visited++;
         }
       } else if (i >= width) {

@@ -19,7 +19,7 @@ import java.util.ArrayDeque;
 /**
  * Writes the entries of a snapshot as RDB. A large value is frozen when it is received and written
  * in pieces later. Entries that arrive between two pieces are queued, because entries must not
- * interleave. Queued small values are copied, because they may be modified in place.
+ * interleave. Queued small values are copied, because an entry is valid only during the call.
  */
 final class SnapshotEntries implements SnapshotConsumer {
   /** Values up to this size, and strings, are written at once instead of in pieces. */

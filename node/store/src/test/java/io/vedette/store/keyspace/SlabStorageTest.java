@@ -28,7 +28,7 @@ class SlabStorageTest {
       Map<String, String> atStart = Map.copyOf(model);
       Map<String, String> saved = new HashMap<>();
       Map<String, Object> held = new HashMap<>();
-      database.forEach(entry -> held.put(Keys.key(entry), entry));
+      model.keySet().forEach(key -> held.put(key, Keys.peek(database, key)));
       held.values().removeIf(entry -> !SlabAllocator.accepts(entry));
       SnapshotCursor snapshot =
           keyspace

@@ -2,6 +2,7 @@ package io.vedette.store.type.bitmap;
 
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.SourceKeys;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.StringValue;
@@ -54,12 +55,12 @@ final class BitOpCommand {
       throw new CommandError(
           "ERR BITOP " + operation + " must be called with at least two source keys.");
     }
-    StringBytes[] sources = new StringBytes[x.argumentCount() - FIRST_SOURCE];
+    StringBytes[] sources =
+        SourceKeys.find(x, FIRST_SOURCE, x.argumentCount(), StringBytes::of)
+            .toArray(StringBytes[]::new);
     int longest = 0;
-    for (int i = 0; i < sources.length; i++) {
-      int key = FIRST_SOURCE + i;
-      sources[i] = StringBytes.of(x.db().find(x.bytes(), x.offset(key), x.length(key)));
-      longest = Math.max(longest, sources[i].length());
+    for (StringBytes source : sources) {
+      longest = Math.max(longest, source.length());
     }
     if (longest > 0) {
       byte[] result =

@@ -3,8 +3,8 @@ package io.vedette.store.type.set;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.SourceKeys;
 import io.vedette.store.event.EventClass;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Implements SINTER, SUNION, SDIFF, their STORE variants, and SINTERCARD. */
@@ -16,11 +16,7 @@ final class SetAlgebraCommands {
   private SetAlgebraCommands() {}
 
   private static List<SetValue> sets(Execution x, int first, int end) {
-    List<SetValue> sets = new ArrayList<>(end - first);
-    for (int i = first; i < end; i++) {
-      sets.add(x.find(i, SetValue.KIND));
-    }
-    return sets;
+    return SourceKeys.find(x, first, end, entry -> Execution.typed(entry, SetValue.KIND));
   }
 
   // ---- replies

@@ -60,7 +60,8 @@ final class SetCommand {
       }
     }
     long expiresAtMs = ExpiryOption.atMs(x, expiry, unit);
-    Object old = get ? find(x) : peek(x);
+    boolean isConditional = ifAbsent || ifPresent || condition != null;
+    Object old = get ? find(x) : isConditional ? peek(x) : null;
     if (get) {
       StringEntry.reply(x.reply(), old);
     }

@@ -1,7 +1,6 @@
 package io.vedette.store.type.zset;
 
 import io.vedette.store.command.CommandError;
-import io.vedette.store.command.Execution;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.type.set.SetValue;
 
@@ -39,9 +38,8 @@ interface ScoreSource {
   /** Visits the elements, in order for a sorted set, until the visitor returns false. */
   void forEach(Visitor visitor);
 
-  /** Looks up the sorted set or set at a key argument. */
-  static ScoreSource find(Execution x, int argument) {
-    Object entry = x.db().find(x.bytes(), x.offset(argument), x.length(argument));
+  /** Returns the sorted set or set in an entry, which is null for a missing key. */
+  static ScoreSource ofEntry(Object entry) {
     if (entry == null) {
       return NOTHING;
     }

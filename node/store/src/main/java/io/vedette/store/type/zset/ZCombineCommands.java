@@ -4,8 +4,10 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.SourceKeys;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.type.zset.ZCombination.Operation;
+import java.util.Arrays;
 import java.util.Locale;
 
 /** Implements ZUNION, ZINTER, ZDIFF, their STORE variants, and ZINTERCARD. */
@@ -88,12 +90,11 @@ final class ZCombineCommands {
       if (keys > x.argumentCount() - firstKey) {
         throw CommandError.SYNTAX;
       }
-      sources = new ScoreSource[(int) keys];
+      sources =
+          SourceKeys.find(x, firstKey, firstKey + (int) keys, ScoreSource::ofEntry)
+              .toArray(ScoreSource[]::new);
       weights = new double[(int) keys];
-      for (int i = 0; i < keys; i++) {
-        sources[i] = ScoreSource.find(x, firstKey + i);
-        weights[i] = 1;
-      }
+      Arrays.fill(weights, 1);
       options(firstKey + (int) keys);
     }
 
