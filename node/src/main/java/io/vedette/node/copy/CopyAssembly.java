@@ -44,6 +44,7 @@ import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.recovery.RecoverySubsystem;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
+import io.vedette.node.subsystem.replication.SharedBacklog;
 import io.vedette.node.subsystem.script.ScriptSubsystem;
 import io.vedette.node.subsystem.server.ServerSubsystem;
 import io.vedette.node.subsystem.shutdown.ShutdownSubsystem;
@@ -130,6 +131,12 @@ public final class CopyAssembly {
         add(new AofSubsystem(copy, descriptor, replication, snapshots, adapters.aofFiles()));
     appendOnly = aof.appendOnly();
     add(new LostWritesSubsystem(copy, descriptor, replication, aof));
+    if (membership != null) {
+      // Directly after the lost-writes timeline, so that both see the same offset in a tick.
+      add(
+          new SharedBacklog(
+              copy, replication, environment.memory().backlogs(), this::replicaCount));
+    }
     add(new ReplacedFilesSubsystem(copy, descriptor, replication, saves, aof));
     recovery = add(new RecoverySubsystem(copy, descriptor, environment.host(), adapters.loader()));
     LoadingState loading = recovery.loading();
@@ -335,6 +342,10 @@ public final class CopyAssembly {
 
   private boolean isScriptPaused() {
     return scriptScheduler.isPaused();
+  }
+
+  private int replicaCount() {
+    return control.control().replicaCount();
   }
 
   private SlotGuard slotGuard() {

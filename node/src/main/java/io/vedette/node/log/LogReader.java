@@ -9,11 +9,11 @@ import io.vedette.offheap.PagedBytes;
  */
 public final class LogReader implements AutoCloseable {
   private final ReplicationLog log;
-  private ReplicationLog.Chunk chunk;
+  private LogChunk chunk;
   private int index;
   private boolean closed;
 
-  LogReader(ReplicationLog log, ReplicationLog.Chunk chunk, int index) {
+  LogReader(ReplicationLog log, LogChunk chunk, int index) {
     this.log = log;
     this.chunk = chunk;
     this.index = index;
@@ -85,7 +85,7 @@ public final class LogReader implements AutoCloseable {
    * log, because another thread may still be reading it.
    */
   public void abandon() {
-    for (ReplicationLog.Chunk left = chunk; left != null; left = left.next) {
+    for (LogChunk left = chunk; left != null; left = left.next) {
       left.mayBeReused = false;
     }
     close();

@@ -5,15 +5,17 @@ import io.vedette.protocol.resp.CommandText;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * The in-memory log of all writes, stored as the RESP bytes that replicas execute.
  *
  * <p>An offset counts the bytes written since the history began. Bytes stay in memory while they
  * are within the last {@code backlogBytes} or a {@link LogReader} still needs them; {@link
- * io.vedette.store.client.OutputBufferLimit} bounds a reader's lag. With no readers and {@linkplain
- * #keepsBacklog no backlog}, bytes are only counted. Memory chunks are reused, so an append is only
- * a copy. Large values are shared instead of copied.
+ * io.vedette.store.client.OutputBufferLimit} bounds a reader's lag. A {@linkplain #share shared
+ * budget} can shorten the backlog. With no readers and {@linkplain #keepsBacklog no backlog}, bytes
+ * are only counted. Memory chunks are reused, so an append is only a copy. Large values are shared
+ * instead of copied.
  *
  * <p>The log inserts {@code SELECT} when the database changes, and {@code MULTI} and {@code EXEC}
  * around the writes of a transaction. Confined to the shard's thread.
@@ -31,52 +33,22 @@ public final class ReplicationLog {
   private static final byte[] MULTI = CommandText.of("MULTI");
   private static final byte[] EXEC = CommandText.of("EXEC");
 
-  /** A piece of the log: a range of an array or of a large value. */
-  static final class Chunk {
-    final byte[] bytes;
-    final PagedBytes pages;
-
-    /** The index at which the chunk starts in its array or value. */
-    final int from;
-
-    /** The log offset of the chunk's first byte. */
-    long start;
-
-    int length;
-    Chunk next;
-    boolean mayBeReused = true;
-
-    /** Whether a later chunk uses the rest of the array. */
-    private boolean sharesArray;
-
-    private Chunk(byte[] bytes, PagedBytes pages, int from, long start) {
-      this.bytes = bytes;
-      this.pages = pages;
-      this.from = from;
-      this.start = start;
-    }
-
-    long end() {
-      return start + length;
-    }
-
-    private int room() {
-      return bytes.length - from - length;
-    }
-  }
-
   private static final byte[] NO_ROOM = {};
 
   private final List<LogReader> readers = new ArrayList<>();
   private long backlogBytes;
-  private Chunk head;
-  private Chunk tail;
+  private LogChunk head;
+  private LogChunk tail;
   private final ArrayDeque<byte[]> spare = new ArrayDeque<>(MAX_SPARE_CHUNKS);
 
   /** The number of arrays that the chunks use. */
   private long usedArrays;
 
   private boolean keepsBacklog = true;
+
+  // Null unless the backlog is shared.
+  private BacklogBudget budget;
+  private LongSupplier neededOffset;
 
   /** The database that is currently selected in the stream. */
   private int database = NO_DATABASE;
@@ -124,7 +96,7 @@ public final class ReplicationLog {
       head = head.next;
     }
     boolean isKept = keepsBacklog || !readers.isEmpty();
-    head = new Chunk(isKept ? array() : NO_ROOM, null, 0, offsetBytes);
+    head = new LogChunk(isKept ? array() : NO_ROOM, null, 0, offsetBytes);
     tail = head;
   }
 
@@ -163,6 +135,22 @@ public final class ReplicationLog {
   /** Changes {@code repl-backlog-size}. Excess bytes are dropped as the log grows. */
   public void resizeBacklog(long bytes) {
     backlogBytes = Math.max(bytes, MIN_BACKLOG_BYTES);
+  }
+
+  /**
+   * Limits the backlog by a budget that it shares with other logs.
+   *
+   * @param neededOffset the offset from which only {@code backlogBytes} limits the backlog
+   */
+  public void share(BacklogBudget budget, LongSupplier neededOffset) {
+    this.budget = budget;
+    this.neededOffset = neededOffset;
+  }
+
+  /** Frees all memory that exceeds the shared budget. */
+  public void shrink() {
+    trim(Long.MAX_VALUE);
+    spare.clear();
   }
 
   /** Appends a write to a database, given as the RESP bytes that replay it. */
@@ -305,7 +293,7 @@ public final class ReplicationLog {
    * database.
    */
   public void appendRaw(byte[] bytes, int from, int length) {
-    Chunk last = tail;
+    LogChunk last = tail;
     if (length <= last.room()) {
       System.arraycopy(bytes, from, last.bytes, last.from + last.length, length);
       last.length += length;
@@ -320,8 +308,8 @@ public final class ReplicationLog {
     int copied = 0;
     while (copied < length) {
       if (tail.room() == 0) {
-        trim();
-        add(new Chunk(array(), null, 0, tail.end()));
+        trim(CHUNK_BYTES);
+        add(new LogChunk(array(), null, 0, tail.end()));
       }
       int part = Math.min(length - copied, tail.room());
       System.arraycopy(bytes, from + copied, tail.bytes, tail.from + tail.length, part);
@@ -332,22 +320,25 @@ public final class ReplicationLog {
 
   /** Appends a large value to the stream without copying it. */
   public void appendRaw(PagedBytes pages) {
-    Chunk last = tail;
+    LogChunk last = tail;
     if (last.bytes == NO_ROOM) {
       last.start += pages.length();
       return;
     }
-    trim();
-    Chunk value = new Chunk(null, pages.retain(), 0, last.end());
+    trim(pages.length());
+    LogChunk value = new LogChunk(null, pages.retain(), 0, last.end());
     value.length = pages.length();
     add(value);
     // Later bytes continue in the array of the chunk before the value.
     last.sharesArray = true;
-    add(new Chunk(last.bytes, null, last.from + last.length, value.end()));
+    add(new LogChunk(last.bytes, null, last.from + last.length, value.end()));
     tail.mayBeReused = last.mayBeReused;
   }
 
-  private void add(Chunk chunk) {
+  private void add(LogChunk chunk) {
+    if (budget != null) {
+      tail.budgetPosition = budget.record(tail.length);
+    }
     tail.next = chunk;
     tail = chunk;
   }
@@ -358,8 +349,17 @@ public final class ReplicationLog {
     return free != null ? free : new byte[CHUNK_BYTES];
   }
 
-  private void trim() {
+  /**
+   * Drops the chunks that neither the backlog nor a reader needs.
+   *
+   * @param wantedBytes how much to drop for the budget. An append frees only what it needs, so that
+   *     a steady load reuses its memory although acknowledgments release it in bursts.
+   */
+  private void trim(long wantedBytes) {
     long needed = keepsBacklog ? offset() - backlogBytes : offset();
+    if (budget != null) {
+      needed = Math.max(needed, offsetWithinBudget(wantedBytes));
+    }
     for (LogReader reader : readers) {
       needed = Math.min(needed, reader.position());
     }
@@ -369,7 +369,20 @@ public final class ReplicationLog {
     }
   }
 
-  private void drop(Chunk chunk) {
+  private long offsetWithinBudget(long wantedBytes) {
+    long expired = budget.expiredPosition();
+    long limit = Math.min(neededOffset.getAsLong(), offset() - MIN_BACKLOG_BYTES);
+    LogChunk first = head;
+    while (first != tail
+        && first.budgetPosition <= expired
+        && first.end() <= limit
+        && first.start - head.start < wantedBytes) {
+      first = first.next;
+    }
+    return first.start;
+  }
+
+  private void drop(LogChunk chunk) {
     if (chunk.pages == null && !chunk.sharesArray && chunk.bytes != NO_ROOM) {
       usedArrays--;
     }
@@ -432,10 +445,10 @@ public final class ReplicationLog {
           "offset " + fromOffset + " is outside " + firstOffset() + ".." + offset());
     }
     if (tail.bytes == NO_ROOM) {
-      head = new Chunk(array(), null, 0, tail.start);
+      head = new LogChunk(array(), null, 0, tail.start);
       tail = head;
     }
-    Chunk chunk = head;
+    LogChunk chunk = head;
     while (fromOffset > chunk.end()) {
       chunk = chunk.next;
     }

@@ -107,6 +107,11 @@ public final class CopyRoleController {
     return knownShard;
   }
 
+  /** Returns how many replicas the newest known topology assigns to the shard. */
+  public int replicaCount() {
+    return knownShard.map(shard -> shard.copies().size() - 1).orElse(0);
+  }
+
   /** Returns how many sentinels form a majority. */
   public int sentinelMajority() {
     return lease.majority();

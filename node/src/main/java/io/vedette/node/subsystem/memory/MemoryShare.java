@@ -1,6 +1,8 @@
 package io.vedette.node.subsystem.memory;
 
 import io.vedette.node.engine.SnapshotMemory.Room;
+import io.vedette.node.log.BacklogBudget;
+import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.machine.ProcessMemoryLimit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,6 +24,8 @@ public final class MemoryShare {
   private final AtomicInteger copies = new AtomicInteger();
   private final AtomicLong liveBytes = new AtomicLong();
   private final AtomicLong reservedBytes = new AtomicLong();
+  private final BacklogBudget backlogs =
+      new BacklogBudget(ReplicationLog.DEFAULT_BACKLOG_BYTES, liveBytes::get);
   private long snapshotBytes;
 
   /**
@@ -34,6 +38,10 @@ public final class MemoryShare {
     this.maxLiveBytes = heap.liveBytes();
     this.processLimit = processLimit;
     this.dataChanges = dataChanges;
+  }
+
+  public BacklogBudget backlogs() {
+    return backlogs;
   }
 
   ProcessMemoryLimit processLimit() {

@@ -427,6 +427,17 @@ public final class ConnectedReplicas {
     return count;
   }
 
+  /** Whether a peer other than the shard's copies follows the stream, such as the archiver. */
+  boolean hasExternalFollower() {
+    for (ConnectedReplica member : members.values()) {
+      ReplicaProgress progress = member.progress;
+      if (progress.reader() != null && !progress.isShardCopy() && !progress.wantsSnapshotOnly()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Whether any replica has asked for data. */
   boolean isFollowed() {
     for (ConnectedReplica member : members.values()) {

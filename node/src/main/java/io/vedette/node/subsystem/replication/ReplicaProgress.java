@@ -252,6 +252,11 @@ public final class ReplicaProgress {
     return slots.isEmpty() && !isBackup();
   }
 
+  /** Whether this is a copy of the same shard, as opposed to an external replica or a tool. */
+  boolean isShardCopy() {
+    return isReplica() && !node.isEmpty();
+  }
+
   /** Whether the peer is a replica that follows the stream, so that its acknowledgments count. */
   boolean isReplicaOnline() {
     return state == State.ONLINE && isReplica();

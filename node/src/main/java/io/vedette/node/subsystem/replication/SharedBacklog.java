@@ -1,0 +1,120 @@
+package io.vedette.node.subsystem.replication;
+
+import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.log.BacklogBudget;
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.protocol.topology.Endpoint;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+
+/**
+ * Subjects a shard copy's backlog to the node's {@link BacklogBudget}, except for the bytes that a
+ * follower is likely to request. Those stay until they exceed {@code repl-backlog-size}. Confined
+ * to the shard's thread.
+ */
+public final class SharedBacklog implements Subsystem {
+  /** The time that the previous master's followers, such as the archiver, have to reconnect. */
+  static final long RECONNECT_MS = 60_000;
+
+  /** A log that shrinks more often would have to allocate its memory again more often. */
+  static final long SHRINK_EVERY_MS = 5_000;
+
+  private static final long KEEP_ALL = Long.MIN_VALUE;
+
+  private final ShardCopyContext copy;
+  private final Replication replication;
+  private final ReplicationLog log;
+  private final IntSupplier replicaCount;
+  private long reconnectUntilMs = Long.MIN_VALUE;
+
+  /** The offset beyond which the last external follower can no longer resume. */
+  private long externalUntilOffset = Long.MIN_VALUE;
+
+  /**
+   * On a master, an offset that all replicas have. Later bytes serve a replica that reconnects, and
+   * the lost-writes file. It is the offset of a tick, because that file can begin only at one.
+   */
+  private long replicatedOffset;
+
+  /** The next value of {@link #replicatedOffset}, once the replicas have acknowledged it. */
+  private long awaitedOffset;
+
+  private long tickedOffset;
+  private long shrinkAtMs = Long.MIN_VALUE;
+
+  /**
+   * Creates the subsystem.
+   *
+   * @param replicaCount the number of replicas that the topology assigns to the shard
+   */
+  public SharedBacklog(
+      ShardCopyContext copy,
+      Replication replication,
+      BacklogBudget budget,
+      IntSupplier replicaCount) {
+    this.copy = copy;
+    this.replication = replication;
+    this.log = replication.log();
+    this.replicaCount = replicaCount;
+    log.share(budget, this::neededOffset);
+  }
+
+  @Override
+  public void onStart(Optional<RecoveredState> data) {
+    data.ifPresent(_ -> awaitReconnects());
+  }
+
+  @Override
+  public void onMasterChanged(Optional<Endpoint> master) {
+    replicatedOffset = 0;
+    awaitedOffset = 0;
+    if (master.isEmpty()) {
+      awaitReconnects();
+    }
+  }
+
+  private void awaitReconnects() {
+    reconnectUntilMs = copy.clock().monotonicMs() + RECONNECT_MS;
+  }
+
+  @Override
+  public void tick() {
+    if (replication.replicas().hasExternalFollower()) {
+      externalUntilOffset = log.offset() + log.backlogBytes();
+    }
+    if (!replication.isReplica() && acknowledgedOffset() >= awaitedOffset) {
+      replicatedOffset = awaitedOffset;
+      awaitedOffset = log.offset();
+    }
+    // A log shrinks only while it grows, if only by pings. When the master fails, its replicas thus
+    // keep their backlogs for each other, however much the node's other copies write meanwhile.
+    long nowMs = copy.clock().monotonicMs();
+    if (log.offset() != tickedOffset && nowMs >= shrinkAtMs) {
+      shrinkAtMs = nowMs + SHRINK_EVERY_MS;
+      log.shrink();
+    }
+    tickedOffset = log.offset();
+  }
+
+  /** Returns the offset from which the budget must not drop any bytes. */
+  private long neededOffset() {
+    if (copy.settings().config().isGiven(ReplicationDirectives.REPL_BACKLOG_SIZE)
+        || log.offset() <= externalUntilOffset) {
+      return KEEP_ALL;
+    }
+    if (replication.isReplica()) {
+      return replication.master().orElseThrow().isUp() ? log.offset() : KEEP_ALL;
+    }
+    return copy.clock().monotonicMs() < reconnectUntilMs ? KEEP_ALL : replicatedOffset;
+  }
+
+  /** Returns the offset that all replicas have acknowledged; -1 if one of them is missing. */
+  private long acknowledgedOffset() {
+    int replicas = replicaCount.getAsInt();
+    return replicas == 0
+        ? log.offset()
+        : replication.replicas().offsetHeldBy(replicas, false, ReplicaProgress::isShardCopy);
+  }
+}
