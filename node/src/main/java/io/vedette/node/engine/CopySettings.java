@@ -39,4 +39,16 @@ public record CopySettings(ConfigSet config, Executor thread) {
   public <T> void followChanges(Directive<T> directive, Consumer<T> user) {
     config.onChange(directive, value -> thread.execute(() -> user.accept(value)));
   }
+
+  /** Returns settings that also run an action on the copy's thread after delivering a change. */
+  CopySettings afterEachChange(Runnable action) {
+    return new CopySettings(
+        config,
+        task ->
+            thread.execute(
+                () -> {
+                  task.run();
+                  action.run();
+                }));
+  }
 }

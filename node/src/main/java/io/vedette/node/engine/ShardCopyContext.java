@@ -11,6 +11,7 @@ import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.engine.runtime.MessageRouter;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.engine.runtime.ShardRuntime;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.store.command.Commands;
@@ -29,6 +30,7 @@ import java.util.random.RandomGenerator;
 public final class ShardCopyContext {
   private final CopySettings settings;
   private final ShardClock clock;
+  private final TickPacer ticks;
   private final RandomGenerator random;
   private final ShardRuntime ports;
   private final Keyspace keyspace;
@@ -62,7 +64,8 @@ public final class ShardCopyContext {
       ShardRuntime ports,
       Keyspace keyspace,
       Authenticator authenticator) {
-    this.settings = settings;
+    this.ticks = new TickPacer(clock);
+    this.settings = settings.afterEachChange(ticks::wake);
     this.clock = clock;
     this.random = random;
     this.ports = ports;
@@ -111,6 +114,10 @@ public final class ShardCopyContext {
 
   public ShardClock clock() {
     return clock;
+  }
+
+  public TickPacer ticks() {
+    return ticks;
   }
 
   /** Returns the source of values that must be unpredictable. */

@@ -1,5 +1,6 @@
 package io.vedette.node.engine;
 
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.topology.Endpoint;
@@ -31,8 +32,17 @@ public interface Subsystem {
   /** Called when the copy starts to follow this master; empty if it has become a master itself. */
   default void onMasterChanged(Optional<Endpoint> master) {}
 
-  /** Does periodic work; called about ten times a second. */
+  /** Does periodic work; called ten times a second, or at least once while the copy is idle. */
   default void tick() {}
+
+  /**
+   * Returns the monotonic time until which this subsystem needs no tick unless a message arrives,
+   * or {@link TickPacer#BUSY}. Queried after each tick. The default suits work that may be a second
+   * late.
+   */
+  default long idleUntilMs() {
+    return TickPacer.IDLE;
+  }
 
   /**
    * Returns an action to run after each message that the copy handles (mostly batches of client

@@ -137,7 +137,11 @@ public final class ShardCopyLauncher {
     EventLoops loops = host.loops();
     ShardRunner shard =
         new ShardRunner(
-            loops.loop(loop), copy::assemble, host.gracefulShutdown()::fail, actorWanted);
+            loops.loop(loop),
+            loops.ticker(loop),
+            copy::assemble,
+            host.gracefulShutdown()::fail,
+            actorWanted);
     copy.listener =
         new ShardPort(
             copy.connections,

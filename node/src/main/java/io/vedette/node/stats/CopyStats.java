@@ -20,6 +20,7 @@ public final class CopyStats {
   private final DenialLog denialLog = new DenialLog();
 
   private static final int MAX_ERROR_CODES = 128;
+  private static final int MAX_QUIET_COMMANDS_PER_SECOND = 10;
 
   private final long[] calls;
 
@@ -157,13 +158,13 @@ public final class CopyStats {
     rejectedConnections++;
   }
 
-  /** Takes a sample for {@link #commandsPerSecond}; to be called about ten times a second. */
-  public void sample(long monotonicMs) {
+  /** Takes a sample for {@link #commandsPerSecond} that stands for this many ticks. */
+  public void sample(long monotonicMs, int ticks) {
     long elapsedMs = monotonicMs - sampledAtMs;
     if (elapsedMs > 0) {
-      commandRate.sample(commands, elapsedMs);
-      cycleRate.sample(cycles, elapsedMs);
-      traffic.sample(elapsedMs);
+      commandRate.sample(commands, elapsedMs, ticks);
+      cycleRate.sample(cycles, elapsedMs, ticks);
+      traffic.sample(elapsedMs, ticks);
       recent.sample(monotonicMs, calls, traffic);
       sampledAtMs = monotonicMs;
     }
@@ -172,6 +173,11 @@ public final class CopyStats {
   /** Mean of the latest samples. */
   public long commandsPerSecond() {
     return commandRate.perSecond();
+  }
+
+  /** Whether the command rate is so low that it does not matter if it is a second old. */
+  public boolean isQuiet() {
+    return commandsPerSecond() <= MAX_QUIET_COMMANDS_PER_SECOND;
   }
 
   public NetworkStats traffic() {

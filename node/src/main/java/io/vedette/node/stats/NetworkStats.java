@@ -42,11 +42,11 @@ public final class NetworkStats {
     masterBytes += bytes;
   }
 
-  void sample(long elapsedMs) {
-    inputRate.sample(inputBytes, elapsedMs);
-    outputRate.sample(outputBytes, elapsedMs);
-    replicaRate.sample(replicaBytes, elapsedMs);
-    masterRate.sample(masterBytes, elapsedMs);
+  void sample(long elapsedMs, int ticks) {
+    inputRate.sample(inputBytes, elapsedMs, ticks);
+    outputRate.sample(outputBytes, elapsedMs, ticks);
+    replicaRate.sample(replicaBytes, elapsedMs, ticks);
+    masterRate.sample(masterBytes, elapsedMs, ticks);
   }
 
   /** Reports the fields of INFO stats. As in Redis, the totals include replication. */

@@ -12,13 +12,25 @@ public final class RateMeter {
 
   /** Records the counter's current value, {@code elapsedMs} after the previous sample. */
   public void sample(long count, long elapsedMs) {
-    perSecond[next] = (count - sampled) * 1000 / elapsedMs;
-    next = (next + 1) % SAMPLES;
+    sample(count, elapsedMs, 1);
+  }
+
+  /** Records the counter's current value in place of several samples. */
+  public void sample(long count, long elapsedMs, int samples) {
+    long rate = (count - sampled) * 1000 / elapsedMs;
+    for (int i = 0; i < samples; i++) {
+      perSecond[next] = rate;
+      next = (next + 1) % SAMPLES;
+    }
     sampled = count;
   }
 
   public long perSecond() {
-    return Arrays.stream(perSecond).sum() / SAMPLES;
+    long sum = 0;
+    for (long rate : perSecond) {
+      sum += rate;
+    }
+    return sum / SAMPLES;
   }
 
   public void reset() {

@@ -70,6 +70,10 @@ public final class ClientPause {
     }
   }
 
+  public boolean isActive() {
+    return active;
+  }
+
   /** Returns whether all client commands are paused. */
   public boolean holdsAll() {
     return active && all;

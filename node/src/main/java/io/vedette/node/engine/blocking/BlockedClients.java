@@ -126,6 +126,10 @@ public final class BlockedClients {
     polled.forEach(this::signalKeysOf);
   }
 
+  public boolean hasPolled() {
+    return !polled.isEmpty();
+  }
+
   /** Marks all awaited keys as ready. */
   void signalAllKeys() {
     awaited.values().forEach(AwaitedKey::watchedKeyChanged);

@@ -137,4 +137,8 @@ public final class ElementOffers {
       silent.add(connection);
     }
   }
+
+  public boolean hasOpen() {
+    return !open.isEmpty();
+  }
 }

@@ -23,6 +23,7 @@ import io.vedette.node.engine.reply.HeldReplies;
 import io.vedette.node.engine.reply.PushMessages;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.engine.runtime.ShardClock;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
@@ -73,6 +74,7 @@ public final class ShardCore {
   private final ClientPause pause;
   private final EvictionHook evictor;
   private final ShardClock clock;
+  private final TickPacer ticks;
   private final CommandInvoker invoker;
   private final BlockedClientHandler blocking;
   private final ReplyRecorder replyRecorder;
@@ -117,6 +119,7 @@ public final class ShardCore {
     this.blocking = pipeline.blocking();
     this.replyRecorder = pipeline.replyRecorder();
     this.clock = of.clock();
+    this.ticks = of.ticks();
     this.invoker = pipeline.invoker();
     this.transactions = new TransactionExecutor(pipeline, stream, stats);
     this.locks = pipeline.transactions().admission();
@@ -258,9 +261,27 @@ public final class ShardCore {
     if (!scriptScheduler.isPaused()) {
       expire(EXPIRY_BUDGET_NS);
     }
-    stats.sample(clock.monotonicMs());
+    stats.sample(clock.monotonicMs(), ticks.coveredTicks());
     blocking.tick();
     pause.tick();
+  }
+
+  /** Whether {@link #tick} has no work until the next message. */
+  boolean isIdle() {
+    return stats.isQuiet()
+        && !scriptScheduler.isPaused()
+        && !pause.isActive()
+        && blocking.isIdle()
+        && (stream.isReplica() ? invoker.replicaExpiry().tracked() == 0 : !hasExpiries());
+  }
+
+  private boolean hasExpiries() {
+    for (int i = 0; i < keyspace.databases(); i++) {
+      if (keyspace.existing(i) != null && keyspace.existing(i).hasExpiries()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void expire(long budgetNs) {

@@ -11,6 +11,7 @@ import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.node.engine.runtime.SubsystemMessage;
+import io.vedette.node.engine.runtime.TickPacer;
 import java.util.List;
 import java.util.Objects;
 
@@ -22,6 +23,7 @@ public final class ShardMessageHandler {
   private static final int TICKS_A_SECOND = 10;
 
   private final ShardCopyContext copy;
+  private final TickPacer ticks;
   private final CopyHost host;
   private final ShardCore core;
   private final BlockedClientHandler blocking;
@@ -43,6 +45,7 @@ public final class ShardMessageHandler {
       CopyHost host,
       CopyStartup start) {
     this.copy = copy;
+    this.ticks = copy.ticks();
     this.host = host;
     this.core = core;
     this.blocking = blocking;
@@ -59,7 +62,15 @@ public final class ShardMessageHandler {
     endTurn();
   }
 
+  /** Called ten times a second. Sends the copy a tick unless it is idle. */
+  void onTickDue() {
+    if (!ticks.trySkip()) {
+      copy.ports().inbox().tell(ShardMessage.Tick.INSTANCE);
+    }
+  }
+
   void on(ShardMessage message) {
+    ticks.wake();
     try {
       if (waitsForScript(message)) {
         deferredMessages.add(message);
@@ -118,7 +129,8 @@ public final class ShardMessageHandler {
       }
       case ShardMessage.Tick _ -> {
         core.tick();
-        if (--ticksToCheck <= 0) {
+        ticksToCheck -= ticks.coveredTicks();
+        if (ticksToCheck <= 0) {
           ticksToCheck = TICKS_A_SECOND;
           clients.closeIdleAndSlow(copy.clock().wallMs());
         }
@@ -127,6 +139,17 @@ public final class ShardMessageHandler {
     }
     core.serveWoken();
     endTurn();
+    if (message == ShardMessage.Tick.INSTANCE) {
+      ticks.onTicked(idleUntilMs());
+    }
+  }
+
+  private long idleUntilMs() {
+    long untilMs = core.isIdle() && !copy.background().hasWork() ? TickPacer.IDLE : TickPacer.BUSY;
+    for (int i = 0; i < subsystems.size() && untilMs != TickPacer.BUSY; i++) {
+      untilMs = Math.min(untilMs, subsystems.get(i).idleUntilMs());
+    }
+    return untilMs;
   }
 
   private void endTurn() {

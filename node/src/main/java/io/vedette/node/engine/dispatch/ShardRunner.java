@@ -1,5 +1,6 @@
 package io.vedette.node.engine.dispatch;
 
+import io.vedette.node.engine.loop.LoopTicker;
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.engine.runtime.ShardInbox;
 import io.vedette.node.engine.runtime.ShardMessage;
@@ -16,8 +17,6 @@ import java.util.function.Function;
  * ShardActor} afterwards. This lets the copy serve earlier.
  */
 public final class ShardRunner implements ShardInbox {
-  private static final long TICK_EVERY_NS = 100_000_000;
-
   private final ScheduledExecutorService loop;
   private final ChildActorsAdapter children;
   private volatile ShardInbox way = this::tellLoop;
@@ -29,12 +28,14 @@ public final class ShardRunner implements ShardInbox {
    * Starts a copy.
    *
    * @param loop the event loop of its port
+   * @param ticker the ticker of that loop
    * @param assembly builds the copy on its thread
    * @param failed called if building it fails
    * @param actorWanted called when a task needs the copy's actor to start
    */
   public ShardRunner(
       ScheduledExecutorService loop,
+      LoopTicker ticker,
       Function<ShardRuntime, ShardMessageHandler> assembly,
       Consumer<Throwable> failed,
       Runnable actorWanted) {
@@ -44,6 +45,7 @@ public final class ShardRunner implements ShardInbox {
         () -> {
           try {
             begin(assembly);
+            ticker.add(handler::onTickDue);
           } catch (RuntimeException | Error e) {
             failed.accept(e);
           }
@@ -60,21 +62,6 @@ public final class ShardRunner implements ShardInbox {
             () -> handler.resumeStalled(),
             this::schedule);
     handler = assembly.apply(ports);
-    awaitTick();
-  }
-
-  /**
-   * Schedules the next tick. All copies on an event loop tick at the same moments, so that the loop
-   * wakes up only once for them.
-   */
-  private void awaitTick() {
-    long inNs = TICK_EVERY_NS - Math.floorMod(System.nanoTime(), TICK_EVERY_NS);
-    loop.schedule(this::tick, inNs, TimeUnit.NANOSECONDS);
-  }
-
-  private void tick() {
-    tell(ShardMessage.Tick.INSTANCE);
-    awaitTick();
   }
 
   private Runnable schedule(long delayMs, ShardMessage message) {

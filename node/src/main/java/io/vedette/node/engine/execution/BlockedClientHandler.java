@@ -155,6 +155,11 @@ public final class BlockedClientHandler {
     retryLockedOut();
   }
 
+  /** Whether no blocked client depends on {@link #tick}. */
+  public boolean isIdle() {
+    return lockedOut.isEmpty() && !blocked.hasPolled() && !blocked.offers().hasOpen();
+  }
+
   /** Whether {@link #serve} has something to do. */
   public boolean hasWork() {
     return blocked.hasReady() && !serving;

@@ -22,6 +22,7 @@ public final class EventLoops {
   private final List<EventLoop> loops = new ArrayList<>();
   private final List<MuxPorts> muxPorts = new ArrayList<>();
   private final List<Dialer> dialers = new ArrayList<>();
+  private final List<LoopTicker> tickers = new ArrayList<>();
 
   /** Starts the given number of loops on the given processors, if possible with that transport. */
   public EventLoops(Transport preferred, int count, CpuList processors) {
@@ -32,6 +33,7 @@ public final class EventLoops {
       loops.add(group.next());
       muxPorts.add(new MuxPorts());
       dialers.add(new Dialer(transport, loops.get(i)));
+      tickers.add(new LoopTicker(loops.get(i)));
     }
   }
 
@@ -55,6 +57,10 @@ public final class EventLoops {
   /** Returns the dialer for outgoing connections on loop {@code index}. */
   public Dialer dialer(int index) {
     return dialers.get(index);
+  }
+
+  public LoopTicker ticker(int index) {
+    return tickers.get(index);
   }
 
   public List<EventLoop> all() {

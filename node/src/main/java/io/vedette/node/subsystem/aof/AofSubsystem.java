@@ -8,6 +8,7 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
@@ -147,6 +148,11 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   @Override
   public void tick() {
     aof.tick();
+  }
+
+  @Override
+  public long idleUntilMs() {
+    return aof.isIdle() ? TickPacer.IDLE : TickPacer.BUSY;
   }
 
   @Override

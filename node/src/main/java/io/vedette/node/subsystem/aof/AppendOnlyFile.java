@@ -138,6 +138,14 @@ public final class AppendOnlyFile implements Durability {
     }
   }
 
+  /** Whether the file is off or in normal use, and its disk is healthy and has no task. */
+  boolean isIdle() {
+    return !tasks.isBusy()
+        && (settings.enabled
+            ? life.isOn() && monitor.health() == DiskHealth.OK && !writer.holdsWrites()
+            : !writer.isOpen());
+  }
+
   private void monitorDisk(long nowNs) {
     boolean wasHung = isHung();
     monitor.tick(

@@ -7,6 +7,7 @@ import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.engine.reply.HeldReplies;
 import io.vedette.node.engine.reply.WriteConfirmation;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.replication.ReplicaQuorum;
@@ -265,8 +266,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   public void tick() {
     long nowMs = copy.clock().monotonicMs();
     // Cap the elapsed time: after a pause of this process, unread acknowledgments may be queued.
-    long passedMs = Math.min(nowMs - tickedAtMs, MAX_PER_TICK_MS);
-    tickedAtMs = nowMs;
+    long activeMs = copy.ticks().activeMs();
+    long passedMs = Math.min(activeMs - tickedAtMs, MAX_PER_TICK_MS);
+    tickedAtMs = activeMs;
     if (!isWanted && held.unconfirmed() == 0) {
       return;
     }
@@ -286,6 +288,16 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
         timeouts += held.refuseLate(each.policy, limitMs, late(each.policy));
       }
     }
+  }
+
+  @Override
+  public long idleUntilMs() {
+    for (ConfirmedOffset each : thresholds) {
+      if (isWanted && (each.isLacking(1) || fallbacks.isActive(each.policy))) {
+        return TickPacer.BUSY;
+      }
+    }
+    return held.unconfirmed() == 0 ? TickPacer.IDLE : TickPacer.BUSY;
   }
 
   /**

@@ -6,6 +6,7 @@ import io.vedette.control.message.InSyncReport;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.aof.AppendOnlyFile;
@@ -79,7 +80,7 @@ public final class ConditionReporter implements Subsystem {
     if (!isMaster) {
       inSync = null;
     } else if (inSync == null || before.epoch() != now.epoch()) {
-      inSync = new InSyncTracker(replication, confirm, copy.clock().monotonicMs());
+      inSync = new InSyncTracker(replication, confirm, copy.ticks().activeMs());
     }
     if (before != null && before.epoch() == now.epoch() && before.voters().equals(now.voters())) {
       return;
@@ -101,17 +102,25 @@ public final class ConditionReporter implements Subsystem {
       voterChange.tick();
     }
     long nowMs = copy.clock().monotonicMs();
+    long activeMs = copy.ticks().activeMs();
     if (inSync != null) {
-      inSync.tick(shard, nowMs);
+      inSync.tick(shard, activeMs);
     }
     ReplicaQuorum quorum = replication.quorum();
     boolean isMaster = !replication.isReplica() && replication.epoch() > 0;
     isolation.onReplicas(
         !isMaster || quorum.isMajority(replica -> isInContact(replica, nowMs)),
         isMaster ? quorum.heldOffset(ConfirmPolicy.IN_SYNC) : Long.MAX_VALUE,
-        nowMs);
+        activeMs);
     isolation.onWrites(
         copy.stats().changes(), replication.writtenOffset(), confirm.waitsForReplicas());
+  }
+
+  @Override
+  public long idleUntilMs() {
+    return voterChange == null && isolation.hasMajority() && (inSync == null || inSync.isIdle())
+        ? TickPacer.IDLE
+        : TickPacer.BUSY;
   }
 
   /**

@@ -21,6 +21,7 @@ import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.admission.SlotGuard;
 import io.vedette.node.engine.execution.ProxiedBlockedClients;
 import io.vedette.node.engine.runtime.ShardClock;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.subsystem.acl.AccessSubsystem;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
 import io.vedette.node.subsystem.replication.Replication;
@@ -114,6 +115,7 @@ public final class ControlSubsystem implements Subsystem {
     copy.settings().subscribe(ReplicationDirectives.REPLICA_PRIORITY, control::priority);
     copy.settings().subscribe(ReplicationDirectives.REPLICA_ANNOUNCED, control::announced);
     copy.messages().register(CopyControlMessage.class, this::onMessage);
+    copy.ticks().onSkip(() -> responder.republish(clock.leaseMs()));
     join(membership, access, shared);
   }
 
@@ -176,6 +178,17 @@ public final class ControlSubsystem implements Subsystem {
   public void tick() {
     publish(control.report(0, clock.leaseMs()), Optional.empty());
     releaseWrites();
+  }
+
+  /** A master's report changes when its lease expires. */
+  @Override
+  public long idleUntilMs() {
+    if (writesHeld || isHalfWay()) {
+      return TickPacer.BUSY;
+    }
+    return control.role() == CopyRole.MASTER
+        ? clock.monotonicMs() + control.leaseRemainingMs(clock.leaseMs())
+        : TickPacer.IDLE;
   }
 
   @Override

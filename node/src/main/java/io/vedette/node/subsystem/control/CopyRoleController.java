@@ -377,6 +377,10 @@ public final class CopyRoleController {
     return role == CopyRole.MASTER && !retired && renewedLease(nowMs).isHeld(nowMs);
   }
 
+  long leaseRemainingMs(long nowMs) {
+    return lease.remainingMs(nowMs);
+  }
+
   /**
    * Returns the lease, first renewing it from the latest heartbeats if it no longer admits writes.
    * Renewing only then keeps this call cheap.

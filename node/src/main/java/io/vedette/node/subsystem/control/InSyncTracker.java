@@ -63,6 +63,16 @@ final class InSyncTracker {
     }
   }
 
+  /** Whether no replica is awaited or on probation. */
+  boolean isIdle() {
+    for (ReplicaLagDetector detector : detectors.values()) {
+      if (!detector.isCaughtUp()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /**
    * Returns a replica's acknowledged offset. A non-voter that cannot fsync yet counts as
    * disconnected, because commits would wait for it if it became a voter.

@@ -58,6 +58,10 @@ final class IsolationDetector {
     return silentMs >= ISOLATED_MS && unreplicatedOffset == 0;
   }
 
+  boolean hasMajority() {
+    return silentMs == 0;
+  }
+
   /** See {@link CopyCondition#soloOffset}. */
   long soloOffset() {
     return soloOffset;

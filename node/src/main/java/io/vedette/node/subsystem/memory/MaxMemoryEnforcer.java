@@ -184,6 +184,10 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return full || share.isExhausted();
   }
 
+  boolean isWithinLimit() {
+    return !isFull() && overSinceMs == 0;
+  }
+
   /** Does periodic work. Call it about ten times a second. */
   public void tick() {
     if (++ticksUnmeasured * CLIENTS_PER_TICK >= clients.count() || settings.maxClientBytes > 0) {

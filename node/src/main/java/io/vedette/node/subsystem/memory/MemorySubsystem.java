@@ -6,6 +6,7 @@ import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.reply.Durability;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.machine.ProcessMemoryLimit;
 import io.vedette.node.machine.SoftHeapLimit;
 import io.vedette.node.stats.InfoSection;
@@ -156,6 +157,11 @@ public final class MemorySubsystem implements Subsystem {
     if (!scriptPaused.getAsBoolean()) {
       limit.tick();
     }
+  }
+
+  @Override
+  public long idleUntilMs() {
+    return limit.isWithinLimit() ? TickPacer.IDLE : TickPacer.BUSY;
   }
 
   @Override

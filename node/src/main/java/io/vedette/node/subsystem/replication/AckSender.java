@@ -47,6 +47,10 @@ final class AckSender {
     }
   }
 
+  long nextAckMs() {
+    return nextAckMs;
+  }
+
   /** Answers the requests in the batch that was just applied. Returns whether the master waits. */
   boolean answerRequests(StreamApplier applier, long nowMs) {
     if (applier.takeAckEachRequested()) {

@@ -67,6 +67,10 @@ final class AckWaiters {
     return waiters.isEmpty();
   }
 
+  boolean hasOpenRequest() {
+    return askedAtOffset != NO_REQUEST;
+  }
+
   /** Returns whether to request acknowledgments now, and if so records the request's offset. */
   boolean takeAckRequest(long atOffset) {
     if (!mustAsk || waiters.isEmpty() || oneRequestAtATime && askedAtOffset != NO_REQUEST) {

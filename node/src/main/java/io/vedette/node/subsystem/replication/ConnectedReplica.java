@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.log.LogReader;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.store.client.OutputBufferLimit;
@@ -10,6 +11,9 @@ import io.vedette.store.command.ClientSocket;
 final class ConnectedReplica {
   /** The payload in flight to the link at which the shard stops producing more. */
   static final long MAX_UNSENT_BYTES = 256 * 1024;
+
+  /** Replicas acknowledge once a second, even without writes. */
+  private static final long ACK_OVERDUE_MS = 1_500;
 
   private static final long NEVER = Long.MIN_VALUE;
 
@@ -110,6 +114,25 @@ final class ConnectedReplica {
       positionSeenMs = nowMs;
     }
     return nowMs - positionSeenMs;
+  }
+
+  /**
+   * Returns until when a peer that has the whole stream needs no tick. Ticks resume as soon as an
+   * acknowledgment is overdue, so that every timeout for a silent replica is on time.
+   */
+  long idleUntilMs(long writtenOffset, long maxSilenceMs) {
+    if (progress.state() != ReplicaProgress.State.ONLINE
+        || catchUp != null
+        || spill != null
+        || progress.reader().lagBytes() > 0) {
+      return TickPacer.BUSY;
+    }
+    if (progress.isBackup()) {
+      return TickPacer.IDLE;
+    }
+    return progress.appliedOffset() < writtenOffset
+        ? TickPacer.BUSY
+        : progress.lastAckMs() + Math.min(maxSilenceMs, ACK_OVERDUE_MS);
   }
 
   /** Whether the link takes more payload. */

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
@@ -310,6 +311,16 @@ public final class ConnectedReplicas {
       lastKeepAliveMs = nowMs;
     }
     throttle.update(needsThrottle, nowMs);
+  }
+
+  /** Returns until when no replica needs a tick. */
+  long idleUntilMs() {
+    long untilMs = throttle.isHolding() ? TickPacer.BUSY : TickPacer.IDLE;
+    long maxSilenceMs = Math.min(settings.minReplicasMaxLagMs, settings.timeoutMs);
+    for (ConnectedReplica member : members.values()) {
+      untilMs = Math.min(untilMs, member.idleUntilMs(log.writtenOffset(), maxSilenceMs));
+    }
+    return untilMs;
   }
 
   /**

@@ -325,6 +325,10 @@ public final class ReplicaProgress {
     return acknowledged;
   }
 
+  long lastAckMs() {
+    return lastAckMs;
+  }
+
   /** Returns the peer's last persistence report; empty for Redis and for older releases. */
   Optional<PersistenceReport> persistence() {
     return Optional.ofNullable(persistence);

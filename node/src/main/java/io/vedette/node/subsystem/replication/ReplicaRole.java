@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.SnapshotMemory;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.psync.MasterEpoch;
@@ -202,6 +203,11 @@ final class ReplicaRole {
     } else if (master.isUp()) {
       acks.tick(nowMs);
     }
+  }
+
+  /** Returns when the next acknowledgment is due, if the link needs nothing else. */
+  long idleUntilMs() {
+    return master.isUp() && !isPaused ? acks.nextAckMs() : TickPacer.BUSY;
   }
 
   private boolean isRetryDue(long nowMs) {

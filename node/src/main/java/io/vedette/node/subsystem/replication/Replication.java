@@ -30,8 +30,8 @@ import java.util.random.RandomGenerator;
  * </pre>
  *
  * <p>Call {@link #on} for each {@link ReplicationMessage}, {@link #append} for every write, {@link
- * #afterBatch} after each message of any kind, and {@link #tick} at least every 100 ms. Times are
- * monotonic milliseconds. Confined to the shard's thread.
+ * #afterBatch} after each message of any kind, and {@link #tick} every 100 ms unless idle. Times
+ * are monotonic milliseconds. Confined to the shard's thread.
  */
 public final class Replication implements WriteStream {
   private static final byte[] PING = CommandText.of("PING");
@@ -48,7 +48,7 @@ public final class Replication implements WriteStream {
   private final DataReplacement replacement;
   private final ReleasedData released;
   private final ReplicaRole replicaRole;
-  private final WaitTracker waits = WaitTracker.untilAcknowledged(this);
+  final WaitTracker waits = WaitTracker.untilAcknowledged(this);
   private final ReplicaRequests requests = new ReplicaRequests(this);
   private final ManualFailover failover = new ManualFailover(this);
   private final WaitAofTracker waitAofTracker = new WaitAofTracker(this);

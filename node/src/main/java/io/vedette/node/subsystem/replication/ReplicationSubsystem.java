@@ -9,6 +9,7 @@ import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.dispatch.ScriptScheduler;
 import io.vedette.node.engine.execution.CommandObserver;
 import io.vedette.node.engine.execution.ReplicationStreamExecutor;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
@@ -178,6 +179,22 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
   @Override
   public void tick() {
     replication.tick(copy.clock().monotonicMs());
+  }
+
+  @Override
+  public long idleUntilMs() {
+    long tickedMs = replication.tickedAtMs();
+    if (replication.isReloadPending()
+        || !replication.waits.isIdle(tickedMs)
+        || !replication.waitAofTracker().waits().isIdle(tickedMs)) {
+      return TickPacer.BUSY;
+    }
+    // A master's ping may be late by a tenth of its period.
+    long ownMs =
+        replication.isReplica()
+            ? replication.replicaRole().idleUntilMs()
+            : tickedMs + own.pingPeriodMs / 10;
+    return Math.min(ownMs, replication.replicas().idleUntilMs());
   }
 
   @Override

@@ -119,6 +119,11 @@ final class WaitTracker {
     expire(nowMs);
   }
 
+  /** Whether no client waits, and the next request would not count as part of a steady series. */
+  boolean isIdle(long nowMs) {
+    return waiters.isEmpty() && !waiters.hasOpenRequest() && nowMs - askedMs >= STEADY_MS;
+  }
+
   /** Answers the clients whose deadline has passed, and starts the timer for the next deadline. */
   void expire(long nowMs) {
     waiters.resolve(nowMs);

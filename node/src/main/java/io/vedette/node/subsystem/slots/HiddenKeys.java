@@ -193,6 +193,16 @@ final class HiddenKeys {
     }
   }
 
+  /** Whether there are no keys to count, hide or delete. */
+  boolean isIdle() {
+    return rest == null
+        && deletion == null
+        && !mayHaveStaleKeys
+        && !mayHaveMisplacedKeys
+        && moving.hidden().isEmpty()
+        && moving.leaving().isEmpty();
+  }
+
   private void onForeignKeysCounted(long keys) {
     String shard = moving.shard().orElseThrow().name();
     if (keys > 0 && mayHaveMisplacedKeys) {

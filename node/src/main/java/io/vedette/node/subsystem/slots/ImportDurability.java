@@ -98,6 +98,10 @@ final class ImportDurability {
     }
   }
 
+  boolean isIdle() {
+    return pending == null && afterHandover == null;
+  }
+
   /** Requires a snapshot once the old owner keeps data on disk. */
   void onSource(SourcePersistence source) {
     if (beforeHandover != null && source == SourcePersistence.ON_DISK) {

@@ -16,12 +16,21 @@ import io.vedette.store.keyspace.SlotMemoryEstimator;
 final class SlotWeightSampler {
   private static final long PAUSE_MS = 10_000;
 
+  /** After this many scans of unchanged data, earlier results have decayed to less than 1%. */
+  private static final int SCANS_AFTER_CHANGE = 4;
+
   private final ShardCopyContext copy;
   private final CommandRecorder recorder;
   private final MaxMemoryEnforcer memory;
   private final SlotMemoryEstimator bytes;
   private final SlotLoad load;
   private long walksAtMs;
+  private boolean isScanning;
+  private int scansLeft;
+
+  // The data size and the change counter when the last scan began.
+  private long scannedBytes;
+  private long scannedChanges;
 
   SlotWeightSampler(ShardCopyContext copy, CommandRecorder recorder, MaxMemoryEnforcer memory) {
     this.copy = copy;
@@ -35,9 +44,25 @@ final class SlotWeightSampler {
     long nowMs = copy.clock().monotonicMs();
     load.tick(nowMs);
     recorder.sample(SlotLoad.interval(copy.stats().commandsPerSecond()), load);
-    if (nowMs >= walksAtMs && bytes.run(copy.clock()::monotonicNs, BackgroundScheduler.SLICE_NS)) {
+    if (!isScanning && nowMs >= walksAtMs) {
+      long nowBytes = copy.keyspace().memoryBytes();
+      long nowChanges = copy.stats().changes();
+      if (nowBytes != scannedBytes || nowChanges != scannedChanges) {
+        scansLeft = SCANS_AFTER_CHANGE;
+        scannedBytes = nowBytes;
+        scannedChanges = nowChanges;
+      }
+      isScanning = scansLeft > 0;
+    }
+    if (isScanning && bytes.run(copy.clock()::monotonicNs, BackgroundScheduler.SLICE_NS)) {
+      isScanning = false;
+      scansLeft--;
       walksAtMs = nowMs + PAUSE_MS;
     }
+  }
+
+  boolean isScanning() {
+    return isScanning;
   }
 
   /**

@@ -9,6 +9,7 @@ import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.admission.SlotGuard;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.control.ClusterDirectives;
@@ -196,6 +197,13 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     if (!migrationState.leaving().isEmpty()) {
       replication.persistence().announceIfChanged();
     }
+  }
+
+  @Override
+  public long idleUntilMs() {
+    return arriving == null && hidden.isIdle() && durability.isIdle() && !weightSampler.isScanning()
+        ? TickPacer.IDLE
+        : TickPacer.BUSY;
   }
 
   @Override

@@ -227,6 +227,10 @@ public final class RdbSaver implements SnapshotSaver {
             });
   }
 
+  boolean hasWaiting() {
+    return !waiting.isEmpty();
+  }
+
   /** Whether commands of clients wait for a save in the foreground. */
   public boolean holdsCommands() {
     return !waiting.isEmpty();

@@ -8,6 +8,7 @@ import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;
@@ -96,6 +97,11 @@ public final class SnapshotSubsystem implements Subsystem {
     if (!copy.state().isLoading()) {
       saver.tick();
     }
+  }
+
+  @Override
+  public long idleUntilMs() {
+    return !snapshots.isOpen() && !saver.hasWaiting() ? TickPacer.IDLE : TickPacer.BUSY;
   }
 
   @Override

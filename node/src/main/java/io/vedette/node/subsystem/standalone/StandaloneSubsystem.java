@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.standalone;
 import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.topology.Endpoint;
@@ -46,6 +47,12 @@ public final class StandaloneSubsystem implements Subsystem {
             master -> replication.follow(master, 0, copy.clock().monotonicMs()),
             replication::resumeAsMaster);
     hasRole = true;
+  }
+
+  /** A server has only one copy, so skipping its ticks would save next to nothing. */
+  @Override
+  public long idleUntilMs() {
+    return TickPacer.BUSY;
   }
 
   @Override

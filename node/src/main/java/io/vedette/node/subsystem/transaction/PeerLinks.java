@@ -133,6 +133,12 @@ final class PeerLinks {
     }
   }
 
+  /** Whether no connection is open and no message waits. */
+  boolean isIdle() {
+    return links.values().stream()
+        .allMatch(link -> link.connection == null && link.queued.size() == 0);
+  }
+
   /** Whether so much waits to be sent to a shard that large messages should be held back. */
   boolean isBacklogged(String shard) {
     Link link = links.get(shard);

@@ -8,6 +8,7 @@ import io.vedette.node.engine.dispatch.InternalCommands;
 import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.engine.reply.WriteConfirmation;
 import io.vedette.node.engine.runtime.SubsystemMessage;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.cut.CutHolds;
@@ -231,6 +232,11 @@ public final class TransactionSubsystem implements Subsystem {
       isTickPosted = true;
       context.post(this::onTick);
     }
+  }
+
+  @Override
+  public long idleUntilMs() {
+    return !isDraining && isAtRest() && context.peers.isIdle() ? TickPacer.IDLE : TickPacer.BUSY;
   }
 
   private boolean isAtRest() {

@@ -10,9 +10,9 @@ import java.util.Optional;
 
 /**
  * Answers a sentinel's checks of one shard copy without the copy's thread. The copy publishes its
- * report at every tick, and the answer is that report with the current time. This serves two cases:
- * routine {@link Heartbeat}s, which should not wake the copy, and single checks that wait behind a
- * long command.
+ * report at every tick, or confirms it while idle, and the answer is that report with the current
+ * time. This serves two cases: routine {@link Heartbeat}s, which should not wake the copy, and
+ * single checks that wait behind a long command.
  *
  * <p>Lease safety is not affected. A grant counts from the echoed timestamp, which is taken before
  * the sentinel receives the report, no matter which thread takes it or how late the copy collects
@@ -48,6 +48,11 @@ public final class HeartbeatResponder {
       published = current.withRevision(previous + 1);
     }
     return published.revision();
+  }
+
+  /** Records that the copy's thread runs and that its last report is still current. */
+  public synchronized void republish(long nowMs) {
+    publishedMs = nowMs;
   }
 
   /**

@@ -120,6 +120,11 @@ public final class Lease {
     return nowMs + admissionMarginMs < untilMs;
   }
 
+  /** Returns the milliseconds until the lease expires; 0 if it is not held. */
+  public long remainingMs(long nowMs) {
+    return isHeld(nowMs) ? untilMs - nowMs : 0;
+  }
+
   /** Returns the milliseconds since the lease expired; 0 if it is held or was never acquired. */
   public long expiredForMs(long nowMs) {
     return untilMs == NEVER || nowMs < untilMs ? 0 : nowMs - untilMs;

@@ -13,6 +13,10 @@ public final class ShardMessageHandlerAccess {
     duties.on(message);
   }
 
+  public static void onTickDue(ShardMessageHandler duties) {
+    duties.onTickDue();
+  }
+
   public static void resumeStalled(ShardMessageHandler duties) {
     duties.resumeStalled();
   }

@@ -69,6 +69,7 @@ final class SimCopy implements ShardClock, CopyHost {
   private final ShardMessageHandler duties;
   private final Deque<Runnable> diskTasks = new ArrayDeque<>();
   private boolean isPortOpen;
+  private long ticks;
 
   SimCopy(SimNode node, Endpoint port, Path directory, CopyMembership membership) {
     this.node = node;
@@ -109,7 +110,7 @@ final class SimCopy implements ShardClock, CopyHost {
     this.parts = new CopyAssembly(copy, environment, adapters);
     parts.control().slots(new CachedWeight(parts.slots()));
     this.duties = parts.start();
-    node.every(TICK_MS, () -> tell(ShardMessage.Tick.INSTANCE));
+    node.every(TICK_MS, () -> ShardMessageHandlerAccess.onTickDue(duties));
   }
 
   private ShardRuntime ports() {
@@ -202,7 +203,13 @@ final class SimCopy implements ShardClock, CopyHost {
 
   // ---- the mailbox
 
+  /** Returns how many ticks the copy has not skipped. */
+  long ticks() {
+    return ticks;
+  }
+
   void tell(ShardMessage message) {
+    ticks += message == ShardMessage.Tick.INSTANCE ? 1 : 0;
     node.execute(() -> ShardMessageHandlerAccess.handle(duties, message));
   }
 

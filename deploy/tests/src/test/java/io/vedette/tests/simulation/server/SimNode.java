@@ -98,6 +98,10 @@ public final class SimNode extends SimStatefulProcess {
     heapBytes = bytes;
   }
 
+  long ticks(String shard) {
+    return copies.get(shard).ticks();
+  }
+
   Replication replication(String shard) {
     return copies.get(shard).parts().replication();
   }
