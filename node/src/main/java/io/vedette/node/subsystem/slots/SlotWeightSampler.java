@@ -61,8 +61,9 @@ final class SlotWeightSampler {
     }
   }
 
-  boolean isScanning() {
-    return isScanning;
+  /** Only the first scan after a change is urgent; the later ones refine its result. */
+  boolean isIdle() {
+    return !isScanning || scansLeft < SCANS_AFTER_CHANGE;
   }
 
   /**

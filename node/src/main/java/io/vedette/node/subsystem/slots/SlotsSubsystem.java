@@ -201,7 +201,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   @Override
   public long idleUntilMs() {
-    return arriving == null && hidden.isIdle() && durability.isIdle() && !weightSampler.isScanning()
+    return arriving == null && hidden.isIdle() && durability.isIdle() && weightSampler.isIdle()
         ? TickPacer.IDLE
         : TickPacer.BUSY;
   }

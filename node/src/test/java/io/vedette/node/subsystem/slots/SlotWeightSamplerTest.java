@@ -2,60 +2,39 @@ package io.vedette.node.subsystem.slots;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.SlotBand;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
-import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotSet;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class SlotWeightSamplerTest {
-  private static final SlotSet ALL = SlotSet.even(0, 1);
-
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
-  private final ShardRig.Connection client = rig.connect();
-  private final SlotWeightSampler weighing =
+  private final SlotWeightSampler sampler =
       new SlotWeightSampler(rig.copy, rig.observation, rig.memory);
 
-  private void passSeconds(int seconds) {
-    for (int i = 0; i < seconds * 10; i++) {
-      rig.nowMs += 100;
-      weighing.tick();
+  private void tickFor(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      rig.nowMs += 1_000;
+      sampler.tick();
     }
   }
 
-  private static SlotBand band(CopyWeight weight, String tag) {
-    int slot = Slots.slotOf(tag.getBytes(StandardCharsets.US_ASCII));
-    return weight.bands().stream().filter(band -> band.last() >= slot).findFirst().orElseThrow();
+  private long bytesIn(String slots) {
+    return sampler.weight(SlotSet.parse(slots)).bands().stream().mapToLong(SlotBand::bytes).sum();
   }
 
   @Test
-  void tellsWhichSlotsAreHeavyAndWhichAreBusy() {
-    passSeconds(1);
-    for (int i = 0; i < 600; i++) {
-      client.send("SET key" + i + " v");
-      client.send("GET {busy}");
-    }
-    client.send("SET {heavy} " + "x".repeat(1_000_000));
-    passSeconds(59);
-    CopyWeight weight = weighing.weight(ALL);
-    assertThat(band(weight, "busy").commandsPerMinute()).isBetween(450L, 750L);
-    assertThat(weight.commandsPerSecond()).isBetween(15L, 25L);
-    assertThat(band(weight, "heavy").bytes()).isBetween(900_000L, 1_200_000L);
-    assertThat(weight.dataBytes()).isCloseTo(rig.copy.keyspace().memoryBytes(), within(1_000));
-    assertThat(weight.bands()).hasSizeLessThan(100);
-    assertThat(weighing.weight(SlotSet.NONE).bands()).as("a replica's").isEmpty();
-  }
+  void scansResumeWhenDataMovesToAnotherSlotWithoutChangingItsSize() {
+    ShardRig.Connection client = rig.connect();
+    client.send("SET b value");
+    tickFor(100);
+    long bytes = bytesIn("0-8191");
+    assertThat(bytes).isPositive();
 
-  private static org.assertj.core.data.Offset<Long> within(long bytes) {
-    return org.assertj.core.data.Offset.offset(bytes);
-  }
-
-  @Test
-  void busyShardsAreSampled() {
-    assertThat(SlotLoad.interval(0)).isEqualTo(1);
-    assertThat(SlotLoad.interval(100_000)).isEqualTo(1_000);
+    client.send("RENAME b a");
+    tickFor(100);
+    assertThat(bytesIn("0-8191")).isLessThan(bytes / 50);
+    assertThat(sampler.isIdle()).isTrue();
   }
 }

@@ -70,6 +70,14 @@ class HeartbeatResponderTest {
   }
 
   @Test
+  void anIdleCopyThatConfirmsItsReportIsNeitherBusyNorHung() {
+    long revision = responder.publish(report(1, 0));
+    responder.republish(20_000);
+    assertThat(responder.onCheck(check(2), 20_100)).isEmpty();
+    assertThat(heartbeat(3, revision, 20_100).orElseThrow().unchanged()).hasSize(1);
+  }
+
+  @Test
   void aReportIsRepeatedUntilTheSentinelHasItsRevision() {
     long first = responder.publish(report(0, 0));
     assertThat(responder.publish(report(9, 100))).as("only the clock has changed").isEqualTo(first);
