@@ -107,6 +107,11 @@ public final class CopyRoleController {
     return knownShard;
   }
 
+  /** Returns how many replicas the newest known topology assigns to the shard. */
+  public int replicaCount() {
+    return knownShard.map(shard -> shard.copies().size() - 1).orElse(0);
+  }
+
   /** Returns how many sentinels form a majority. */
   public int sentinelMajority() {
     return lease.majority();
@@ -370,6 +375,10 @@ public final class CopyRoleController {
   /** Whether this copy is a master with a valid lease, so that it may acknowledge writes. */
   public boolean mayAcknowledge(long nowMs) {
     return role == CopyRole.MASTER && !retired && renewedLease(nowMs).isHeld(nowMs);
+  }
+
+  long leaseRemainingMs(long nowMs) {
+    return lease.remainingMs(nowMs);
   }
 
   /**

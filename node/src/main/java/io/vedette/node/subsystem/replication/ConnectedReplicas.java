@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
@@ -312,6 +313,16 @@ public final class ConnectedReplicas {
     throttle.update(needsThrottle, nowMs);
   }
 
+  /** Returns until when no replica needs a tick. */
+  long idleUntilMs() {
+    long untilMs = throttle.isHolding() ? TickPacer.BUSY : TickPacer.IDLE;
+    long maxSilenceMs = Math.min(settings.minReplicasMaxLagMs, settings.timeoutMs);
+    for (ConnectedReplica member : members.values()) {
+      untilMs = Math.min(untilMs, member.idleUntilMs(log.writtenOffset(), maxSilenceMs));
+    }
+    return untilMs;
+  }
+
   /**
    * Whether a backup client is too slow to keep. A slow backup keeps old values or the log in
    * memory, and blocks other snapshots.
@@ -425,6 +436,17 @@ public final class ConnectedReplicas {
       }
     }
     return count;
+  }
+
+  /** Whether a peer other than the shard's copies follows the stream, such as the archiver. */
+  boolean hasExternalFollower() {
+    for (ConnectedReplica member : members.values()) {
+      ReplicaProgress progress = member.progress;
+      if (progress.reader() != null && !progress.isShardCopy() && !progress.wantsSnapshotOnly()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether any replica has asked for data. */

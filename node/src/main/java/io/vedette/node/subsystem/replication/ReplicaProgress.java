@@ -252,6 +252,11 @@ public final class ReplicaProgress {
     return slots.isEmpty() && !isBackup();
   }
 
+  /** Whether this is a copy of the same shard, as opposed to an external replica or a tool. */
+  boolean isShardCopy() {
+    return isReplica() && !node.isEmpty();
+  }
+
   /** Whether the peer is a replica that follows the stream, so that its acknowledgments count. */
   boolean isReplicaOnline() {
     return state == State.ONLINE && isReplica();
@@ -318,6 +323,10 @@ public final class ReplicaProgress {
   /** Whether it has sent an acknowledgement on this connection. */
   public boolean hasAcknowledged() {
     return acknowledged;
+  }
+
+  long lastAckMs() {
+    return lastAckMs;
   }
 
   /** Returns the peer's last persistence report; empty for Redis and for older releases. */
