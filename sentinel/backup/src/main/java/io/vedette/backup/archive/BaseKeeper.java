@@ -62,11 +62,20 @@ final class BaseKeeper {
     BackupWriter writer = BackupWriter.inBackground(state.files.directory(path));
     List<BackupWriter.Source> source =
         List.of(new BackupWriter.Source(shard, BackupFile.NONE, master));
-    BackupFile file = writer.writeEach(source, state.access).files().getFirst();
-    if (!file.replicationId().equals(stream.history())) {
-      // The stream after a replica's snapshot does not begin with SELECT.
-      state.files.deleteBase(path);
-      throw new IOException(master + " is no longer the master of " + shard);
+    BackupFile file;
+    try {
+      file = writer.writeEach(source, state.access).files().getFirst();
+      if (!file.replicationId().equals(stream.history())) {
+        // The stream after a replica's snapshot does not begin with SELECT.
+        throw new IOException(master + " is no longer the master of " + shard);
+      }
+    } catch (IOException | BackupException e) {
+      try {
+        state.files.deleteBase(path);
+      } catch (IOException cleanup) {
+        e.addSuppressed(cleanup);
+      }
+      throw e;
     }
     state.health.log("Archived a base snapshot of " + shard + " (" + file.bytes() + " bytes)");
     state.reloadBases();
