@@ -4,7 +4,9 @@ import io.vedette.cluster.local.ClusterOptions.Setting;
 import java.util.List;
 import java.util.Map;
 
-/** The durability settings with which {@code up} and {@code init} create a cluster. */
+/**
+ * The replication and persistence settings with which {@code up} and {@code init} create a cluster.
+ */
 public enum DurabilityPreset {
   /** No failover loses an acknowledged write. */
   SAFE("in-sync", "yes"),
@@ -21,7 +23,9 @@ public enum DurabilityPreset {
   DurabilityPreset(String confirmWrites, String appendOnly) {
     settings =
         List.of(
-            new Setting("confirm-writes", confirmWrites), new Setting("appendonly", appendOnly));
+            new Setting("confirm-writes", confirmWrites),
+            new Setting("appendonly", appendOnly),
+            new Setting("repl-backlog-shared", "yes"));
   }
 
   public List<Setting> settings() {

@@ -34,6 +34,8 @@ public final class ReplicationDirectives {
   public static final Directive<Long> REPL_BACKLOG_SIZE =
       Directive.memory(
           "repl-backlog-size", ReplicationLog.DEFAULT_BACKLOG_BYTES, 1, Long.MAX_VALUE);
+  public static final Directive<Boolean> REPL_BACKLOG_SHARED =
+      Directive.yesNo("repl-backlog-shared", false);
 
   /** Applies to all snapshots, including those sent to replicas. */
   public static final Directive<Boolean> RDBCOMPRESSION = Directive.yesNo("rdbcompression", true);
@@ -58,6 +60,7 @@ public final class ReplicationDirectives {
         REPL_TIMEOUT,
         REPL_PING_PERIOD,
         REPL_BACKLOG_SIZE,
+        REPL_BACKLOG_SHARED,
         RDBCOMPRESSION,
         BIND_SOURCE_ADDR);
   }

@@ -100,7 +100,8 @@ public final class SharedBacklog implements Subsystem {
 
   /** Returns the offset from which the budget must not drop any bytes. */
   private long neededOffset() {
-    if (copy.settings().config().isGiven(ReplicationDirectives.REPL_BACKLOG_SIZE)
+    if (!copy.settings().config().get(ReplicationDirectives.REPL_BACKLOG_SHARED)
+        || copy.settings().config().isGiven(ReplicationDirectives.REPL_BACKLOG_SIZE)
         || log.offset() <= externalUntilOffset) {
       return KEEP_ALL;
     }

@@ -58,6 +58,14 @@ class SharedBacklogSimTest {
   }
 
   @Test
+  void aConfigurationOfAnEarlierReleaseKeepsABacklogForEachCopy() {
+    start("repl-backlog-shared", "no");
+    write(COLD, 4);
+    displaceColdShard();
+    assertThat(cluster.nodes()).allMatch(node -> backlogBytes(node, COLD) >= 4 * MIB);
+  }
+
+  @Test
   void aMasterKeepsWhatAMissingReplicaNeeds() {
     start();
     SimNode master = master(COLD);
@@ -113,7 +121,8 @@ class SharedBacklogSimTest {
   }
 
   private void start(String... more) {
-    List<String> directives = new ArrayList<>(List.of(more));
+    List<String> directives = new ArrayList<>(List.of("repl-backlog-shared", "yes"));
+    directives.addAll(List.of(more));
     directives.addAll(List.of("confirm-writes", "no", "appendonly", "no", "save", ""));
     directives.addAll(List.of("protected-mode", "no", "lost-writes-max-bytes", "0"));
     cluster = new SimCluster(network, new SimClusterLayout(3, 2, directives, 3_000));
