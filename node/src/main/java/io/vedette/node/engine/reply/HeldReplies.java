@@ -9,6 +9,7 @@ import io.vedette.store.command.OrderedSocket;
 import io.vedette.store.command.Session;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -111,6 +112,19 @@ public final class HeldReplies {
     return confirmation.pushPolicy() != ConfirmPolicy.NO;
   }
 
+  /** Whether subscribers' messages await confirmation, and none of them for this long. */
+  public boolean holdsMessagesYoungerThan(long maxMs) {
+    OptionalLong oldestMs =
+        Stream.of(queues)
+            .flatMapToLong(queue -> queue.heldSinceMs(HeldReplies::isMessage).stream())
+            .min();
+    return oldestMs.isPresent() && nowMs - oldestMs.getAsLong() < maxMs;
+  }
+
+  private static boolean isMessage(Held held) {
+    return held.isPush && held.client.session().kind() == ClientKind.PUBSUB;
+  }
+
   // ---- hold
 
   /** Holds the buffered replies until the log is safe up to the offset. */
@@ -203,7 +217,9 @@ public final class HeldReplies {
     while (queue.hasSafe(durableOffset)) {
       Held next = queue.poll();
       // Reply even if the client has half-closed its connection, because it may still read.
-      if (may) {
+      // A push message acknowledges nothing, so it needs no lease. A master has none for a moment
+      // whenever it is reappointed.
+      if (may || next.isPush) {
         next.client.session().replies().release(next.reply);
       } else {
         next.client.session().socket().abort();

@@ -7,7 +7,9 @@ import io.vedette.store.command.Session;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Queues the replies that wait for one confirmation policy, in write order. With {@link
@@ -124,6 +126,14 @@ final class HeldReplyQueue {
   /** Removes the oldest entry. */
   Held poll() {
     return overdue.isEmpty() ? pollLate() : overdue.poll();
+  }
+
+  /** Returns the time at which the first of the selected entries was held. */
+  OptionalLong heldSinceMs(Predicate<Held> which) {
+    return Stream.concat(overdue.stream(), waiting.stream())
+        .filter(which)
+        .mapToLong(held -> held.sinceMs)
+        .findFirst();
   }
 
   boolean hasOverdue() {

@@ -6,6 +6,7 @@ import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
@@ -46,6 +47,9 @@ public final class ControlSubsystem implements Subsystem {
    * least one health check interval.
    */
   private static final int NEWS_MS = 2_000;
+
+  /** How long an unconfirmed Pub/Sub message can delay handovers and slot migrations. */
+  private static final int MAX_MESSAGE_WAIT_MS = 10_000;
 
   private final ShardCopyContext copy;
   private final ReplicationSubsystem replicationSubsystem;
@@ -266,7 +270,7 @@ public final class ControlSubsystem implements Subsystem {
         if (!fence.handover() || slots.mayHandOver(fence.mayMoveSlots())) {
           FenceAck ack = control.onFence(fence);
           // A copy that has released its data reloads its files first, and answers a later fence.
-          if (!replication.isReloadPending()) {
+          if (!replication.isReloadPending() && !awaitsMessages(fence)) {
             outbox.send(fence.from(), ack);
           }
           fenceListener.run();
@@ -301,6 +305,17 @@ public final class ControlSubsystem implements Subsystem {
         writesHeld = control.awaitsFirstLease(clock);
       }
     }
+  }
+
+  /**
+   * Whether a planned switch must wait until this master has sent its held Pub/Sub messages. A
+   * demotion would discard them, and the new owner of a channel's slot would overtake them. A
+   * master with a failed disk does not wait, because its messages may never be confirmed.
+   */
+  private boolean awaitsMessages(Fence fence) {
+    return fence.handover()
+        && copy.held().holdsMessagesYoungerThan(MAX_MESSAGE_WAIT_MS)
+        && conditions.condition().disk() != DiskHealth.FAILED;
   }
 
   private boolean isHalfWay() {

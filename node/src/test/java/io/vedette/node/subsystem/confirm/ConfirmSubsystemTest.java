@@ -216,6 +216,19 @@ class ConfirmSubsystemTest {
   }
 
   @Test
+  void aConfirmedMessageIsDeliveredAfterTheLeaseHasExpired() throws Exception {
+    confirm("replica");
+    other.send("SUBSCRIBE news");
+    client.send("PUBLISH news kept");
+    rig.state.mayAcknowledge = false;
+    first.has(rig.log.offset());
+
+    assertThat(other.take()).isEqualTo("*3 $7 message $4 news $4 kept");
+    assertThat(other.isClosed()).isFalse();
+    assertThat(client.isClosed()).as("a reply still needs the lease").isTrue();
+  }
+
+  @Test
   void aSubscriberIsDisconnectedIfItsMessageMayBeLost() throws Exception {
     confirm("replica");
     other.send("SUBSCRIBE news");

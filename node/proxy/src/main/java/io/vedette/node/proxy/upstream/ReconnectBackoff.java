@@ -9,9 +9,6 @@ public final class ReconnectBackoff {
   static final long LAST_RETRY_MS = 80;
   static final long REFUSED_RETRY_MS = 20;
 
-  /** How long to retry refused handshakes, since the copy may be about to become master. */
-  static final long WAIT_TIMEOUT_MS = 1000;
-
   private static final int WAITED_DIVISOR = 8;
   private static final long NEVER = Long.MIN_VALUE;
 
@@ -63,13 +60,13 @@ public final class ReconnectBackoff {
    * Records another refused handshake. A new master accepts it as soon as it has its lease, so the
    * delay stays a fraction of the time waited so far.
    *
-   * @return false if the refusals have lasted too long
+   * @return how long the refusals have lasted, in milliseconds
    */
-  boolean stillRefused(long nowMs) {
+  long stillRefused(long nowMs) {
     refusedSinceMs = refusedSinceMs == NEVER ? nowMs : refusedSinceMs;
     long waitedMs = nowMs - refusedSinceMs;
     notBeforeMs = nowMs + Math.clamp(waitedMs / WAITED_DIVISOR, minDelayMs, maxDelayMs);
-    return waitedMs < WAIT_TIMEOUT_MS;
+    return waitedMs;
   }
 
   /** Resets the delay. */

@@ -96,9 +96,14 @@ public abstract class ShardConnection implements SocketOwner {
     }
   }
 
+  /** Returns how long a handshake may remain unanswered or refused before the socket is closed. */
+  protected long handshakeTimeoutMs() {
+    return CONNECT_TIMEOUT_MS;
+  }
+
   /** Closes a socket whose handshake is overdue. */
   protected final void checkHandshakeTimeout() {
-    if (state.isHandshaking() && msInState() > CONNECT_TIMEOUT_MS) {
+    if (state.isHandshaking() && msInState() > handshakeTimeoutMs()) {
       failHandshake();
     }
   }
@@ -156,7 +161,7 @@ public abstract class ShardConnection implements SocketOwner {
     if (which != socket || !state.isHandshaking()) {
       return;
     }
-    if (backoff.stillRefused(core.nowMs())) {
+    if (backoff.stillRefused(core.nowMs()) < handshakeTimeoutMs()) {
       requireNewHandshake();
     } else {
       failHandshake();

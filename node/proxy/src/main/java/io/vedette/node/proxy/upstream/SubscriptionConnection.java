@@ -23,6 +23,7 @@ import java.util.Set;
  * from errors.
  */
 public final class SubscriptionConnection extends ShardConnection {
+  static final long REPEATED_HANDSHAKE_TIMEOUT_MS = 30_000;
 
   private record Key(ChannelKind kind, ChannelName name) {}
 
@@ -68,7 +69,7 @@ public final class SubscriptionConnection extends ShardConnection {
 
   SubscriptionConnection(UpstreamContext core, ShardState shard) {
     super(core, shard, new ReconnectBackoff());
-    this.handover = new SubscriptionHandover(core);
+    this.handover = new SubscriptionHandover(core, shard.name());
   }
 
   @Override
@@ -143,21 +144,17 @@ public final class SubscriptionConnection extends ShardConnection {
 
   /** Whether the shard has confirmed all subscriptions or is unreachable. */
   public boolean isSettled() {
-    return isReceivingReplies()
+    return state().isEstablished()
         ? confirmations.isComplete()
         : subscriptions.isEmpty()
             || state() == UpstreamState.DISCONNECTED && !backoff.isDue(core.nowMs());
-  }
-
-  private boolean isReceivingReplies() {
-    return state().isEstablished() && !state().isHandshaking();
   }
 
   /** Runs a task once the current subscriptions are confirmed or the shard is unreachable. */
   public void onceSettled(Runnable task) {
     if (isSettled()) {
       task.run();
-    } else if (isReceivingReplies()) {
+    } else if (state().isEstablished()) {
       confirmations.afterAll(task);
     } else {
       confirmations.afterNext(task);
@@ -232,6 +229,15 @@ public final class SubscriptionConnection extends ShardConnection {
   private boolean awaitsReplies() {
     return state().isEstablished()
         && pendingCountReplies + confirmations.missing() + unsubscribing.size() > refused + unsent;
+  }
+
+  /**
+   * An established socket keeps delivering messages during a repeated handshake, whose replies wait
+   * behind unconfirmed messages. Closing the socket would discard those messages.
+   */
+  @Override
+  protected long handshakeTimeoutMs() {
+    return state().isEstablished() ? REPEATED_HANDSHAKE_TIMEOUT_MS : CONNECT_TIMEOUT_MS;
   }
 
   /** Does periodic work; returns whether it needs another tick. */

@@ -3,6 +3,8 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Preserves the messages of a {@link SubscriptionConnection} across a change of master. The old
@@ -16,7 +18,12 @@ final class SubscriptionHandover {
       CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.REPLAY, "BEGIN");
   static final byte[] END = CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.REPLAY, "END");
 
+  private static final Logger LOG = LoggerFactory.getLogger("Proxy");
+  private static final long LOG_INTERVAL_MS = 1_000;
+
   private final UpstreamContext core;
+  private final String shardName;
+  private long nextLogMs = Long.MIN_VALUE;
 
   /** Whether the connected master reports handovers, which release 0.4 does not. */
   private boolean isSupported;
@@ -31,8 +38,9 @@ final class SubscriptionHandover {
 
   private long lastProgressMs;
 
-  SubscriptionHandover(UpstreamContext core) {
+  SubscriptionHandover(UpstreamContext core, String shardName) {
     this.core = core;
+    this.shardName = shardName;
   }
 
   int writeSetup(ReplyBuffer out) {
@@ -54,7 +62,7 @@ final class SubscriptionHandover {
   void onReplayed(boolean hasAllMessages) {
     needsReplay = false;
     if (!hasAllMessages) {
-      core.onMessagesMissed();
+      reportGap("the new master no longer has its first messages");
     }
   }
 
@@ -69,7 +77,7 @@ final class SubscriptionHandover {
     boolean hasGap = isComplete && !isConnected;
     isComplete = false;
     if (hasGap) {
-      core.onMessagesMissed();
+      reportGap("the connection was closed while the master was handing over");
     }
   }
 
@@ -77,7 +85,7 @@ final class SubscriptionHandover {
   void onSocketLost() {
     needsReplay = false;
     if (!isComplete) {
-      core.onMessagesMissed();
+      reportGap("the connection to the master was lost");
     }
   }
 
@@ -92,7 +100,7 @@ final class SubscriptionHandover {
     if (old == null) {
       isComplete = false;
       if (hasSkippedMaster) {
-        core.onMessagesMissed();
+        reportGap("a master was replaced before the proxy had subscribed on it");
       }
       return;
     }
@@ -132,8 +140,16 @@ final class SubscriptionHandover {
     old.close();
     core.flushSubscriptions();
     if (hasGap) {
-      core.onMessagesMissed();
+      reportGap("the previous master did not report its last message");
     }
+  }
+
+  private void reportGap(String reason) {
+    if (core.nowMs() >= nextLogMs) {
+      nextLogMs = core.nowMs() + LOG_INTERVAL_MS;
+      LOG.warn("Subscribers may have missed messages of {}: {}", shardName, reason);
+    }
+    core.onMessagesMissed();
   }
 
   /** Called when no subscriptions are left, so no messages can be missed. */

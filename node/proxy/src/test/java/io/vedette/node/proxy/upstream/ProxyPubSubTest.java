@@ -220,6 +220,25 @@ class ProxyPubSubTest {
   }
 
   @Test
+  void keepsTheSocketOfAReappointedMasterWhoseHandshakeIsSlow() {
+    subscribe(client, "a");
+    client.replies();
+    ProxyHarness.FakeLink link = proxy.messages(home("a"));
+    link.reply("-STALEPROXY An earlier command of this connection was refused.");
+    proxy.advance(100);
+    assertThat(link.isRepeatingHandshake).isTrue();
+
+    proxy.advance(5 * ShardConnection.CONNECT_TIMEOUT_MS);
+    assertThat(link.closed).isFalse();
+    link.reply(MESSAGE);
+    assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|x");
+    assertThat(proxy.core.shard(home("a")).subscriptions().isSettled()).as("may publish").isTrue();
+
+    proxy.advance(SubscriptionConnection.REPEATED_HANDSHAKE_TIMEOUT_MS);
+    assertThat(link.closed).isTrue();
+  }
+
+  @Test
   void doesNotTakeAnOlderConfirmationForALaterSubscription() {
     subscribe(client, "a");
     client.replies();

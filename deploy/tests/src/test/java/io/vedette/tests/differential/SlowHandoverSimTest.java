@@ -1,0 +1,188 @@
+package io.vedette.tests.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.protocol.topology.Shard;
+import io.vedette.tests.simulation.QuietServerLogs;
+import io.vedette.tests.simulation.SimSeeds;
+import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimNode;
+import io.vedette.tests.simulation.world.Scheduler;
+import io.vedette.tests.simulation.world.SimNetwork;
+import io.vedette.tests.simulation.world.SimProcess;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Checks that a subscriber misses nothing when handovers and reshards overlap on slow machines.
+ * {@link OneServerSimIT} runs such operations one at a time, on a fast network.
+ */
+@ExtendWith(QuietServerLogs.class)
+class SlowHandoverSimTest {
+  private static final int DEFAULT_SEEDS = 5;
+  private static final int ROUNDS = 8;
+  private static final int CHANNELS = 8;
+  private static final int PUBLISH_PERIOD_MS = 15;
+  private static final long TIMEOUT_MS = 60_000;
+  private static final String EXPIRED = "__keyevent@0__:expired";
+
+  @Test
+  void everyAcknowledgedMessageArrivesOnceAndInOrder() {
+    List<String> failures = new ArrayList<>();
+    for (long seed : SimSeeds.all(DEFAULT_SEEDS).toArray()) {
+      Run run = new Run(new Scheduler(seed));
+      try {
+        run.run();
+      } catch (AssertionError e) {
+        failures.add(
+            SimSeeds.report("SlowHandoverSimTest", seed, e.getMessage(), run.log, List.of()));
+      }
+      if (failures.size() == SimSeeds.MAX_REPORTED_FAILURES) {
+        break;
+      }
+    }
+    assertThat(failures).withFailMessage(() -> String.join("\n\n", failures)).isEmpty();
+  }
+
+  private record Message(String channel, String payload) {}
+
+  private static final class Run {
+    private final Scheduler scheduler;
+    private final SimApplication application;
+    private final SimCluster cluster;
+    private final SimNetwork network;
+    private final List<String> log = new ArrayList<>();
+
+    /** The message that each unanswered command causes. */
+    private final Queue<Message> unanswered = new ArrayDeque<>();
+
+    private final Map<String, List<String>> acknowledged = new TreeMap<>();
+    private final Map<String, List<String>> received = new TreeMap<>();
+    private boolean isPublishing = true;
+    private int sent;
+
+    Run(Scheduler scheduler) {
+      this.scheduler = scheduler;
+      String policy =
+          scheduler.pick(SimSeeds.choices("sim.policies", List.of("in-sync", "majority")));
+      application = new SimApplication(scheduler, 3, "appendonly yes confirm-writes " + policy);
+      cluster = application.cluster;
+      network = application.clients.network();
+      log.add("confirm-writes " + policy);
+    }
+
+    void run() {
+      application.connectWriterToProxy();
+      application.writer.call("CONFIG SET notify-keyspace-events Ex");
+      subscribe();
+      scheduler.runFor(1_000);
+      application.writer.setListener(this::onReply);
+      application.clients.every(PUBLISH_PERIOD_MS, this::publish);
+      for (int round = 0; round < ROUNDS; round++) {
+        requestOperation();
+        scheduler.runFor(scheduler.random().nextInt(1, 400));
+        slowDown();
+        scheduler.runFor(scheduler.random().nextInt(1, 200));
+        requestOperation();
+        scheduler.runFor(scheduler.random().nextInt(300, 1_200));
+        network.heal();
+        scheduler.runFor(scheduler.random().nextInt(300, 1_000));
+      }
+      isPublishing = false;
+      assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("the cluster settles").isTrue();
+      scheduler.runFor(3_000);
+      assertThat(unanswered).as("unanswered commands").isEmpty();
+      acknowledged.forEach(this::check);
+    }
+
+    private void subscribe() {
+      SimByteConnection subscriber =
+          new SimByteConnection(application.clients, scheduler.pick(cluster.proxies()).address());
+      subscriber.call("SUBSCRIBE " + EXPIRED);
+      IntStream.range(0, CHANNELS).forEach(i -> subscriber.call("SUBSCRIBE news:" + i));
+      subscriber.setListener(
+          frame ->
+              add(received, new Message(frame.items().get(1).text(), frame.items().get(2).text())));
+    }
+
+    private void publish() {
+      if (isPublishing) {
+        String channel = "news:" + sent++ % CHANNELS;
+        String payload = "at-" + scheduler.nowMs();
+        unanswered.add(new Message(channel, payload));
+        application.writer.send("PUBLISH " + channel + " " + payload);
+        unanswered.add(new Message(EXPIRED, payload));
+        application.writer.send("SET " + payload + " 1 PX 300");
+      }
+    }
+
+    private void onReply(RespReply reply) {
+      Message message = unanswered.remove();
+      if (!reply.isError()) {
+        add(acknowledged, message);
+      }
+    }
+
+    private static void add(Map<String, List<String>> byChannel, Message message) {
+      byChannel.computeIfAbsent(message.channel, _ -> new ArrayList<>()).add(message.payload);
+    }
+
+    private void requestOperation() {
+      List<Shard> shards = cluster.topology().shards();
+      if (scheduler.random().nextBoolean()) {
+        String shard = scheduler.pick(shards).name();
+        cluster.sentinels().getFirst().requestFailover(shard);
+        note("handover of " + shard);
+      } else if (cluster.topology().moves().isEmpty()) {
+        int wanted = shards.size() == 3 ? 2 : 3;
+        cluster.sentinels().getFirst().requestReshard(wanted);
+        note("reshard to " + wanted);
+      }
+    }
+
+    /** Delays a node's replica acknowledgments or its leases, but not enough for a failover. */
+    private void slowDown() {
+      SimNode node = scheduler.pick(cluster.nodes());
+      boolean delaysLeases = scheduler.random().nextInt(3) == 0;
+      int delayMs = scheduler.random().nextInt(10, delaysLeases ? 300 : 1_400);
+      List<? extends SimProcess> senders = delaysLeases ? cluster.sentinels() : cluster.nodes();
+      senders.stream().filter(it -> it != node).forEach(it -> network.delay(it, node, delayMs));
+      note((delaysLeases ? "sentinels" : "nodes") + " to " + node.host() + ": " + delayMs + " ms");
+    }
+
+    private void note(String event) {
+      log.add(scheduler.nowMs() + " ms: " + event);
+    }
+
+    private void check(String channel, List<String> wanted) {
+      List<String> got = new ArrayList<>(received.getOrDefault(channel, List.of()));
+      assertNone("missing on " + channel, wanted.stream().filter(it -> !got.contains(it)));
+      Set<String> seen = new HashSet<>();
+      assertNone("repeated on " + channel, got.stream().filter(it -> !seen.add(it)));
+      if (!channel.equals(EXPIRED)) {
+        // A command that was answered with an error may have published its message.
+        got.retainAll(wanted);
+        assertNone(
+            "out of order on " + channel,
+            IntStream.range(0, got.size())
+                .filter(i -> !got.get(i).equals(wanted.get(i)))
+                .mapToObj(got::get));
+      }
+    }
+
+    private static void assertNone(String fault, Stream<String> payloads) {
+      List<String> all = payloads.toList();
+      assertThat(all).withFailMessage("%s: %s", fault, all).isEmpty();
+    }
+  }
+}
