@@ -7,6 +7,7 @@ import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimNode;
+import io.vedette.tests.simulation.server.SimProxy;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,31 @@ class SlowHandoverSimTest {
     assertThat(failures).withFailMessage(() -> String.join("\n\n", failures)).isEmpty();
   }
 
+  @Test
+  void aLateProxyGetsTheMessagesOfAMasterThatIsReplacedAtOnce() {
+    Run run = new Run(new Scheduler(1));
+    run.start();
+    run.delayTopologies(800);
+    for (int i = 0; i < 2; i++) {
+      String master = run.cluster.topology().shards().getFirst().master();
+      run.cluster.sentinels().getFirst().requestFailover("shard-0");
+      run.await(() -> !run.cluster.topology().shards().getFirst().master().equals(master));
+      run.scheduler.runFor(200);
+    }
+    run.finish();
+  }
+
+  @Test
+  void aLateProxyGetsTheFirstMessagesOfANewShard() {
+    Run run = new Run(new Scheduler(1));
+    run.start();
+    run.delayTopologies(2_500);
+    run.cluster.sentinels().getFirst().requestReshard(4);
+    run.await(() -> run.cluster.topology().hasMoved());
+    run.scheduler.runFor(500);
+    run.finish();
+  }
+
   private record Message(String channel, String payload) {}
 
   private static final class Run {
@@ -61,6 +88,7 @@ class SlowHandoverSimTest {
     private final SimApplication application;
     private final SimCluster cluster;
     private final SimNetwork network;
+    private final SimProxy subscriberProxy;
     private final List<String> log = new ArrayList<>();
 
     /** The message that each unanswered command causes. */
@@ -78,16 +106,22 @@ class SlowHandoverSimTest {
       application = new SimApplication(scheduler, 3, "appendonly yes confirm-writes " + policy);
       cluster = application.cluster;
       network = application.clients.network();
+      subscriberProxy = cluster.proxies().getLast();
       log.add("confirm-writes " + policy);
     }
 
-    void run() {
+    void start() {
       application.connectWriterToProxy();
       application.writer.call("CONFIG SET notify-keyspace-events Ex");
       subscribe();
       scheduler.runFor(1_000);
       application.writer.setListener(this::onReply);
       application.clients.every(PUBLISH_PERIOD_MS, this::publish);
+      scheduler.runFor(500);
+    }
+
+    void run() {
+      start();
       for (int round = 0; round < ROUNDS; round++) {
         requestOperation();
         scheduler.runFor(scheduler.random().nextInt(1, 400));
@@ -98,6 +132,11 @@ class SlowHandoverSimTest {
         network.heal();
         scheduler.runFor(scheduler.random().nextInt(300, 1_000));
       }
+      finish();
+    }
+
+    void finish() {
+      network.heal();
       isPublishing = false;
       assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("the cluster settles").isTrue();
       scheduler.runFor(3_000);
@@ -105,9 +144,18 @@ class SlowHandoverSimTest {
       acknowledged.forEach(this::check);
     }
 
+    void await(BooleanSupplier condition) {
+      assertThat(scheduler.runUntil(condition, TIMEOUT_MS)).as("the operation finishes").isTrue();
+    }
+
+    /** Makes the subscriber's proxy learn of each change later than the publisher's. */
+    void delayTopologies(int delayMs) {
+      cluster.sentinels().forEach(it -> network.delay(it, subscriberProxy, delayMs));
+    }
+
     private void subscribe() {
       SimByteConnection subscriber =
-          new SimByteConnection(application.clients, scheduler.pick(cluster.proxies()).address());
+          new SimByteConnection(application.clients, subscriberProxy.address());
       subscriber.call("SUBSCRIBE " + EXPIRED);
       IntStream.range(0, CHANNELS).forEach(i -> subscriber.call("SUBSCRIBE news:" + i));
       subscriber.setListener(

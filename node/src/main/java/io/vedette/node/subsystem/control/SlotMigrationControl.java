@@ -44,7 +44,7 @@ public interface SlotMigrationControl {
   /** Asks the target to catch up, because slots are about to be handed over. */
   void onCatchUp(CatchUp asked);
 
-  /** Returns whether running transactions allow a handover of the master, or of leaving slots. */
+  /** Returns whether transactions and subscribers allow a handover of the master or of slots. */
   boolean mayHandOver(boolean withSlots);
 
   /** Returns the progress of this master's slot migrations. */

@@ -17,6 +17,10 @@ import java.util.Set;
  */
 final class RecentMessages {
   static final long KEEP_MS = 5_000;
+
+  /** The time within which proxies normally subscribe on a new master. */
+  static final long SUBSCRIBE_MS = 1_000;
+
   static final long MAX_BYTES = 8L << 20;
   private static final int OVERHEAD_BYTES = 100;
 
@@ -28,13 +32,18 @@ final class RecentMessages {
   private final Set<Session> readers = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private boolean isRecording;
-  private long untilMs;
+  private long startedMs;
   private long bytes;
 
   void start(long nowMs) {
     stop();
+    extend(nowMs);
+  }
+
+  /** Restarts the time limit without discarding messages. */
+  void extend(long nowMs) {
     isRecording = true;
-    untilMs = nowMs + KEEP_MS;
+    startedMs = nowMs;
   }
 
   void stop() {
@@ -45,13 +54,17 @@ final class RecentMessages {
   }
 
   void tick(long nowMs) {
-    if (isRecording && nowMs >= untilMs) {
+    if (isRecording && nowMs - startedMs >= KEEP_MS) {
       stop();
     }
   }
 
   boolean isRecording() {
     return isRecording;
+  }
+
+  boolean expectsReaders(long nowMs) {
+    return !messages.isEmpty() && nowMs - startedMs < SUBSCRIBE_MS;
   }
 
   void add(ChannelKind kind, ChannelName channel, byte[] payload, int offset, int length) {

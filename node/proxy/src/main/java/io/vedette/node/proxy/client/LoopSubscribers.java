@@ -10,6 +10,7 @@ import io.vedette.store.channel.SubscriberIndex;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Manages the Pub/Sub subscriptions of an event loop's clients and delivers messages to them.
@@ -162,6 +163,9 @@ public final class LoopSubscribers {
 
   /** Subscribes on shards that are new. */
   void onTopology() {
+    if (Stream.of(ChannelKind.values()).anyMatch(kind -> index.names(kind) > 0)) {
+      upstreams().forEach(SubscriptionConnection::requestReplayIfNew);
+    }
     List<PendingSubscription> waiting = List.copyOf(unconfirmed);
     List<Runnable> requests = new ArrayList<>();
     for (PendingSubscription who : waiting) {

@@ -67,6 +67,8 @@ public final class SubscriptionConnection extends ShardConnection {
 
   private int refused;
 
+  private boolean isRemoved;
+
   SubscriptionConnection(UpstreamContext core, ShardState shard) {
     super(core, shard, new ReconnectBackoff());
     this.handover = new SubscriptionHandover(core, shard.name());
@@ -109,6 +111,16 @@ public final class SubscriptionConnection extends ShardConnection {
     }
   }
 
+  /**
+   * Called for each topology while clients are subscribed. A shard without their subscriptions is
+   * new, and may have published messages before this proxy learned of it.
+   */
+  public void requestReplayIfNew() {
+    if (state() == UpstreamState.DISCONNECTED && subscriptions.isEmpty()) {
+      handover.onShardAdded();
+    }
+  }
+
   /** Whether a subscription to the name has been requested. */
   public boolean wants(ChannelKind kind, ChannelName name) {
     Subscription subscription = subscriptions.get(new Key(kind, name));
@@ -147,6 +159,7 @@ public final class SubscriptionConnection extends ShardConnection {
     return state().isEstablished()
         ? confirmations.isComplete()
         : subscriptions.isEmpty()
+            || handover.isDrainSlow()
             || state() == UpstreamState.DISCONNECTED && !backoff.isDue(core.nowMs());
   }
 
@@ -243,6 +256,12 @@ public final class SubscriptionConnection extends ShardConnection {
   /** Does periodic work; returns whether it needs another tick. */
   boolean tick() {
     handover.tick();
+    if (handover.isDrainSlow()) {
+      confirmations.end();
+    }
+    if (isRemoved) {
+      return handover.isDraining();
+    }
     checkHandshakeTimeout();
     flush();
     return state() != UpstreamState.READY && !(subscriptions.isEmpty() && unsubscribing.isEmpty());
@@ -279,8 +298,12 @@ public final class SubscriptionConnection extends ShardConnection {
     List<SubscriptionWaiter> waiting = new ArrayList<>();
     subscriptions.values().forEach(subscription -> waiting.addAll(subscription.waiting));
     subscriptions.clear();
-    handover.reset();
+    isRemoved = true;
+    if (state().isEstablished()) {
+      handover.onShardRemoved(detach());
+    }
     closeSocket();
+    core.scheduleTick();
     waiting.forEach(SubscriptionWaiter::onConfirmed);
   }
 

@@ -18,6 +18,9 @@ final class SubscriptionHandover {
       CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.REPLAY, "BEGIN");
   static final byte[] END = CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.REPLAY, "END");
 
+  /** How long the old socket may be silent. It allows for two TCP retransmissions. */
+  static final long DRAIN_TIMEOUT_MS = 1_000;
+
   private static final Logger LOG = LoggerFactory.getLogger("Proxy");
   private static final long LOG_INTERVAL_MS = 1_000;
 
@@ -64,6 +67,21 @@ final class SubscriptionHandover {
     if (!hasAllMessages) {
       reportGap("the new master no longer has its first messages");
     }
+  }
+
+  void onShardAdded() {
+    needsReplay = true;
+  }
+
+  /**
+   * Reads the socket of a removed shard to its end, because messages may be in transit.
+   *
+   * @param old the socket that delivered messages, which this object now closes
+   */
+  void onShardRemoved(UpstreamSocket old) {
+    draining = old;
+    lastProgressMs = core.nowMs();
+    isComplete = true;
   }
 
   /** Handles the master's report that it publishes nothing more. */
@@ -119,12 +137,20 @@ final class SubscriptionHandover {
     return draining != null && which == draining;
   }
 
+  /**
+   * Whether publishers should stop waiting for the old socket, whose master may have failed. The
+   * new master keeps their messages for the replay.
+   */
+  boolean isDrainSlow() {
+    return isDraining() && core.nowMs() - lastProgressMs >= UpstreamConnection.DRAIN_TIMEOUT_MS;
+  }
+
   void onProgress() {
     lastProgressMs = core.nowMs();
   }
 
   void tick() {
-    if (core.nowMs() - lastProgressMs >= UpstreamConnection.DRAIN_TIMEOUT_MS) {
+    if (core.nowMs() - lastProgressMs >= DRAIN_TIMEOUT_MS) {
       endDrain();
     }
   }

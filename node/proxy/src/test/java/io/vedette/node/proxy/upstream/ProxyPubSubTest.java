@@ -193,7 +193,7 @@ class ProxyPubSubTest {
     if (isHandedOver) {
       old.forEach(link -> link.reply(">3|$8|handover|:1|$3|h:7"));
     }
-    proxy.advance(300);
+    proxy.advance(SubscriptionHandover.DRAIN_TIMEOUT_MS + 100);
     proxy.accept();
     if (!client.closed) {
       proxy.messages(0).reply(CONFIRM, replayReply);
@@ -201,6 +201,40 @@ class ProxyPubSubTest {
     }
 
     assertThat(client.closed).isEqualTo(isClosed);
+  }
+
+  @Test
+  void aSlowPreviousMasterLosesNoMessageAndBlocksNoPublisher() {
+    subscribe(client, "a");
+    client.replies();
+    ProxyHarness.FakeLink old = proxy.messages(home("a"));
+    old.upstream.onSetupReply(new byte[] {'+'}, 0, 1);
+    proxy.topology(ProxyHarness.topology(2, 2, 2));
+    proxy.client().send("PUBLISH a y");
+
+    proxy.advance(SubscriptionHandover.DRAIN_TIMEOUT_MS / 2);
+    proxy.accept();
+    assertThat(proxy.link(home("a")).received()).isEqualTo("PUBLISH a y");
+    assertThat(old.closed).isFalse();
+    old.reply(MESSAGE);
+    assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|x");
+  }
+
+  @Test
+  void readsTheMessagesOfARemovedShardToTheEnd() {
+    proxy.core.setClosesSubscribersOnLoss(true);
+    subscribe(client, "a");
+    client.replies();
+    ProxyHarness.FakeLink removed = proxy.messages(1);
+    proxy.topology(ProxyHarness.topology(1, 2, 1));
+    proxy.advance(100);
+    assertThat(removed.closed).isFalse();
+    removed.reply(MESSAGE);
+    assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|x");
+
+    proxy.advance(SubscriptionHandover.DRAIN_TIMEOUT_MS + 100);
+    assertThat(removed.closed).isTrue();
+    assertThat(client.closed).isFalse();
   }
 
   @Test
