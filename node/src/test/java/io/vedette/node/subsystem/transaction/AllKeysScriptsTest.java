@@ -200,6 +200,17 @@ class AllKeysScriptsTest {
     assertThat(keyspace.database(0).size()).isEqualTo(3);
   }
 
+  /** A new master knows which slots it is importing before it has counted their keys. */
+  @Test
+  void dbsizeIsExactBeforeTheImportedKeysAreCounted() {
+    fill(2, "{a}", 5);
+    fill(1, "{a}", 3);
+    Keyspace importer = rig.shards.get(1).keyspace;
+    importer.migration().set(new MigratingKeys(SlotSet.even(2, 3), MigratingKeys.Fate.ARRIVING));
+
+    assertThat(rig.call(client, "DBSIZE")).isEqualTo(":5");
+  }
+
   @Test
   void aPatternWithTheScriptsOwnHashTagNeedsNoOtherShard() {
     rig.call(client, "SET {b}:1 x");

@@ -18,7 +18,7 @@ public final class KeyCommands {
         .register("del", KeyCommands::delete)
         .register("unlink", KeyCommands::delete)
         .register("type", KeyCommands::type)
-        .register("dbsize", x -> x.reply().integer(x.db().visibleSize()))
+        .register("dbsize", KeyCommands::dbSize)
         .register("randomkey", KeyCommands::randomKey)
         .register("keys", IterationCommands::keys)
         .register("scan", IterationCommands::scan)
@@ -83,6 +83,14 @@ public final class KeyCommands {
   private static void type(Execution x) {
     Object entry = look(x, 1);
     x.reply().simple(entry == null ? "none" : Entry.type(entry).wireName());
+  }
+
+  private static void dbSize(Execution x) {
+    if (!x.db().isVisibleSizeExact()) {
+      // A new master counts the keys of other shards in the background, and has not finished.
+      x.keyspace().migration().continueCount(() -> 0, Long.MAX_VALUE);
+    }
+    x.reply().integer(x.db().visibleSize());
   }
 
   private static void randomKey(Execution x) {
