@@ -23,6 +23,7 @@ import java.util.Set;
  * from errors.
  */
 public final class SubscriptionConnection extends ShardConnection {
+  static final long REPEATED_HANDSHAKE_TIMEOUT_MS = 30_000;
 
   private record Key(ChannelKind kind, ChannelName name) {}
 
@@ -66,9 +67,11 @@ public final class SubscriptionConnection extends ShardConnection {
 
   private int refused;
 
+  private boolean isRemoved;
+
   SubscriptionConnection(UpstreamContext core, ShardState shard) {
     super(core, shard, new ReconnectBackoff());
-    this.handover = new SubscriptionHandover(core);
+    this.handover = new SubscriptionHandover(core, shard.name());
   }
 
   @Override
@@ -108,6 +111,16 @@ public final class SubscriptionConnection extends ShardConnection {
     }
   }
 
+  /**
+   * Called for each topology while clients are subscribed. A shard without their subscriptions is
+   * new, and may have published messages before this proxy learned of it.
+   */
+  public void requestReplayIfNew() {
+    if (state() == UpstreamState.DISCONNECTED && subscriptions.isEmpty()) {
+      handover.onShardAdded();
+    }
+  }
+
   /** Whether a subscription to the name has been requested. */
   public boolean wants(ChannelKind kind, ChannelName name) {
     Subscription subscription = subscriptions.get(new Key(kind, name));
@@ -143,21 +156,18 @@ public final class SubscriptionConnection extends ShardConnection {
 
   /** Whether the shard has confirmed all subscriptions or is unreachable. */
   public boolean isSettled() {
-    return isReceivingReplies()
+    return state().isEstablished()
         ? confirmations.isComplete()
         : subscriptions.isEmpty()
+            || handover.isDrainSlow()
             || state() == UpstreamState.DISCONNECTED && !backoff.isDue(core.nowMs());
-  }
-
-  private boolean isReceivingReplies() {
-    return state().isEstablished() && !state().isHandshaking();
   }
 
   /** Runs a task once the current subscriptions are confirmed or the shard is unreachable. */
   public void onceSettled(Runnable task) {
     if (isSettled()) {
       task.run();
-    } else if (isReceivingReplies()) {
+    } else if (state().isEstablished()) {
       confirmations.afterAll(task);
     } else {
       confirmations.afterNext(task);
@@ -234,9 +244,24 @@ public final class SubscriptionConnection extends ShardConnection {
         && pendingCountReplies + confirmations.missing() + unsubscribing.size() > refused + unsent;
   }
 
+  /**
+   * An established socket keeps delivering messages during a repeated handshake, whose replies wait
+   * behind unconfirmed messages. Closing the socket would discard those messages.
+   */
+  @Override
+  protected long handshakeTimeoutMs() {
+    return state().isEstablished() ? REPEATED_HANDSHAKE_TIMEOUT_MS : CONNECT_TIMEOUT_MS;
+  }
+
   /** Does periodic work; returns whether it needs another tick. */
   boolean tick() {
     handover.tick();
+    if (handover.isDrainSlow()) {
+      confirmations.end();
+    }
+    if (isRemoved) {
+      return handover.isDraining();
+    }
     checkHandshakeTimeout();
     flush();
     return state() != UpstreamState.READY && !(subscriptions.isEmpty() && unsubscribing.isEmpty());
@@ -273,8 +298,12 @@ public final class SubscriptionConnection extends ShardConnection {
     List<SubscriptionWaiter> waiting = new ArrayList<>();
     subscriptions.values().forEach(subscription -> waiting.addAll(subscription.waiting));
     subscriptions.clear();
-    handover.reset();
+    isRemoved = true;
+    if (state().isEstablished()) {
+      handover.onShardRemoved(detach());
+    }
     closeSocket();
+    core.scheduleTick();
     waiting.forEach(SubscriptionWaiter::onConfirmed);
   }
 

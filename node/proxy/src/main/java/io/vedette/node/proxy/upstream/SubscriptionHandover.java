@@ -3,6 +3,8 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Preserves the messages of a {@link SubscriptionConnection} across a change of master. The old
@@ -16,7 +18,15 @@ final class SubscriptionHandover {
       CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.REPLAY, "BEGIN");
   static final byte[] END = CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.REPLAY, "END");
 
+  /** How long the old socket may be silent. It allows for two TCP retransmissions. */
+  static final long DRAIN_TIMEOUT_MS = 1_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger("Proxy");
+  private static final long LOG_INTERVAL_MS = 1_000;
+
   private final UpstreamContext core;
+  private final String shardName;
+  private long nextLogMs = Long.MIN_VALUE;
 
   /** Whether the connected master reports handovers, which release 0.4 does not. */
   private boolean isSupported;
@@ -31,8 +41,9 @@ final class SubscriptionHandover {
 
   private long lastProgressMs;
 
-  SubscriptionHandover(UpstreamContext core) {
+  SubscriptionHandover(UpstreamContext core, String shardName) {
     this.core = core;
+    this.shardName = shardName;
   }
 
   int writeSetup(ReplyBuffer out) {
@@ -54,8 +65,23 @@ final class SubscriptionHandover {
   void onReplayed(boolean hasAllMessages) {
     needsReplay = false;
     if (!hasAllMessages) {
-      core.onMessagesMissed();
+      reportGap("the new master no longer has its first messages");
     }
+  }
+
+  void onShardAdded() {
+    needsReplay = true;
+  }
+
+  /**
+   * Reads the socket of a removed shard to its end, because messages may be in transit.
+   *
+   * @param old the socket that delivered messages, which this object now closes
+   */
+  void onShardRemoved(UpstreamSocket old) {
+    draining = old;
+    lastProgressMs = core.nowMs();
+    isComplete = true;
   }
 
   /** Handles the master's report that it publishes nothing more. */
@@ -69,7 +95,7 @@ final class SubscriptionHandover {
     boolean hasGap = isComplete && !isConnected;
     isComplete = false;
     if (hasGap) {
-      core.onMessagesMissed();
+      reportGap("the connection was closed while the master was handing over");
     }
   }
 
@@ -77,7 +103,7 @@ final class SubscriptionHandover {
   void onSocketLost() {
     needsReplay = false;
     if (!isComplete) {
-      core.onMessagesMissed();
+      reportGap("the connection to the master was lost");
     }
   }
 
@@ -92,7 +118,7 @@ final class SubscriptionHandover {
     if (old == null) {
       isComplete = false;
       if (hasSkippedMaster) {
-        core.onMessagesMissed();
+        reportGap("a master was replaced before the proxy had subscribed on it");
       }
       return;
     }
@@ -111,12 +137,20 @@ final class SubscriptionHandover {
     return draining != null && which == draining;
   }
 
+  /**
+   * Whether publishers should stop waiting for the old socket, whose master may have failed. The
+   * new master keeps their messages for the replay.
+   */
+  boolean isDrainSlow() {
+    return isDraining() && core.nowMs() - lastProgressMs >= UpstreamConnection.DRAIN_TIMEOUT_MS;
+  }
+
   void onProgress() {
     lastProgressMs = core.nowMs();
   }
 
   void tick() {
-    if (core.nowMs() - lastProgressMs >= UpstreamConnection.DRAIN_TIMEOUT_MS) {
+    if (core.nowMs() - lastProgressMs >= DRAIN_TIMEOUT_MS) {
       endDrain();
     }
   }
@@ -132,8 +166,16 @@ final class SubscriptionHandover {
     old.close();
     core.flushSubscriptions();
     if (hasGap) {
-      core.onMessagesMissed();
+      reportGap("the previous master did not report its last message");
     }
+  }
+
+  private void reportGap(String reason) {
+    if (core.nowMs() >= nextLogMs) {
+      nextLogMs = core.nowMs() + LOG_INTERVAL_MS;
+      LOG.warn("Subscribers may have missed messages of {}: {}", shardName, reason);
+    }
+    core.onMessagesMissed();
   }
 
   /** Called when no subscriptions are left, so no messages can be missed. */
