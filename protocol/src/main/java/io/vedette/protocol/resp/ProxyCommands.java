@@ -261,6 +261,9 @@ public final class ProxyCommands {
   /** Error prefix of a request that must be retried from the start. */
   public static final String AGAIN = "TRYAGAIN";
 
+  /** The error of a DBSIZE that the proxy repeats until the shard has counted migrating keys. */
+  public static final String COUNTING = AGAIN + " The keys of migrating slots are being counted";
+
   /**
    * Error prefix of a script, or a transaction with scripts, that needs {@linkplain
    * UndeclaredKeysError keys of other shards}. Nothing of it was executed, nor will later commands

@@ -163,7 +163,8 @@ final class HiddenKeys {
     SlotSet hidden = hiddenSlots();
     if (!hidden.isEmpty()) {
       boolean arrives = moving.arriving().isPresent();
-      return new MigratingKeys(hidden, arrives ? Fate.ARRIVING : Fate.LEFT);
+      Fate leftOver = moving.hidden().isEmpty() ? Fate.STALE : Fate.LEFT;
+      return new MigratingKeys(hidden, arrives ? Fate.ARRIVING : leftOver);
     }
     if (mayHaveMisplacedKeys) {
       return new MigratingKeys(otherSlots(), Fate.MISPLACED);

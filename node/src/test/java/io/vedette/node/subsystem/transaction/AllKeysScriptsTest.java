@@ -204,9 +204,10 @@ class AllKeysScriptsTest {
   @Test
   void dbsizeIsExactBeforeTheImportedKeysAreCounted() {
     fill(2, "{a}", 5);
-    fill(1, "{a}", 3);
+    fill(1, "{a}", 30_000);
     Keyspace importer = rig.shards.get(1).keyspace;
     importer.migration().set(new MigratingKeys(SlotSet.even(2, 3), MigratingKeys.Fate.ARRIVING));
+    assertThat(importer.migration().countBriefly()).as("one attempt is short").isFalse();
 
     assertThat(rig.call(client, "DBSIZE")).isEqualTo(":5");
   }

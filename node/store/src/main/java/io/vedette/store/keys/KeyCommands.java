@@ -1,5 +1,7 @@
 package io.vedette.store.keys;
 
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
@@ -86,9 +88,13 @@ public final class KeyCommands {
   }
 
   private static void dbSize(Execution x) {
-    if (!x.db().isVisibleSizeExact()) {
-      // A new master counts the keys of other shards in the background, and has not finished.
-      x.keyspace().migration().continueCount(() -> 0, Long.MAX_VALUE);
+    // A new master has to count the keys of migrating slots first. That can take seconds, so each
+    // attempt counts a part, and other clients run in between.
+    if (!x.db().isVisibleSizeExact()
+        && x.session().proxy() != null
+        && x.mayBlock()
+        && !x.keyspace().migration().countBriefly()) {
+      throw new CommandError(ProxyCommands.COUNTING);
     }
     x.reply().integer(x.db().visibleSize());
   }

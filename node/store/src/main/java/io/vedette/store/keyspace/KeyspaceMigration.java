@@ -4,6 +4,9 @@ import java.util.function.LongSupplier;
 
 /** Counts the keys of migrating slots, and hides them while another shard owns them. */
 public final class KeyspaceMigration {
+  /** The number of segments that {@link #countBriefly} counts: about a millisecond of work. */
+  private static final int BRIEF_SEGMENTS = 16;
+
   private final Keyspace keyspace;
   private final Database[] databases;
 
@@ -62,6 +65,13 @@ public final class KeyspaceMigration {
     return true;
   }
 
+  /** Counts a few thousand keys. Returns false while the count of a migration is incomplete. */
+  public boolean countBriefly() {
+    int[] segments = {0};
+    return continueCount(() -> segments[0]++, BRIEF_SEGMENTS + 1)
+        || moving.fate() == MigratingKeys.Fate.STALE;
+  }
+
   /** Returns the number of migrating keys counted so far. */
   public long keyCount() {
     long keys = 0;
@@ -95,7 +105,7 @@ public final class KeyspaceMigration {
    * to clients.
    */
   boolean isLeftOver(Object entry) {
-    return hides(entry) && hidden.fate() == MigratingKeys.Fate.LEFT;
+    return hides(entry) && hidden.fate() != MigratingKeys.Fate.ARRIVING;
   }
 
   /** Returns whether all migrating keys are counted, so that hiding them leaves DBSIZE exact. */

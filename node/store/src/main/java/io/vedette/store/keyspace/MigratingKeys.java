@@ -16,6 +16,8 @@ public record MigratingKeys(SlotSet slots, Fate fate) {
     ARRIVING,
     /** Another shard owns the keys, and the local leftovers are being deleted. */
     LEFT,
+    /** Like {@link #LEFT}, but without a migration: old data might contain such keys. */
+    STALE,
     /** The keys lie in another shard's slots without a migration. They are only counted. */
     MISPLACED
   }
@@ -29,6 +31,6 @@ public record MigratingKeys(SlotSet slots, Fate fate) {
   }
 
   boolean areHidden() {
-    return fate == Fate.ARRIVING || fate == Fate.LEFT;
+    return fate == Fate.ARRIVING || fate == Fate.LEFT || fate == Fate.STALE;
   }
 }

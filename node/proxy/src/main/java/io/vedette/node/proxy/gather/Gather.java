@@ -4,6 +4,7 @@ import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.ReplyCollector;
 import io.vedette.node.proxy.upstream.Requester;
+import io.vedette.node.proxy.upstream.ShardError;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Arrays;
 
@@ -34,8 +35,9 @@ abstract class Gather implements ReplyCollector {
   }
 
   /**
-   * Sets the action that runs instead of replying if slots have moved. A command on the whole
-   * keyspace could otherwise miss a key or see it twice.
+   * Sets the action that runs instead of replying if slots have moved, or if a shard is still
+   * counting their keys. A command on the whole keyspace could otherwise miss a key or see it
+   * twice.
    */
   final void setRestartAction(Runnable task) {
     again = task;
@@ -71,7 +73,9 @@ abstract class Gather implements ReplyCollector {
     if (--missing > 0) {
       return;
     }
-    if (again != null && handovers != core.handovers()) {
+    boolean isCounting =
+        error != null && ShardError.of(error, 0, error.length) == ShardError.COUNTING;
+    if (again != null && (isCounting || handovers != core.handovers())) {
       again.run();
       return;
     }

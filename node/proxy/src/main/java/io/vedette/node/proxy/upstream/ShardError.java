@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 public enum ShardError {
   /** The copy is not the master in the proxy's epoch, or cannot act as one yet. */
   REFUSED(Retry.ALWAYS, "READONLY", "LOADING", "MASTERDOWN", ProxyCommands.STALE_PROXY),
+  /** DBSIZE would not be exact yet. */
+  COUNTING(Retry.ALWAYS, ProxyCommands.COUNTING),
   /** A cross-shard transaction could not run. */
   TRY_AGAIN(Retry.ALWAYS, ProxyCommands.AGAIN),
   /** The keys of a request that the proxy has built are no longer on one shard. */
