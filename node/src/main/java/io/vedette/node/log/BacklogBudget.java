@@ -1,7 +1,7 @@
 package io.vedette.node.log;
 
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Limits the backlogs of a node's shard copies to the most recent bytes of all their logs together.
@@ -13,24 +13,26 @@ public final class BacklogBudget {
 
   private final long minBytes;
   private final LongSupplier dataBytes;
-  private final AtomicLong writtenBytes = new AtomicLong();
+  private final LongUnaryOperator addWrittenBytes;
 
   /**
    * @param minBytes the budget of a node with little data
    * @param dataBytes the memory that the node's copies use
+   * @param addWrittenBytes adds to a counter that all of the node's threads share, and returns it
    */
-  public BacklogBudget(long minBytes, LongSupplier dataBytes) {
+  public BacklogBudget(long minBytes, LongSupplier dataBytes, LongUnaryOperator addWrittenBytes) {
     this.minBytes = minBytes;
     this.dataBytes = dataBytes;
+    this.addWrittenBytes = addWrittenBytes;
   }
 
   /** Counts bytes that a log has received, and returns their end position among all logs. */
   long record(int bytes) {
-    return writtenBytes.addAndGet(bytes);
+    return addWrittenBytes.applyAsLong(bytes);
   }
 
   /** Returns the position up to which recorded bytes no longer fit into the budget. */
   long expiredPosition() {
-    return writtenBytes.get() - Math.max(minBytes, dataBytes.getAsLong() / DATA_BYTES_PER_BYTE);
+    return record(0) - Math.max(minBytes, dataBytes.getAsLong() / DATA_BYTES_PER_BYTE);
   }
 }

@@ -25,7 +25,8 @@ public final class MemoryShare {
   private final AtomicLong liveBytes = new AtomicLong();
   private final AtomicLong reservedBytes = new AtomicLong();
   private final BacklogBudget backlogs =
-      new BacklogBudget(ReplicationLog.DEFAULT_BACKLOG_BYTES, liveBytes::get);
+      new BacklogBudget(
+          ReplicationLog.DEFAULT_BACKLOG_BYTES, liveBytes::get, new AtomicLong()::addAndGet);
   private long snapshotBytes;
 
   /**

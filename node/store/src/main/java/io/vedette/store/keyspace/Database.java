@@ -10,8 +10,8 @@ import java.util.function.Consumer;
  *
  * <p>A key is passed as a range of the caller's array and is copied only when it is stored. Every
  * write notifies the key's watchers. A small entry is returned as a copy, because the table keeps
- * it in a {@link Slab}. An entry from {@link #findForWrite} may be modified in place; the caller
- * must then call {@link #changed} before anything else happens to the key.
+ * it in an {@link EntrySlab}. An entry from {@link #findForWrite} may be modified in place; the
+ * caller must then call {@link #changed} before anything else happens to the key.
  */
 public final class Database {
   /** The expiry of an entry that does not expire. */

@@ -114,7 +114,7 @@ final class EntryTable {
     return slot < 0 ? null : segment.entry(slot);
   }
 
-  private void onMoved(Slab slab, long from, long to) {
+  private void onMoved(EntrySlab slab, long from, long to) {
     long hash = PackedEntry.hash(seed, slab.chunk(to), slab.offset(to));
     segmentOf(hash).onMoved(hash, slab, from, to);
   }

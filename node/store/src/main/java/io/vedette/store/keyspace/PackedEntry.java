@@ -10,7 +10,8 @@ import java.util.Arrays;
  * varint, key, value. An integer value is 8 bytes, little endian, and flagged; so a counter changes
  * in place whatever its number of digits.
  *
- * <p>Methods with a {@code start} parameter read an entry that starts there in a {@link Slab}.
+ * <p>Methods with a {@code start} parameter read an entry that starts there in an {@link
+ * EntrySlab}.
  */
 public final class PackedEntry {
   /** Longest value that is packed; a longer one becomes a {@link Value} of its own. */

@@ -107,7 +107,7 @@ final class Segment extends EntrySlots {
   }
 
   /** Updates the slot of the entry with this hash after the entry has moved within its slab. */
-  void onMoved(long hash, Slab slab, long from, long to) {
+  void onMoved(long hash, EntrySlab slab, long from, long to) {
     for (int slot = alike(hash, -1); slot >= 0; slot = alike(hash, slot)) {
       long address = address(slot);
       if (isInSlab(address) && slabs.slab(address) == slab && SlabAllocator.cell(address) == from) {

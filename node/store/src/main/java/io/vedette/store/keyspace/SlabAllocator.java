@@ -1,9 +1,9 @@
 package io.vedette.store.keyspace;
 
 /**
- * Stores the small {@linkplain PackedEntry packed entries} of one table in {@linkplain Slab slabs},
- * one for each size class. The garbage collector sees a few large byte arrays instead of one object
- * per key.
+ * Stores the small {@linkplain PackedEntry packed entries} of one table in {@linkplain EntrySlab
+ * slabs}, one for each size class. The garbage collector sees a few large byte arrays instead of
+ * one object per key.
  *
  * <p>An address holds an entry's length and its cell. It is never zero in its length bits, and only
  * the entry's slot keeps it. Commands get copies, so they cannot hold an outdated address.
@@ -19,11 +19,11 @@ final class SlabAllocator {
 
   private static final int MIN_STEP_BITS = 2;
 
-  private final Slab[] slabs = new Slab[sizeClass(MAX_ENTRY_BYTES) + 1];
+  private final EntrySlab[] slabs = new EntrySlab[sizeClass(MAX_ENTRY_BYTES) + 1];
   private final byte[][] buffers = new byte[MAX_ENTRY_BYTES + 1][];
-  private final Slab.MoveListener listener;
+  private final EntrySlab.MoveListener listener;
 
-  SlabAllocator(Slab.MoveListener listener) {
+  SlabAllocator(EntrySlab.MoveListener listener) {
     this.listener = listener;
   }
 
@@ -53,7 +53,7 @@ final class SlabAllocator {
     return (stepBits - MIN_STEP_BITS << CLASS_BITS) + (length - 1 >> stepBits);
   }
 
-  Slab slab(long address) {
+  EntrySlab slab(long address) {
     return slabs[sizeClass(length(address))];
   }
 
@@ -69,12 +69,12 @@ final class SlabAllocator {
   long allocate(int length) {
     int sizeClass = sizeClass(length);
     if (slabs[sizeClass] == null) {
-      slabs[sizeClass] = new Slab((length - 1 | (1 << stepBits(length)) - 1) + 1, listener);
+      slabs[sizeClass] = new EntrySlab((length - 1 | (1 << stepBits(length)) - 1) + 1, listener);
     }
     return address(slabs[sizeClass].allocate(), length);
   }
 
-  /** See {@link Slab#release}. */
+  /** See {@link EntrySlab#release}. */
   void release(long address) {
     slab(address).release(cell(address));
   }
@@ -106,7 +106,7 @@ final class SlabAllocator {
   /** Returns the size of all cells, used or not. */
   long capacityBytes() {
     long bytes = 0;
-    for (Slab slab : slabs) {
+    for (EntrySlab slab : slabs) {
       bytes += slab == null ? 0 : slab.capacityBytes();
     }
     return bytes;

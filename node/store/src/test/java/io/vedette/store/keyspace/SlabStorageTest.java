@@ -80,7 +80,7 @@ class SlabStorageTest {
       Keys.set(database, "k" + i, "v".repeat(100));
     }
     long cellBytes = 112;
-    long slackBytes = 2 * Slab.MAX_CHUNK_BYTES + Slab.MAX_HOLES * cellBytes;
+    long slackBytes = 2 * EntrySlab.MAX_CHUNK_BYTES + EntrySlab.MAX_HOLES * cellBytes;
     assertThat(database.table().slabs.capacityBytes())
         .isBetween(50_000 * cellBytes, 50_000 * cellBytes + slackBytes);
 

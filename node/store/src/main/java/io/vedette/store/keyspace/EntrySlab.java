@@ -6,7 +6,7 @@ import java.util.Arrays;
  * A growable array of equally sized cells, stored in chunks of bytes. It stays dense: when a few
  * cells are free, the last cells move into the holes and empty chunks are dropped.
  */
-final class Slab {
+final class EntrySlab {
   /** The number of free cells that triggers a compaction. Fewer holes are left for reuse. */
   static final int MAX_HOLES = 16;
 
@@ -16,7 +16,7 @@ final class Slab {
   /** Updates the only reference to a cell that has moved. */
   @FunctionalInterface
   interface MoveListener {
-    void onMoved(Slab slab, long from, long to);
+    void onMoved(EntrySlab slab, long from, long to);
   }
 
   private final int cellBytes;
@@ -33,7 +33,7 @@ final class Slab {
   /** The cells below this index are in use or are holes. */
   private long end;
 
-  Slab(int cellBytes, MoveListener listener) {
+  EntrySlab(int cellBytes, MoveListener listener) {
     this.cellBytes = cellBytes;
     this.chunkShift = 31 - Integer.numberOfLeadingZeros(MAX_CHUNK_BYTES / cellBytes);
     this.listener = listener;
