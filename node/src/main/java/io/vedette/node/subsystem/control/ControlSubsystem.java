@@ -53,6 +53,7 @@ public final class ControlSubsystem implements Subsystem {
   private static final int MAX_MESSAGE_WAIT_MS = 10_000;
 
   private final ShardCopyContext copy;
+  private final DelayedHandovers delayedHandovers = new DelayedHandovers();
   private final ReplicationSubsystem replicationSubsystem;
   private final ConfirmSubsystem confirm;
   private final ConditionReporter conditions;
@@ -327,8 +328,10 @@ public final class ControlSubsystem implements Subsystem {
    */
   private boolean awaitsMessages(Fence fence) {
     return fence.handover()
-        && copy.held().holdsMessagesYoungerThan(MAX_MESSAGE_WAIT_MS)
-        && conditions.condition().disk() != DiskHealth.FAILED;
+        && delayedHandovers.tryDelay(
+            fence.epoch(),
+            copy.held().holdsMessagesYoungerThan(MAX_MESSAGE_WAIT_MS)
+                && conditions.condition().disk() != DiskHealth.FAILED);
   }
 
   private boolean isHalfWay() {
