@@ -82,6 +82,7 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
   @Override
   public void tick() {
     long offset = replication.offset();
+    timeline.discardBefore(replication.log().firstOffset());
     timeline.add(
         new OffsetTimeline.Moment(
             offset, replication.identity().database(), copy.clock().wallMs()));

@@ -25,6 +25,13 @@ final class OffsetTimeline {
 
   private final List<Moment> all = new ArrayList<>();
 
+  /** Drops the entries that the log no longer has. Thinning then spares the oldest usable one. */
+  void discardBefore(long firstOffset) {
+    while (!all.isEmpty() && all.getFirst().offset < firstOffset) {
+      all.removeFirst();
+    }
+  }
+
   void add(Moment now) {
     if (!all.isEmpty() && all.getLast().offset > now.offset) {
       // The offset has decreased, so the replication history was replaced.
