@@ -224,10 +224,16 @@ class ClusterClientsIT {
       set(asked, "cluster-preferred-endpoint-type", "ip");
       set(announcing, "cluster-announce-hostname", "");
     }
-    await()
-        .atMost(WAIT_TIMEOUT)
-        .until(() -> !Servers.call(asked, "CLUSTER", "NODES").text().contains("localhost"));
-    // Jedis retries. Lettuce may still be connected to the node that an earlier test killed.
+    // Lettuce can learn the hostname from any copy. When the name disappears, it closes its
+    // connection, which would fail the commands of a later test.
+    for (int port : lettuce.getPartitions().stream().map(it -> it.getUri().getPort()).toList()) {
+      Address copy = new Address(asked.host(), port);
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .until(() -> !Servers.call(copy, "CLUSTER", "NODES").text().contains("localhost"));
+    }
+    lettuce.refreshPartitions();
+    assertThat(lettuce.getPartitions()).noneMatch(it -> it.getUri().getHost().equals("localhost"));
     jedis.set("a", "1");
     await()
         .atMost(WAIT_TIMEOUT)

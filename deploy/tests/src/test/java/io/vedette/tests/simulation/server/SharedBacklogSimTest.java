@@ -59,7 +59,7 @@ class SharedBacklogSimTest {
 
   @Test
   void aConfigurationOfAnEarlierReleaseKeepsABacklogForEachCopy() {
-    start("repl-backlog-shared", "no");
+    startWith(List.of());
     write(COLD, 4);
     displaceColdShard();
     assertThat(cluster.nodes()).allMatch(node -> backlogBytes(node, COLD) >= 4 * MIB);
@@ -123,6 +123,11 @@ class SharedBacklogSimTest {
   private void start(String... more) {
     List<String> directives = new ArrayList<>(List.of("repl-backlog-shared", "yes"));
     directives.addAll(List.of(more));
+    startWith(directives);
+  }
+
+  private void startWith(List<String> backlogDirectives) {
+    List<String> directives = new ArrayList<>(backlogDirectives);
     directives.addAll(List.of("confirm-writes", "no", "appendonly", "no", "save", ""));
     directives.addAll(List.of("protected-mode", "no", "lost-writes-max-bytes", "0"));
     cluster = new SimCluster(network, new SimClusterLayout(3, 2, directives, 3_000));
