@@ -124,6 +124,8 @@ final class ConnectedReplica {
     if (progress.state() != ReplicaProgress.State.ONLINE
         || catchUp != null
         || spill != null
+        // A peer that only asked for a snapshot has no reader.
+        || progress.reader() == null
         || progress.reader().lagBytes() > 0) {
       return TickPacer.BUSY;
     }
