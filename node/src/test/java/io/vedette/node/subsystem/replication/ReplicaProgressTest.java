@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
 import io.vedette.protocol.psync.Replconf;
@@ -41,6 +42,14 @@ class ReplicaProgressTest {
     receivesSnapshot();
     replica.acknowledged(new ReplicaAck(1, 0, -1), 0, 0);
     assertThat(replica.isTimedOut(TIMEOUT_MS, 2 * TIMEOUT_MS)).isFalse();
+  }
+
+  @Test
+  void aPeerWithoutAStreamKeepsTheTicksRunningAfterItsSnapshot() {
+    replica.markWaitingForSnapshot();
+    replica.onSnapshotStarted(null, 0);
+    replica.snapshotSent(0);
+    assertThat(new ConnectedReplica(replica, null).idleUntilMs(0, 1_000)).isEqualTo(TickPacer.BUSY);
   }
 
   @Test
