@@ -149,7 +149,8 @@ public final class CopyAssembly {
             .limit();
     DebugSubsystem debug =
         add(new DebugSubsystem(copy, descriptor, replication, loading, saves, appendOnly, memory));
-    PubSub pubSub = add(new PubSubSubsystem(copy)).pubSub();
+    PubSubSubsystem pubSubSubsystem = add(new PubSubSubsystem(copy));
+    PubSub pubSub = pubSubSubsystem.pubSub();
     add(new TrackingSubsystem(copy, descriptor));
     ShutdownSubsystem shutdown =
         add(
@@ -173,6 +174,7 @@ public final class CopyAssembly {
                   replicationSubsystem,
                   confirm,
                   conditions,
+                  pubSubSubsystem.proxies(),
                   access,
                   environment.userReplication(),
                   scriptPaused,

@@ -194,16 +194,27 @@ public final class ProxyCommands {
 
   /**
    * First element of the push frame with which a fenced master reports its epoch and its final
-   * position. It accepts no further write and publishes no further message in that epoch.
+   * position. It accepts no further write in that epoch.
    */
   public static final String HANDOVER_PUSH = "handover";
 
   /**
-   * Subcommand that surrounds a proxy's first subscriptions on a new master, with the arguments
-   * {@code BEGIN} and {@code END}. The master then sends the messages that were published since its
-   * promotion. {@code END} returns 1 if it still had all of them, and otherwise 0.
+   * Subcommand that surrounds a proxy's first subscriptions on a connection. {@code BEGIN <epoch>}
+   * subscribes to {@link #EPOCH_PUSH}, and requests a replay if the master was promoted after that
+   * epoch. After {@code END <fence epoch>}, the master sends the messages since its promotion. It
+   * returns 1 if they are all of the shard's messages since that fence, and otherwise 0.
    */
   public static final String REPLAY = "REPLAY";
+
+  /** How long a new master keeps its messages for {@link #REPLAY}. */
+  public static final long REPLAY_TIMEOUT_MS = 5_000;
+
+  /**
+   * First element of the push frame {@code >3 $5 epoch :<epoch> <source shard>}, after which the
+   * master sends no Pub/Sub message of an earlier epoch. The source is empty if the master is
+   * fenced. Otherwise, the master has received slots from that shard in this epoch.
+   */
+  public static final String EPOCH_PUSH = "epoch";
 
   /**
    * First element of the push frame that reports a change of the settings of {@link #READ_FROM}.
@@ -288,4 +299,12 @@ public final class ProxyCommands {
   public static final String STALE_PROXY = "STALEPROXY";
 
   private ProxyCommands() {}
+
+  /**
+   * Returns the client name of a connection that only subscribes. While a {@link #REPLAY} is
+   * pending, its handshake may name any epoch since the master's promotion.
+   */
+  public static String subscriptionClientName(String proxyName) {
+    return "proxy:" + proxyName + ":subscriptions";
+  }
 }

@@ -20,10 +20,13 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that a subscriber misses nothing when handovers and reshards overlap on slow machines.
@@ -40,11 +43,30 @@ class SlowHandoverSimTest {
 
   @Test
   void everyAcknowledgedMessageArrivesOnceAndInOrder() {
+    runSeeds(Run::run);
+  }
+
+  @Test
+  void afterAFailureASubscriberHasEveryMessageOrIsDisconnected() {
+    runSeeds(
+        run -> {
+          run.start();
+          run.requestOperation();
+          run.scheduler.runFor(run.scheduler.random().nextInt(1, 600));
+          run.fail();
+          run.settle();
+          if (!run.subscriber.isClosed()) {
+            run.acknowledged.forEach(run::check);
+          }
+        });
+  }
+
+  private static void runSeeds(Consumer<Run> scenario) {
     List<String> failures = new ArrayList<>();
     for (long seed : SimSeeds.all(DEFAULT_SEEDS).toArray()) {
       Run run = new Run(new Scheduler(seed));
       try {
-        run.run();
+        scenario.accept(run);
       } catch (AssertionError e) {
         failures.add(
             SimSeeds.report("SlowHandoverSimTest", seed, e.getMessage(), run.log, List.of()));
@@ -56,15 +78,14 @@ class SlowHandoverSimTest {
     assertThat(failures).withFailMessage(() -> String.join("\n\n", failures)).isEmpty();
   }
 
-  @Test
-  void aLateProxyGetsTheMessagesOfAMasterThatIsReplacedAtOnce() {
+  @ParameterizedTest
+  @ValueSource(ints = {800, 3_000})
+  void aLateProxyGetsTheMessagesOfAMasterThatIsReplacedAtOnce(int delayMs) {
     Run run = new Run(new Scheduler(1));
     run.start();
-    run.delayTopologies(800);
+    run.delayTopologies(delayMs);
     for (int i = 0; i < 2; i++) {
-      String master = run.cluster.topology().shards().getFirst().master();
-      run.cluster.sentinels().getFirst().requestFailover("shard-0");
-      run.await(() -> !run.cluster.topology().shards().getFirst().master().equals(master));
+      run.handOver();
       run.scheduler.runFor(200);
     }
     run.finish();
@@ -78,6 +99,27 @@ class SlowHandoverSimTest {
     run.cluster.sentinels().getFirst().requestReshard(4);
     run.await(() -> run.cluster.topology().hasMoved());
     run.scheduler.runFor(500);
+    run.finish();
+  }
+
+  @Test
+  void aLateProxyGetsNoMessageTwiceFromAMasterThatKeepsItsClusterClients() {
+    Run run = new Run(new Scheduler(1), "cluster-clients yes");
+    run.start();
+    run.delayTopologies(800);
+    run.handOver();
+    run.scheduler.runFor(500);
+    run.finish();
+  }
+
+  @Test
+  void theNewOwnerOfASlotDoesNotOvertakeThePreviousOne() {
+    Run run = new Run(new Scheduler(1));
+    run.start();
+    SimNode source = run.cluster.node(run.cluster.topology().shards().getLast().master());
+    run.network.delay(source, run.subscriberProxy, 400);
+    run.cluster.sentinels().getFirst().requestReshard(2);
+    run.await(() -> run.cluster.topology().shards().size() == 2);
     run.finish();
   }
 
@@ -96,17 +138,24 @@ class SlowHandoverSimTest {
 
     private final Map<String, List<String>> acknowledged = new TreeMap<>();
     private final Map<String, List<String>> received = new TreeMap<>();
+    private SimByteConnection subscriber;
     private boolean isPublishing = true;
     private int sent;
 
     Run(Scheduler scheduler) {
+      this(scheduler, "cluster-clients no");
+    }
+
+    Run(Scheduler scheduler, String directives) {
       this.scheduler = scheduler;
       String policy =
           scheduler.pick(SimSeeds.choices("sim.policies", List.of("in-sync", "majority")));
-      application = new SimApplication(scheduler, 3, "appendonly yes confirm-writes " + policy);
+      application =
+          new SimApplication(scheduler, 3, directives + " appendonly yes confirm-writes " + policy);
       cluster = application.cluster;
       network = application.clients.network();
       subscriberProxy = cluster.proxies().getLast();
+      subscriberProxy.closeSubscribersOnLoss();
       log.add("confirm-writes " + policy);
     }
 
@@ -126,22 +175,65 @@ class SlowHandoverSimTest {
         requestOperation();
         scheduler.runFor(scheduler.random().nextInt(1, 400));
         slowDown();
+        slowDownSubscriber();
         scheduler.runFor(scheduler.random().nextInt(1, 200));
         requestOperation();
         scheduler.runFor(scheduler.random().nextInt(300, 1_200));
-        network.heal();
+        heal();
         scheduler.runFor(scheduler.random().nextInt(300, 1_000));
       }
       finish();
     }
 
     void finish() {
-      network.heal();
+      settle();
+      assertThat(subscriber.isClosed()).as("the proxy has reported a loss").isFalse();
+      acknowledged.forEach(this::check);
+    }
+
+    void settle() {
+      heal();
       isPublishing = false;
       assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("the cluster settles").isTrue();
       scheduler.runFor(3_000);
       assertThat(unanswered).as("unanswered commands").isEmpty();
-      acknowledged.forEach(this::check);
+    }
+
+    private void heal() {
+      network.heal();
+      subscriberProxy.thaw();
+    }
+
+    /** Repeats the request, because the sentinels cancel a handover that has to wait. */
+    void handOver() {
+      String master = cluster.topology().shards().getFirst().master();
+      BooleanSupplier isDone =
+          () -> !cluster.topology().shards().getFirst().master().equals(master);
+      for (int i = 0; i < 5 && !isDone.getAsBoolean(); i++) {
+        cluster.sentinels().getFirst().requestFailover("shard-0");
+        scheduler.runUntil(isDone, 2_000);
+      }
+      await(isDone);
+    }
+
+    /** Injects a failure that can exceed every time limit, while the operations continue. */
+    void fail() {
+      SimNode node = scheduler.pick(cluster.nodes());
+      int kind = scheduler.random().nextInt(4);
+      switch (kind) {
+        case 0 -> node.kill();
+        case 1 -> subscriberProxy.freeze();
+        case 2 -> network.block(node, subscriberProxy);
+        default -> cluster.sentinels().forEach(it -> network.block(it, subscriberProxy));
+      }
+      note("failure " + kind + " with " + node.host());
+      for (int i = scheduler.random().nextInt(1, 8); i > 0; i--) {
+        requestOperation();
+        scheduler.runFor(scheduler.random().nextInt(200, 4_000));
+      }
+      if (!node.isAlive()) {
+        node.start();
+      }
     }
 
     void await(BooleanSupplier condition) {
@@ -154,8 +246,7 @@ class SlowHandoverSimTest {
     }
 
     private void subscribe() {
-      SimByteConnection subscriber =
-          new SimByteConnection(application.clients, subscriberProxy.address());
+      subscriber = new SimByteConnection(application.clients, subscriberProxy.address());
       subscriber.call("SUBSCRIBE " + EXPIRED);
       IntStream.range(0, CHANNELS).forEach(i -> subscriber.call("SUBSCRIBE news:" + i));
       subscriber.setListener(
@@ -206,6 +297,19 @@ class SlowHandoverSimTest {
       List<? extends SimProcess> senders = delaysLeases ? cluster.sentinels() : cluster.nodes();
       senders.stream().filter(it -> it != node).forEach(it -> network.delay(it, node, delayMs));
       note((delaysLeases ? "sentinels" : "nodes") + " to " + node.host() + ": " + delayMs + " ms");
+    }
+
+    private void slowDownSubscriber() {
+      SimNode node = scheduler.pick(cluster.nodes());
+      int kind = scheduler.random().nextInt(5);
+      switch (kind) {
+        case 0 -> subscriberProxy.freeze();
+        case 1 -> network.delay(node, subscriberProxy, scheduler.random().nextInt(10, 800));
+        case 2 -> delayTopologies(scheduler.random().nextInt(10, 2_000));
+        case 3 -> cluster.sentinels().forEach(it -> network.block(it, subscriberProxy));
+        default -> {}
+      }
+      note("subscriber delay " + kind + " with " + node.host());
     }
 
     private void note(String event) {

@@ -104,7 +104,7 @@ final class ProxyLoop implements ProxyCore.Shell {
     this.processInfo = processInfo;
     this.registry = processInfo.clients();
     this.core = new ProxyCore(bufferLimit(config), this);
-    core.setClosesSubscribersOnLoss(config.closesSubscribersOnLoss());
+    core.subscribers().setClosesOnLoss(config.closesSubscribersOnLoss());
     LocalCommands local = new LocalCommands(core, processInfo, loop);
     this.users = local.users();
     this.router = new CommandRouter(core, CommandTable.standard(), local);

@@ -81,10 +81,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     }
     ReplyBuffer lines = loop.core().request();
     lines.clear();
-    handshakeReplies =
-        upstream.wantsMaster()
-            ? loop.handshake().write(lines, target, upstream.protocol())
-            : loop.handshake().login(lines, upstream.protocol());
+    handshakeReplies = loop.handshake().write(lines, target, upstream);
     greet(lines);
   }
 

@@ -263,7 +263,9 @@ public final class Clients {
 
   /**
    * Disconnects clients so that they rediscover the master. Replication links stay open. So do
-   * proxy connections, because closing them would leave in-flight writes with an unknown outcome.
+   * proxy connections, because closing them would leave in-flight writes with an unknown outcome. A
+   * proxy's subscription connection is closed, because a replica would repeat the new master's
+   * messages on it.
    *
    * @param guided whether clients stay connected because they follow redirections
    */
@@ -273,7 +275,7 @@ public final class Clients {
       if (session.kind() == ClientKind.NORMAL && session.proxy() != null) {
         session.proxy().onDemoted();
         leaving.accept(session);
-      } else if (!guided
+      } else if ((!guided || session.proxy() != null)
           && (session.kind() == ClientKind.NORMAL || session.kind() == ClientKind.PUBSUB)) {
         session.socket().close();
       }

@@ -157,6 +157,7 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
     ScriptReplication.take(batch, command, keyspace);
     TransactionRecords.apply(batch, command, keyspace.locks(), keyspace.commitRecords());
     ReplyRecords.apply(batch, command, keyspace.replies());
+    keyspace.subscribedProxies().apply(batch, command);
   }
 
   @Override

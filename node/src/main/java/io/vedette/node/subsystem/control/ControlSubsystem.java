@@ -25,12 +25,15 @@ import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.subsystem.acl.AccessSubsystem;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
+import io.vedette.node.subsystem.pubsub.ProxySubscribers;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationDirectives;
 import io.vedette.node.subsystem.replication.ReplicationListener;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.store.keyspace.SubscribedProxies;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -57,6 +60,7 @@ public final class ControlSubsystem implements Subsystem {
   private final ReplicationSubsystem replicationSubsystem;
   private final ConfirmSubsystem confirm;
   private final ConditionReporter conditions;
+  private final ProxySubscribers subscribers;
   private final BooleanSupplier scriptPaused;
   private final Supplier<SlotGuard> slotGuard;
   private final ShardClock clock;
@@ -93,6 +97,7 @@ public final class ControlSubsystem implements Subsystem {
       ReplicationSubsystem replicationSubsystem,
       ConfirmSubsystem confirm,
       ConditionReporter conditions,
+      ProxySubscribers subscribers,
       AccessSubsystem access,
       UserReplication shared,
       BooleanSupplier scriptPaused,
@@ -101,6 +106,7 @@ public final class ControlSubsystem implements Subsystem {
     this.replicationSubsystem = replicationSubsystem;
     this.confirm = confirm;
     this.conditions = conditions;
+    this.subscribers = subscribers;
     this.scriptPaused = scriptPaused;
     this.slotGuard = slotGuard;
     this.clock = copy.clock();
@@ -156,7 +162,7 @@ public final class ControlSubsystem implements Subsystem {
    * once, before the copy starts.
    */
   public void connect(ProxiedBlockedClients waits) {
-    ProxyHandlers.register(copy.commands(), control, replication, waits, clock);
+    ProxyHandlers.register(copy.commands(), control, replication, waits, subscribers, clock);
     confirm.enableProxyNotifications();
     replicationSubsystem.onSynced(control::onSynced);
     replication.addListener(
@@ -279,17 +285,7 @@ public final class ControlSubsystem implements Subsystem {
             publish(report, isWeighed ? Optional.of(slots.weight()) : Optional.empty()));
         releaseWrites();
       }
-      case Fence fence -> {
-        // If the handover cannot proceed yet, the sentinel repeats the fence.
-        if (!fence.handover() || slots.mayHandOver(fence.mayMoveSlots())) {
-          FenceAck ack = control.onFence(fence);
-          // A copy that has released its data reloads its files first, and answers a later fence.
-          if (!replication.isReloadPending() && !awaitsMessages(fence)) {
-            outbox.send(fence.from(), ack);
-          }
-          fenceListener.run();
-        }
-      }
+      case Fence fence -> onFence(fence);
       case CatchUp asked -> slots.onCatchUp(asked);
       case Published published -> listener.accept(published);
       case ClusterStatus _, Heartbeat _ -> {
@@ -300,6 +296,7 @@ public final class ControlSubsystem implements Subsystem {
         boolean changed = control.onTopology(update.topology(), clock.leaseMs());
         boolean isMaster = control.role() == CopyRole.MASTER;
         control.shard().ifPresent(shard -> conditions.follow(shard, isMaster));
+        subscribers.onTopology(update.topology(), control.shardName(), isMaster);
         if (changed && isMaster) {
           confirm.onAppointed();
         }
@@ -321,10 +318,40 @@ public final class ControlSubsystem implements Subsystem {
     }
   }
 
+  private void onFence(Fence fence) {
+    if (fence.handover()) {
+      if (subscribers.isReplayPending() || !slots.mayHandOver(fence.mayMoveSlots())) {
+        // The sentinel repeats the fence.
+        return;
+      }
+      announceSubscribers(fence);
+    }
+    FenceAck ack = control.onFence(fence);
+    if (control.isHandingOver()) {
+      subscribers.onFenced(ack.epoch());
+    }
+    // A copy that has released its data reloads its files first, and answers a later fence.
+    if (!replication.isReloadPending() && !awaitsMessages(fence)) {
+      outbox.send(fence.from(), ack);
+    }
+    fenceListener.run();
+  }
+
+  /** Tells the successor which proxies to wait for, in the last entry before the fence. */
+  private void announceSubscribers(Fence fence) {
+    List<String> names = subscribers.names();
+    if (control.role() == CopyRole.MASTER
+        && !control.isHandingOver()
+        && fence.epoch() > control.epoch()
+        && !names.isEmpty()) {
+      replication.log().appendControl(SubscribedProxies.encode(fence.epoch(), names));
+    }
+  }
+
   /**
    * Whether a planned switch must wait until this master has sent its held Pub/Sub messages. A
-   * demotion would discard them, and the new owner of a channel's slot would overtake them. A
-   * master with a failed disk does not wait, because its messages may never be confirmed.
+   * demotion would discard them, and proxies would hold the messages of a slot's new owner for
+   * them. A master with a failed disk does not wait, because its messages may never be confirmed.
    */
   private boolean awaitsMessages(Fence fence) {
     return fence.handover()

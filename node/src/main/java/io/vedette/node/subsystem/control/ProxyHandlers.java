@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.control;
 import io.vedette.control.message.CopyRole;
 import io.vedette.node.engine.execution.ProxiedBlockedClients;
 import io.vedette.node.engine.runtime.ShardClock;
+import io.vedette.node.subsystem.pubsub.ProxySubscribers;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitFsync;
 import io.vedette.node.subsystem.replication.ReplicationMessage.AwaitReplicas;
@@ -25,9 +26,15 @@ import java.util.Optional;
 public final class ProxyHandlers {
   private final CopyRoleController control;
   private final Replication replication;
+  private final ProxySubscribers subscribers;
   private final ShardClock clock;
 
-  private ProxyHandlers(CopyRoleController control, Replication replication, ShardClock clock) {
+  private ProxyHandlers(
+      CopyRoleController control,
+      Replication replication,
+      ProxySubscribers subscribers,
+      ShardClock clock) {
+    this.subscribers = subscribers;
     this.control = control;
     this.replication = replication;
     this.clock = clock;
@@ -39,8 +46,9 @@ public final class ProxyHandlers {
       CopyRoleController control,
       Replication replication,
       ProxiedBlockedClients waits,
+      ProxySubscribers subscribers,
       ShardClock clock) {
-    ProxyHandlers handlers = new ProxyHandlers(control, replication, clock);
+    ProxyHandlers handlers = new ProxyHandlers(control, replication, subscribers, clock);
     commands.register("vedette|proxy", handlers::handleHandshake);
     commands.register("vedette|trunk", ProxyHandlers::becomeMux);
     commands.register("vedette|wait", handlers::await);
@@ -62,7 +70,7 @@ public final class ProxyHandlers {
     if (control.role() != CopyRole.MASTER) {
       throw stale("this copy of " + shard + " is not its master");
     }
-    if (epoch != control.epoch()) {
+    if (epoch != control.epoch() && !isLateSubscriber(x, epoch)) {
       throw stale("the master's epoch is " + control.epoch() + ", not " + epoch);
     }
     if (control.isHandingOver()) {
@@ -74,6 +82,16 @@ public final class ProxyHandlers {
     accepted.numberedCommands(x.session().numberedCommands());
     x.session().proxy(accepted);
     x.reply().ok();
+  }
+
+  /**
+   * Whether a subscription connection may name an earlier epoch. Each handover that is canceled for
+   * a pending replay starts a new epoch, so a slow proxy might never know the current one.
+   */
+  private boolean isLateSubscriber(Execution x, long epoch) {
+    return epoch < control.epoch()
+        && subscribers.isReplayPendingSince(epoch)
+        && ProxyCommands.subscriptionClientName(x.text(2)).equals(x.session().name());
   }
 
   private static void becomeMux(Execution x) {

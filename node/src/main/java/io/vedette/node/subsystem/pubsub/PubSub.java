@@ -160,34 +160,15 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
     return recent;
   }
 
-  /** Keeps the next messages for proxies that subscribe late, as after a promotion. */
-  public void keepForReplay(long nowMs) {
-    recent.extend(nowMs);
-  }
-
-  public void discardReplay() {
-    recent.stop();
-  }
-
-  /**
-   * Whether this master is so new that proxies may still have to fetch its messages. Another
-   * handover would lose those messages, and a slot migration would reorder them.
-   */
-  public boolean expectsReplays(long nowMs) {
-    return recent.expectsReaders(nowMs);
-  }
-
   /** Sends a proxy the messages since the promotion; returns false if they are no longer kept. */
   boolean replayTo(Session session) {
-    Optional<List<RecentMessages.Message>> missed = recent.removeReader(session);
-    for (RecentMessages.Message each : missed.orElse(List.of())) {
-      publish(
-          each.kind(),
-          each.channel(),
-          each.payload(),
-          0,
-          each.payload().length,
-          to -> to == session);
+    Optional<List<RecentMessages.Item>> missed = recent.removeReader(session);
+    for (RecentMessages.Item item : missed.orElse(List.of())) {
+      switch (item) {
+        case RecentMessages.Message(ChannelKind kind, ChannelName channel, byte[] payload) ->
+            publish(kind, channel, payload, 0, payload.length, to -> to == session);
+        case RecentMessages.Marker(byte[] marker) -> server.push(session, marker, 0, marker.length);
+      }
     }
     return missed.isPresent();
   }

@@ -60,6 +60,7 @@ final class ImportStream {
     }
     if (spec.name().equals(REPLCONF)) {
       sourcePersistence = sourcePersistence.after(batch, command);
+      keys.takeSubscribedProxies(batch, command);
       // SCRIPT FLUSH is not imported, because the proxy sends it to this shard as well.
       ScriptReplication.scriptOf(batch, command).ifPresent(keys::takeScript);
       return null;

@@ -117,6 +117,10 @@ final class ImportedKeys {
     }
   }
 
+  void takeSubscribedProxies(CommandBatch batch, int command) {
+    keyspace.subscribedProxies().apply(batch, command);
+  }
+
   /** Replaces this shard's function libraries. */
   void takeLibraries(Keyspace from) {
     if (keyspace.libraries().size() > 0) {

@@ -24,12 +24,6 @@ final class SlotOwnership implements SlotGuard {
   private final SlotMigrationState moving;
   private SlotSet own = SlotSet.NONE;
 
-  /** Whether the last topology contained this shard. */
-  private boolean exists;
-
-  /** Whether a reshard has added this shard and it has no slots yet. */
-  private boolean isNew;
-
   /** Cached, because every command checks it. */
   private boolean isOn;
 
@@ -57,7 +51,6 @@ final class SlotOwnership implements SlotGuard {
     SlotSet before = own;
     own = moving.shard().map(Shard::slots).orElse(SlotSet.NONE);
     isOn = moving.isGuarded() || redirection != null;
-    keepFirstMessages();
     SlotSet left = before.without(own);
     if (!left.isEmpty() || redirection != null) {
       slotsLeft.accept(this);
@@ -67,19 +60,6 @@ final class SlotOwnership implements SlotGuard {
     }
     if (!left.isEmpty()) {
       copy.keyspace().leave(left);
-    }
-  }
-
-  /** A proxy may learn of a new shard only after the shard has received its first slots. */
-  private void keepFirstMessages() {
-    boolean wasNew = isNew;
-    isNew = moving.shard().isPresent() && own.isEmpty() && (wasNew || !exists);
-    exists = moving.shard().isPresent();
-    if (!exists) {
-      // A later shard of the same name must not replay this shard's messages.
-      pubSub.discardReplay();
-    } else if ((isNew || wasNew) && !copy.state().isReplica()) {
-      pubSub.keepForReplay(copy.clock().monotonicMs());
     }
   }
 

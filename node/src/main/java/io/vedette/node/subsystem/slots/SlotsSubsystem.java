@@ -57,7 +57,6 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   private static final long MAX_BEHIND_BYTES = 4L << 20;
 
   private final ShardCopyContext copy;
-  private final PubSub pubSub;
   private final ControlSubsystem control;
   private final MasterLink.Sockets sockets;
   private final Optional<MasterConnector> connector;
@@ -98,7 +97,6 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
       Optional<MasterConnector> connector,
       CommandPath commandPath) {
     this.copy = copy;
-    this.pubSub = pubSub;
     this.control = control;
     this.sockets = sockets;
     this.connector = connector;
@@ -349,8 +347,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   @Override
   public boolean mayHandOver(boolean withSlots) {
-    return !pubSub.expectsReplays(copy.clock().monotonicMs())
-        && (!withSlots || copy.keyspace().migration().isCounted())
+    return (!withSlots || copy.keyspace().migration().isCounted())
         && commandPath.drainTransactions(withSlots ? migrationState.leaving() : SlotSet.NONE);
   }
 

@@ -9,11 +9,15 @@ import io.vedette.node.metrics.CopyStatsSnapshot;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
 import io.vedette.protocol.psync.Replconf;
+import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.protocol.topology.Voters;
 import io.vedette.store.command.ProxySocket;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -201,14 +205,18 @@ class ConfirmSubsystemTest {
   @Test
   void aReplayedMessageWaitsForItsConfirmation() throws Exception {
     confirm("replica");
-    rig.pubSubSubsystem.onMasterChanged(Optional.empty());
+    Endpoint address = new Endpoint("127.0.0.1", 1);
+    List<CopyLocation> copies = List.of(new CopyLocation("node", address, address));
+    Shard shard = new Shard("shard-0", SlotSet.even(0, 1), 2, "node", 1, copies);
+    Topology promotion = new Topology(new TopologyVersion(2, 1), List.of(shard));
+    rig.pubSubSubsystem.proxies().onTopology(promotion, shard.name(), true);
     client.send("PUBLISH news early");
     other.client.session().proxy(new ProxySocket("proxy"));
     other.client.session().protocol(3);
-    other.send("VEDETTE REPLAY BEGIN");
+    other.send("VEDETTE REPLAY BEGIN 1");
     other.send("SUBSCRIBE news");
 
-    assertThat(other.send("VEDETTE REPLAY END")).isEqualTo(":1");
+    assertThat(other.send("VEDETTE REPLAY END 2")).isEqualTo(":1");
     rig.fireTimers();
     assertThat(other.take()).isEmpty();
     first.has(rig.log.offset());

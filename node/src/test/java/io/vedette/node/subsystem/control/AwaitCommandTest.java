@@ -19,7 +19,12 @@ class AwaitCommandTest {
   @BeforeEach
   void greet() {
     ProxyHandlers.register(
-        rig.commands, null, rig.replication, rig.blocking.proxied(), rig.copy.clock());
+        rig.commands,
+        null,
+        rig.replication,
+        rig.blocking.proxied(),
+        rig.pubSubSubsystem.proxies(),
+        rig.copy.clock());
     proxy.client.session().proxy(new ProxySocket("p"));
     other.client.session().proxy(new ProxySocket("o"));
   }

@@ -33,6 +33,7 @@ public final class Keyspace {
   private final LockTable locks = new LockTable();
   private final CommitRecords commitRecords = new CommitRecords();
   private final ReplyTable replies = new ReplyTable();
+  private final SubscribedProxies subscribedProxies = new SubscribedProxies();
 
   /** Null unless the running command's key accesses must be checked. */
   private KeyGuard guard;
@@ -234,6 +235,10 @@ public final class Keyspace {
   /** Returns the replies that proxies may ask for after a failover. */
   public ReplyTable replies() {
     return replies;
+  }
+
+  public SubscribedProxies subscribedProxies() {
+    return subscribedProxies;
   }
 
   /** Sets the guard that sees every access to a key; null for none. */

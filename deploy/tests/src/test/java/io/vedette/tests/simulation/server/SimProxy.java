@@ -54,6 +54,11 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
     return new Endpoint(host(), PORT);
   }
 
+  /** Sets {@code proxy-close-subscribers-on-loss} until the next restart. */
+  public void closeSubscribersOnLoss() {
+    core.subscribers().setClosesOnLoss(true);
+  }
+
   /** Whether the proxy runs and routes by this topology. */
   boolean knows(Topology current) {
     return isAlive() && topology.version().equals(current.version());

@@ -43,10 +43,7 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
   @Override
   public void onOpen() {
     ReplyBuffer lines = new ReplyBuffer();
-    handshakeReplies =
-        execContext.wantsMaster()
-            ? handshake.write(lines, firstTarget, execContext.protocol())
-            : handshake.login(lines, execContext.protocol());
+    handshakeReplies = handshake.write(lines, firstTarget, execContext);
     greet(lines);
   }
 

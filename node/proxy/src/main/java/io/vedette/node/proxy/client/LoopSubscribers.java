@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Manages the Pub/Sub subscriptions of an event loop's clients and delivers messages to them.
@@ -22,12 +24,19 @@ import java.util.stream.Stream;
  * the owner for a shard channel. The class does no I/O.
  */
 public final class LoopSubscribers {
+  private static final Logger LOG = LoggerFactory.getLogger("Proxy");
+  private static final long LOG_INTERVAL_MS = 1_000;
+
   private final ProxyCore core;
   private final SubscriberIndex<ProxySession> index = new SubscriberIndex<>();
   private final List<PendingSubscription> unconfirmed = new ArrayList<>();
 
   /** Pending subscriptions by name. These names must stay subscribed on the shards. */
   private final SubscriberIndex<PendingSubscription> expected = new SubscriberIndex<>();
+
+  private boolean closesOnLoss;
+  private boolean isClosePending;
+  private long nextLogMs = Long.MIN_VALUE;
 
   LoopSubscribers(ProxyCore core) {
     this.core = core;
@@ -183,6 +192,35 @@ public final class LoopSubscribers {
         upstreams().forEach(upstream -> upstream.want(kind, name, null));
         reportSubscriberCounts(kind, name);
       }
+    }
+  }
+
+  /** Sets whether subscribers are disconnected when they may have missed messages. */
+  public void setClosesOnLoss(boolean closes) {
+    closesOnLoss = closes;
+  }
+
+  void onMessagesMissed(String shard, String reason) {
+    if (core.nowMs() >= nextLogMs) {
+      nextLogMs = core.nowMs() + LOG_INTERVAL_MS;
+      LOG.warn("Subscribers may have missed messages of {}: {}", shard, reason);
+    }
+    isClosePending = closesOnLoss;
+    core.scheduleTick();
+  }
+
+  /**
+   * Disconnects the subscribers that may have missed messages. It runs outside the connection's
+   * callbacks, because closing a client changes subscriptions.
+   */
+  void closeAfterLoss(ProxyCore.Shell loop) {
+    if (isClosePending) {
+      isClosePending = false;
+      List<ProxySession> all = new ArrayList<>();
+      loop.sessions().forEach(all::add);
+      all.stream()
+          .filter(session -> !session.subscriptions.isEmpty())
+          .forEach(ProxySession::closeNow);
     }
   }
 

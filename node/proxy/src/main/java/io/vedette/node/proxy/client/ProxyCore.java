@@ -2,6 +2,7 @@ package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.replica.ReplicaPool;
 import io.vedette.node.proxy.upstream.FailoverBufferLimit;
+import io.vedette.node.proxy.upstream.MessageOrder;
 import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.ReplyCollector;
 import io.vedette.node.proxy.upstream.ShardState;
@@ -68,6 +69,7 @@ public final class ProxyCore implements UpstreamContext {
   private final ReplyBuffer scratch = new ReplyBuffer();
   private final ReplyBuffer request = new ReplyBuffer();
   private final LoopSubscribers subscribers = new LoopSubscribers(this);
+  private final MessageOrder messageOrder = new MessageOrder(this);
   private final LoopTrackers trackers = new LoopTrackers(this);
 
   private final PublishOrder publishOrder;
@@ -91,9 +93,6 @@ public final class ProxyCore implements UpstreamContext {
 
   /** Counts the changes to users' confirmation policies and read modes. */
   private int policies;
-
-  private boolean closesSubscribersOnLoss;
-  private boolean hasMissedMessages;
 
   public ProxyCore(FailoverBufferLimit parking, Shell shell) {
     this.parking = parking;
@@ -390,7 +389,7 @@ public final class ProxyCore implements UpstreamContext {
    * Does periodic work: upstream connections reconnect and time out commands that waited too long.
    */
   public void tick() {
-    closeSubscribersAfterLoss();
+    subscribers.closeAfterLoss(shell);
     if (subscribers.tick() | maintenance.tick() | replicas.tick() | shards.tick()) {
       shell.scheduleTick();
     }
@@ -459,30 +458,14 @@ public final class ProxyCore implements UpstreamContext {
     trackers.onUpstreamLost();
   }
 
-  /** Sets whether subscribers are disconnected when they may have missed messages. */
-  public void setClosesSubscribersOnLoss(boolean closes) {
-    closesSubscribersOnLoss = closes;
+  @Override
+  public MessageOrder messageOrder() {
+    return messageOrder;
   }
 
   @Override
-  public void onMessagesMissed() {
-    hasMissedMessages = closesSubscribersOnLoss;
-    scheduleTick();
-  }
-
-  /**
-   * Disconnects the subscribers that may have missed messages. It runs outside the connection's
-   * callbacks, because closing a client changes subscriptions.
-   */
-  private void closeSubscribersAfterLoss() {
-    if (hasMissedMessages) {
-      hasMissedMessages = false;
-      List<ProxySession> all = new ArrayList<>();
-      shell.sessions().forEach(all::add);
-      all.stream()
-          .filter(session -> !session.subscriptions.isEmpty())
-          .forEach(ProxySession::closeNow);
-    }
+  public void onMessagesMissed(String shard, String reason) {
+    subscribers.onMessagesMissed(shard, reason);
   }
 
   @Override

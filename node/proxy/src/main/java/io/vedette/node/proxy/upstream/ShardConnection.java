@@ -143,7 +143,7 @@ public abstract class ShardConnection implements SocketOwner {
   }
 
   @Override
-  public final void onReady(UpstreamSocket which) {
+  public void onReady(UpstreamSocket which) {
     if (which != socket || !state.isHandshaking()) {
       which.close();
     } else if (isHandshakeOutdated()) {
@@ -179,7 +179,7 @@ public abstract class ShardConnection implements SocketOwner {
   }
 
   @Override
-  public final void onConnectFailed(UpstreamSocket which) {
+  public void onConnectFailed(UpstreamSocket which) {
     if (which == socket && state.isHandshaking()) {
       backoff.failed(core.nowMs());
       disconnect(Disconnect.LOST);

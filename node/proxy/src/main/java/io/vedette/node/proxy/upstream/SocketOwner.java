@@ -25,6 +25,11 @@ public interface SocketOwner {
     return false;
   }
 
+  /** Returns the name of the connection in the copy's CLIENT LIST. */
+  default String clientName(String proxyName) {
+    return "proxy:" + proxyName;
+  }
+
   /** RESP version of its replies. */
   int protocol();
 

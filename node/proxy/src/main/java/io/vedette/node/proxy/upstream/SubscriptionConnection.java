@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
@@ -71,7 +72,7 @@ public final class SubscriptionConnection extends ShardConnection {
 
   SubscriptionConnection(UpstreamContext core, ShardState shard) {
     super(core, shard, new ReconnectBackoff());
-    this.handover = new SubscriptionHandover(core, shard.name());
+    this.handover = new SubscriptionHandover(core, shard);
   }
 
   @Override
@@ -80,13 +81,21 @@ public final class SubscriptionConnection extends ShardConnection {
   }
 
   @Override
+  public String clientName(String proxyName) {
+    return ProxyCommands.subscriptionClientName(proxyName);
+  }
+
+  @Override
   public int writeSetup(ReplyBuffer out) {
-    return handover.writeSetup(out);
+    handover.writeBegin(out);
+    return 1;
   }
 
   @Override
   public boolean onSetupReply(byte[] bytes, int from, int to) {
-    handover.onSetupReply(bytes[from] != '-');
+    if (ShardError.of(bytes, from, to) != ShardError.REFUSED) {
+      handover.setSupported(bytes[from] != '-');
+    }
     return true;
   }
 
@@ -117,7 +126,7 @@ public final class SubscriptionConnection extends ShardConnection {
    */
   public void requestReplayIfNew() {
     if (state() == UpstreamState.DISCONNECTED && subscriptions.isEmpty()) {
-      handover.onShardAdded();
+      handover.requestReplay();
     }
   }
 
@@ -255,23 +264,21 @@ public final class SubscriptionConnection extends ShardConnection {
 
   /** Does periodic work; returns whether it needs another tick. */
   boolean tick() {
-    handover.tick();
+    boolean isWaiting = handover.tick();
     if (handover.isDrainSlow()) {
       confirmations.end();
     }
     if (isRemoved) {
-      return handover.isDraining();
+      return isWaiting;
     }
     checkHandshakeTimeout();
     flush();
-    return state() != UpstreamState.READY && !(subscriptions.isEmpty() && unsubscribing.isEmpty());
+    return isWaiting
+        || state() != UpstreamState.READY && !(subscriptions.isEmpty() && unsubscribing.isEmpty());
   }
 
   /** Called when the same master is reappointed in a new epoch. */
   void onNewEpoch() {
-    if (!handover.isDraining()) {
-      handover.onReappointed(state().isEstablished());
-    }
     if (state() == UpstreamState.READY) {
       transitionTo(UpstreamState.REFUSED);
     } else if (!state().isEstablished()) {
@@ -282,15 +289,11 @@ public final class SubscriptionConnection extends ShardConnection {
 
   /** Handles the appointment of another master. */
   void onMasterChanged() {
-    UpstreamSocket old = state().isEstablished() ? detach() : null;
+    if (state().isEstablished() && !subscriptions.isEmpty()) {
+      handover.drain(detach());
+    }
     closeSocket();
     retryAtOnce();
-    if (!subscriptions.isEmpty()) {
-      handover.onMasterChanged(old);
-      core.scheduleTick();
-    } else if (old != null) {
-      old.close();
-    }
   }
 
   /** Closes the connection to a removed shard and releases the waiters. */
@@ -299,9 +302,7 @@ public final class SubscriptionConnection extends ShardConnection {
     subscriptions.values().forEach(subscription -> waiting.addAll(subscription.waiting));
     subscriptions.clear();
     isRemoved = true;
-    if (state().isEstablished()) {
-      handover.onShardRemoved(detach());
-    }
+    handover.onShardRemoved(state().isEstablished() ? detach() : null);
     closeSocket();
     core.scheduleTick();
     waiting.forEach(SubscriptionWaiter::onConfirmed);
@@ -325,7 +326,7 @@ public final class SubscriptionConnection extends ShardConnection {
       subscription.pendingConfirmations = 0;
     }
     if (cause == Disconnect.LOST && !subscriptions.isEmpty()) {
-      handover.onSocketLost();
+      handover.onSocketEnded();
     }
   }
 
@@ -349,6 +350,7 @@ public final class SubscriptionConnection extends ShardConnection {
         requestAgain();
       }
     }
+    handover.onHandshakeAccepted();
     confirmations.onResubscribed();
   }
 
@@ -374,9 +376,25 @@ public final class SubscriptionConnection extends ShardConnection {
   private void requestReplay() {
     awaitsReplay = handover.needsReplay();
     if (awaitsReplay) {
-      outgoing.raw(SubscriptionHandover.END);
+      handover.writeEnd(outgoing);
       pendingCountReplies++;
       unsent++;
+    }
+  }
+
+  @Override
+  public void onReady(UpstreamSocket which) {
+    if (!handover.isDraining(which)) {
+      super.onReady(which);
+    }
+  }
+
+  @Override
+  public void onConnectFailed(UpstreamSocket which) {
+    if (handover.isDraining(which)) {
+      handover.endDrain();
+    } else {
+      super.onConnectFailed(which);
     }
   }
 
@@ -396,16 +414,16 @@ public final class SubscriptionConnection extends ShardConnection {
 
   @Override
   public boolean onReply(byte[] bytes, int from, int to) {
-    if (HandoverCheck.Report.parse(bytes, from, to) instanceof HandoverCheck.Report report) {
-      if (handover.isDraining() || report.epoch() == shard.target().epoch()) {
-        handover.onReport();
-      }
+    if (EpochMarker.parse(bytes, from, to) instanceof EpochMarker marker) {
+      handover.onMarker(marker);
       return true;
     }
     if (handover.isDraining()) {
       PushFrame late = PushFrame.parse(bytes, from, to);
       if (late != null && late.event() == PushFrame.Event.MESSAGE) {
-        core.deliver(late.kind(), late.name(), bytes, from, to);
+        handover.onMessage(late, bytes, from, to);
+      } else if (bytes[from] == ':') {
+        handover.onReplayed(bytes[from + 1] == '1');
       }
       return true;
     }
@@ -432,7 +450,7 @@ public final class SubscriptionConnection extends ShardConnection {
       return false;
     }
     switch (frame.event()) {
-      case MESSAGE -> core.deliver(frame.kind(), frame.name(), bytes, from, to);
+      case MESSAGE -> handover.onMessage(frame, bytes, from, to);
       case SUBSCRIBED -> {
         onConfirmed(new Key(frame.kind(), frame.name()));
         confirmations.onConfirmed();

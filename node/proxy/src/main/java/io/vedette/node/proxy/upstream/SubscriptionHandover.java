@@ -3,128 +3,156 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Preserves the messages of a {@link SubscriptionConnection} across a change of master. The old
- * socket is read up to the master's {@link ProxyCommands#HANDOVER_PUSH}, and the new master replays
- * what it has published since its promotion. In any other case, messages may have been lost.
+ * Preserves the messages of a {@link SubscriptionConnection} when its socket is replaced. The old
+ * socket is read to its end, and the next master replays what it has published since its promotion.
+ * No message is missing if the old socket ended with a fence for the epoch of that promotion. Every
+ * other case is reported as a gap.
  */
 final class SubscriptionHandover {
-  private static final byte[] SUBSCRIBE =
-      CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.HANDOVER);
-  private static final byte[] BEGIN =
-      CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.REPLAY, "BEGIN");
-  static final byte[] END = CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.REPLAY, "END");
-
   /** How long the old socket may be silent. It allows for two TCP retransmissions. */
   static final long DRAIN_TIMEOUT_MS = 1_000;
 
-  private static final Logger LOG = LoggerFactory.getLogger("Proxy");
-  private static final long LOG_INTERVAL_MS = 1_000;
+  private static final long NO_FENCE = 0;
+
+  private enum Replay {
+    /** The socket delivers messages as they are published, or no client is subscribed. */
+    NONE,
+    PENDING,
+    /** Still pending, but a gap has been reported already. */
+    AFTER_GAP
+  }
 
   private final UpstreamContext core;
-  private final String shardName;
-  private long nextLogMs = Long.MIN_VALUE;
+  private final ShardState shard;
+  private final MessageOrder.ShardQueue queue;
+  private final LoopStopwatch silence = new LoopStopwatch();
+  private final LoopStopwatch replayWait = new LoopStopwatch();
 
-  /** Whether the connected master reports handovers, which release 0.4 does not. */
+  private Replay replay = Replay.NONE;
+
+  /** Whether the connected master sends epoch markers, which release 0.4 does not. */
   private boolean isSupported;
 
-  /** Whether the connected master has sent its last message. */
-  private boolean isComplete;
+  private long handshakeEpoch;
 
-  private boolean needsReplay;
+  /** An epoch of the last master that has delivered messages, and so must not replay them. */
+  private long deliveredEpoch;
+
+  /** The epoch before which that master publishes nothing more, or {@link #NO_FENCE}. */
+  private long fenceEpoch = NO_FENCE;
 
   /** The socket to the previous master while messages may be in transit; otherwise null. */
   private UpstreamSocket draining;
 
-  private long lastProgressMs;
+  private boolean isRemoved;
 
-  SubscriptionHandover(UpstreamContext core, String shardName) {
+  SubscriptionHandover(UpstreamContext core, ShardState shard) {
     this.core = core;
-    this.shardName = shardName;
+    this.shard = shard;
+    this.queue = core.messageOrder().open(shard.name());
   }
 
-  int writeSetup(ReplyBuffer out) {
-    out.raw(SUBSCRIBE);
-    if (needsReplay) {
-      out.raw(BEGIN);
-    }
-    return needsReplay ? 2 : 1;
+  void writeBegin(ReplyBuffer out) {
+    write(out, "BEGIN", needsReplay() ? deliveredEpoch : Long.MAX_VALUE);
   }
 
-  void onSetupReply(boolean isAccepted) {
-    isSupported = isAccepted;
+  void writeEnd(ReplyBuffer out) {
+    write(out, "END", fenceEpoch);
+  }
+
+  private static void write(ReplyBuffer out, String step, long epoch) {
+    out.raw(
+        CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.REPLAY, step, Long.toString(epoch)));
+  }
+
+  void setSupported(boolean now) {
+    isSupported = now;
   }
 
   boolean needsReplay() {
-    return needsReplay;
+    return replay != Replay.NONE;
+  }
+
+  /** Makes the next socket start with a replay. */
+  void requestReplay() {
+    if (replay == Replay.NONE) {
+      replay = Replay.PENDING;
+      replayWait.restart(core.nowMs());
+    }
+  }
+
+  void onHandshakeAccepted() {
+    handshakeEpoch = shard.target().epoch();
+    if (!needsReplay()) {
+      onDelivering();
+    }
   }
 
   void onReplayed(boolean hasAllMessages) {
-    needsReplay = false;
     if (!hasAllMessages) {
-      reportGap("the new master no longer has its first messages");
+      reportGap("the master cannot replay all messages since the previous connection");
+    }
+    replay = Replay.NONE;
+    fenceEpoch = NO_FENCE;
+    onDelivering();
+  }
+
+  private void onDelivering() {
+    deliveredEpoch = handshakeEpoch;
+    fenceEpoch = fenceEpoch > handshakeEpoch ? fenceEpoch : NO_FENCE;
+    // The proxy may have connected after the marker of this epoch, and release 0.4 sends none.
+    queue.onMarker(new EpochMarker(handshakeEpoch, ""));
+  }
+
+  void onMessage(PushFrame header, byte[] bytes, int from, int to) {
+    fenceEpoch = NO_FENCE;
+    queue.onMessage(header, bytes, from, to);
+  }
+
+  void onMarker(EpochMarker marker) {
+    queue.onMarker(marker);
+    if (marker.isFence() && !needsReplay()) {
+      fenceEpoch = marker.epoch();
+      endDrainIfComplete();
     }
   }
 
-  void onShardAdded() {
-    needsReplay = true;
+  /** Handles the end of a socket on which clients had subscriptions. */
+  void onSocketEnded() {
+    boolean hasGap = replay == Replay.NONE && fenceEpoch == NO_FENCE;
+    requestReplay();
+    if (hasGap) {
+      reportGap("the connection to the master ended without a handover");
+    }
+  }
+
+  /** Reads the socket of a replaced master to its end, and closes it. */
+  void drain(UpstreamSocket old) {
+    draining = old;
+    silence.restart(core.nowMs());
+    core.scheduleTick();
+    endDrainIfComplete();
   }
 
   /**
-   * Reads the socket of a removed shard to its end, because messages may be in transit.
+   * Stops reporting gaps. {@link MessageOrder} notices if the last messages of a removed shard do
+   * not arrive.
    *
-   * @param old the socket that delivered messages, which this object now closes
+   * @param old the socket to read to its end; null if there is none
    */
   void onShardRemoved(UpstreamSocket old) {
-    draining = old;
-    lastProgressMs = core.nowMs();
-    isComplete = true;
-  }
-
-  /** Handles the master's report that it publishes nothing more. */
-  void onReport() {
-    isComplete = true;
-    endDrain();
-  }
-
-  /** Called when the same master is reappointed in a new epoch. */
-  void onReappointed(boolean isConnected) {
-    boolean hasGap = isComplete && !isConnected;
-    isComplete = false;
-    if (hasGap) {
-      reportGap("the connection was closed while the master was handing over");
+    isRemoved = true;
+    if (old != null) {
+      drain(old);
+    } else if (!isDraining()) {
+      queue.close();
     }
   }
 
-  /** Handles the loss of a socket that has delivered messages. */
-  void onSocketLost() {
-    needsReplay = false;
-    if (!isComplete) {
-      reportGap("the connection to the master was lost");
-    }
-  }
-
-  /**
-   * Handles a change of master while there are subscriptions.
-   *
-   * @param old the socket that delivered messages, which this object now closes; null if none did
-   */
-  void onMasterChanged(UpstreamSocket old) {
-    boolean hasSkippedMaster = needsReplay && old == null;
-    needsReplay = true;
-    if (old == null) {
-      isComplete = false;
-      if (hasSkippedMaster) {
-        reportGap("a master was replaced before the proxy had subscribed on it");
-      }
-      return;
-    }
-    draining = old;
-    lastProgressMs = core.nowMs();
-    if (isComplete || !isSupported) {
+  private void endDrainIfComplete() {
+    if (!isRemoved && (!isSupported || !needsReplay() && fenceEpoch >= shard.target().epoch())) {
       endDrain();
     }
   }
@@ -142,47 +170,55 @@ final class SubscriptionHandover {
    * new master keeps their messages for the replay.
    */
   boolean isDrainSlow() {
-    return isDraining() && core.nowMs() - lastProgressMs >= UpstreamConnection.DRAIN_TIMEOUT_MS;
+    return isDraining() && silence.elapsedMs() >= UpstreamConnection.DRAIN_TIMEOUT_MS;
   }
 
   void onProgress() {
-    lastProgressMs = core.nowMs();
+    silence.restart(core.nowMs());
   }
 
-  void tick() {
-    if (core.nowMs() - lastProgressMs >= DRAIN_TIMEOUT_MS) {
+  /** Does periodic work; returns whether it needs another tick. */
+  boolean tick() {
+    if (isDraining() && silence.advance(core.nowMs()) >= DRAIN_TIMEOUT_MS) {
       endDrain();
     }
+    boolean awaitsReplay = replay == Replay.PENDING && !isRemoved;
+    if (awaitsReplay && replayWait.advance(core.nowMs()) >= ProxyCommands.REPLAY_TIMEOUT_MS) {
+      reportGap("the proxy cannot reach the new master");
+    }
+    return queue.tick() || isDraining() || awaitsReplay;
   }
 
   void endDrain() {
-    UpstreamSocket old = draining;
-    if (old == null) {
-      return;
+    if (isDraining()) {
+      closeDraining();
+      onSocketEnded();
+      core.flushSubscriptions();
     }
-    boolean hasGap = !isComplete;
+  }
+
+  private void closeDraining() {
+    UpstreamSocket old = draining;
     draining = null;
-    isComplete = false;
     old.close();
-    core.flushSubscriptions();
-    if (hasGap) {
-      reportGap("the previous master did not report its last message");
+    if (isRemoved) {
+      queue.close();
     }
   }
 
   private void reportGap(String reason) {
-    if (core.nowMs() >= nextLogMs) {
-      nextLogMs = core.nowMs() + LOG_INTERVAL_MS;
-      LOG.warn("Subscribers may have missed messages of {}: {}", shardName, reason);
+    replay = Replay.AFTER_GAP;
+    if (!isRemoved) {
+      core.onMessagesMissed(shard.name(), reason);
     }
-    core.onMessagesMissed();
   }
 
   /** Called when no subscriptions are left, so no messages can be missed. */
   void reset() {
-    isComplete = true;
-    endDrain();
-    isComplete = false;
-    needsReplay = false;
+    if (isDraining()) {
+      closeDraining();
+    }
+    replay = Replay.NONE;
+    fenceEpoch = NO_FENCE;
   }
 }

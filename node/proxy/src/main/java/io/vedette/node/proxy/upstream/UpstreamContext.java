@@ -65,5 +65,7 @@ public interface UpstreamContext {
   void deliver(ChannelKind kind, ChannelName name, byte[] bytes, int from, int to);
 
   /** Called when subscribers may have missed messages of a shard. */
-  void onMessagesMissed();
+  void onMessagesMissed(String shard, String reason);
+
+  MessageOrder messageOrder();
 }

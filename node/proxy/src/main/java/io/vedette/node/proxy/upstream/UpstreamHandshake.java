@@ -27,9 +27,9 @@ public final class UpstreamHandshake {
     this.toVedette = toVedette;
   }
 
-  /** Writes the handshake for a new connection to a master; returns the number of commands. */
-  public int write(ReplyBuffer out, ShardTarget target, int protocol) {
-    return login(out, protocol) + introduce(out, target);
+  /** Writes the handshake for a new connection; returns the number of commands. */
+  public int write(ReplyBuffer out, ShardTarget target, SocketOwner owner) {
+    return login(out, owner) + (owner.wantsMaster() ? introduce(out, target) : 0);
   }
 
   /** Returns the login for a multiplexed connection; empty if the shards do not support one. */
@@ -41,15 +41,15 @@ public final class UpstreamHandshake {
   }
 
   /** Writes the login commands, which any copy accepts; returns their number. */
-  public int login(ReplyBuffer out, int protocol) {
+  private int login(ReplyBuffer out, SocketOwner owner) {
     int lines = 0;
     String password = masterAuth.get();
     if (!password.isEmpty()) {
       lines += line(out, "AUTH", password);
     }
     // A shard answers HELLO even while a script is running.
-    String version = Integer.toString(protocol);
-    return lines + line(out, "HELLO", version, "SETNAME", "proxy:" + proxyName);
+    String version = Integer.toString(owner.protocol());
+    return lines + line(out, "HELLO", version, "SETNAME", owner.clientName(proxyName));
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.ProxyHarness;
 import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.protocol.resp.ProxyCommands;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,7 +174,7 @@ class ProxyPubSubTest {
     proxy.accept();
     assertThat(old.closed).isTrue();
     assertThat(proxy.messages(1)).isNotSameAs(old);
-    assertThat(proxy.messages(1).received()).isEqualTo("subscribe a, VEDETTE REPLAY END");
+    assertThat(proxy.messages(1).received()).isEqualTo("subscribe a, VEDETTE REPLAY END 0");
     proxy.messages(1).reply(CONFIRM, ":1", MESSAGE);
     assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|x");
   }
@@ -182,7 +183,7 @@ class ProxyPubSubTest {
   @CsvSource({"true, :1, false", "true, :0, true", "false, :1, true"})
   void aSubscriberIsClosedOnlyAfterAGap(
       boolean isHandedOver, String replayReply, boolean isClosed) {
-    proxy.core.setClosesSubscribersOnLoss(true);
+    proxy.core.subscribers().setClosesOnLoss(true);
     subscribe(client, "a");
     client.replies();
     List<ProxyHarness.FakeLink> old = List.of(proxy.messages(0), proxy.messages(1));
@@ -191,7 +192,7 @@ class ProxyPubSubTest {
     old.getFirst().reply(MESSAGE);
     assertThat(client.replies()).as("was in transit").isEqualTo("*3|$7|message|$1|a|$1|x");
     if (isHandedOver) {
-      old.forEach(link -> link.reply(">3|$8|handover|:1|$3|h:7"));
+      old.forEach(link -> link.reply(">3|$5|epoch|:2|$0|"));
     }
     proxy.advance(SubscriptionHandover.DRAIN_TIMEOUT_MS + 100);
     proxy.accept();
@@ -222,7 +223,7 @@ class ProxyPubSubTest {
 
   @Test
   void readsTheMessagesOfARemovedShardToTheEnd() {
-    proxy.core.setClosesSubscribersOnLoss(true);
+    proxy.core.subscribers().setClosesOnLoss(true);
     subscribe(client, "a");
     client.replies();
     ProxyHarness.FakeLink removed = proxy.messages(1);
@@ -239,18 +240,59 @@ class ProxyPubSubTest {
 
   @Test
   void aMasterThatIsReplacedBeforeItsReplayLeavesAGap() {
-    proxy.core.setClosesSubscribersOnLoss(true);
+    proxy.core.subscribers().setClosesOnLoss(true);
     subscribe(client, "a");
     for (ProxyHarness.FakeLink link : List.of(proxy.messages(0), proxy.messages(1))) {
       link.upstream.onSetupReply(new byte[] {'+'}, 0, 1);
-      link.reply(">3|$8|handover|:1|$3|h:7");
+      link.reply(">3|$5|epoch|:2|$0|");
     }
     proxy.topology(ProxyHarness.topology(2, 2, 2));
     proxy.advance(100);
     assertThat(client.closed).isFalse();
     proxy.topology(ProxyHarness.topology(2, 3, 3));
+    proxy.accept();
+    assertThat(proxy.messages(0).received()).endsWith("VEDETTE REPLAY END 2");
+    proxy.messages(0).reply(CONFIRM, ":0");
     proxy.advance(100);
     assertThat(client.closed).isTrue();
+  }
+
+  @Test
+  void slotsThatMoveBackAndForthKeepTheOrderOfMessages() {
+    subscribe(client, "a");
+    client.replies();
+    proxy.messages(1).reply(">3|$5|epoch|:2|$7|shard-0", MESSAGE.replace('x', 'Y'));
+    assertThat(client.replies()).isEmpty();
+    proxy.messages(0).reply(MESSAGE, ">3|$5|epoch|:3|$7|shard-1", MESSAGE.replace('x', 'Z'));
+    assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|x|*3|$7|message|$1|a|$1|Y");
+    proxy.messages(1).reply(">3|$5|epoch|:3|$0|");
+    assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|Z");
+  }
+
+  @Test
+  void aSilentSourceDelaysTheTargetsMessagesForALimitedTime() {
+    proxy.core.subscribers().setClosesOnLoss(true);
+    subscribe(client, "a");
+    client.replies();
+    proxy.messages(1).reply(">3|$5|epoch|:2|$7|shard-0", MESSAGE);
+    proxy.advance(ProxyCommands.REPLAY_TIMEOUT_MS - 100);
+    assertThat(client.replies()).isEmpty();
+    proxy.advance(200);
+    assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|x");
+    assertThat(client.closed).isTrue();
+  }
+
+  @Test
+  void theMessagesThatWaitForASourceAreLimitedInSize() {
+    subscribe(client, "a");
+    client.replies();
+    proxy.messages(1).reply(">3|$5|epoch|:2|$7|shard-0", MESSAGE);
+    int size = 1 << 20;
+    for (long sent = 0; sent < MessageOrder.MAX_HELD_BYTES; sent += size) {
+      assertThat(client.replies()).isEmpty();
+      proxy.messages(1).reply(">3|$7|message|$1|b|$" + size + "|" + "x".repeat(size));
+    }
+    assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|x");
   }
 
   @Test
@@ -312,7 +354,7 @@ class ProxyPubSubTest {
     proxy.advance(100);
     proxy.accept();
     assertThat(proxy.messages(0).received())
-        .isEqualTo("subscribe a, VEDETTE REPLAY END, VEDETTE HEARERS subscribe 4 a");
+        .isEqualTo("subscribe a, VEDETTE REPLAY END 0, VEDETTE HEARERS subscribe 4 a");
     proxy.messages(0).reply(CONFIRM, ":1", "+OK");
   }
 

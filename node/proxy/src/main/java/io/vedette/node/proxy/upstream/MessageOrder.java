@@ -1,0 +1,137 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.resp.ProxyCommands;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Keeps the Pub/Sub messages of a channel in order when its slot moves. The two shards use
+ * different sockets, so the target's messages wait until the source's have reached the epoch of the
+ * move. A shard waits only for earlier epochs, which prevents deadlock. Confined to its event loop.
+ */
+public final class MessageOrder {
+  static final long MAX_HELD_BYTES = 32L << 20;
+  private static final int OVERHEAD_BYTES = 100;
+
+  private sealed interface Held {}
+
+  private record HeldMessage(PushFrame header, byte[] frame) implements Held {}
+
+  private record HeldMarker(EpochMarker marker) implements Held {}
+
+  private final UpstreamContext core;
+
+  /** The queues by shard name. They outlast a removed shard, which a late marker can still name. */
+  private final Map<String, ShardQueue> queues = new LinkedHashMap<>();
+
+  private long heldBytes;
+
+  public MessageOrder(UpstreamContext core) {
+    this.core = core;
+  }
+
+  ShardQueue open(String shard) {
+    ShardQueue queue = queues.computeIfAbsent(shard, _ -> new ShardQueue());
+    queue.connections++;
+    return queue;
+  }
+
+  private void release() {
+    boolean hasAdvanced = true;
+    while (hasAdvanced) {
+      hasAdvanced = false;
+      for (ShardQueue queue : queues.values()) {
+        hasAdvanced |= queue.tryAdvance();
+      }
+    }
+  }
+
+  /** The messages of one shard, across all its masters. */
+  final class ShardQueue {
+    private final ArrayDeque<Held> held = new ArrayDeque<>();
+    private final LoopStopwatch waited = new LoopStopwatch();
+
+    /** No message of an earlier epoch remains to be delivered. */
+    private long epoch;
+
+    /** The move whose source has not reached its epoch yet; null if messages pass at once. */
+    private EpochMarker awaited;
+
+    /** Can be 2 while the socket of a removed shard drains and a new shard has its name. */
+    private int connections;
+
+    void close() {
+      connections--;
+    }
+
+    void onMessage(PushFrame header, byte[] bytes, int from, int to) {
+      while (awaited != null && heldBytes + to - from > MAX_HELD_BYTES) {
+        stopWaiting();
+      }
+      if (awaited == null) {
+        core.deliver(header.kind(), header.name(), bytes, from, to);
+      } else {
+        heldBytes += OVERHEAD_BYTES + to - from;
+        held.add(new HeldMessage(header, Arrays.copyOfRange(bytes, from, to)));
+      }
+    }
+
+    void onMarker(EpochMarker marker) {
+      held.add(new HeldMarker(marker));
+      release();
+    }
+
+    /** Ends a wait that has timed out or cannot succeed; returns whether it needs another tick. */
+    boolean tick() {
+      if (awaited != null
+          && (hasSourceEnded(awaited)
+              || waited.advance(core.nowMs()) >= ProxyCommands.REPLAY_TIMEOUT_MS)) {
+        stopWaiting();
+      }
+      return awaited != null;
+    }
+
+    private void stopWaiting() {
+      core.onMessagesMissed(
+          awaited.source(), "its last messages before a slot move have not arrived");
+      awaited = null;
+      release();
+    }
+
+    /** Delivers everything up to the next incomplete move; returns whether the epoch has grown. */
+    private boolean tryAdvance() {
+      long before = epoch;
+      while (awaited == null || hasSourceReached(awaited)) {
+        awaited = null;
+        switch (held.poll()) {
+          case null -> {
+            return epoch > before;
+          }
+          case HeldMessage(PushFrame header, byte[] frame) -> {
+            heldBytes -= OVERHEAD_BYTES + frame.length;
+            core.deliver(header.kind(), header.name(), frame, 0, frame.length);
+          }
+          case HeldMarker(EpochMarker marker) -> {
+            epoch = Math.max(epoch, marker.epoch());
+            awaited = marker.isFence() ? null : marker;
+            waited.restart(core.nowMs());
+          }
+        }
+      }
+      core.scheduleTick();
+      return epoch > before;
+    }
+
+    private boolean hasSourceEnded(EpochMarker move) {
+      ShardQueue source = queues.get(move.source());
+      return source == null || source.connections == 0 && source.awaited == null;
+    }
+
+    private boolean hasSourceReached(EpochMarker move) {
+      ShardQueue source = queues.get(move.source());
+      return source != null && source.epoch >= move.epoch();
+    }
+  }
+}

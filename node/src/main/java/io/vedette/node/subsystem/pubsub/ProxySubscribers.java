@@ -1,0 +1,205 @@
+package io.vedette.node.subsystem.pubsub;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.runtime.SubsystemMessage;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.Session;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Lets the subscription connections of proxies continue across a handover or slot migration. It
+ * sends {@linkplain ProxyCommands#EPOCH_PUSH epoch markers} between the messages, and {@linkplain
+ * ProxyCommands#REPLAY replays} the first messages of a new master. Confined to the shard's thread.
+ */
+public final class ProxySubscribers {
+  private static final long NOT_MASTER = -1;
+
+  /**
+   * Triggers the replay to a proxy. It is a separate step, because messages sent as part of a reply
+   * would not wait for write confirmation.
+   */
+  private record Replay(Session session) implements SubsystemMessage {}
+
+  private final ShardCopyContext copy;
+  private final PubSub pubSub;
+  private final RecentMessages recent;
+
+  /** The connections that understand epoch markers. */
+  private final Set<Session> connections = new LinkedHashSet<>();
+
+  /** The proxy of each connection that was subscribed on the predecessor and has no replay yet. */
+  private final List<String> expected = new ArrayList<>();
+
+  private Topology topology = Topology.none();
+
+  /** The epoch since which this copy has been the master without interruption. */
+  private long promotionEpoch = NOT_MASTER;
+
+  /** Whether this copy was promoted before its shard received its first slots. */
+  private boolean isFirstMaster;
+
+  private boolean awaitsFirstSlots;
+  private long replayDeadlineMs;
+
+  ProxySubscribers(ShardCopyContext copy, PubSub pubSub) {
+    this.copy = copy;
+    this.pubSub = pubSub;
+    this.recent = pubSub.recent();
+    copy.commands().register("vedette|replay", this::onReplayCommand);
+    copy.messages().register(Replay.class, this::replay);
+    copy.clients().onLeave(this::remove);
+  }
+
+  private void remove(Session session) {
+    if (connections.remove(session)) {
+      recent.removeReader(session);
+    }
+  }
+
+  /** Returns the proxy of each connection that has subscriptions. */
+  public List<String> names() {
+    return connections.stream()
+        .filter(session -> !session.subscriptions().isEmpty() && !recent.hasReader(session))
+        .map(session -> session.proxy().proxyName())
+        .toList();
+  }
+
+  /** Whether a proxy has yet to fetch messages, which another planned switch would lose. */
+  public boolean isReplayPending() {
+    return recent.isRecording()
+        && copy.clock().monotonicMs() < replayDeadlineMs
+        && (!expected.isEmpty() || recent.hasReaders());
+  }
+
+  /** Whether a replay is pending, and this copy has been the master since the epoch. */
+  public boolean isReplayPendingSince(long epoch) {
+    return isReplayPending() && epoch >= promotionEpoch;
+  }
+
+  /** Tells the proxies that this master publishes nothing more before the epoch. */
+  public void onFenced(long epoch) {
+    send(marker(epoch, ""));
+  }
+
+  /**
+   * Handles a topology before the copy publishes a message or closes a connection under it.
+   *
+   * @param isMaster whether this copy is now the master of the shard
+   */
+  public void onTopology(Topology next, String shardName, boolean isMaster) {
+    if (!next.version().isNewerThan(topology.version())) {
+      return;
+    }
+    Topology previous = topology;
+    topology = next;
+    Optional<Shard> shard = next.shard(shardName);
+    if (isMaster && shard.isPresent()) {
+      onAppointed(shard.get(), previous);
+      return;
+    }
+    if (shard.isEmpty() && promotionEpoch != NOT_MASTER) {
+      // Without this marker, a proxy would take the end of the connection for a failure.
+      onFenced(previous.shard(shardName).orElseThrow().epoch() + 1);
+    }
+    promotionEpoch = NOT_MASTER;
+    recent.stop();
+  }
+
+  private void onAppointed(Shard shard, Topology previous) {
+    Optional<Shard> before = previous.shard(shard.name());
+    long previousEpoch = before.orElse(shard).epoch();
+    if (promotionEpoch == NOT_MASTER) {
+      promotionEpoch = shard.epoch();
+      isFirstMaster =
+          shard.slots().isEmpty()
+              && topology.moves().stream().anyMatch(move -> move.to().equals(shard.name()));
+      awaitsFirstSlots = isFirstMaster;
+      recent.start();
+      expectProxies(previousEpoch);
+    } else if (awaitsFirstSlots && !shard.slots().isEmpty()) {
+      // A proxy may learn of a new shard only after the shard has received its first slots.
+      awaitsFirstSlots = false;
+      expectProxies(previousEpoch);
+    }
+    SlotSet gained = shard.slots().without(before.map(Shard::slots).orElse(SlotSet.NONE));
+    if (gained.isEmpty()) {
+      return;
+    }
+    for (Shard source : previous.shards()) {
+      if (!gained.without(source.slots()).equals(gained)) {
+        byte[] frame = marker(shard.slotsEpoch(), source.name());
+        recent.addMarker(frame);
+        send(frame);
+      }
+    }
+  }
+
+  private void expectProxies(long previousEpoch) {
+    replayDeadlineMs = copy.clock().monotonicMs() + ProxyCommands.REPLAY_TIMEOUT_MS;
+    expected.clear();
+    expected.addAll(copy.keyspace().subscribedProxies().after(previousEpoch));
+    names().forEach(expected::remove);
+  }
+
+  void tick() {
+    if (recent.isRecording()
+        && !awaitsFirstSlots
+        && copy.clock().monotonicMs() >= replayDeadlineMs) {
+      recent.stop();
+    }
+  }
+
+  private void onReplayCommand(Execution x) {
+    x.requireProxy();
+    Session session = x.session();
+    long epoch = x.integer(3);
+    if (x.is(2, "BEGIN")) {
+      connections.add(session);
+      if (epoch < promotionEpoch) {
+        recent.addReader(session);
+      }
+      x.reply().ok();
+    } else if (recent.hasReader(session)) {
+      x.reply().integer(isFirstMaster || epoch >= promotionEpoch ? 1 : 0);
+      copy.ports().schedule(0, new Replay(session));
+    } else {
+      x.reply().integer(0);
+    }
+  }
+
+  private void replay(Replay replay) {
+    Session session = replay.session();
+    if (pubSub.replayTo(session)) {
+      expected.remove(session.proxy().proxyName());
+    } else {
+      // The messages were discarded after the reply had told the proxy that they would follow.
+      session.socket().close();
+    }
+  }
+
+  private void send(byte[] frame) {
+    for (Session session : List.copyOf(connections)) {
+      if (!recent.hasReader(session)) {
+        session.socket().send(frame, 0, frame.length);
+      }
+    }
+  }
+
+  private static byte[] marker(long epoch, String source) {
+    ReplyBuffer frame = new ReplyBuffer();
+    frame.pushFrame(3);
+    frame.bulk(ProxyCommands.EPOCH_PUSH);
+    frame.integer(epoch);
+    frame.bulk(source);
+    return frame.toByteArray();
+  }
+}
