@@ -171,6 +171,7 @@ class SlowHandoverSimTest {
 
     void run() {
       start();
+      changeOtherSubscriptions();
       for (int round = 0; round < ROUNDS; round++) {
         requestOperation();
         scheduler.runFor(scheduler.random().nextInt(1, 400));
@@ -252,6 +253,15 @@ class SlowHandoverSimTest {
       subscriber.setListener(
           frame ->
               add(received, new Message(frame.items().get(1).text(), frame.items().get(2).text())));
+    }
+
+    /** Keeps requests in flight on the connections that carry the subscriber's messages. */
+    private void changeOtherSubscriptions() {
+      SimByteConnection other = new SimByteConnection(application.clients, subscriberProxy.address());
+      other.setListener(_ -> {});
+      List<String> commands = List.of("SUBSCRIBE other", "SUBSCRIBE news:0", "UNSUBSCRIBE");
+      application.clients.every(
+          scheduler.pick(List.of(10, 100, 10_000)), () -> other.send(scheduler.pick(commands)));
     }
 
     private void publish() {
