@@ -95,6 +95,18 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   }
 
   @Override
+  public void setReading(boolean isOn) {
+    if (link != null) {
+      link.tell(new MasterLink.Read(isOn));
+    }
+  }
+
+  @Override
+  public boolean isReadOnly() {
+    return copy.state().publishRefusal() != null;
+  }
+
+  @Override
   public void recycle(CommandBatch batch) {
     if (link != null) {
       link.tell(new MasterLink.Recycle(batch));

@@ -14,8 +14,10 @@ import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.LongSupplier;
 
 /**
@@ -32,6 +34,8 @@ import java.util.function.LongSupplier;
  * <p>Before a database is flushed or swapped, here or on the source, its imported keys return to
  * the staged keys. The source's command then applies to the staged keys, and a local command to the
  * shard's own.
+ *
+ * <p>The import pauses while this master is fenced or has no lease.
  *
  * <p>Once the leader of an epoch has been told that the import is complete, the slots can become
  * this shard's at any moment. The import therefore does not restart until a topology reports the
@@ -62,6 +66,12 @@ final class SlotImport {
     /** Sends a heartbeat, which a master expects from every reader of its stream. */
     void sendHeartbeat();
 
+    /** Resumes or pauses reading from the link. */
+    void setReading(boolean isOn);
+
+    /** Whether this master is fenced or has no lease, so that a successor may lack its writes. */
+    boolean isReadOnly();
+
     /** Returns an applied batch to the link. */
     void recycle(CommandBatch batch);
 
@@ -86,6 +96,8 @@ final class SlotImport {
     void logInfo(String text);
   }
 
+  private record DeferredEvent(LinkEvent event, long arrivedAtMs) {}
+
   private static final int KEYS_AT_ONCE = 64;
   private static final long RETRY_MS = 100;
   private static final long MEMORY_RETRY_MS = 10_000;
@@ -98,6 +110,9 @@ final class SlotImport {
   private final ImportedKeys keys;
   private final ImportStream stream;
   private final LongSupplier clockNs;
+
+  /** The link events that wait for this master to accept writes again. */
+  private final Queue<DeferredEvent> deferred = new ArrayDeque<>();
 
   private Endpoint master;
   private Stage stage = Stage.CLEANING;
@@ -125,7 +140,7 @@ final class SlotImport {
   /** Whether the last snapshot did not fit in memory. */
   private boolean isTooLarge;
 
-  /** Whether the import is paused until the replicas catch up. */
+  /** Whether the import is paused until the replicas catch up and this master may write. */
   private boolean waits;
 
   /** The handover epoch whose leader was told that the import is complete; 0 for none. */
@@ -225,6 +240,10 @@ final class SlotImport {
   }
 
   void tick(long nowMs) {
+    if (!deferred.isEmpty() && !surroundings.isReadOnly()) {
+      // A tick must not change data, because it also runs while a script is paused.
+      surroundings.requestSlice();
+    }
     if (stage == Stage.CLEANING) {
       if (cleaner.isReadyForImport()) {
         stage = Stage.LOADING;
@@ -236,7 +255,7 @@ final class SlotImport {
       aliveAtMs = nowMs + ALIVE_MS;
       surroundings.sendHeartbeat();
     }
-    if (waits && !surroundings.areReplicasBehind()) {
+    if (waits && !isHeldBack()) {
       waits = false;
       surroundings.requestSlice();
     }
@@ -244,6 +263,10 @@ final class SlotImport {
       paused = false;
       surroundings.requestSlice();
     }
+  }
+
+  private boolean isHeldBack() {
+    return surroundings.isReadOnly() || surroundings.areReplicasBehind();
   }
 
   private void connect() {
@@ -273,6 +296,24 @@ final class SlotImport {
   // ---- link events
 
   void onLink(LinkEvent event, long nowMs) {
+    if (deferred.isEmpty() && !surroundings.isReadOnly()) {
+      handle(event, nowMs);
+    } else {
+      deferred.add(new DeferredEvent(event, nowMs));
+      surroundings.setReading(false);
+    }
+  }
+
+  private void handleDeferred() {
+    if (!deferred.isEmpty() && !surroundings.isReadOnly()) {
+      surroundings.setReading(true);
+      for (DeferredEvent next = deferred.poll(); next != null; next = deferred.poll()) {
+        handle(next.event(), next.arrivedAtMs());
+      }
+    }
+  }
+
+  private void handle(LinkEvent event, long nowMs) {
     if (event.linkNumber() != link) {
       return;
     }
@@ -352,8 +393,9 @@ final class SlotImport {
     surroundings.requestSlice();
   }
 
-  /** Imports the next slice of staged keys. */
+  /** Handles the deferred link events, and imports the next slice of staged keys. */
   void slice() {
+    handleDeferred();
     if (stage != Stage.TAKING || staged == null) {
       return;
     }
@@ -361,7 +403,7 @@ final class SlotImport {
       paused = true;
       return;
     }
-    if (surroundings.areReplicasBehind()) {
+    if (isHeldBack()) {
       waits = true;
       return;
     }

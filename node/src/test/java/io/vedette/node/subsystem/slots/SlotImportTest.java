@@ -40,6 +40,8 @@ class SlotImportTest {
   private boolean slicesWait;
   private boolean ownsSlots = true;
   private boolean areReplicasBehind;
+  private boolean isReadOnly;
+  private boolean isReading = true;
   private SlotImport copying;
 
   private final SlotImport.Surroundings surroundings =
@@ -53,6 +55,16 @@ class SlotImportTest {
         @Override
         public void disconnect() {
           asked.add("disconnect");
+        }
+
+        @Override
+        public void setReading(boolean isOn) {
+          isReading = isOn;
+        }
+
+        @Override
+        public boolean isReadOnly() {
+          return isReadOnly;
         }
 
         @Override
@@ -240,6 +252,30 @@ class SlotImportTest {
     assertThat(client.send("GET " + in(0))).isEqualTo("$" + value.length() + " " + value);
     client.send("SELECT 3");
     assertThat(client.send("GET " + in(1))).isEqualTo("$" + value.length() + " " + value);
+  }
+
+  @Test
+  void aFencedMasterAppendsNothingAndContinuesWhenItIsReappointed() {
+    copying.onFlushed();
+    slicesWait = true;
+    load();
+    slicesWait = false;
+    long fencedAt = rig.shard.log.offset();
+
+    isReadOnly = true;
+    copying.slice();
+    stream(resp("SET", in(2), "a"));
+    copying.tick(rig.shard.nowMs);
+    assertThat(rig.shard.log.offset()).isEqualTo(fencedAt);
+    assertThat(isReading).isFalse();
+
+    isReadOnly = false;
+    stream(resp("APPEND", in(2), "b"));
+    copying.tick(rig.shard.nowMs);
+    assertThat(isReading).isTrue();
+    assertThat(copying.hasAllKeys()).isTrue();
+    rig.arrived();
+    assertThat(client.send("GET " + in(2))).isEqualTo("$2 ab");
   }
 
   @Test
