@@ -2,13 +2,18 @@ package io.vedette.store.keyspace;
 
 import io.vedette.protocol.topology.SlotSet;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Incrementally deletes all keys of a set of hash slots. They count neither as expired nor as
  * evicted. The sweep is idempotent and depends only on the keys that exist, so a new one can finish
  * the work, for example after a restart.
+ *
+ * <p>Progress is kept per table, not per database number, so a flush or swap does not restart it.
  */
 public final class SlotSweep {
   /** Is notified of deleted keys. */
@@ -23,12 +28,20 @@ public final class SlotSweep {
   private final Keyspace keyspace;
   private final MigratingKeys which;
   private final Listener listener;
-  private int database;
+
+  /** The tables in which a full pass has found no key. */
+  private final Set<EntryTable> clean = new HashSet<>();
+
+  /** The table of the current pass; null between passes. */
+  private EntryTable table;
+
+  /** The database that held {@link #table} at the last step. */
+  private Database database;
+
   private long prefix;
   private long deleted;
-  private long exchanges;
 
-  /** Whether the current or last pass has found a key. */
+  /** Whether the current pass has found a key. */
   private boolean found;
 
   private boolean done;
@@ -37,10 +50,9 @@ public final class SlotSweep {
     this.keyspace = keyspace;
     this.which = new MigratingKeys(slots, MigratingKeys.Fate.LEFT);
     this.listener = listener;
-    this.exchanges = keyspace.exchanges();
   }
 
-  /** Whether a full pass has found no key. */
+  /** Whether no database has a key of the slots. */
   public boolean isDone() {
     return done;
   }
@@ -59,11 +71,6 @@ public final class SlotSweep {
     long deadline = nanoTime.getAsLong() + budgetNs;
     int untilCheck = SEGMENTS_PER_CHECK;
     while (!done) {
-      if (exchanges != keyspace.exchanges()) {
-        // A swap may have moved keys into a database that was already swept.
-        exchanges = keyspace.exchanges();
-        restart();
-      }
       untilCheck -= step() ? SEGMENTS_PER_CHECK : 1;
       if (untilCheck <= 0) {
         untilCheck = SEGMENTS_PER_CHECK;
@@ -74,27 +81,48 @@ public final class SlotSweep {
     }
   }
 
-  private void restart() {
-    database = 0;
-    prefix = 0;
-    found = false;
+  /**
+   * Finds the table of the current pass, or begins the next pass; false if all tables are clean.
+   */
+  private boolean trySelectTable() {
+    List<Database> remaining = keyspace.nonEmpty();
+    clean.retainAll(remaining.stream().map(Database::table).collect(Collectors.toSet()));
+    remaining.removeIf(each -> clean.contains(each.table()));
+    if (remaining.isEmpty()) {
+      return false;
+    }
+    database =
+        remaining.stream()
+            .filter(each -> each.table() == table)
+            .findAny()
+            .orElse(remaining.getFirst());
+    if (database.table() != table) {
+      table = database.table();
+      prefix = 0;
+      found = false;
+    }
+    return true;
   }
 
   /** Sweeps one segment; returns whether it had matching keys. */
   private boolean step() {
-    Database current = keyspace.existing(database);
-    boolean any = false;
-    Segment next = null;
-    if (current != null && current.size() > 0) {
-      any = sweep(current, current.table().segmentOf(prefix));
-      // Look the segment up again, because deletions may have merged it with its sibling.
-      next = current.table().after(current.table().segmentOf(prefix));
+    if ((table == null || database.table() != table) && !trySelectTable()) {
+      done = true;
+      table = null;
+      clean.clear();
+      return false;
     }
+    boolean any = sweep(database, table.segmentOf(prefix));
     found |= any;
-    prefix = next == null ? 0 : next.prefix;
-    if (next == null && ++database == keyspace.databases()) {
-      done = !found;
-      restart();
+    // Look the segment up again, because deletions may have merged it with its sibling.
+    Segment next = table.after(table.segmentOf(prefix));
+    if (next != null) {
+      prefix = next.prefix;
+    } else {
+      if (!found) {
+        clean.add(table);
+      }
+      table = null;
     }
     return any;
   }

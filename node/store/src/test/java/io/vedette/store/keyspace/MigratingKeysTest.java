@@ -171,4 +171,19 @@ class MigratingKeysTest {
     assertThat(told[0]).isEqualTo(sweep.deleted()).isEqualTo(30_000 - others);
     assertThat(keyspace.stats().expiredKeys()).isZero();
   }
+
+  @Test
+  void aSweepFinishesWhileFlushesAndSwapsContinue() {
+    for (int i = 0; i < 30_000; i++) {
+      set(database, "k" + i, "v");
+    }
+    SlotSweep sweep = new SlotSweep(keyspace, SOME, (_, _) -> {});
+    for (int slices = 0; slices < 1_000 && !sweep.isDone(); slices++) {
+      sweep.run(hasty, 25);
+      keyspace.swap(0, 1);
+      keyspace.database(2).clear();
+    }
+    assertThat(sweep.isDone()).isTrue();
+    assertThat(counted(0) + counted(1)).isZero();
+  }
 }
