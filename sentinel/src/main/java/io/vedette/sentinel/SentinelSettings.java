@@ -11,6 +11,7 @@ import io.vedette.http.WebRoutes;
 import io.vedette.http.WebUsers;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
@@ -40,7 +41,8 @@ public final class SentinelSettings {
   static final Directive<List<String>> SENTINELS = Directive.texts("sentinels");
   static final Directive<Integer> QUORUM = Directive.integer("quorum", 2, 1, 1_000);
   static final Directive<Integer> NODES = Directive.integer(DatabaseSize.NODES, 3, 1, 10_000);
-  static final Directive<Integer> SHARDS = Directive.integer(DatabaseSize.SHARDS, 3, 1, 16_384);
+  static final Directive<Integer> SHARDS =
+      Directive.integer(DatabaseSize.SHARDS, 3, 1, Topology.MAX_SHARDS);
   static final Directive<Integer> REPLICAS =
       Directive.integer(DatabaseSize.REPLICAS, 2, 0, DatabaseSize.MAX_REPLICAS);
   static final Directive<Integer> DOWN_AFTER =

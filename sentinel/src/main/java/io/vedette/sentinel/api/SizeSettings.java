@@ -9,6 +9,7 @@ import static io.vedette.protocol.topology.DatabaseSize.SHARDS;
 import io.vedette.control.message.Role;
 import io.vedette.control.wire.PeerQueries;
 import io.vedette.protocol.topology.DatabaseSize;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -94,7 +95,7 @@ public final class SizeSettings {
       }
       case SHARDS -> {
         if (number < 1) {
-          answer.accept(outOfRange(name, 1, Integer.MAX_VALUE));
+          answer.accept(outOfRange(name, 1, Topology.MAX_SHARDS));
         } else {
           control.reshard(number, refusal -> answer.accept(refusal.orElse(OK)));
         }

@@ -140,4 +140,11 @@ class ReshardSimTest {
           .isEqualTo(isCopiedBack);
     }
   }
+
+  @Test
+  void rejectsMoreShardsThanAScanCursorCanAddress() {
+    SimSentinel sentinel = ready(1, 1).sentinels.values().iterator().next();
+    assertThat(sentinel.core.requestReshard(1_025, sentinel.clockMs()))
+        .contains("ERR the number of shards must be between 1 and 1024");
+  }
 }
