@@ -39,7 +39,7 @@ public record TransactionHooks(Admission admission, Guard guard, Rollback rollba
     boolean isNeeded(CommandSpec spec);
 
     /** Guards a client's command until {@link #exit}. */
-    void enter(Session client, CommandSpec spec);
+    void enter(Execution command);
 
     /** Stops guarding. */
     void exit();

@@ -151,8 +151,6 @@ final class SimApplication {
   /** Returns what has arrived, except events that depend on how fast the worker is. */
   Map<String, List<String>> received() {
     received.keySet().removeIf(channel -> channel.contains("__:queue:"));
-    // Across shards, SMOVE emits "sadd" even if the destination already had the member.
-    received.values().forEach(events -> events.removeIf("sadd"::equals));
     return received;
   }
 

@@ -75,6 +75,7 @@ public final class InternalCommands {
     this.execution = new Execution(keyspace, copy.server(), reply, _ -> {});
     this.events = copy.events();
     execution.events(events);
+    replayer.events(events);
   }
 
   /** Parses complete commands; throws {@link CommandError} if they are malformed. */
@@ -207,16 +208,20 @@ public final class InternalCommands {
 
   /** Applies an effect as a replica would: nothing expires and no event is published. */
   public void apply(int database, CommandBatch batch, int command) {
-    KeyspaceEvents.Filter filter = events.setFilter((_, _, _, _) -> true);
+    apply(database, batch, command, false);
+  }
+
+  private void apply(int database, CommandBatch batch, int command, boolean publishesEvents) {
+    KeyspaceEvents.Filter filter = events.setFilter(publishesEvents ? null : (_, _, _, _) -> true);
     long transactionTimeMs = keyspace.nowMs();
     replayer.executeWithoutExpiry(batch, command, database);
     keyspace.advanceTo(transactionTimeMs);
     events.setFilter(filter);
   }
 
-  /** Applies an effect in the same way and appends it to the replication stream. */
-  public void applyAndLog(int database, CommandBatch batch, int command) {
-    apply(database, batch, command);
-    invoker.logApplied(database, batch, command);
+  /** Applies an effect without expiring keys, and appends it to the replication stream. */
+  public void applyAndLog(int database, CommandBatch batch, int command, boolean publishesEvents) {
+    invoker.applyAndLog(
+        database, batch, command, () -> apply(database, batch, command, publishesEvents));
   }
 }

@@ -189,7 +189,11 @@ public final class CommandInvoker {
     writing = spec.isWrite();
     boolean isGuarded = guard.isNeeded(spec);
     if (isGuarded) {
-      guard.enter(session, spec);
+      guard.enter(x);
+    }
+    boolean isRecorded = writing && leaving.tryRecord(batch, command, spec);
+    if (isRecorded) {
+      x.markSpansShards();
     }
     try {
       commands.handler(spec).execute(x);
@@ -199,6 +203,9 @@ public final class CommandInvoker {
       fail(x, before, PartialWriteError.answerTo(spec, e));
     }
     writing = false;
+    if (isRecorded) {
+      leaving.stopRecording();
+    }
     if (isGuarded) {
       guard.exit();
     }
@@ -231,13 +238,18 @@ public final class CommandInvoker {
     return changed;
   }
 
-  /** Counts and logs an effect that was computed on another shard and applied here. */
-  public void logApplied(int database, CommandBatch batch, int command) {
+  /**
+   * Runs {@code apply} for an effect that was computed on another shard, then counts and logs it.
+   */
+  public void applyAndLog(int database, CommandBatch batch, int command, Runnable apply) {
+    boolean isRecorded = leaving.tryRecord(batch, command, commands.resolve(batch, command));
+    apply.run();
     stats.recordChanges(1);
     int start = batch.rawStart(command);
     stream.append(database, batch.bytes(), start, batch.rawEnd(command) - start);
-    if (leaving.hasImporter()) {
-      leaving.explain(database, batch, command, commands.resolve(batch, command));
+    if (isRecorded) {
+      leaving.stopRecording();
+      leaving.appendValues();
     }
   }
 

@@ -80,9 +80,12 @@ public final class SlotStreamFilter {
   }
 
   /** Whether an argument is a key of these slots. */
-  boolean has(CommandBatch batch, int command, int key) {
-    return slots.contains(
-        Slots.slotOf(batch.bytes(), batch.offset(command, key), batch.length(command, key)));
+  private boolean has(CommandBatch batch, int command, int key) {
+    return has(batch.bytes(), batch.offset(command, key), batch.length(command, key));
+  }
+
+  boolean has(byte[] key, int offset, int length) {
+    return slots.contains(Slots.slotOf(key, offset, length));
   }
 
   /** Whether a command affects whole databases or the function libraries. */

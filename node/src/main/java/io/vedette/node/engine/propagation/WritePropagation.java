@@ -23,19 +23,14 @@ public final class WritePropagation {
   /** Appends the command's effects, or the command itself if it has no explicit effects. */
   public void append(Execution execution) {
     Session session = execution.session();
-    if (migrationEffects.hasImporter() && migrationEffects.isSplitMove(execution)) {
-      migrationEffects.appendMove(execution);
-      execution.effects().clear();
-    } else if (execution.hasOwnEffects()) {
+    if (execution.hasOwnEffects()) {
       boolean binds = execution.effects().needTransaction() && !stream.isReplica();
       boolean began = binds && stream.log().beginMultiCommand();
       append(session.db(), execution.effects().written());
       if (began) {
         stream.log().endTransaction();
       }
-      if (migrationEffects.hasImporter()) {
-        migrationEffects.explain(execution, execution.effects().written());
-      }
+      migrationEffects.appendValuesIfNeeded(execution);
       execution.effects().clear();
     } else {
       CommandBatch batch = execution.batch();
@@ -51,9 +46,7 @@ public final class WritePropagation {
       } else {
         stream.append(session.db(), batch.bytes(), start, end - start);
       }
-      if (migrationEffects.hasImporter()) {
-        migrationEffects.explain(execution, null);
-      }
+      migrationEffects.appendValuesIfNeeded(execution);
     }
     session.lastWriteOffset(stream.offset());
   }

@@ -38,7 +38,7 @@ final class UnconfirmedKeys implements ChangeListener {
   }
 
   @Override
-  public void onChange(byte[] bytes, int offset, int length) {
+  public void onChange(int database, byte[] bytes, int offset, int length) {
     int place = place(bytes, offset, length);
     if (changedAt[place] != OPEN) {
       changedAt[place] = OPEN;

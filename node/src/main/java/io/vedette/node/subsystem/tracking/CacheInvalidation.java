@@ -166,7 +166,7 @@ public final class CacheInvalidation implements ChangeListener {
   }
 
   @Override
-  public void onChange(byte[] bytes, int offset, int length) {
+  public void onChange(int database, byte[] bytes, int offset, int length) {
     Session writer = server.running();
     Tracker by = writer == null ? null : writer.tracker();
     for (Tracker reader : keys.remove(bytes, offset, length)) {

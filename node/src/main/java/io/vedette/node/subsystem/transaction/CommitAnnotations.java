@@ -4,6 +4,8 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.transaction.Operation;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * Operations of a commit that are not commands. They are encoded as effects with names that are in
@@ -12,6 +14,7 @@ import io.vedette.store.transaction.Operation;
 final class CommitAnnotations {
   private static final String TIME = "@time";
   private static final String EVENT = "@event";
+  private static final byte[] NOTIFY = RespArrayBuilder.bytes("@notify");
 
   private CommitAnnotations() {}
 
@@ -24,6 +27,17 @@ final class CommitAnnotations {
   static Operation event(String event, int database, byte[] key) {
     return new Operation(
         true, database, new RespArrayBuilder().add(EVENT).add(event).add(key).toBytes());
+  }
+
+  /** Marks an effect whose keyspace events the participant publishes as it applies the effect. */
+  static byte[] withOwnEvents(byte[] effect) {
+    byte[] mark = new RespArrayBuilder().add(NOTIFY).toBytes();
+    return ByteBuffer.allocate(effect.length + mark.length).put(effect).put(mark).array();
+  }
+
+  /** Whether an effect was marked by {@link #withOwnEvents}. */
+  static boolean hasOwnEvents(CommandBatch effect) {
+    return effect.size() == 2 && Arrays.equals(effect.copy(1, 0, Integer.MAX_VALUE), NOTIFY);
   }
 
   /**

@@ -1,10 +1,11 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.engine.admission.CommandPreconditions;
-import io.vedette.node.engine.propagation.ElementMove;
+import io.vedette.node.engine.dispatch.InternalCommands;
 import io.vedette.node.engine.propagation.KeyRestoreEffect;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
@@ -14,6 +15,7 @@ import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.KeyValue;
 import io.vedette.store.transaction.Operation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,8 +30,7 @@ import java.util.Set;
  *
  * <p>The effect of a command that accessed one participant's keys goes to that participant as it
  * is. A command that accessed keys of several shards cannot be repeated on any of them, so each
- * gets the new values of its keys instead. Moving an element is the exception: it is split into a
- * removal and an insertion.
+ * gets the new values of its keys instead, unless the command has written one effect per key.
  */
 final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
   /**
@@ -61,7 +62,7 @@ final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
   // The state of the running command.
   private final Set<String> accessedShards = new LinkedHashSet<>();
   private final Set<DatabaseKey> writtenKeys = new LinkedHashSet<>();
-  private CommandSpec running;
+  private Execution running;
 
   /**
    * Starts with no operations.
@@ -116,7 +117,7 @@ final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
       return true;
     }
     return remote.listedOnly().contains(key)
-        ? NEED_NO_VALUE.contains(running.name()) || deleted.contains(key)
+        ? NEED_NO_VALUE.contains(running.spec().name()) || deleted.contains(key)
         : remote.contains(key);
   }
 
@@ -145,8 +146,11 @@ final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
   }
 
   @Override
-  public void beginCommand(CommandSpec spec) {
-    running = spec;
+  public void beginCommand(Execution command) {
+    running = command;
+    if (command.spec().isWrite()) {
+      command.markSpansShards();
+    }
     accessedShards.clear();
     writtenKeys.clear();
   }
@@ -178,15 +182,15 @@ final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
       return false;
     }
     writtenKeys.forEach(key -> checkMemory(ownerOf(key), x.spec()));
+    if (x.hasEffectsPerKey()) {
+      forwardPerKey(x);
+      return true;
+    }
     // A command can change data without producing a replicated effect, as XREADGROUP does with
     // delivery counts. The keys' new values are sent in that case.
     byte[] effect = accessedShards.size() == 1 ? effectOf(x) : new byte[0];
     if (effect.length > 0) {
       add(first, true, database, effect);
-    } else if (ElementMove.isMove(x.spec())) {
-      ElementMove move = ElementMove.of(x);
-      add(ownerOf(x, ElementMove.SOURCE), true, database, move.remove());
-      add(ownerOf(x, ElementMove.DESTINATION), true, database, move.add());
     } else {
       long estimate = ValueShipping.memoryBytes(x.keyspace(), writtenKeys);
       if (!tryReserve(bytes + Math.min(estimate, TransactionErrors.MAX_SHIPPED_BYTES))) {
@@ -216,9 +220,23 @@ final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
     }
   }
 
-  private String ownerOf(Execution x, int argument) {
-    return ownerOf(
-        new DatabaseKey(x.session().db(), x.bytes(), x.offset(argument), x.length(argument)));
+  /** Sends each effect to the owner of its key, which alone knows what events it causes. */
+  private void forwardPerKey(Execution x) {
+    int database = x.session().db();
+    CommandBatch effects = InternalCommands.parse(effectOf(x));
+    x.effects().clear();
+    for (int i = 0; i < effects.size(); i++) {
+      String owner =
+          ownerOf(
+              new DatabaseKey(
+                  database, effects.bytes(), effects.offset(i, 1), effects.length(i, 1)));
+      byte[] effect = Arrays.copyOfRange(effects.bytes(), effects.rawStart(i), effects.rawEnd(i));
+      add(
+          owner,
+          true,
+          database,
+          owner.equals(context.shard()) ? effect : CommitAnnotations.withOwnEvents(effect));
+    }
   }
 
   private byte[] effectOf(Execution x) {
@@ -248,6 +266,10 @@ final class EffectRouter implements ShippedKeys, KeyspaceEvents.Filter {
     DatabaseKey name = new DatabaseKey(database, key, 0, key.length);
     if (!contains(name)) {
       return false;
+    }
+    if (running != null && running.hasEffectsPerKey()) {
+      // The owner publishes the event when it applies the effect.
+      return true;
     }
     // A read-only transaction does not delete an expired key on its owner. The owner publishes the
     // event when it deletes the key itself.

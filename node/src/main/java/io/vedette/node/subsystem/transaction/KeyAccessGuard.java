@@ -10,6 +10,7 @@ import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.UndeclaredKeysError;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.FlushedKeys;
@@ -57,10 +58,10 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
   }
 
   @Override
-  public void enter(Session client, CommandSpec spec) {
-    caller = client;
+  public void enter(Execution command) {
+    caller = command.session();
     if (speculation.shipped() != null) {
-      speculation.shipped().beginCommand(spec);
+      speculation.shipped().beginCommand(command);
     }
     keyspace.guard(this);
   }

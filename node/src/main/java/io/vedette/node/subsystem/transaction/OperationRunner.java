@@ -78,7 +78,7 @@ final class OperationRunner {
         session.select(isPossible ? database : 0);
         replies.add(isPossible ? context.commands.call(session, batch, i, spec) : NOT_PERFORMED);
       } else if (isPossible) {
-        context.commands.applyAndLog(database, batch, i);
+        context.commands.applyAndLog(database, batch, i, CommitAnnotations.hasOwnEvents(batch));
       }
     }
   }

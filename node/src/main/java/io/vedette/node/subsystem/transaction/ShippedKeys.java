@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.protocol.command.CommandSpec;
 import io.vedette.store.command.Execution;
 import io.vedette.store.transaction.DatabaseKey;
 import java.util.Set;
@@ -28,7 +27,7 @@ interface ShippedKeys {
   /** Returns how many keys of a counted database the local {@code DBSIZE} does not include. */
   long uncountedKeys(int database);
 
-  void beginCommand(CommandSpec spec);
+  void beginCommand(Execution command);
 
   /** The running command accesses a key of this shard or a shipped one. */
   void onAccess(DatabaseKey key, boolean isWrite);

@@ -1,7 +1,6 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.auth.acl.Account;
-import io.vedette.node.engine.propagation.ElementMove;
 import io.vedette.node.subsystem.transaction.TransactionBatch.Member;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.TransactionRequest;
@@ -84,7 +83,7 @@ final class TransactionBatcher {
     for (TransactionStep step : steps.all()) {
       // A step without keys cannot be rolled back. LMOVE or SMOVE in a batch would have to ship the
       // value of its destination.
-      if (step.keys().isEmpty() || ElementMove.isMove(step.spec())) {
+      if (step.keys().isEmpty() || step.isElementMove()) {
         return false;
       }
       // Do not batch a step that may return values: a participant's replies share one message and

@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.propagation.ElementMove;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.transaction.DatabaseKey;
@@ -128,7 +127,7 @@ final class TransactionPlan {
    * LMOVE or SMOVE, unless another step or a script may use the key too.
    */
   private boolean isTypeEnough(TransactionStep step, String key) {
-    return ElementMove.isMove(step.spec())
+    return step.isElementMove()
         && !steps.hasUndeclaredKeys()
         && !key.equals(step.keys().getFirst())
         && steps.all().stream().noneMatch(other -> other != step && other.keys().contains(key));

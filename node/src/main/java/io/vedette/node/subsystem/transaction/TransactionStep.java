@@ -39,6 +39,14 @@ record TransactionStep(
     };
   }
 
+  /** Whether the step moves one element, which needs only the type of its destination. */
+  boolean isElementMove() {
+    return switch (spec.name()) {
+      case "lmove", "blmove", "rpoplpush", "brpoplpush", "smove" -> true;
+      default -> false;
+    };
+  }
+
   /** Returns the step as RESP. */
   byte[] encode() {
     RespArrayBuilder words = new RespArrayBuilder();

@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -51,6 +52,7 @@ class MigrationEffectsTest {
     "UNLINK K K",
     "MSET K V K V K 3",
     "MSETNX K V K V",
+    "MSETEX 2 K V K V PX 900",
     "SETRANGE K 3 V",
     "RENAME K K",
     "RENAMENX K K",
@@ -207,6 +209,22 @@ class MigrationEffectsTest {
     before = rig.log.offset();
     client.send("DEL " + in + " k0 k1");
     assertThat(commands(stream(before))).containsExactly("del");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "RPUSH, LMOVE %s %s LEFT RIGHT, rpush, lpop",
+    "RPUSH, BLMOVE %s %s RIGHT RIGHT 0, rpush, rpop",
+    "RPUSH, BRPOPLPUSH %s %s 0, lpush, rpop",
+    "SADD, SMOVE %s %s a, srem, sadd"
+  })
+  void aMoveLogsOneElementInTheOrderOfItsEvents(
+      String fill, String move, String first, String second) {
+    client.send(fill + " " + in(true) + " a b c");
+    rig.calls.leaving(LEAVING);
+    long before = rig.log.offset();
+    client.send(move.formatted(in(true), in(false)));
+    assertThat(commands(stream(before))).containsExactly("multi", first, second, "exec");
   }
 
   private static String in(boolean leaving) {

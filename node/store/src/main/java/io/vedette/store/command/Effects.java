@@ -12,11 +12,26 @@ public final class Effects {
   private final ReplyBuffer out = new ReplyBuffer().sharing();
   private int commands;
   private boolean together;
+  private boolean isPerKey;
 
   /** Makes the effects atomic on replicas and in the AOF. */
   public Effects together() {
     together = true;
     return this;
+  }
+
+  /**
+   * Declares that each effect has one key, as its first argument, and emits the same keyspace
+   * events for that key as the running command. Call it after looking the keys up and before
+   * storing them.
+   */
+  public Effects perKey() {
+    isPerKey = true;
+    return together();
+  }
+
+  public boolean isPerKey() {
+    return isPerKey;
   }
 
   /** Whether the effects must be wrapped in MULTI and EXEC. */
@@ -75,5 +90,6 @@ public final class Effects {
     out.clear();
     commands = 0;
     together = false;
+    isPerKey = false;
   }
 }

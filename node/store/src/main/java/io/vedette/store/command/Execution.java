@@ -45,6 +45,7 @@ public final class Execution {
   private int argumentCount;
   private long changes;
   private boolean ownEffects;
+  private boolean spansShards;
   private boolean mayBlock = true;
   private boolean replicated;
   private KeyWait waiting;
@@ -78,6 +79,7 @@ public final class Execution {
     argumentCount = ofBatch.argumentCount(index);
     changes = 0;
     replicated = false;
+    spansShards = false;
     waiting = null;
     if (ownEffects) {
       effects.clear();
@@ -458,5 +460,25 @@ public final class Execution {
   /** Whether {@link #effects()} was called. */
   public boolean hasOwnEffects() {
     return ownEffects;
+  }
+
+  /** Whether the handler has written {@linkplain Effects#perKey effects per key}. */
+  public boolean hasEffectsPerKey() {
+    return effects.isPerKey();
+  }
+
+  /**
+   * Records that a shard that has only some of the command's keys may have to apply its changes.
+   */
+  public void markSpansShards() {
+    spansShards = true;
+  }
+
+  /**
+   * Whether {@link #markSpansShards} was called. Such a shard receives the whole value of each
+   * written key, unless the handler writes {@linkplain Effects#perKey effects per key}.
+   */
+  public boolean spansShards() {
+    return spansShards;
   }
 }

@@ -14,9 +14,9 @@ record ChangeListeners(List<ChangeListener> all) implements ChangeListener {
   }
 
   @Override
-  public void onChange(byte[] bytes, int offset, int length) {
+  public void onChange(int database, byte[] bytes, int offset, int length) {
     for (ChangeListener listener : all) {
-      listener.onChange(bytes, offset, length);
+      listener.onChange(database, bytes, offset, length);
     }
   }
 

@@ -77,7 +77,7 @@ public final class WatchIndex {
   /** A key was written or, if {@code deleted}, removed. */
   void touch(byte[] key, int offset, int length, boolean deleted) {
     if (listener != null) {
-      listener.onChange(key, offset, length);
+      listener.onChange(database.index(), key, offset, length);
     }
     if (watchers.isEmpty()) {
       return;

@@ -45,7 +45,9 @@ final class ListBlockingCommands {
     ListEnd from = ListEnd.of(x, 3);
     ListEnd to = ListEnd.of(x, 4);
     long timeoutMs = BlockTimeout.ofSeconds(x, 5);
-    if (ListMoveCommands.moved(x, from, to)) {
+    if (!ListMoveCommands.moved(x, from, to)) {
+      awaitSource(x, timeoutMs);
+    } else if (!x.hasOwnEffects()) {
       x.effects()
           .command(5)
           .arg("LMOVE")
@@ -53,21 +55,19 @@ final class ListBlockingCommands {
           .arg(x.bytes(), x.offset(2), x.length(2))
           .arg(from.word)
           .arg(to.word);
-    } else {
-      awaitSource(x, timeoutMs);
     }
   }
 
   static void moveTailToHead(Execution x) {
     long timeoutMs = BlockTimeout.ofSeconds(x, 3);
-    if (ListMoveCommands.moved(x, ListEnd.TAIL, ListEnd.HEAD)) {
+    if (!ListMoveCommands.moved(x, ListEnd.TAIL, ListEnd.HEAD)) {
+      awaitSource(x, timeoutMs);
+    } else if (!x.hasOwnEffects()) {
       x.effects()
           .command(3)
           .arg("RPOPLPUSH")
           .arg(x.bytes(), x.offset(1), x.length(1))
           .arg(x.bytes(), x.offset(2), x.length(2));
-    } else {
-      awaitSource(x, timeoutMs);
     }
   }
 

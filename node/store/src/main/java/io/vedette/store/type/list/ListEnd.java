@@ -5,13 +5,14 @@ import io.vedette.store.command.Execution;
 
 /** One of the two ends of a list. */
 enum ListEnd {
-  HEAD("LEFT", "LPOP", "lpop", "lpush"),
-  TAIL("RIGHT", "RPOP", "rpop", "rpush");
+  HEAD("LEFT", "LPOP", "LPUSH", "lpop", "lpush"),
+  TAIL("RIGHT", "RPOP", "RPUSH", "rpop", "rpush");
 
   /** The keyword in commands: LEFT or RIGHT. */
   final String word;
 
   final String popCommand;
+  final String pushCommand;
 
   /** The keyspace event for a pop. */
   final String popEvent;
@@ -19,9 +20,10 @@ enum ListEnd {
   /** The keyspace event for a push. */
   final String pushEvent;
 
-  ListEnd(String word, String popCommand, String popEvent, String pushEvent) {
+  ListEnd(String word, String popCommand, String pushCommand, String popEvent, String pushEvent) {
     this.word = word;
     this.popCommand = popCommand;
+    this.pushCommand = pushCommand;
     this.popEvent = popEvent;
     this.pushEvent = pushEvent;
   }

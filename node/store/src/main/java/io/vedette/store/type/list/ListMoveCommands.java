@@ -1,5 +1,6 @@
 package io.vedette.store.type.list;
 
+import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Bytes;
@@ -38,6 +39,11 @@ final class ListMoveCommands {
                 x.bytes(), x.offset(SOURCE), x.bytes(), x.offset(TARGET), x.length(SOURCE));
     ListValue target = same ? source : x.findOrCreate(TARGET, ListValue.KIND);
     byte[] element = source.at(from).text();
+    if (x.spansShards() && !same) {
+      Effects effects = x.effects().perKey();
+      effects.command(3).arg(to.pushCommand).arg(x, TARGET).arg(element);
+      effects.command(2).arg(from.popCommand).arg(x, SOURCE);
+    }
     source.remove(from == ListEnd.HEAD ? 0 : source.elements() - 1, 1, limit);
     target.expect(limit, element.length, 1);
     target.push(to, limit, element, 0, element.length);

@@ -1,6 +1,7 @@
 package io.vedette.store.type.set;
 
 import io.vedette.protocol.resp.Decimal;
+import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import java.util.Arrays;
@@ -66,6 +67,12 @@ final class SetWriteCommands {
     if (!source.remove(x.bytes(), x.offset(MOVED), x.length(MOVED))) {
       x.reply().integer(0);
       return;
+    }
+    if (x.spansShards()) {
+      Effects effects = x.effects().perKey();
+      effects.command(3).arg("SREM").arg(x, KEY).arg(x, MOVED);
+      // Always add the member, because the target may be a placeholder for another shard's set.
+      effects.command(3).arg("SADD").arg(x, TARGET).arg(x, MOVED);
     }
     putBackAfterRemoval(x, source, "srem");
     x.markChanged();
