@@ -223,7 +223,7 @@ class MigrationEffectsTest {
     client.send(fill + " " + in(true) + " a b c");
     rig.calls.leaving(LEAVING);
     long before = rig.log.offset();
-    client.send(move.formatted(in(true), in(false)));
+    client.send(String.format(Locale.ROOT, move, in(true), in(false)));
     assertThat(commands(stream(before))).containsExactly("multi", first, second, "exec");
   }
 
