@@ -19,6 +19,8 @@ import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
+import io.vedette.store.event.EventClass;
+import io.vedette.store.event.KeyspaceEvents;
 
 /**
  * Decides which commands a shard copy may currently serve, based on its replication role, its disk
@@ -48,6 +50,7 @@ public final class ServingState implements CopyState, Subsystem {
   private final CopyShutdown shutdown;
   private final MaxMemoryEnforcer memory;
   private final CutHolds cuts;
+  private final KeyspaceEvents events;
   private final ShardClock clock;
   private final Runnable resumeAll;
 
@@ -73,6 +76,7 @@ public final class ServingState implements CopyState, Subsystem {
       CutHolds cuts) {
     this.replication = replication;
     this.control = control;
+    this.events = copy.events();
     this.slots = slots;
     this.confirm = confirm;
     this.loading = loading;
@@ -151,11 +155,15 @@ public final class ServingState implements CopyState, Subsystem {
 
   /**
    * Refuses reads on a fenced master. A handover does not wait for the lease to expire, so the new
-   * master may already accept writes.
+   * master may already accept writes. A keymiss event would no longer reach the subscribers of
+   * proxies.
    */
   @Override
   public String fencedReadRefusal(Session client) {
-    return control != null && control.isHandingOver() && confirm.guardsReads(client)
+    return control != null
+            && control.isHandingOver()
+            && (confirm.guardsReads(client)
+                || events.wants(EventClass.KEY_MISS) && client.proxy() != null)
         ? "MASTERDOWN This master is handing over, so its data may be stale."
         : null;
   }

@@ -23,6 +23,7 @@ import io.vedette.node.subsystem.debug.Reload;
 import io.vedette.node.subsystem.recovery.LoadEvent;
 import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.shutdown.CopyShutdown;
+import io.vedette.node.subsystem.shutdown.ShutdownRequest;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.node.subsystem.snapshot.SaveSettings;
@@ -52,6 +53,8 @@ class ServingStateTest {
           3,
           new HeartbeatResponder(),
           new ClusteredReplication(rig.replication, ShardClock.SYSTEM));
+  private CopyShutdown shutdown;
+  private boolean hasUnsentMessages;
   private final ServingState state = state();
 
   private ServingState state() {
@@ -71,14 +74,15 @@ class ServingStateTest {
             nothing(BaseSnapshots.class),
             nothing(AofDisk.class),
             nothing(AofListener.class));
-    CopyShutdown shutdown =
+    shutdown =
         new CopyShutdown(
             rig.replication,
             aof,
             snapshots,
             saves,
             loading,
-            () -> 0,
+            () -> hasUnsentMessages,
+            () -> 60_000,
             ShardClock.SYSTEM,
             text -> {});
     ServingState serving =
@@ -98,6 +102,17 @@ class ServingStateTest {
             new CutHolds());
     rig.copy.bindState(serving);
     return serving;
+  }
+
+  @Test
+  void aShutdownWaitsUntilProxiesHaveTheirMessages() {
+    hasUnsentMessages = true;
+    shutdown.begin(ShutdownRequest.DEFAULT, _ -> {});
+    assertThat(shutdown.holdsWrites()).isTrue();
+    assertThat(shutdown.holdsCommands()).isFalse();
+    hasUnsentMessages = false;
+    shutdown.proceed();
+    assertThat(shutdown.holdsCommands()).isTrue();
   }
 
   @Test

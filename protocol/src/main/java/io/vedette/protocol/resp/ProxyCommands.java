@@ -199,10 +199,11 @@ public final class ProxyCommands {
   public static final String HANDOVER_PUSH = "handover";
 
   /**
-   * Subcommand that surrounds a proxy's first subscriptions on a connection. {@code BEGIN <epoch>}
-   * subscribes to {@link #EPOCH_PUSH}, and requests a replay if the master was promoted after that
-   * epoch. After {@code END <fence epoch>}, the master sends the messages since its promotion. It
-   * returns 1 if they are all of the shard's messages since that fence, and otherwise 0.
+   * Subcommand that surrounds a proxy's first subscriptions on a connection. {@code BEGIN <epoch>
+   * <event loop id>} subscribes to {@link #EPOCH_PUSH}, and requests a replay if the master was
+   * promoted after that epoch. {@code END <epoch> <sender epoch>} repeats the last marker of the
+   * previous master. The master then sends the messages since its promotion. It returns 1 if they
+   * are all of the shard's messages since that marker, and otherwise 0.
    */
   public static final String REPLAY = "REPLAY";
 
@@ -210,9 +211,10 @@ public final class ProxyCommands {
   public static final long REPLAY_TIMEOUT_MS = 5_000;
 
   /**
-   * First element of the push frame {@code >3 $5 epoch :<epoch> <source shard>}, after which the
-   * master sends no Pub/Sub message of an earlier epoch. The source is empty if the master is
-   * fenced. Otherwise, the master has received slots from that shard in this epoch.
+   * First element of the push frame {@code >4 $5 epoch :<epoch> :<sender epoch> <source shard>},
+   * after which the master sends no Pub/Sub message of an earlier epoch. A master that is fenced
+   * has a lower sender epoch. The source is empty unless the master has received slots from that
+   * shard.
    */
   public static final String EPOCH_PUSH = "epoch";
 

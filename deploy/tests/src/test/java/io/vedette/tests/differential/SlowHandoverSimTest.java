@@ -40,6 +40,7 @@ class SlowHandoverSimTest {
   private static final int PUBLISH_PERIOD_MS = 15;
   private static final long TIMEOUT_MS = 60_000;
   private static final String EXPIRED = "__keyevent@0__:expired";
+  private static final String MISSED = "__keyevent@0__:keymiss";
 
   @Test
   void everyAcknowledgedMessageArrivesOnceAndInOrder() {
@@ -48,17 +49,19 @@ class SlowHandoverSimTest {
 
   @Test
   void afterAFailureASubscriberHasEveryMessageOrIsDisconnected() {
-    runSeeds(
-        run -> {
-          run.start();
-          run.requestOperation();
-          run.scheduler.runFor(run.scheduler.random().nextInt(1, 600));
-          run.fail();
-          run.settle();
-          if (!run.subscriber.isClosed()) {
-            run.acknowledged.forEach(run::check);
-          }
-        });
+    runSeeds(Run::runWithFailure);
+  }
+
+  @Test
+  void aShardThatIsAddedAgainDoesNotHideTheLossOfItsPredecessorsMessages() {
+    Run run = new Run(new Scheduler(1));
+    run.start();
+    run.subscriberProxy.freeze();
+    IntStream.of(4, 3).forEach(run::reshard);
+    run.cluster.sentinels().getFirst().requestReshard(4);
+    run.await(() -> run.cluster.topology().shards().size() == 4);
+    run.settle();
+    assertThat(run.subscriber.isClosed()).isTrue();
   }
 
   private static void runSeeds(Consumer<Run> scenario) {
@@ -113,13 +116,21 @@ class SlowHandoverSimTest {
   }
 
   @Test
+  void aCacheLosesNoKeyMissEventInAHandover() {
+    Run run = new Run(new Scheduler(1), "confirm-reads no");
+    run.start();
+    run.readMissingKeys();
+    run.handOver();
+    run.finish();
+  }
+
+  @Test
   void theNewOwnerOfASlotDoesNotOvertakeThePreviousOne() {
     Run run = new Run(new Scheduler(1));
     run.start();
     SimNode source = run.cluster.node(run.cluster.topology().shards().getLast().master());
     run.network.delay(source, run.subscriberProxy, 400);
-    run.cluster.sentinels().getFirst().requestReshard(2);
-    run.await(() -> run.cluster.topology().shards().size() == 2);
+    run.reshard(2);
     run.finish();
   }
 
@@ -161,7 +172,7 @@ class SlowHandoverSimTest {
 
     void start() {
       application.connectWriterToProxy();
-      application.writer.call("CONFIG SET notify-keyspace-events Ex");
+      application.writer.call("CONFIG SET notify-keyspace-events Exm");
       subscribe();
       scheduler.runFor(1_000);
       application.writer.setListener(this::onReply);
@@ -184,6 +195,24 @@ class SlowHandoverSimTest {
         scheduler.runFor(scheduler.random().nextInt(300, 1_000));
       }
       finish();
+    }
+
+    void runWithFailure() {
+      start();
+      requestOperation();
+      scheduler.runFor(scheduler.random().nextInt(1, 600));
+      fail();
+      settle();
+      if (!subscriber.isClosed()) {
+        acknowledged.forEach(this::check);
+      }
+    }
+
+    void reshard(int shards) {
+      cluster.sentinels().getFirst().requestReshard(shards);
+      await(
+          () ->
+              cluster.topology().shards().size() == shards && cluster.topology().moves().isEmpty());
     }
 
     void finish() {
@@ -249,6 +278,7 @@ class SlowHandoverSimTest {
     private void subscribe() {
       subscriber = new SimByteConnection(application.clients, subscriberProxy.address());
       subscriber.call("SUBSCRIBE " + EXPIRED);
+      subscriber.call("SUBSCRIBE " + MISSED);
       IntStream.range(0, CHANNELS).forEach(i -> subscriber.call("SUBSCRIBE news:" + i));
       subscriber.setListener(
           frame ->
@@ -257,11 +287,24 @@ class SlowHandoverSimTest {
 
     /** Keeps requests in flight on the connections that carry the subscriber's messages. */
     private void changeOtherSubscriptions() {
-      SimByteConnection other = new SimByteConnection(application.clients, subscriberProxy.address());
+      SimByteConnection other =
+          new SimByteConnection(application.clients, subscriberProxy.address());
       other.setListener(_ -> {});
       List<String> commands = List.of("SUBSCRIBE other", "SUBSCRIBE news:0", "UNSUBSCRIBE");
       application.clients.every(
           scheduler.pick(List.of(10, 100, 10_000)), () -> other.send(scheduler.pick(commands)));
+    }
+
+    void readMissingKeys() {
+      application.clients.every(
+          1,
+          () -> {
+            if (isPublishing) {
+              String key = "missing-" + scheduler.nowMs();
+              unanswered.add(new Message(MISSED, key));
+              application.writer.send("GET " + key);
+            }
+          });
     }
 
     private void publish() {
@@ -331,7 +374,7 @@ class SlowHandoverSimTest {
       assertNone("missing on " + channel, wanted.stream().filter(it -> !got.contains(it)));
       Set<String> seen = new HashSet<>();
       assertNone("repeated on " + channel, got.stream().filter(it -> !seen.add(it)));
-      if (!channel.equals(EXPIRED)) {
+      if (!channel.equals(EXPIRED) && !channel.equals(MISSED)) {
         // A command that was answered with an error may have published its message.
         got.retainAll(wanted);
         assertNone(

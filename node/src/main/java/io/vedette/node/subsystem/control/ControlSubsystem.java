@@ -35,6 +35,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.store.keyspace.SubscribedProxies;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -293,10 +294,13 @@ public final class ControlSubsystem implements Subsystem {
       }
       case TopologyUpdate update -> {
         long epoch = control.epoch();
+        long dataEpoch = replication.history().epoch();
         boolean changed = control.onTopology(update.topology(), clock.leaseMs());
         boolean isMaster = control.role() == CopyRole.MASTER;
         control.shard().ifPresent(shard -> conditions.follow(shard, isMaster));
-        subscribers.onTopology(update.topology(), control.shardName(), isMaster);
+        OptionalLong masterEpoch =
+            isMaster ? OptionalLong.of(control.epoch()) : OptionalLong.empty();
+        subscribers.onTopology(update.topology(), control.shardName(), masterEpoch, dataEpoch);
         if (changed && isMaster) {
           confirm.onAppointed();
         }
@@ -339,12 +343,12 @@ public final class ControlSubsystem implements Subsystem {
 
   /** Tells the successor which proxies to wait for, in the last entry before the fence. */
   private void announceSubscribers(Fence fence) {
-    List<String> names = subscribers.names();
+    List<String> loopIds = subscribers.loopIds();
     if (control.role() == CopyRole.MASTER
         && !control.isHandingOver()
         && fence.epoch() > control.epoch()
-        && !names.isEmpty()) {
-      replication.log().appendControl(SubscribedProxies.encode(fence.epoch(), names));
+        && !loopIds.isEmpty()) {
+      replication.log().appendControl(SubscribedProxies.encode(fence.epoch(), loopIds));
     }
   }
 

@@ -9,10 +9,12 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -33,16 +35,19 @@ public final class ProxySubscribers {
   private final PubSub pubSub;
   private final RecentMessages recent;
 
-  /** The connections that understand epoch markers. */
-  private final Set<Session> connections = new LinkedHashSet<>();
+  /** The connections that understand epoch markers, each with the ID of its event loop. */
+  private final Map<Session, String> connections = new LinkedHashMap<>();
 
-  /** The proxy of each connection that was subscribed on the predecessor and has no replay yet. */
-  private final List<String> expected = new ArrayList<>();
+  /** The event loops that were subscribed on the predecessor and have no replay yet. */
+  private final Set<String> expected = new HashSet<>();
 
   private Topology topology = Topology.none();
 
   /** The epoch since which this copy has been the master without interruption. */
   private long promotionEpoch = NOT_MASTER;
+
+  private long predecessorEpoch;
+  private long appointedEpoch;
 
   /** Whether this copy was promoted before its shard received its first slots. */
   private boolean isFirstMaster;
@@ -60,16 +65,16 @@ public final class ProxySubscribers {
   }
 
   private void remove(Session session) {
-    if (connections.remove(session)) {
+    if (connections.remove(session) != null) {
       recent.removeReader(session);
     }
   }
 
-  /** Returns the proxy of each connection that has subscriptions. */
-  public List<String> names() {
-    return connections.stream()
+  /** Returns the IDs of the event loops that have subscriptions. */
+  public List<String> loopIds() {
+    return connections.keySet().stream()
         .filter(session -> !session.subscriptions().isEmpty() && !recent.hasReader(session))
-        .map(session -> session.proxy().proxyName())
+        .map(connections::get)
         .toList();
   }
 
@@ -93,32 +98,36 @@ public final class ProxySubscribers {
   /**
    * Handles a topology before the copy publishes a message or closes a connection under it.
    *
-   * @param isMaster whether this copy is now the master of the shard
+   * @param masterEpoch the epoch of this copy's appointment; empty unless it is the master
+   * @param dataEpoch the epoch of the copy's data before this topology
    */
-  public void onTopology(Topology next, String shardName, boolean isMaster) {
+  public void onTopology(
+      Topology next, String shardName, OptionalLong masterEpoch, long dataEpoch) {
     if (!next.version().isNewerThan(topology.version())) {
       return;
     }
     Topology previous = topology;
     topology = next;
     Optional<Shard> shard = next.shard(shardName);
-    if (isMaster && shard.isPresent()) {
-      onAppointed(shard.get(), previous);
+    if (masterEpoch.isPresent() && shard.isPresent()) {
+      appointedEpoch = masterEpoch.getAsLong();
+      onAppointed(shard.get(), previous, dataEpoch);
       return;
     }
     if (shard.isEmpty() && promotionEpoch != NOT_MASTER) {
       // Without this marker, a proxy would take the end of the connection for a failure.
-      onFenced(previous.shard(shardName).orElseThrow().epoch() + 1);
+      onFenced(appointedEpoch + 1);
     }
     promotionEpoch = NOT_MASTER;
     recent.stop();
   }
 
-  private void onAppointed(Shard shard, Topology previous) {
+  private void onAppointed(Shard shard, Topology previous, long dataEpoch) {
     Optional<Shard> before = previous.shard(shard.name());
     long previousEpoch = before.orElse(shard).epoch();
     if (promotionEpoch == NOT_MASTER) {
       promotionEpoch = shard.epoch();
+      predecessorEpoch = dataEpoch;
       isFirstMaster =
           shard.slots().isEmpty()
               && topology.moves().stream().anyMatch(move -> move.to().equals(shard.name()));
@@ -147,7 +156,7 @@ public final class ProxySubscribers {
     replayDeadlineMs = copy.clock().monotonicMs() + ProxyCommands.REPLAY_TIMEOUT_MS;
     expected.clear();
     expected.addAll(copy.keyspace().subscribedProxies().after(previousEpoch));
-    names().forEach(expected::remove);
+    loopIds().forEach(expected::remove);
   }
 
   void tick() {
@@ -163,13 +172,17 @@ public final class ProxySubscribers {
     Session session = x.session();
     long epoch = x.integer(3);
     if (x.is(2, "BEGIN")) {
-      connections.add(session);
+      connections.put(session, Long.toString(x.integer(4)));
       if (epoch < promotionEpoch) {
         recent.addReader(session);
+      } else {
+        expected.remove(connections.get(session));
       }
       x.reply().ok();
     } else if (recent.hasReader(session)) {
-      x.reply().integer(isFirstMaster || epoch >= promotionEpoch ? 1 : 0);
+      // A master that has missed its own replacement can be fenced for a later promotion.
+      boolean followsMarker = epoch >= promotionEpoch && x.integer(4) >= predecessorEpoch;
+      x.reply().integer(isFirstMaster || followsMarker ? 1 : 0);
       copy.ports().schedule(0, new Replay(session));
     } else {
       x.reply().integer(0);
@@ -179,7 +192,9 @@ public final class ProxySubscribers {
   private void replay(Replay replay) {
     Session session = replay.session();
     if (pubSub.replayTo(session)) {
-      expected.remove(session.proxy().proxyName());
+      expected.remove(connections.get(session));
+      byte[] frame = marker(appointedEpoch, "");
+      session.socket().send(frame, 0, frame.length);
     } else {
       // The messages were discarded after the reply had told the proxy that they would follow.
       session.socket().close();
@@ -187,18 +202,19 @@ public final class ProxySubscribers {
   }
 
   private void send(byte[] frame) {
-    for (Session session : List.copyOf(connections)) {
+    for (Session session : List.copyOf(connections.keySet())) {
       if (!recent.hasReader(session)) {
         session.socket().send(frame, 0, frame.length);
       }
     }
   }
 
-  private static byte[] marker(long epoch, String source) {
+  private byte[] marker(long epoch, String source) {
     ReplyBuffer frame = new ReplyBuffer();
-    frame.pushFrame(3);
+    frame.pushFrame(4);
     frame.bulk(ProxyCommands.EPOCH_PUSH);
     frame.integer(epoch);
+    frame.integer(appointedEpoch);
     frame.bulk(source);
     return frame.toByteArray();
   }

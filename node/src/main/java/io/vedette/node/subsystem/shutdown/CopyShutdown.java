@@ -7,6 +7,7 @@ import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -15,7 +16,7 @@ import java.util.function.LongSupplier;
  * replicas and its disk. It advances only when called. Confined to the shard's thread.
  *
  * <pre>
- * SERVING --begin--> REPLICAS   writes wait until the replicas are in sync, or a timeout
+ * SERVING --begin--> REPLICAS   writes wait until replicas and proxies catch up, or a timeout
  *                --> SYNCING    all commands wait until the append-only file is durable
  *                --> SAVING     until the snapshot is durable, if one is required
  *                --> READY      the process may exit
@@ -39,6 +40,7 @@ public final class CopyShutdown {
   private final FileSnapshots snapshots;
   private final RdbSaver saves;
   private final LoadingState loading;
+  private final BooleanSupplier hasUnsentMessages;
   private final LongSupplier timeoutMs;
   private final ShardClock clock;
   private final Consumer<String> log;
@@ -52,6 +54,7 @@ public final class CopyShutdown {
   private int attempt;
 
   /**
+   * @param hasUnsentMessages whether Pub/Sub messages wait in the output buffer for a proxy
    * @param timeoutMs the maximum wait for replicas, {@code shutdown-timeout}; 0 not to wait
    * @param log receives messages for the operator
    */
@@ -61,6 +64,7 @@ public final class CopyShutdown {
       FileSnapshots snapshots,
       RdbSaver saves,
       LoadingState loading,
+      BooleanSupplier hasUnsentMessages,
       LongSupplier timeoutMs,
       ShardClock clock,
       Consumer<String> log) {
@@ -69,6 +73,7 @@ public final class CopyShutdown {
     this.snapshots = snapshots;
     this.saves = saves;
     this.loading = loading;
+    this.hasUnsentMessages = hasUnsentMessages;
     this.timeoutMs = timeoutMs;
     this.clock = clock;
     this.log = log;
@@ -114,7 +119,7 @@ public final class CopyShutdown {
     }
     if (state == State.REPLICAS) {
       boolean all = replicasHaveAll();
-      if (!all && clock.monotonicMs() < deadlineMs) {
+      if ((!all || hasUnsentMessages.getAsBoolean()) && clock.monotonicMs() < deadlineMs) {
         return;
       }
       if (!all) {

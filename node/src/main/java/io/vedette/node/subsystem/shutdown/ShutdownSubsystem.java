@@ -8,6 +8,7 @@ import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
+import io.vedette.store.command.ClientKind;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.slf4j.Logger;
@@ -50,10 +51,17 @@ public final class ShutdownSubsystem implements Subsystem, ProcessCommands.Shutd
             snapshots,
             saves,
             loading,
+            this::hasUnsentMessages,
             () -> copy.settings().get(ShutdownDirectives.SHUTDOWN_TIMEOUT) * SECOND_MS,
             copy.clock(),
             text -> LOG.info("{}", text));
     copy.messages().register(ShutdownMessage.class, this::on);
+  }
+
+  private boolean hasUnsentMessages() {
+    return copy.clients().sessions().stream()
+        .filter(session -> session.proxy() != null && session.kind() == ClientKind.PUBSUB)
+        .anyMatch(session -> session.socket().outputBytes() > 0);
   }
 
   public CopyShutdown shutdown() {

@@ -18,6 +18,7 @@ import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.protocol.topology.Voters;
 import io.vedette.store.command.ProxySocket;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -209,18 +210,18 @@ class ConfirmSubsystemTest {
     List<CopyLocation> copies = List.of(new CopyLocation("node", address, address));
     Shard shard = new Shard("shard-0", SlotSet.even(0, 1), 2, "node", 1, copies);
     Topology promotion = new Topology(new TopologyVersion(2, 1), List.of(shard));
-    rig.pubSubSubsystem.proxies().onTopology(promotion, shard.name(), true);
+    rig.pubSubSubsystem.proxies().onTopology(promotion, shard.name(), OptionalLong.of(2), 1);
     client.send("PUBLISH news early");
     other.client.session().proxy(new ProxySocket("proxy"));
     other.client.session().protocol(3);
-    other.send("VEDETTE REPLAY BEGIN 1");
+    other.send("VEDETTE REPLAY BEGIN 1 7");
     other.send("SUBSCRIBE news");
 
-    assertThat(other.send("VEDETTE REPLAY END 2")).isEqualTo(":1");
+    assertThat(other.send("VEDETTE REPLAY END 2 1")).isEqualTo(":1");
     rig.fireTimers();
     assertThat(other.take()).isEmpty();
     first.has(rig.log.offset());
-    assertThat(other.take()).isEqualTo(">3 $7 message $4 news $5 early");
+    assertThat(other.take()).startsWith(">3 $7 message $4 news $5 early >4 $5 epoch :2 :2");
   }
 
   @Test

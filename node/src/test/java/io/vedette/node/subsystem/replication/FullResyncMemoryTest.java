@@ -205,6 +205,7 @@ class FullResyncMemoryTest implements ReloadableFiles {
             snapshots,
             saves,
             new LoadingState(_ -> {}),
+            () -> false,
             () -> 0,
             ShardClock.SYSTEM,
             _ -> {});

@@ -8,27 +8,23 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Names the proxies that had Pub/Sub subscriptions when a master was fenced, so that its successor
- * can wait for them. The list travels in the replication stream as {@code REPLCONF capa}, which
- * Redis and earlier releases ignore.
+ * Lists the proxy event loops that had Pub/Sub subscriptions when a master was fenced, so that its
+ * successor can wait for them. The list travels in the replication stream as {@code REPLCONF capa},
+ * which Redis and earlier releases ignore.
  */
 public final class SubscribedProxies {
   private static final String PREFIX = "vedette-subscribers:";
   private static final byte[] HEAD = PREFIX.getBytes(StandardCharsets.US_ASCII);
-  private static final String SEPARATOR = "\n";
+  private static final String SEPARATOR = ",";
   private static final int VALUE = 2;
 
   private long fenceEpoch;
-  private List<String> names = List.of();
+  private List<String> loopIds = List.of();
 
-  /**
-   * Returns the entry for the replication stream.
-   *
-   * @param names the proxy of each subscribed connection
-   */
-  public static byte[] encode(long fenceEpoch, List<String> names) {
-    String value = PREFIX + fenceEpoch + SEPARATOR + String.join(SEPARATOR, names);
-    return CommandText.ofUtf8("REPLCONF", "capa", value);
+  /** Returns the entry for the replication stream. */
+  public static byte[] encode(long fenceEpoch, List<String> loopIds) {
+    String value = PREFIX + fenceEpoch + SEPARATOR + String.join(SEPARATOR, loopIds);
+    return CommandText.of("REPLCONF", "capa", value);
   }
 
   /** Applies a {@code REPLCONF} if it contains such a list. */
@@ -39,14 +35,14 @@ public final class SubscribedProxies {
     int from = batch.offset(command, VALUE);
     if (Arrays.equals(HEAD, 0, HEAD.length, batch.bytes(), from, from + HEAD.length)) {
       byte[] value = batch.copy(command, VALUE, Integer.MAX_VALUE);
-      List<String> fields = List.of(new String(value, StandardCharsets.UTF_8).split(SEPARATOR));
+      List<String> fields = List.of(new String(value, StandardCharsets.US_ASCII).split(SEPARATOR));
       fenceEpoch = Decimal.parse(value, HEAD.length, fields.getFirst().length() - HEAD.length);
-      names = fields.subList(1, fields.size());
+      loopIds = fields.subList(1, fields.size());
     }
   }
 
-  /** Returns the names for a fence that is newer than the epoch, or an empty list. */
+  /** Returns the IDs for a fence that is newer than the epoch, or an empty list. */
   public List<String> after(long epoch) {
-    return fenceEpoch > epoch ? names : List.of();
+    return fenceEpoch > epoch ? loopIds : List.of();
   }
 }

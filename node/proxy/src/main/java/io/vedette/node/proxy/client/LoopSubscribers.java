@@ -170,9 +170,13 @@ public final class LoopSubscribers {
     }
   }
 
+  private static boolean hasAny(SubscriberIndex<?> subscriptions) {
+    return Stream.of(ChannelKind.values()).anyMatch(kind -> subscriptions.names(kind) > 0);
+  }
+
   /** Subscribes on shards that are new. */
   void onTopology() {
-    if (Stream.of(ChannelKind.values()).anyMatch(kind -> index.names(kind) > 0)) {
+    if (hasAny(index)) {
       upstreams().forEach(SubscriptionConnection::requestReplayIfNew);
     }
     List<PendingSubscription> waiting = List.copyOf(unconfirmed);
@@ -201,6 +205,9 @@ public final class LoopSubscribers {
   }
 
   void onMessagesMissed(String shard, String reason) {
+    if (!hasAny(index) && !hasAny(expected)) {
+      return;
+    }
     if (core.nowMs() >= nextLogMs) {
       nextLogMs = core.nowMs() + LOG_INTERVAL_MS;
       LOG.warn("Subscribers may have missed messages of {}: {}", shard, reason);

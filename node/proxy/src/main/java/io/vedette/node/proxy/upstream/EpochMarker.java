@@ -5,11 +5,12 @@ import io.vedette.protocol.resp.ProxyCommands;
 /**
  * The content of a {@link ProxyCommands#EPOCH_PUSH}.
  *
- * @param source the shard from which the sender received slots in this epoch; empty for a fence
+ * @param senderEpoch the epoch in which the sender was appointed
+ * @param source the shard from which the sender received slots in this epoch; empty for none
  */
-record EpochMarker(long epoch, String source) {
+record EpochMarker(long epoch, long senderEpoch, String source) {
   private static final byte[] HEAD =
-      ReplyBytes.ascii(">3\r\n$5\r\n" + ProxyCommands.EPOCH_PUSH + "\r\n");
+      ReplyBytes.ascii(">4\r\n$5\r\n" + ProxyCommands.EPOCH_PUSH + "\r\n");
 
   /** Returns null for any other frame. */
   static EpochMarker parse(byte[] bytes, int from, int to) {
@@ -17,11 +18,17 @@ record EpochMarker(long epoch, String source) {
       return null;
     }
     int epoch = from + HEAD.length;
-    String source = ReplyBytes.textOf(bytes, ReplyBytes.afterLine(bytes, epoch));
-    return new EpochMarker(ReplyBytes.numberOf(bytes, epoch), source);
+    int senderEpoch = ReplyBytes.afterLine(bytes, epoch);
+    String source = ReplyBytes.textOf(bytes, ReplyBytes.afterLine(bytes, senderEpoch));
+    return new EpochMarker(
+        ReplyBytes.numberOf(bytes, epoch), ReplyBytes.numberOf(bytes, senderEpoch), source);
   }
 
   boolean isFence() {
-    return source.isEmpty();
+    return epoch > senderEpoch;
+  }
+
+  boolean isMove() {
+    return !source.isEmpty();
   }
 }

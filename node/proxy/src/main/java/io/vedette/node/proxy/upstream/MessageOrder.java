@@ -27,9 +27,18 @@ public final class MessageOrder {
   private final Map<String, ShardQueue> queues = new LinkedHashMap<>();
 
   private long heldBytes;
+  private int loopId;
 
   public MessageOrder(UpstreamContext core) {
     this.core = core;
+  }
+
+  /** Returns the random number by which all masters recognize this event loop. */
+  int loopId() {
+    if (loopId == 0) {
+      loopId = 1 + core.randomBelow(Integer.MAX_VALUE);
+    }
+    return loopId;
   }
 
   ShardQueue open(String shard) {
@@ -115,7 +124,7 @@ public final class MessageOrder {
           }
           case HeldMarker(EpochMarker marker) -> {
             epoch = Math.max(epoch, marker.epoch());
-            awaited = marker.isFence() ? null : marker;
+            awaited = marker.isMove() ? marker : null;
             waited.restart(core.nowMs());
           }
         }

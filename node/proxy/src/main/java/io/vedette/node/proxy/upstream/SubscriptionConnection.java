@@ -287,6 +287,12 @@ public final class SubscriptionConnection extends ShardConnection {
     retryAtOnce();
   }
 
+  void onSlotsLeft() {
+    if (!subscriptions.isEmpty()) {
+      handover.onSlotsLeft();
+    }
+  }
+
   /** Handles the appointment of another master. */
   void onMasterChanged() {
     if (state().isEstablished() && !subscriptions.isEmpty()) {
@@ -415,10 +421,15 @@ public final class SubscriptionConnection extends ShardConnection {
   @Override
   public boolean onReply(byte[] bytes, int from, int to) {
     if (EpochMarker.parse(bytes, from, to) instanceof EpochMarker marker) {
-      handover.onMarker(marker);
+      // Without subscriptions, the loop may not be connected to the source of a move.
+      if (!marker.isMove() || !subscriptions.isEmpty() || isRemoved) {
+        handover.onMarker(marker);
+      }
       return true;
     }
     if (handover.isDraining()) {
+      // The socket reports no progress while it awaits the replies to a handshake.
+      handover.onProgress();
       PushFrame late = PushFrame.parse(bytes, from, to);
       if (late != null && late.event() == PushFrame.Event.MESSAGE) {
         handover.onMessage(late, bytes, from, to);

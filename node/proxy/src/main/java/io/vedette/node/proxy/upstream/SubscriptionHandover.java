@@ -14,7 +14,7 @@ final class SubscriptionHandover {
   /** How long the old socket may be silent. It allows for two TCP retransmissions. */
   static final long DRAIN_TIMEOUT_MS = 1_000;
 
-  private static final long NO_FENCE = 0;
+  private static final EpochMarker NO_FENCE = new EpochMarker(0, 0, "");
 
   private enum Replay {
     /** The socket delivers messages as they are published, or no client is subscribed. */
@@ -40,8 +40,13 @@ final class SubscriptionHandover {
   /** An epoch of the last master that has delivered messages, and so must not replay them. */
   private long deliveredEpoch;
 
-  /** The epoch before which that master publishes nothing more, or {@link #NO_FENCE}. */
-  private long fenceEpoch = NO_FENCE;
+  /** The fence after which that master has published nothing, or {@link #NO_FENCE}. */
+  private EpochMarker fence = NO_FENCE;
+
+  /** The epoch that the shard's messages have reached, and the last one in which it lost slots. */
+  private long reachedEpoch;
+
+  private long slotsLeftEpoch;
 
   /** The socket to the previous master while messages may be in transit; otherwise null. */
   private UpstreamSocket draining;
@@ -55,16 +60,25 @@ final class SubscriptionHandover {
   }
 
   void writeBegin(ReplyBuffer out) {
-    write(out, "BEGIN", needsReplay() ? deliveredEpoch : Long.MAX_VALUE);
+    write(
+        out,
+        "BEGIN",
+        needsReplay() ? deliveredEpoch : Long.MAX_VALUE,
+        core.messageOrder().loopId());
   }
 
   void writeEnd(ReplyBuffer out) {
-    write(out, "END", fenceEpoch);
+    write(out, "END", fence.epoch(), fence.senderEpoch());
   }
 
-  private static void write(ReplyBuffer out, String step, long epoch) {
+  private static void write(ReplyBuffer out, String step, long first, long second) {
     out.raw(
-        CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.REPLAY, step, Long.toString(epoch)));
+        CommandText.of(
+            ProxyCommands.VEDETTE,
+            ProxyCommands.REPLAY,
+            step,
+            Long.toString(first),
+            Long.toString(second)));
   }
 
   void setSupported(boolean now) {
@@ -86,42 +100,48 @@ final class SubscriptionHandover {
   void onHandshakeAccepted() {
     handshakeEpoch = shard.target().epoch();
     if (!needsReplay()) {
-      onDelivering();
+      deliveredEpoch = handshakeEpoch;
+      fence = fence.epoch() > handshakeEpoch ? fence : NO_FENCE;
+      skipToHandshake();
     }
   }
 
   void onReplayed(boolean hasAllMessages) {
     if (!hasAllMessages) {
       reportGap("the master cannot replay all messages since the previous connection");
+      skipToHandshake();
     }
     replay = Replay.NONE;
-    fenceEpoch = NO_FENCE;
-    onDelivering();
+    fence = NO_FENCE;
+    deliveredEpoch = handshakeEpoch;
   }
 
-  private void onDelivering() {
-    deliveredEpoch = handshakeEpoch;
-    fenceEpoch = fenceEpoch > handshakeEpoch ? fenceEpoch : NO_FENCE;
-    // The proxy may have connected after the marker of this epoch, and release 0.4 sends none.
-    queue.onMarker(new EpochMarker(handshakeEpoch, ""));
+  /** The proxy may have connected after the marker of this epoch, and release 0.4 sends none. */
+  private void skipToHandshake() {
+    onMarker(new EpochMarker(handshakeEpoch, handshakeEpoch, ""));
+  }
+
+  void onSlotsLeft() {
+    slotsLeftEpoch = shard.target().epoch();
   }
 
   void onMessage(PushFrame header, byte[] bytes, int from, int to) {
-    fenceEpoch = NO_FENCE;
+    fence = NO_FENCE;
     queue.onMessage(header, bytes, from, to);
   }
 
   void onMarker(EpochMarker marker) {
+    reachedEpoch = Math.max(reachedEpoch, marker.epoch());
     queue.onMarker(marker);
     if (marker.isFence() && !needsReplay()) {
-      fenceEpoch = marker.epoch();
+      fence = marker;
       endDrainIfComplete();
     }
   }
 
   /** Handles the end of a socket on which clients had subscriptions. */
   void onSocketEnded() {
-    boolean hasGap = replay == Replay.NONE && fenceEpoch == NO_FENCE;
+    boolean hasGap = replay == Replay.NONE && !fence.isFence();
     requestReplay();
     if (hasGap) {
       reportGap("the connection to the master ended without a handover");
@@ -137,8 +157,7 @@ final class SubscriptionHandover {
   }
 
   /**
-   * Stops reporting gaps. {@link MessageOrder} notices if the last messages of a removed shard do
-   * not arrive.
+   * Handles the removal of the shard, whose messages must reach the move of its last slots.
    *
    * @param old the socket to read to its end; null if there is none
    */
@@ -147,12 +166,19 @@ final class SubscriptionHandover {
     if (old != null) {
       drain(old);
     } else if (!isDraining()) {
-      queue.close();
+      finishRemoval();
+    }
+  }
+
+  private void finishRemoval() {
+    queue.close();
+    if (reachedEpoch < slotsLeftEpoch) {
+      core.onMessagesMissed(shard.name(), "the shard was removed before its last messages arrived");
     }
   }
 
   private void endDrainIfComplete() {
-    if (!isRemoved && (!isSupported || !needsReplay() && fenceEpoch >= shard.target().epoch())) {
+    if (!isRemoved && (!isSupported || !needsReplay() && fence.epoch() >= shard.target().epoch())) {
       endDrain();
     }
   }
@@ -202,7 +228,7 @@ final class SubscriptionHandover {
     draining = null;
     old.close();
     if (isRemoved) {
-      queue.close();
+      finishRemoval();
     }
   }
 
@@ -219,6 +245,6 @@ final class SubscriptionHandover {
       closeDraining();
     }
     replay = Replay.NONE;
-    fenceEpoch = NO_FENCE;
+    fence = NO_FENCE;
   }
 }

@@ -174,7 +174,7 @@ class ProxyPubSubTest {
     proxy.accept();
     assertThat(old.closed).isTrue();
     assertThat(proxy.messages(1)).isNotSameAs(old);
-    assertThat(proxy.messages(1).received()).isEqualTo("subscribe a, VEDETTE REPLAY END 0");
+    assertThat(proxy.messages(1).received()).isEqualTo("subscribe a, VEDETTE REPLAY END 0 0");
     proxy.messages(1).reply(CONFIRM, ":1", MESSAGE);
     assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|x");
   }
@@ -192,7 +192,7 @@ class ProxyPubSubTest {
     old.getFirst().reply(MESSAGE);
     assertThat(client.replies()).as("was in transit").isEqualTo("*3|$7|message|$1|a|$1|x");
     if (isHandedOver) {
-      old.forEach(link -> link.reply(">3|$5|epoch|:2|$0|"));
+      old.forEach(link -> link.reply(">4|$5|epoch|:2|:1|$0|"));
     }
     proxy.advance(SubscriptionHandover.DRAIN_TIMEOUT_MS + 100);
     proxy.accept();
@@ -244,14 +244,14 @@ class ProxyPubSubTest {
     subscribe(client, "a");
     for (ProxyHarness.FakeLink link : List.of(proxy.messages(0), proxy.messages(1))) {
       link.upstream.onSetupReply(new byte[] {'+'}, 0, 1);
-      link.reply(">3|$5|epoch|:2|$0|");
+      link.reply(">4|$5|epoch|:2|:1|$0|");
     }
     proxy.topology(ProxyHarness.topology(2, 2, 2));
     proxy.advance(100);
     assertThat(client.closed).isFalse();
     proxy.topology(ProxyHarness.topology(2, 3, 3));
     proxy.accept();
-    assertThat(proxy.messages(0).received()).endsWith("VEDETTE REPLAY END 2");
+    assertThat(proxy.messages(0).received()).endsWith("VEDETTE REPLAY END 2 1");
     proxy.messages(0).reply(CONFIRM, ":0");
     proxy.advance(100);
     assertThat(client.closed).isTrue();
@@ -261,12 +261,25 @@ class ProxyPubSubTest {
   void slotsThatMoveBackAndForthKeepTheOrderOfMessages() {
     subscribe(client, "a");
     client.replies();
-    proxy.messages(1).reply(">3|$5|epoch|:2|$7|shard-0", MESSAGE.replace('x', 'Y'));
+    proxy.messages(1).reply(">4|$5|epoch|:2|:2|$7|shard-0", MESSAGE.replace('x', 'Y'));
     assertThat(client.replies()).isEmpty();
-    proxy.messages(0).reply(MESSAGE, ">3|$5|epoch|:3|$7|shard-1", MESSAGE.replace('x', 'Z'));
+    proxy.messages(0).reply(MESSAGE, ">4|$5|epoch|:3|:3|$7|shard-1", MESSAGE.replace('x', 'Z'));
     assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|x|*3|$7|message|$1|a|$1|Y");
-    proxy.messages(1).reply(">3|$5|epoch|:3|$0|");
+    proxy.messages(1).reply(">4|$5|epoch|:3|:2|$0|");
     assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|Z");
+  }
+
+  @Test
+  void theTargetOfAMoveWaitsForTheReplayOfItsSource() {
+    subscribe(client, "a");
+    client.replies();
+    proxy.topology(ProxyHarness.topology(2, 3, 2));
+    proxy.accept();
+    proxy.messages(1).reply(CONFIRM, ":1", ">4|$5|epoch|:3|:3|$7|shard-0", MESSAGE);
+    proxy.messages(0).reply(CONFIRM, ":1");
+    assertThat(client.replies()).isEmpty();
+    proxy.messages(0).reply(">4|$5|epoch|:3|:3|$0|");
+    assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|x");
   }
 
   @Test
@@ -274,7 +287,7 @@ class ProxyPubSubTest {
     proxy.core.subscribers().setClosesOnLoss(true);
     subscribe(client, "a");
     client.replies();
-    proxy.messages(1).reply(">3|$5|epoch|:2|$7|shard-0", MESSAGE);
+    proxy.messages(1).reply(">4|$5|epoch|:2|:2|$7|shard-0", MESSAGE);
     proxy.advance(ProxyCommands.REPLAY_TIMEOUT_MS - 100);
     assertThat(client.replies()).isEmpty();
     proxy.advance(200);
@@ -286,7 +299,7 @@ class ProxyPubSubTest {
   void theMessagesThatWaitForASourceAreLimitedInSize() {
     subscribe(client, "a");
     client.replies();
-    proxy.messages(1).reply(">3|$5|epoch|:2|$7|shard-0", MESSAGE);
+    proxy.messages(1).reply(">4|$5|epoch|:2|:2|$7|shard-0", MESSAGE);
     int size = 1 << 20;
     for (long sent = 0; sent < MessageOrder.MAX_HELD_BYTES; sent += size) {
       assertThat(client.replies()).isEmpty();
@@ -354,7 +367,7 @@ class ProxyPubSubTest {
     proxy.advance(100);
     proxy.accept();
     assertThat(proxy.messages(0).received())
-        .isEqualTo("subscribe a, VEDETTE REPLAY END 0, VEDETTE HEARERS subscribe 4 a");
+        .isEqualTo("subscribe a, VEDETTE REPLAY END 0 0, VEDETTE HEARERS subscribe 4 a");
     proxy.messages(0).reply(CONFIRM, ":1", "+OK");
   }
 
