@@ -202,8 +202,9 @@ public final class ProxyCommands {
    * Subcommand that surrounds a proxy's first subscriptions on a connection. {@code BEGIN <epoch>
    * <event loop id>} subscribes to {@link #EPOCH_PUSH}, and requests a replay if the master was
    * promoted after that epoch. {@code END <epoch> <sender epoch>} repeats the last marker of the
-   * previous master. The master then sends the messages since its promotion. It returns 1 if they
-   * are all of the shard's messages since that marker, and otherwise 0.
+   * previous master, or has the first known epoch of the shard and 0. The master then sends the
+   * messages since its promotion. It returns 1 if they are all of the shard's messages since that
+   * marker, and otherwise 0.
    */
   public static final String REPLAY = "REPLAY";
 
@@ -213,8 +214,8 @@ public final class ProxyCommands {
   /**
    * First element of the push frame {@code >4 $5 epoch :<epoch> :<sender epoch> <source shard>},
    * after which the master sends no Pub/Sub message of an earlier epoch. A master that is fenced
-   * has a lower sender epoch. The source is empty unless the master has received slots from that
-   * shard.
+   * has a lower sender epoch, and that of a removed shard is 0. The source is empty unless the
+   * master has received slots from that shard.
    */
   public static final String EPOCH_PUSH = "epoch";
 

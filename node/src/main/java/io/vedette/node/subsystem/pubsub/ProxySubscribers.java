@@ -25,6 +25,9 @@ import java.util.Set;
 public final class ProxySubscribers {
   private static final long NOT_MASTER = -1;
 
+  /** The sender epoch with which a proxy approaches a new shard. */
+  private static final long NO_PREDECESSOR = 0;
+
   /**
    * Triggers the replay to a proxy. It is a separate step, because messages sent as part of a reply
    * would not wait for write confirmation.
@@ -48,6 +51,9 @@ public final class ProxySubscribers {
 
   private long predecessorEpoch;
   private long appointedEpoch;
+
+  /** The first known epoch of the shard. It tells the shard from a removed one of its name. */
+  private long creationEpoch;
 
   /** Whether this copy was promoted before its shard received its first slots. */
   private boolean isFirstMaster;
@@ -92,7 +98,7 @@ public final class ProxySubscribers {
 
   /** Tells the proxies that this master publishes nothing more before the epoch. */
   public void onFenced(long epoch) {
-    send(marker(epoch, ""));
+    send(marker(epoch, appointedEpoch, ""));
   }
 
   /**
@@ -109,6 +115,9 @@ public final class ProxySubscribers {
     Topology previous = topology;
     topology = next;
     Optional<Shard> shard = next.shard(shardName);
+    if (shard.isPresent() && previous.shard(shardName).isEmpty()) {
+      creationEpoch = shard.get().epoch();
+    }
     if (masterEpoch.isPresent() && shard.isPresent()) {
       appointedEpoch = masterEpoch.getAsLong();
       onAppointed(shard.get(), previous, dataEpoch);
@@ -116,7 +125,7 @@ public final class ProxySubscribers {
     }
     if (shard.isEmpty() && promotionEpoch != NOT_MASTER) {
       // Without this marker, a proxy would take the end of the connection for a failure.
-      onFenced(appointedEpoch + 1);
+      send(marker(appointedEpoch + 1, NO_PREDECESSOR, ""));
     }
     promotionEpoch = NOT_MASTER;
     recent.stop();
@@ -145,7 +154,7 @@ public final class ProxySubscribers {
     }
     for (Shard source : previous.shards()) {
       if (!gained.without(source.slots()).equals(gained)) {
-        byte[] frame = marker(shard.slotsEpoch(), source.name());
+        byte[] frame = marker(shard.slotsEpoch(), appointedEpoch, source.name());
         recent.addMarker(frame);
         send(frame);
       }
@@ -182,7 +191,9 @@ public final class ProxySubscribers {
     } else if (recent.hasReader(session)) {
       // A master that has missed its own replacement can be fenced for a later promotion.
       boolean followsMarker = epoch >= promotionEpoch && x.integer(4) >= predecessorEpoch;
-      x.reply().integer(isFirstMaster || followsMarker ? 1 : 0);
+      boolean isNewShard =
+          isFirstMaster && x.integer(4) == NO_PREDECESSOR && epoch >= creationEpoch;
+      x.reply().integer(followsMarker || isNewShard ? 1 : 0);
       copy.ports().schedule(0, new Replay(session));
     } else {
       x.reply().integer(0);
@@ -193,7 +204,7 @@ public final class ProxySubscribers {
     Session session = replay.session();
     if (pubSub.replayTo(session)) {
       expected.remove(connections.get(session));
-      byte[] frame = marker(appointedEpoch, "");
+      byte[] frame = marker(appointedEpoch, appointedEpoch, "");
       session.socket().send(frame, 0, frame.length);
     } else {
       // The messages were discarded after the reply had told the proxy that they would follow.
@@ -209,12 +220,12 @@ public final class ProxySubscribers {
     }
   }
 
-  private byte[] marker(long epoch, String source) {
+  private static byte[] marker(long epoch, long senderEpoch, String source) {
     ReplyBuffer frame = new ReplyBuffer();
     frame.pushFrame(4);
     frame.bulk(ProxyCommands.EPOCH_PUSH);
     frame.integer(epoch);
-    frame.integer(appointedEpoch);
+    frame.integer(senderEpoch);
     frame.bulk(source);
     return frame.toByteArray();
   }

@@ -390,7 +390,11 @@ public final class ProxyCore implements UpstreamContext {
    */
   public void tick() {
     subscribers.closeAfterLoss(shell);
-    if (subscribers.tick() | maintenance.tick() | replicas.tick() | shards.tick()) {
+    if (subscribers.tick()
+        | maintenance.tick()
+        | replicas.tick()
+        | shards.tick()
+        | messageOrder.tick()) {
       shell.scheduleTick();
     }
   }

@@ -5,7 +5,7 @@ import io.vedette.protocol.resp.ProxyCommands;
 /**
  * The content of a {@link ProxyCommands#EPOCH_PUSH}.
  *
- * @param senderEpoch the epoch in which the sender was appointed
+ * @param senderEpoch the epoch in which the sender was appointed; 0 if its shard was removed
  * @param source the shard from which the sender received slots in this epoch; empty for none
  */
 record EpochMarker(long epoch, long senderEpoch, String source) {
@@ -26,6 +26,10 @@ record EpochMarker(long epoch, long senderEpoch, String source) {
 
   boolean isFence() {
     return epoch > senderEpoch;
+  }
+
+  boolean isRemoval() {
+    return isFence() && senderEpoch == 0;
   }
 
   boolean isMove() {

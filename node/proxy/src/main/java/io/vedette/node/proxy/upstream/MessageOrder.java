@@ -2,9 +2,11 @@ package io.vedette.node.proxy.upstream;
 
 import io.vedette.protocol.resp.ProxyCommands;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Keeps the Pub/Sub messages of a channel in order when its slot moves. The two shards use
@@ -23,8 +25,11 @@ public final class MessageOrder {
 
   private final UpstreamContext core;
 
-  /** The queues by shard name. They outlast a removed shard, which a late marker can still name. */
-  private final Map<String, ShardQueue> queues = new LinkedHashMap<>();
+  /** Oldest first. A queue outlasts its shard, which a late marker can still name. */
+  private final List<ShardQueue> queues = new ArrayList<>();
+
+  /** The queues that wait for the source of a move. */
+  private final Set<ShardQueue> waiting = new LinkedHashSet<>();
 
   private long heldBytes;
   private int loopId;
@@ -41,24 +46,53 @@ public final class MessageOrder {
     return loopId;
   }
 
-  ShardQueue open(String shard) {
-    ShardQueue queue = queues.computeIfAbsent(shard, _ -> new ShardQueue());
-    queue.connections++;
-    return queue;
+  /**
+   * Adds a shard. It can have the name of a removed one.
+   *
+   * @param firstEpoch the shard's epoch when the proxy learned of it
+   */
+  ShardQueue open(String shard, long firstEpoch) {
+    ShardQueue previous = find(shard, Long.MAX_VALUE);
+    queues.removeIf(queue -> queue.shard.equals(shard) && queue != previous);
+    queues.add(new ShardQueue(shard, firstEpoch));
+    return queues.getLast();
+  }
+
+  /** Returns the last shard of this name that the proxy knew before the epoch, or null. */
+  private ShardQueue find(String shard, long epoch) {
+    for (ShardQueue queue : queues.reversed()) {
+      if (queue.shard.equals(shard) && queue.firstEpoch < epoch) {
+        return queue;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Ends the waits that have timed out or cannot succeed; returns whether it needs another tick.
+   */
+  public boolean tick() {
+    if (!waiting.isEmpty()) {
+      List.copyOf(waiting).forEach(ShardQueue::tick);
+    }
+    return !waiting.isEmpty();
   }
 
   private void release() {
     boolean hasAdvanced = true;
     while (hasAdvanced) {
       hasAdvanced = false;
-      for (ShardQueue queue : queues.values()) {
+      for (ShardQueue queue : waiting) {
         hasAdvanced |= queue.tryAdvance();
       }
     }
+    waiting.removeIf(queue -> queue.awaited == null);
   }
 
   /** The messages of one shard, across all its masters. */
   final class ShardQueue {
+    private final String shard;
+    private final long firstEpoch;
     private final ArrayDeque<Held> held = new ArrayDeque<>();
     private final LoopStopwatch waited = new LoopStopwatch();
 
@@ -68,11 +102,20 @@ public final class MessageOrder {
     /** The move whose source has not reached its epoch yet; null if messages pass at once. */
     private EpochMarker awaited;
 
-    /** Can be 2 while the socket of a removed shard drains and a new shard has its name. */
-    private int connections;
+    private boolean isClosed;
 
+    private ShardQueue(String shard, long firstEpoch) {
+      this.shard = shard;
+      this.firstEpoch = firstEpoch;
+    }
+
+    long firstEpoch() {
+      return firstEpoch;
+    }
+
+    /** Called when nothing more can arrive, because the shard was removed. */
     void close() {
-      connections--;
+      isClosed = true;
     }
 
     void onMessage(PushFrame header, byte[] bytes, int from, int to) {
@@ -89,17 +132,16 @@ public final class MessageOrder {
 
     void onMarker(EpochMarker marker) {
       held.add(new HeldMarker(marker));
+      waiting.add(this);
       release();
     }
 
-    /** Ends a wait that has timed out or cannot succeed; returns whether it needs another tick. */
-    boolean tick() {
+    private void tick() {
       if (awaited != null
           && (hasSourceEnded(awaited)
               || waited.advance(core.nowMs()) >= ProxyCommands.REPLAY_TIMEOUT_MS)) {
         stopWaiting();
       }
-      return awaited != null;
     }
 
     private void stopWaiting() {
@@ -134,12 +176,12 @@ public final class MessageOrder {
     }
 
     private boolean hasSourceEnded(EpochMarker move) {
-      ShardQueue source = queues.get(move.source());
-      return source == null || source.connections == 0 && source.awaited == null;
+      ShardQueue source = find(move.source(), move.epoch());
+      return source == null || source.isClosed && source.awaited == null;
     }
 
     private boolean hasSourceReached(EpochMarker move) {
-      ShardQueue source = queues.get(move.source());
+      ShardQueue source = find(move.source(), move.epoch());
       return source != null && source.epoch >= move.epoch();
     }
   }

@@ -128,7 +128,6 @@ public final class ShardState {
 
   /** Reroutes waiting commands after slots have moved to other shards. */
   public void onSlotsLeft() {
-    subscriptions.onSlotsLeft();
     while (!idleWatchUpstreams.isEmpty()) {
       dropWatchUpstream(idleWatchUpstreams.remove().upstream);
     }

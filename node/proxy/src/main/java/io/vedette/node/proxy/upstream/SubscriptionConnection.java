@@ -287,14 +287,9 @@ public final class SubscriptionConnection extends ShardConnection {
     retryAtOnce();
   }
 
-  void onSlotsLeft() {
-    if (!subscriptions.isEmpty()) {
-      handover.onSlotsLeft();
-    }
-  }
-
   /** Handles the appointment of another master. */
   void onMasterChanged() {
+    handover.onMasterKnown();
     if (state().isEstablished() && !subscriptions.isEmpty()) {
       handover.drain(detach());
     }

@@ -26,9 +26,11 @@ final class SubscriptionHandover {
 
   private final UpstreamContext core;
   private final ShardState shard;
-  private final MessageOrder.ShardQueue queue;
   private final LoopStopwatch silence = new LoopStopwatch();
   private final LoopStopwatch replayWait = new LoopStopwatch();
+
+  /** Null until the shard has a master. */
+  private MessageOrder.ShardQueue queue;
 
   private Replay replay = Replay.NONE;
 
@@ -43,11 +45,6 @@ final class SubscriptionHandover {
   /** The fence after which that master has published nothing, or {@link #NO_FENCE}. */
   private EpochMarker fence = NO_FENCE;
 
-  /** The epoch that the shard's messages have reached, and the last one in which it lost slots. */
-  private long reachedEpoch;
-
-  private long slotsLeftEpoch;
-
   /** The socket to the previous master while messages may be in transit; otherwise null. */
   private UpstreamSocket draining;
 
@@ -56,7 +53,12 @@ final class SubscriptionHandover {
   SubscriptionHandover(UpstreamContext core, ShardState shard) {
     this.core = core;
     this.shard = shard;
-    this.queue = core.messageOrder().open(shard.name());
+  }
+
+  void onMasterKnown() {
+    if (queue == null) {
+      queue = core.messageOrder().open(shard.name(), shard.target().epoch());
+    }
   }
 
   void writeBegin(ReplyBuffer out) {
@@ -68,7 +70,13 @@ final class SubscriptionHandover {
   }
 
   void writeEnd(ReplyBuffer out) {
-    write(out, "END", fence.epoch(), fence.senderEpoch());
+    if (fence.isRemoval()) {
+      // The proxy has missed the topology without this shard, and a new shard has its name.
+      queue.close();
+      queue = core.messageOrder().open(shard.name(), shard.target().epoch());
+      fence = NO_FENCE;
+    }
+    write(out, "END", fence.isFence() ? fence.epoch() : queue.firstEpoch(), fence.senderEpoch());
   }
 
   private static void write(ReplyBuffer out, String step, long first, long second) {
@@ -121,17 +129,12 @@ final class SubscriptionHandover {
     onMarker(new EpochMarker(handshakeEpoch, handshakeEpoch, ""));
   }
 
-  void onSlotsLeft() {
-    slotsLeftEpoch = shard.target().epoch();
-  }
-
   void onMessage(PushFrame header, byte[] bytes, int from, int to) {
     fence = NO_FENCE;
     queue.onMessage(header, bytes, from, to);
   }
 
   void onMarker(EpochMarker marker) {
-    reachedEpoch = Math.max(reachedEpoch, marker.epoch());
     queue.onMarker(marker);
     if (marker.isFence() && !needsReplay()) {
       fence = marker;
@@ -157,7 +160,8 @@ final class SubscriptionHandover {
   }
 
   /**
-   * Handles the removal of the shard, whose messages must reach the move of its last slots.
+   * Stops reporting gaps. {@link MessageOrder} notices if the last messages of a removed shard do
+   * not arrive.
    *
    * @param old the socket to read to its end; null if there is none
    */
@@ -166,14 +170,7 @@ final class SubscriptionHandover {
     if (old != null) {
       drain(old);
     } else if (!isDraining()) {
-      finishRemoval();
-    }
-  }
-
-  private void finishRemoval() {
-    queue.close();
-    if (reachedEpoch < slotsLeftEpoch) {
-      core.onMessagesMissed(shard.name(), "the shard was removed before its last messages arrived");
+      queue.close();
     }
   }
 
@@ -212,7 +209,7 @@ final class SubscriptionHandover {
     if (awaitsReplay && replayWait.advance(core.nowMs()) >= ProxyCommands.REPLAY_TIMEOUT_MS) {
       reportGap("the proxy cannot reach the new master");
     }
-    return queue.tick() || isDraining() || awaitsReplay;
+    return isDraining() || awaitsReplay;
   }
 
   void endDrain() {
@@ -228,7 +225,7 @@ final class SubscriptionHandover {
     draining = null;
     old.close();
     if (isRemoved) {
-      finishRemoval();
+      queue.close();
     }
   }
 

@@ -174,7 +174,7 @@ class ProxyPubSubTest {
     proxy.accept();
     assertThat(old.closed).isTrue();
     assertThat(proxy.messages(1)).isNotSameAs(old);
-    assertThat(proxy.messages(1).received()).isEqualTo("subscribe a, VEDETTE REPLAY END 0 0");
+    assertThat(proxy.messages(1).received()).isEqualTo("subscribe a, VEDETTE REPLAY END 1 0");
     proxy.messages(1).reply(CONFIRM, ":1", MESSAGE);
     assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|x");
   }
@@ -367,7 +367,7 @@ class ProxyPubSubTest {
     proxy.advance(100);
     proxy.accept();
     assertThat(proxy.messages(0).received())
-        .isEqualTo("subscribe a, VEDETTE REPLAY END 0 0, VEDETTE HEARERS subscribe 4 a");
+        .isEqualTo("subscribe a, VEDETTE REPLAY END 1 0, VEDETTE HEARERS subscribe 4 a");
     proxy.messages(0).reply(CONFIRM, ":1", "+OK");
   }
 
