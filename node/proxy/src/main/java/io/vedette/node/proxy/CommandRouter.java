@@ -183,10 +183,6 @@ final class CommandRouter implements CommandDispatch {
               command,
               spec,
               local.localContribution(session, batch, command, spec));
-          if (isResharding()) {
-            // KEYS and DBSIZE are repeated if slots move, and must not see later writes.
-            session.pauseUntilAnswered();
-          }
         }
       }
       case TRANSACTION ->

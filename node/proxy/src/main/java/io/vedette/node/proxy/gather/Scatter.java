@@ -164,6 +164,8 @@ public final class Scatter {
     if (isAboutAllKeys(spec)) {
       PendingCommand place = session.begin(kind, request.size());
       askOfAllKeys(session, place, spec, request.toByteArray());
+      // The command may be repeated, and must neither see nor delete the client's later writes.
+      session.pauseUntilAnswered();
       return;
     }
     byte[] bytes = shards > 1 ? request.toByteArray() : request.bytes();

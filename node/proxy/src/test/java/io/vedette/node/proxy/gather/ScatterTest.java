@@ -4,6 +4,7 @@ import static io.vedette.node.proxy.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.ProxyHarness;
+import io.vedette.protocol.resp.ProxyCommands;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,10 +126,27 @@ class ScatterTest {
   void wholeDatabaseCommandsAskAllShards() {
     client.send("DBSIZE", "KEYS *", "RANDOMKEY", "FLUSHALL");
     proxy.accept();
+    String[][] replies = {
+      {":3", ":4"}, {"*1|$1|a", "*2|$1|b|$1|c"}, {"$-1", "$1|c"}, {"+OK", "+OK"}
+    };
+    for (String[] byShard : replies) {
+      proxy.link(0).reply(byShard[0]);
+      proxy.link(1).reply(byShard[1]);
+    }
     assertThat(proxy.link(0).received()).isEqualTo("DBSIZE, KEYS *, RANDOMKEY, FLUSHALL");
-    proxy.link(0).reply(":3", "*1|$1|a", "$-1", "+OK");
-    proxy.link(1).reply(":4", "*2|$1|b|$1|c", "$1|c", "+OK");
     assertThat(client.replies()).isEqualTo(":7|*3|$1|a|$1|b|$1|c|$1|c|+OK");
+  }
+
+  @Test
+  void aRepeatedCommandDoesNotSeeTheNextWrite() {
+    client.send("DBSIZE", "SET bar 1");
+    proxy.accept();
+    proxy.link(0).reply(":3");
+    proxy.link(1).reply("-" + ProxyCommands.COUNTING);
+    proxy.link(0).reply(":3");
+    proxy.link(1).reply(":4");
+    assertThat(proxy.link(0).received()).isEqualTo("DBSIZE, DBSIZE, SET bar 1");
+    assertThat(client.replies()).isEqualTo(":7");
   }
 
   @Test
