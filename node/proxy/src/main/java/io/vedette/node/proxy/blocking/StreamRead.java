@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.blocking;
 
+import io.vedette.node.proxy.upstream.LastEntryId;
 import io.vedette.node.proxy.upstream.ReplyBytes;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -67,12 +68,15 @@ record StreamRead(byte[][] words, ReadOptions options) {
     }
   }
 
-  /** Keeps the IDs that a shard has pinned in the command for these streams, for any retry. */
+  /** Keeps the positions at which the read of these streams has blocked, for any retry. */
   void pin(int[] which, Map<Integer, String> pinned) {
     for (int i = 0; i < which.length; i++) {
       String id = pinned.get(options.firstKey() + which.length + i);
+      int at = options.id(which[i]);
       if (id != null) {
-        words[options.id(which[i])] = id.getBytes(StandardCharsets.US_ASCII);
+        words[at] = id.getBytes(StandardCharsets.US_ASCII);
+      } else if (LastEntryId.is(words[at])) {
+        words[at] = LastEntryId.PINNED.getBytes(StandardCharsets.US_ASCII);
       }
     }
   }

@@ -47,8 +47,8 @@ final class MovableWait {
         || error == ShardError.UNBLOCKED && (leaves || followsMaster) && !(ends && endsByError);
   }
 
-  /** Returns the request with its timeout reduced by the time already waited. */
+  /** Returns the request to resend, with its timeout reduced by the time already waited. */
   byte[] remainingRequest(long nowMs) {
-    return RemainingTimeout.in(request, ends ? Long.MAX_VALUE : nowMs - sinceMs);
+    return RemainingTimeout.in(LastEntryId.pinIn(request), ends ? Long.MAX_VALUE : nowMs - sinceMs);
   }
 }

@@ -297,6 +297,18 @@ class MultiShardWaitsTest {
   }
 
   @Test
+  void aRetriedReadOfTheLastEntryMissesNoEntry() {
+    client.send("XREAD BLOCK 0 STREAMS foo bar a + + $");
+    proxy.accept();
+    proxy.link(0).reply("+OK", "+WAITING");
+    proxy.link(1).reply("+OK", "+WAITING 7 2-2");
+    proxy.link(1).received();
+    proxy.link(1).reply(">3|$4|wait|:3|-UNBLOCKED force unblock from blocking operation");
+    proxy.advance(20);
+    assertThat(proxy.link(1).received()).endsWith("XREAD BLOCK 0 STREAMS foo a 0-0 2-2");
+  }
+
+  @Test
   void aShardThatDoesNotAnswerHoldsUpAReaderOnce() {
     client.send("XREAD BLOCK 0 STREAMS foo bar 0 0");
     proxy.accept();

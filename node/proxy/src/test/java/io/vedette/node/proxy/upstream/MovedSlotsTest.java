@@ -285,6 +285,19 @@ class MovedSlotsTest {
   }
 
   @Test
+  void aMovedReadOfTheLastEntryMissesNoEntry() {
+    client.send("XREAD BLOCK 0 STREAMS foo +");
+    proxy.accept();
+    proxy.link(1).reply("+OK", "+WAITING");
+    proxy.link(1).reply(">3|$4|wait|:1|" + STALE);
+    proxy.topology(after);
+    proxy.link(1).reply(STALE, STALE);
+    proxy.accept();
+    assertThat(proxy.link(0).received())
+        .isEqualTo("VEDETTE BLOCK 1, XREAD BLOCK 0 STREAMS foo 0-0");
+  }
+
+  @Test
   void waitAsksTheHeirOfWhatWasWritten() {
     proxy.exchange(client, "SET foo 1", 1, "+OK");
     proxy.topology(after);
