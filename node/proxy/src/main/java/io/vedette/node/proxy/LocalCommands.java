@@ -47,6 +47,7 @@ final class LocalCommands {
     this.login = users.login();
     this.acl = users.acl();
     this.clients = new ProxyClientCommands(core, processInfo.clients(), users.users());
+    core.trackers().setBroadcastPrefixes(processInfo.clients().broadcastPrefixes());
     this.monitors = processInfo.clients().monitors();
     this.atStart = processInfo.config();
     core.replicas().configure(atStart.zone(), processInfo.clients().replicaReads());

@@ -63,6 +63,7 @@ final class ReplicaReadRouter {
     }
     if (isPlainRead[spec.id()]
         && batch.largeArgument(command) <= 0
+        && !core.trackers().broadcastPrefixes().covers(batch, command)
         && core.routing().shards() > 0) {
       int shard = CommandShard.of(core.routing(), batch, command, spec);
       if (shard != SlotRouting.CROSS) {

@@ -20,6 +20,7 @@ public final class ClientRegistry {
   private final AtomicLong lastId = new AtomicLong();
   private long idsFrom;
   private final ProxyMonitors monitors = new ProxyMonitors();
+  private final BroadcastPrefixes broadcastPrefixes = new BroadcastPrefixes();
   private final DenialLog denialLog = new DenialLog();
   private final AuthRateLimiter authRateLimiter = new AuthRateLimiter();
   private final ReplicaReadStats replicaReads = new ReplicaReadStats();
@@ -84,6 +85,10 @@ public final class ClientRegistry {
   /** Returns the counters of the clients' reads from replicas. */
   public ReplicaReadStats replicaReads() {
     return replicaReads;
+  }
+
+  public BroadcastPrefixes broadcastPrefixes() {
+    return broadcastPrefixes;
   }
 
   public DenialLog denialLog() {

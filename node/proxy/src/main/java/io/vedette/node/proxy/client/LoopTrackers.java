@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Delivers client-side cache invalidations to the clients of an event loop that use CLIENT
@@ -34,9 +35,19 @@ public final class LoopTrackers {
 
   private final ProxyCore core;
   private final Map<Long, ProxySession> byId = new HashMap<>();
+  private BroadcastPrefixes broadcastPrefixes;
 
   LoopTrackers(ProxyCore core) {
     this.core = core;
+  }
+
+  /** Sets the prefixes that all event loops share. Called before the first client connects. */
+  public void setBroadcastPrefixes(BroadcastPrefixes shared) {
+    broadcastPrefixes = shared;
+  }
+
+  public BroadcastPrefixes broadcastPrefixes() {
+    return broadcastPrefixes;
   }
 
   /**
@@ -64,8 +75,15 @@ public final class LoopTrackers {
         upstream.add(part, request, 0, request.length);
       }
     }
-    session.info().tracking = tracking;
+    setTracking(session.info(), tracking);
     return isAnswered;
+  }
+
+  private void setTracking(ProxyClientInfo client, ClientTracking now) {
+    broadcastPrefixes.replace(
+        client.tracking == null ? Set.of() : client.tracking.prefixes,
+        now == null ? Set.of() : now.prefixes);
+    client.tracking = now;
   }
 
   private final class Registration implements ReplyCollector {
@@ -96,7 +114,7 @@ public final class LoopTrackers {
 
   public void stopTracking(ProxySession session) {
     if (session.info().tracking != null) {
-      session.info().tracking = null;
+      setTracking(session.info(), null);
       byId.remove(session.info().id());
       for (int i = 0; i < core.routing().shards(); i++) {
         core.shard(i).sendOnAllConnections(handoff(session));

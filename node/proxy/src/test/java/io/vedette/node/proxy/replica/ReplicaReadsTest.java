@@ -357,6 +357,46 @@ class ReplicaReadsTest {
     assertThat(replica.received()).isEmpty();
   }
 
+  /** Returns a new client that gets the invalidations of other connections' reads. */
+  private FakeClient trackBroadcasts(String options) {
+    FakeClient tracker = proxy.client().send("CLIENT TRACKING ON BCAST " + options);
+    master.reply("+OK");
+    assertThat(tracker.replies()).isEqualTo("+OK");
+    master.received();
+    return tracker;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"NOLOOP", "PREFIX a PREFIX user:", "PREFIX user:1 REDIRECT 1"})
+  void theMasterServesKeysThatAnotherConnectionTracksByPrefix(String options) {
+    start();
+    trackBroadcasts(options);
+    client.send("MGET k user:1");
+    assertThat(replica.received()).isEmpty();
+    assertThat(master.received()).startsWith("MGET k user:1");
+  }
+
+  @Test
+  void replicasServeKeysOutsideTheTrackedPrefixes() {
+    start();
+    trackBroadcasts("PREFIX key: PREFIX j");
+    readFromReplica();
+  }
+
+  @Test
+  void replicasServeAPrefixAgainAfterItsLastTrackerHasLeft() {
+    start();
+    FakeClient first = trackBroadcasts("PREFIX k");
+    FakeClient second = trackBroadcasts("PREFIX k");
+    second.send("CLIENT TRACKING ON BCAST PREFIX j");
+    master.reply("+OK");
+    first.send("CLIENT TRACKING OFF");
+    proxy.client().send("GET k");
+    assertThat(replica.received() + other.received()).isEmpty();
+    second.session.onClosed();
+    readFromReplica();
+  }
+
   @Test
   void confirmReadsExcludesReplicasUnlessOneReplicaMeetsThePolicy() {
     start("replica 0 false majority-disk");
