@@ -25,6 +25,8 @@ import java.util.Set;
  *     there was none, or an operator has acknowledged it
  * @param slotsEpoch the epoch in which the shard last gained slots; 0 if it never has. Data of an
  *     earlier epoch may lack their keys
+ * @param handoverEpoch the epoch of the last planned change of master; 0 if none is known. Proxies
+ *     use it only to decide how long to wait for the previous master's replies
  */
 public record Shard(
     String name,
@@ -36,7 +38,8 @@ public record Shard(
     Voters voters,
     Retention retention,
     String dataLoss,
-    long slotsEpoch) {
+    long slotsEpoch,
+    long handoverEpoch) {
   public Shard {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(slots, "slots");
@@ -74,6 +77,7 @@ public record Shard(
         Voters.of(copies),
         Retention.DISK,
         "",
+        0,
         0);
   }
 
@@ -127,7 +131,8 @@ public record Shard(
         now,
         retention,
         dataLoss,
-        slotsEpoch);
+        slotsEpoch,
+        handoverEpoch);
   }
 
   /** Returns this shard with a different set of slots. */
@@ -142,12 +147,38 @@ public record Shard(
         voters,
         retention,
         dataLoss,
-        slotsEpoch);
+        slotsEpoch,
+        handoverEpoch);
   }
 
   public Shard withSlotsEpoch(long now) {
     return new Shard(
-        name, slots, epoch, master, masterIncarnation, copies, voters, retention, dataLoss, now);
+        name,
+        slots,
+        epoch,
+        master,
+        masterIncarnation,
+        copies,
+        voters,
+        retention,
+        dataLoss,
+        now,
+        handoverEpoch);
+  }
+
+  public Shard withHandoverEpoch(long now) {
+    return new Shard(
+        name,
+        slots,
+        epoch,
+        master,
+        masterIncarnation,
+        copies,
+        voters,
+        retention,
+        dataLoss,
+        slotsEpoch,
+        now);
   }
 
   public Shard withVoters(Voters now) {
@@ -163,12 +194,32 @@ public record Shard(
 
   public Shard withRetention(Retention now) {
     return new Shard(
-        name, slots, epoch, master, masterIncarnation, copies, voters, now, dataLoss, slotsEpoch);
+        name,
+        slots,
+        epoch,
+        master,
+        masterIncarnation,
+        copies,
+        voters,
+        now,
+        dataLoss,
+        slotsEpoch,
+        handoverEpoch);
   }
 
   public Shard withDataLoss(String now) {
     return new Shard(
-        name, slots, epoch, master, masterIncarnation, copies, voters, retention, now, slotsEpoch);
+        name,
+        slots,
+        epoch,
+        master,
+        masterIncarnation,
+        copies,
+        voters,
+        retention,
+        now,
+        slotsEpoch,
+        handoverEpoch);
   }
 
   /** Returns this shard with {@code changed} in place of its node's copy, or as a new learner. */
@@ -198,6 +249,7 @@ public record Shard(
         newVoters,
         retention,
         dataLoss,
-        slotsEpoch);
+        slotsEpoch,
+        handoverEpoch);
   }
 }

@@ -98,12 +98,14 @@ public final class LedgerCodec {
       committed = TopologyCodec.readZones(in, committed);
       accepted = TopologyCodec.readVoters(in, accepted);
       committed = TopologyCodec.readVoters(in, committed);
+      accepted = TopologyCodec.readSentinels(in, accepted);
+      committed = TopologyCodec.readSentinels(in, committed);
       LedgerState state =
           new LedgerState(
               votedEpoch,
               votedFor,
-              TopologyCodec.readSentinels(in, accepted),
-              TopologyCodec.readSentinels(in, committed));
+              TopologyCodec.readHandovers(in, accepted),
+              TopologyCodec.readHandovers(in, committed));
       in.expectEnd();
       return state;
     } catch (IllegalArgumentException e) {
@@ -123,6 +125,7 @@ public final class LedgerCodec {
     if (hasVoters) {
       Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeVoters(out, topology));
       Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeSentinels(out, topology));
+      Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeHandovers(out, topology));
     }
   }
 

@@ -227,6 +227,7 @@ public final class Leader {
         String name = machine.shard().name();
         Shard changed = selected.appoint(base.shard(name).orElseThrow(), epoch);
         if (selected.released()) {
+          changed = machine.isPlanned() ? changed.withHandoverEpoch(epoch) : changed;
           released.add(name);
         }
         if (!selected.released() && acceptor.isBlocked(changed, nowMs)) {

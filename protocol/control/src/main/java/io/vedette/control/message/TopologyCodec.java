@@ -122,7 +122,10 @@ public final class TopologyCodec {
     return topology.withShards(shards);
   }
 
-  /** Returns whether the topology has any field after the zones that is not at its default. */
+  /**
+   * Returns whether the topology has any field after the zones that is not at its default. Handover
+   * epochs do not count, so that a journal stays readable for release 0.4 during an upgrade.
+   */
   public static boolean hasVoters(Topology topology) {
     return topology.databaseId() != Topology.NO_ID
         || !topology.sentinels().isNone()
@@ -220,6 +223,20 @@ public final class TopologyCodec {
             topology.shards().stream().map(shard -> shard.withSlotsEpoch(in.readLong())).toList());
   }
 
+  /** Appends each shard's handover epoch, which must follow the sentinels. */
+  public static void writeHandovers(WireWriter out, Topology topology) {
+    topology.shards().forEach(shard -> out.writeLong(shard.handoverEpoch()));
+  }
+
+  /** Returns the topology with the fields that {@link #writeHandovers} appended, if any. */
+  public static Topology readHandovers(WireReader in, Topology topology) {
+    if (!in.hasMore()) {
+      return topology;
+    }
+    return topology.withShards(
+        topology.shards().stream().map(shard -> shard.withHandoverEpoch(in.readLong())).toList());
+  }
+
   static void writeSettings(WireWriter out, Map<String, Integer> settings) {
     out.writeList(
         List.copyOf(settings.entrySet()),
@@ -241,10 +258,11 @@ public final class TopologyCodec {
     writeZones(out, topology);
     writeVoters(out, topology);
     writeSentinels(out, topology);
+    writeHandovers(out, topology);
   }
 
   public static Topology readAdditions(WireReader in, Topology topology) {
-    return readSentinels(in, readVoters(in, readZones(in, topology)));
+    return readHandovers(in, readSentinels(in, readVoters(in, readZones(in, topology))));
   }
 
   private static void writeShard(WireWriter out, Shard shard) {

@@ -114,6 +114,7 @@ class MessageCodecTest {
   private static void writeAfterZones(WireWriter out, Topology topology) {
     TopologyCodec.writeVoters(out, topology);
     TopologyCodec.writeSentinels(out, topology);
+    TopologyCodec.writeHandovers(out, topology);
   }
 
   @Test

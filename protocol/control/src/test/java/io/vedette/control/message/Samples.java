@@ -131,7 +131,12 @@ final class Samples {
             random.nextBoolean() ? Set.of("node-1") : Set.of());
     Shard shard = topology.shards().getFirst();
     return topology
-        .with(shard.withVoters(voters).withRetention(Retention.MEMORY).withDataLoss(text()))
+        .with(
+            shard
+                .withVoters(voters)
+                .withRetention(Retention.MEMORY)
+                .withDataLoss(text())
+                .withHandoverEpoch(shard.epoch()))
         .withDatabaseId(random.nextLong());
   }
 
