@@ -109,6 +109,11 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   @Override
+  public Topology topology() {
+    return routing().topology();
+  }
+
+  @Override
   public PendingCommand.Pool pool() {
     return pool;
   }

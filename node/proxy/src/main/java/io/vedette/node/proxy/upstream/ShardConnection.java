@@ -144,6 +144,9 @@ public abstract class ShardConnection implements SocketOwner {
 
   @Override
   public final void onReady(UpstreamSocket which) {
+    if (which == socket && state == UpstreamState.DRAINING) {
+      return;
+    }
     if (which != socket || !state.isHandshaking()) {
       which.close();
     } else if (isHandshakeOutdated()) {
@@ -184,6 +187,8 @@ public abstract class ShardConnection implements SocketOwner {
       backoff.failed(core.nowMs());
       disconnect(Disconnect.LOST);
       core.scheduleTick();
+    } else if (state == UpstreamState.DRAINING) {
+      onSocketLost(which);
     }
   }
 

@@ -97,11 +97,12 @@ public final class ShardState {
     }
     generation++;
     handovers.onMasterChanged(previousEpoch, generation);
+    boolean isPlanned = core.topology().shard(name).orElseThrow().handoverEpoch() > previousEpoch;
     for (UpstreamConnection upstream : shared) {
-      upstream.onMasterChanged();
+      upstream.onMasterChanged(isPlanned);
     }
     for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
-      upstream.onMasterChanged();
+      upstream.onMasterChanged(isPlanned);
     }
     subscriptions.onMasterChanged();
     if (handovers.toVerify() != null) {

@@ -29,7 +29,7 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
   /** How long the master may be silent with commands in flight before sending is suspended. */
   static final long STALL_MS = 200;
 
-  /** How long a replaced master has to answer the commands in flight. */
+  /** How long the old master has to answer the commands in flight after a failover. */
   static final long DRAIN_TIMEOUT_MS = 200;
 
   private final int protocol;
@@ -46,6 +46,9 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
   private final WatchStatus watch = new WatchStatus();
 
   private long lastProgressMs;
+
+  /** Whether the socket drains until the reply to a final PING; see {@link #onMasterChanged}. */
+  private boolean awaitsFinalReply;
 
   /**
    * The error for unsent commands once the shard has been removed; null until then. It is not a
@@ -255,12 +258,14 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
   public boolean onReply(byte[] bytes, int from, int to) {
     if (bytes[from] == '>') {
       onPush(bytes, from, to);
-      return true;
-    }
-    if (pipeline.sentCount() == 0) {
+    } else if (pipeline.sentCount() > 0) {
+      pipeline.onReply(bytes, from, to);
+    } else if (awaitsFinalReply) {
+      waits.markUnserved();
+      abandonSocket();
+    } else {
       return false;
     }
-    pipeline.onReply(bytes, from, to);
     return true;
   }
 
@@ -291,7 +296,9 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
   void advanceIfAllAnswered() {
     if (pipeline.sentCount() == 0 && state() == UpstreamState.REFUSED) {
       requeueRefused();
-    } else if (pipeline.sentCount() == 0 && state() == UpstreamState.DRAINING) {
+    } else if (pipeline.sentCount() == 0
+        && state() == UpstreamState.DRAINING
+        && !awaitsFinalReply) {
       abandonSocket();
     }
   }
@@ -340,7 +347,7 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
    * handshake after the master has answered or refused the commands in flight.
    */
   void onNewEpoch() {
-    waits.setMasterFenced(false);
+    waits.setMasterFenced(waits.isMasterFenced() && awaitsFinalReply);
     // The master may learn of the epoch after the proxy does, so restart the backoff.
     backoff.succeeded();
     switch (state()) {
@@ -375,23 +382,36 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
   /** Handles the removal of the shard: drains the socket, then fails the remaining commands. */
   void retire(String error) {
     shardRemovedError = error;
-    onMasterChanged();
+    onMasterChanged(true);
   }
 
   /**
-   * Handles a change of master. If the old master is responsive, the socket drains first, because
-   * after a handover the replies to executed commands may still be in transit.
+   * Handles a change of master. If the change is planned or the old master is responsive, the
+   * socket drains first, because the replies to executed commands may still be in transit.
+   *
+   * <p>After a planned change, the old master is alive but serves no blocked command any more. Its
+   * reply to a final PING, even a refusal, therefore follows the results of all that it has served.
    */
-  void onMasterChanged() {
+  void onMasterChanged(boolean isPlanned) {
     pipeline.onMasterChanged();
+    if (awaitsFinalReply) {
+      return;
+    }
     boolean responsive =
         state() != UpstreamState.STALLED && core.nowMs() - lastProgressMs <= STALL_MS;
-    if (pipeline.sentCount() > 0 && responsive && state() != UpstreamState.DRAINING) {
-      transitionTo(UpstreamState.DRAINING);
-      pipeline.recountParking();
-      core.scheduleTick();
-    } else {
+    boolean expectsReplies =
+        isPlanned ? inFlightCount() > 0 : pipeline.sentCount() > 0 && responsive;
+    if (!expectsReplies || state() == UpstreamState.DRAINING) {
       abandonSocket();
+      return;
+    }
+    transitionTo(UpstreamState.DRAINING);
+    pipeline.recountParking();
+    core.scheduleTick();
+    if (isPlanned) {
+      awaitsFinalReply = true;
+      socket().write(UpstreamHeartbeat.PING, 0, UpstreamHeartbeat.PING.length);
+      socket().flush();
     }
   }
 
@@ -417,12 +437,14 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
 
   @Override
   protected void onDisconnected(Disconnect cause) {
-    if (cause == Disconnect.LOST) {
+    // After a planned change, the old master's socket has no writes of the current generation.
+    if (cause == Disconnect.LOST && !awaitsFinalReply) {
       shard.generation++;
       // Trust the handover report only if a new master is known. Otherwise the handover may have
       // been canceled.
       waits.setMasterFenced(waits.isMasterFenced() && isHandshakeOutdated());
     }
+    awaitsFinalReply = false;
     behindScript.end();
     pipeline.onDisconnected(cause != Disconnect.UNUSED);
   }
@@ -430,7 +452,9 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
   /** Applies timeouts and retries the connection. Called while {@link #needsTick} is true. */
   void tick() {
     checkHandshakeTimeout();
-    if (state() == UpstreamState.DRAINING && msInState() >= DRAIN_TIMEOUT_MS) {
+    // The commands that are parked meanwhile need the other half to reach the new master.
+    long drainMs = awaitsFinalReply ? core.bufferLimit().timeoutMs() / 2 : DRAIN_TIMEOUT_MS;
+    if (state() == UpstreamState.DRAINING && msInState() >= drainMs) {
       abandonSocket();
     }
     pipeline.failExpired();

@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.upstream;
 
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 
@@ -8,6 +9,8 @@ import io.vedette.store.channel.ChannelName;
 public interface UpstreamContext {
   /** Monotonic milliseconds, as of the loop's last input. */
   long nowMs();
+
+  Topology topology();
 
   PendingCommand.Pool pool();
 

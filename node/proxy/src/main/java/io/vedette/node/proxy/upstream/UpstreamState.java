@@ -16,10 +16,12 @@ package io.vedette.node.proxy.upstream;
  *                DRAINING       the master is replaced while commands are in flight
  * STALLED        READY          data arrives from the master
  *                REFUSED        the epoch changes, or slots move
+ *                DRAINING       the master hands over, or the shard is removed
  * REFUSED        REHANDSHAKING  nothing is in flight, work is waiting, the retry delay has passed
  *                DRAINING       the master is replaced while commands are in flight
  * REHANDSHAKING  READY          the master accepts the handshake
  *                REFUSED        the handshake is for an old epoch, or is refused temporarily
+ *                DRAINING       the master hands over, or the shard is removed
  * any state      DISCONNECTED   the socket fails or the proxy closes it
  * </pre>
  *
@@ -61,7 +63,7 @@ public enum UpstreamState {
           case DISCONNECTED, CONNECT_RETRY -> next == CONNECTING;
           case CONNECTING -> next == READY || next == CONNECT_RETRY;
           case READY -> next == STALLED || next == REFUSED || next == DRAINING;
-          case STALLED, REHANDSHAKING -> next == READY || next == REFUSED;
+          case STALLED, REHANDSHAKING -> next == READY || next == REFUSED || next == DRAINING;
           case REFUSED -> next == REHANDSHAKING || next == DRAINING;
           case DRAINING -> false;
         };

@@ -71,6 +71,12 @@ public final class UpstreamWaits {
     isMasterFenced = isFenced;
   }
 
+  /** Records that the old master has served none of the commands that still block on keys. */
+  void markUnserved() {
+    isMasterFenced = true;
+    numbers.keySet().removeIf(id -> begun.get(id).mayWaitForKeys());
+  }
+
   int size() {
     return begun.size();
   }

@@ -383,7 +383,8 @@ class MovedSlotsTest {
     client.send("SET foo 1", "GET bar");
     proxy.link(1).received();
     proxy.topology(topology(1, 2, 1));
-    proxy.link(1).reply(STALE);
+    assertThat(proxy.link(1).received()).isEqualTo("PING");
+    proxy.link(1).reply(STALE, STALE);
     proxy.link(0).reply("$1|b");
     proxy.accept();
     assertThat(proxy.link(0).received()).endsWith("SET foo 1");

@@ -7,6 +7,7 @@ import io.vedette.node.proxy.ProxyHarness;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
 import io.vedette.node.proxy.ProxyHarness.FakeLink;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.protocol.topology.Topology;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -135,6 +136,58 @@ class UpstreamTransitionsTest {
   }
 
   @Test
+  void aStalledConnectionDrainsThroughSeveralHandovers() {
+    FakeLink old = send("SET a 1");
+    proxy.advance(UpstreamConnection.STALL_MS + 5);
+    client.send("SET b 2");
+    handOver(2);
+    proxy.advance(2 * UpstreamConnection.DRAIN_TIMEOUT_MS);
+    handOver(3);
+    assertThat(old.received()).isEqualTo("PING");
+    old.reply("+OK", READONLY);
+    assertThat(old.closed).isTrue();
+    assertThat(client.replies()).isEqualTo("+OK");
+    proxy.accept();
+    assertThat(proxy.link(0).received()).isEqualTo("SET b 2");
+  }
+
+  @Test
+  void aMasterThatFallsSilentAfterAHandoverFailsNoParkedCommand() {
+    send("SET a 1");
+    handOver(2);
+    client.send("SET b 2");
+    proxy.advance(ProxyHarness.PARK_TIMEOUT_MS / 2 + 5);
+    assertThat(client.replies()).startsWith("-UNKNOWN ");
+    proxy.accept();
+    assertThat(proxy.link(0).received()).isEqualTo("SET b 2");
+  }
+
+  @Test
+  void aPopThatFollowsTheReportOfACanceledHandoverIsDelivered() {
+    client.send("BLPOP a 0");
+    proxy.accept();
+    FakeLink old = proxy.link(0);
+    old.reply("+OK", "+WAITING");
+    handOver(3);
+    old.reply(">3|$8|handover|:1|$3|a:1");
+    assertThat(old.closed).isFalse();
+    old.reply(">3|$4|wait|:1|*2|$1|a|$1|x", READONLY);
+    assertThat(client.replies()).isEqualTo("*2|$1|a|$1|x");
+    assertThat(old.closed).isTrue();
+  }
+
+  @Test
+  void aSocketThatEndsWhileDrainingAfterAHandoverLosesNoWrites() {
+    FakeLink old = send("SET a 1");
+    old.reply("+OK");
+    client.send("WAIT 1 0");
+    old.reply("+OK", ">3|$8|handover|:1|$3|a:1");
+    handOver(2);
+    old.lose();
+    assertThat(hasLostWrites()).isFalse();
+  }
+
+  @Test
   void lateEventsOfAReplacedSocketAreIgnored() {
     FakeLink old = rehandshakeAfterAWrite();
     proxy.topology(topology(1, 3, 2));
@@ -182,6 +235,11 @@ class UpstreamTransitionsTest {
     client.send("GET a");
     assertThat(link.isRepeatingHandshake).isTrue();
     return link;
+  }
+
+  private void handOver(int epoch) {
+    Topology next = topology(1, epoch, epoch);
+    proxy.topology(next.with(next.shards().getFirst().withHandoverEpoch(epoch)));
   }
 
   private void newEpoch(long epoch) {
