@@ -354,12 +354,13 @@ class SlowHandoverSimTest {
 
     private void slowDownSubscriber() {
       SimNode node = scheduler.pick(cluster.nodes());
-      int kind = scheduler.random().nextInt(5);
+      int kind = scheduler.random().nextInt(6);
       switch (kind) {
         case 0 -> subscriberProxy.freeze();
         case 1 -> network.delay(node, subscriberProxy, scheduler.random().nextInt(10, 800));
         case 2 -> delayTopologies(scheduler.random().nextInt(10, 2_000));
         case 3 -> cluster.sentinels().forEach(it -> network.block(it, subscriberProxy));
+        case 4 -> network.block(node, subscriberProxy);
         default -> {}
       }
       note("subscriber delay " + kind + " with " + node.host());

@@ -142,8 +142,16 @@ public abstract class ShardConnection implements SocketOwner {
     requestFlush();
   }
 
+  /** Whether the socket is only being read to its end, so that its handshake no longer matters. */
+  protected boolean isDraining(UpstreamSocket which) {
+    return which == socket && state == UpstreamState.DRAINING;
+  }
+
   @Override
-  public void onReady(UpstreamSocket which) {
+  public final void onReady(UpstreamSocket which) {
+    if (isDraining(which)) {
+      return;
+    }
     if (which != socket || !state.isHandshaking()) {
       which.close();
     } else if (isHandshakeOutdated()) {
@@ -179,11 +187,13 @@ public abstract class ShardConnection implements SocketOwner {
   }
 
   @Override
-  public void onConnectFailed(UpstreamSocket which) {
+  public final void onConnectFailed(UpstreamSocket which) {
     if (which == socket && state.isHandshaking()) {
       backoff.failed(core.nowMs());
       disconnect(Disconnect.LOST);
       core.scheduleTick();
+    } else if (isDraining(which)) {
+      onSocketLost(which);
     }
   }
 

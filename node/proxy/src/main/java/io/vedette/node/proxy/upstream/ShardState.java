@@ -97,13 +97,14 @@ public final class ShardState {
     }
     generation++;
     handovers.onMasterChanged(previousEpoch, generation);
+    boolean isPlanned = core.topology().shard(name).orElseThrow().handoverEpoch() > previousEpoch;
     for (UpstreamConnection upstream : shared) {
-      upstream.onMasterChanged();
+      upstream.onMasterChanged(isPlanned);
     }
     for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
-      upstream.onMasterChanged();
+      upstream.onMasterChanged(isPlanned);
     }
-    subscriptions.onMasterChanged();
+    subscriptions.onMasterChanged(isPlanned);
     if (handovers.toVerify() != null) {
       // Connect now, because a master reports its next handover only on an open connection.
       usual[0].connect();

@@ -288,10 +288,10 @@ public final class SubscriptionConnection extends ShardConnection {
   }
 
   /** Handles the appointment of another master. */
-  void onMasterChanged() {
+  void onMasterChanged(boolean isPlanned) {
     handover.onMasterKnown();
     if (state().isEstablished() && !subscriptions.isEmpty()) {
-      handover.drain(detach());
+      handover.drain(detach(), isPlanned);
     }
     closeSocket();
     retryAtOnce();
@@ -384,19 +384,8 @@ public final class SubscriptionConnection extends ShardConnection {
   }
 
   @Override
-  public void onReady(UpstreamSocket which) {
-    if (!handover.isDraining(which)) {
-      super.onReady(which);
-    }
-  }
-
-  @Override
-  public void onConnectFailed(UpstreamSocket which) {
-    if (handover.isDraining(which)) {
-      handover.endDrain();
-    } else {
-      super.onConnectFailed(which);
-    }
+  protected boolean isDraining(UpstreamSocket which) {
+    return handover.isDraining(which);
   }
 
   @Override

@@ -11,8 +11,13 @@ import io.vedette.protocol.resp.ReplyBuffer;
  * other case is reported as a gap.
  */
 final class SubscriptionHandover {
-  /** How long the old socket may be silent. It allows for two TCP retransmissions. */
+  /**
+   * How long the old socket may be silent after a failover. It allows for two TCP retransmissions.
+   */
   static final long DRAIN_TIMEOUT_MS = 1_000;
+
+  /** The limit after a planned change. It leaves time to fetch the replay. */
+  static final long PLANNED_DRAIN_TIMEOUT_MS = ProxyCommands.REPLAY_TIMEOUT_MS - 1_000;
 
   private static final EpochMarker NO_FENCE = new EpochMarker(0, 0, "");
 
@@ -48,6 +53,7 @@ final class SubscriptionHandover {
   /** The socket to the previous master while messages may be in transit; otherwise null. */
   private UpstreamSocket draining;
 
+  private long drainTimeoutMs;
   private boolean isRemoved;
 
   SubscriptionHandover(UpstreamContext core, ShardState shard) {
@@ -152,7 +158,8 @@ final class SubscriptionHandover {
   }
 
   /** Reads the socket of a replaced master to its end, and closes it. */
-  void drain(UpstreamSocket old) {
+  void drain(UpstreamSocket old, boolean isPlanned) {
+    drainTimeoutMs = isPlanned ? PLANNED_DRAIN_TIMEOUT_MS : DRAIN_TIMEOUT_MS;
     draining = old;
     silence.restart(core.nowMs());
     core.scheduleTick();
@@ -168,7 +175,7 @@ final class SubscriptionHandover {
   void onShardRemoved(UpstreamSocket old) {
     isRemoved = true;
     if (old != null) {
-      drain(old);
+      drain(old, true);
     } else if (!isDraining()) {
       queue.close();
     }
@@ -202,7 +209,7 @@ final class SubscriptionHandover {
 
   /** Does periodic work; returns whether it needs another tick. */
   boolean tick() {
-    if (isDraining() && silence.advance(core.nowMs()) >= DRAIN_TIMEOUT_MS) {
+    if (isDraining() && silence.advance(core.nowMs()) >= drainTimeoutMs) {
       endDrain();
     }
     boolean awaitsReplay = replay == Replay.PENDING && !isRemoved;

@@ -285,6 +285,19 @@ class MovedSlotsTest {
   }
 
   @Test
+  void aMovedReadOfTheLastEntryMissesNoEntry() {
+    client.send("XREAD BLOCK 0 STREAMS foo +");
+    proxy.accept();
+    proxy.link(1).reply("+OK", "+WAITING");
+    proxy.link(1).reply(">3|$4|wait|:1|" + STALE);
+    proxy.topology(after);
+    proxy.link(1).reply(STALE, STALE);
+    proxy.accept();
+    assertThat(proxy.link(0).received())
+        .isEqualTo("VEDETTE BLOCK 1, XREAD BLOCK 0 STREAMS foo 0-0");
+  }
+
+  @Test
   void waitAsksTheHeirOfWhatWasWritten() {
     proxy.exchange(client, "SET foo 1", 1, "+OK");
     proxy.topology(after);
@@ -370,7 +383,8 @@ class MovedSlotsTest {
     client.send("SET foo 1", "GET bar");
     proxy.link(1).received();
     proxy.topology(topology(1, 2, 1));
-    proxy.link(1).reply(STALE);
+    assertThat(proxy.link(1).received()).isEqualTo("PING");
+    proxy.link(1).reply(STALE, STALE);
     proxy.link(0).reply("$1|b");
     proxy.accept();
     assertThat(proxy.link(0).received()).endsWith("SET foo 1");

@@ -233,7 +233,7 @@ class ProxyPubSubTest {
     removed.reply(MESSAGE);
     assertThat(client.replies()).isEqualTo("*3|$7|message|$1|a|$1|x");
 
-    proxy.advance(SubscriptionHandover.DRAIN_TIMEOUT_MS + 100);
+    proxy.advance(SubscriptionHandover.PLANNED_DRAIN_TIMEOUT_MS + 100);
     assertThat(removed.closed).isTrue();
     assertThat(client.closed).isFalse();
   }
