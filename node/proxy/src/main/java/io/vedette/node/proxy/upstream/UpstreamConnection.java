@@ -278,7 +278,7 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
       pipeline.onScriptBusy(bytes, from, to);
     } else if (HandoverCheck.Report.parse(bytes, from, to) instanceof HandoverCheck.Report report) {
       shard.handovers.onReport(report);
-      waits.setMasterFenced(!isHandshakeOutdated() || state() == UpstreamState.DRAINING);
+      waits.onHandoverReport(!isHandshakeOutdated() || state() == UpstreamState.DRAINING);
     } else if (!core.handleInvalidation(bytes, from, to)
         && !policyExchange.onPush(bytes, from, to)
         && !numbering.onPush(bytes, from, to)) {
@@ -347,7 +347,7 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
    * handshake after the master has answered or refused the commands in flight.
    */
   void onNewEpoch() {
-    waits.setMasterFenced(waits.isMasterFenced() && awaitsFinalReply);
+    waits.setMasterFenced(false);
     // The master may learn of the epoch after the proxy does, so restart the backoff.
     backoff.succeeded();
     switch (state()) {

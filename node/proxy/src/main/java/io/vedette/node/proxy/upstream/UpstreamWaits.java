@@ -43,6 +43,9 @@ public final class UpstreamWaits {
   /** Whether the master has reported a handover, so that it serves no blocked command any more. */
   private boolean isMasterFenced;
 
+  /** Whether the master has reported any handover on this socket, even of an earlier epoch. */
+  private boolean hasHandoverReport;
+
   UpstreamWaits(UpstreamContext core, UpstreamConnection upstream, ResendBuffer resendBuffer) {
     this.core = core;
     this.upstream = upstream;
@@ -65,6 +68,11 @@ public final class UpstreamWaits {
 
   boolean isMasterFenced() {
     return isMasterFenced;
+  }
+
+  void onHandoverReport(boolean isCurrent) {
+    hasHandoverReport = true;
+    isMasterFenced = isCurrent;
   }
 
   void setMasterFenced(boolean isFenced) {
@@ -191,7 +199,7 @@ public final class UpstreamWaits {
     if (request != null
         && wait.mayWaitForKeys()
         && request.shouldContinue(
-            bytes, countFrom, to, upstream.isExactlyOnce() || isMasterFenced)) {
+            bytes, countFrom, to, upstream.isExactlyOnce() || hasHandoverReport)) {
       resend(wait, request);
       return;
     }
@@ -257,6 +265,7 @@ public final class UpstreamWaits {
 
   void onConnectionLost() {
     PendingCommand[] all = begun.values().toArray(PendingCommand[]::new);
+    hasHandoverReport = false;
     begun.clear();
     movable.clear();
     for (PendingCommand wait : all) {

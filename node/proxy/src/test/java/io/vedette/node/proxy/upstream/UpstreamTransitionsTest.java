@@ -188,6 +188,20 @@ class UpstreamTransitionsTest {
   }
 
   @Test
+  void aBlockedCommandFollowsAHandoverRightAfterANewEpoch() {
+    client.send("BLPOP a 0");
+    proxy.accept();
+    FakeLink old = proxy.link(0);
+    old.reply("+OK", "+WAITING");
+    newEpoch(2);
+    old.reply(">3|$8|handover|:2|$3|a:1", ">3|$4|wait|:1|-UNBLOCKED force unblock");
+    assertThat(client.replies()).isEmpty();
+    handOver(3);
+    proxy.accept();
+    assertThat(proxy.link(0).received()).endsWith("BLPOP a 0");
+  }
+
+  @Test
   void lateEventsOfAReplacedSocketAreIgnored() {
     FakeLink old = rehandshakeAfterAWrite();
     proxy.topology(topology(1, 3, 2));
