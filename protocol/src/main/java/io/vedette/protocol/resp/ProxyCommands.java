@@ -185,16 +185,12 @@ public final class ProxyCommands {
   /** First element of the push frame that reports a change of these limits. */
   public static final String LIMITS_PUSH = "limits";
 
-  /**
-   * Subcommand that subscribes a connection to {@link #HANDOVER_PUSH}. With the position from such
-   * a push as its argument, it returns 1 if this master has all writes up to there, and otherwise
-   * 0.
-   */
+  /** Subcommand that subscribes a connection to {@link #HANDOVER_PUSH}. */
   public static final String HANDOVER = "HANDOVER";
 
   /**
-   * First element of the push frame with which a fenced master reports its epoch and its final
-   * position. It accepts no further write in that epoch.
+   * First element of the push frame with which a fenced master reports its epoch. It accepts no
+   * further write in that epoch.
    */
   public static final String HANDOVER_PUSH = "handover";
 

@@ -25,8 +25,8 @@ import java.util.Set;
  *     there was none, or an operator has acknowledged it
  * @param slotsEpoch the epoch in which the shard last gained slots; 0 if it never has. Data of an
  *     earlier epoch may lack their keys
- * @param handoverEpoch the epoch of the last planned change of master; 0 if none is known. Proxies
- *     use it only to decide how long to wait for the previous master's replies
+ * @param losslessSinceEpoch an epoch since which every change of master was a handover; 0 if none
+ *     is known
  */
 public record Shard(
     String name,
@@ -39,7 +39,7 @@ public record Shard(
     Retention retention,
     String dataLoss,
     long slotsEpoch,
-    long handoverEpoch) {
+    long losslessSinceEpoch) {
   public Shard {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(slots, "slots");
@@ -132,7 +132,12 @@ public record Shard(
         retention,
         dataLoss,
         slotsEpoch,
-        handoverEpoch);
+        isMaster(newMaster, incarnation) ? earliestLosslessEpoch() : newEpoch);
+  }
+
+  /** Returns the first epoch whose writes the master is known to have in full. */
+  public long earliestLosslessEpoch() {
+    return losslessSinceEpoch == 0 ? epoch : losslessSinceEpoch;
   }
 
   /** Returns this shard with a different set of slots. */
@@ -148,7 +153,7 @@ public record Shard(
         retention,
         dataLoss,
         slotsEpoch,
-        handoverEpoch);
+        losslessSinceEpoch);
   }
 
   public Shard withSlotsEpoch(long now) {
@@ -163,10 +168,10 @@ public record Shard(
         retention,
         dataLoss,
         now,
-        handoverEpoch);
+        losslessSinceEpoch);
   }
 
-  public Shard withHandoverEpoch(long now) {
+  public Shard withLosslessSinceEpoch(long now) {
     return new Shard(
         name,
         slots,
@@ -204,7 +209,7 @@ public record Shard(
         now,
         dataLoss,
         slotsEpoch,
-        handoverEpoch);
+        losslessSinceEpoch);
   }
 
   public Shard withDataLoss(String now) {
@@ -219,7 +224,7 @@ public record Shard(
         retention,
         now,
         slotsEpoch,
-        handoverEpoch);
+        losslessSinceEpoch);
   }
 
   /** Returns this shard with {@code changed} in place of its node's copy, or as a new learner. */
@@ -250,6 +255,6 @@ public record Shard(
         retention,
         dataLoss,
         slotsEpoch,
-        handoverEpoch);
+        losslessSinceEpoch);
   }
 }

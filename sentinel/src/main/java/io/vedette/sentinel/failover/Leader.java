@@ -227,7 +227,9 @@ public final class Leader {
         String name = machine.shard().name();
         Shard changed = selected.appoint(base.shard(name).orElseThrow(), epoch);
         if (selected.released()) {
-          changed = machine.isPlanned() ? changed.withHandoverEpoch(epoch) : changed;
+          if (machine.isPlanned()) {
+            changed = changed.withLosslessSinceEpoch(machine.shard().earliestLosslessEpoch());
+          }
           released.add(name);
         }
         if (!selected.released() && acceptor.isBlocked(changed, nowMs)) {

@@ -6,6 +6,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.server.SimProxy;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +45,20 @@ class SlowProxySimTest {
       }
     }
     assertThat(failures).withFailMessage(() -> String.join("\n\n", failures)).isEmpty();
+  }
+
+  @Test
+  void waitCountsReplicasIfTheTopologyOvertakesTheOldMaster() {
+    Run run = new Run(new Scheduler(1), "no");
+    run.application.connectWriterToProxy();
+    run.application.writer.call("SET bar 1");
+    SimNode master = run.cluster.node(run.cluster.topology().shards().getFirst().master());
+    run.network.delay(master, run.proxy, 500);
+    run.cluster.sentinels().getFirst().requestFailover("shard-0");
+    run.scheduler.runFor(300);
+
+    assertThat(run.cluster.topology().shards().getFirst().master()).isNotEqualTo(master.host());
+    assertThat(run.application.writer.call("WAIT 2 3000").text()).isEqualTo("2");
   }
 
   private static final class Run {

@@ -8,12 +8,8 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ProxySocket;
 
-/**
- * Lets proxies verify that a change of master has lost nothing. The fenced master reports its final
- * position, and the next master checks it against its own history.
- */
+/** Tells proxies that this master is fenced, so that their waits can continue on its successor. */
 final class HandoverReports {
-  private static final int POSITION = 2;
 
   private final ShardCopyContext copy;
   private final Replication replication;
@@ -28,19 +24,9 @@ final class HandoverReports {
 
   private void subscribe(Execution x) {
     x.requireProxy().subscribeToHandovers();
-    if (x.argumentCount() == POSITION) {
-      x.reply().ok();
-      return;
-    }
-    String position = x.text(POSITION);
-    long sharedBytes = replication.history().sharedBytes(position, replication.offset());
-    boolean hasAll = position.endsWith(":" + sharedBytes);
-    if (hasAll) {
-      // Make a later WAIT on this connection also cover the writes that the previous master
-      // executed.
-      x.session().lastWriteOffset(Math.max(sharedBytes, x.session().lastWriteOffset()));
-    }
-    x.reply().integer(hasAll ? 1 : 0);
+    // A WAIT on this connection must also cover the writes that the previous master executed.
+    x.session().lastWriteOffset(replication.writtenOffset());
+    x.reply().ok();
   }
 
   void onFence() {
@@ -48,10 +34,9 @@ final class HandoverReports {
       return;
     }
     ReplyBuffer frame = new ReplyBuffer();
-    frame.pushFrame(3);
+    frame.pushFrame(2);
     frame.bulk(ProxyCommands.HANDOVER_PUSH);
     frame.integer(control.epoch());
-    frame.bulk(replication.history().id() + ":" + replication.offset());
     copy.clients().sendToProxies(ProxySocket::wantsHandovers, frame);
   }
 }

@@ -123,8 +123,9 @@ public final class TopologyCodec {
   }
 
   /**
-   * Returns whether the topology has any field after the zones that is not at its default. Handover
-   * epochs do not count, so that a journal stays readable for release 0.4 during an upgrade.
+   * Returns whether the topology has any field after the zones that is not at its default. {@link
+   * Shard#losslessSinceEpoch} does not count, so that a journal stays readable for release 0.4
+   * during an upgrade.
    */
   public static boolean hasVoters(Topology topology) {
     return topology.databaseId() != Topology.NO_ID
@@ -223,9 +224,9 @@ public final class TopologyCodec {
             topology.shards().stream().map(shard -> shard.withSlotsEpoch(in.readLong())).toList());
   }
 
-  /** Appends each shard's handover epoch, which must follow the sentinels. */
+  /** Appends each {@link Shard#losslessSinceEpoch}, which must follow the sentinels. */
   public static void writeHandovers(WireWriter out, Topology topology) {
-    topology.shards().forEach(shard -> out.writeLong(shard.handoverEpoch()));
+    topology.shards().forEach(shard -> out.writeLong(shard.losslessSinceEpoch()));
   }
 
   /** Returns the topology with the fields that {@link #writeHandovers} appended, if any. */
@@ -234,7 +235,9 @@ public final class TopologyCodec {
       return topology;
     }
     return topology.withShards(
-        topology.shards().stream().map(shard -> shard.withHandoverEpoch(in.readLong())).toList());
+        topology.shards().stream()
+            .map(shard -> shard.withLosslessSinceEpoch(in.readLong()))
+            .toList());
   }
 
   static void writeSettings(WireWriter out, Map<String, Integer> settings) {

@@ -136,7 +136,7 @@ final class Samples {
                 .withVoters(voters)
                 .withRetention(Retention.MEMORY)
                 .withDataLoss(text())
-                .withHandoverEpoch(shard.epoch()))
+                .withLosslessSinceEpoch(shard.epoch()))
         .withDatabaseId(random.nextLong());
   }
 

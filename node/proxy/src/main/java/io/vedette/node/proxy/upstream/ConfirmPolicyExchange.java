@@ -17,7 +17,7 @@ import java.util.Map;
  * reports which users have their own policy, in the handshake and after each change. The connection
  * sets the policy for all of its commands, and also announces that it retries commands whose keys
  * are locked. The shard reports its {@link ReadSettings} and {@link OutputLimits} in the same way
- * as the policies, and takes part in the {@link HandoverCheck}.
+ * as the policies, and announces its handovers.
  */
 final class ConfirmPolicyExchange {
 
@@ -45,7 +45,6 @@ final class ConfirmPolicyExchange {
   private final ConfirmPolicy policy;
 
   private int answeredCount;
-  private HandoverCheck.Report presented;
 
   ConfirmPolicyExchange(ShardState shard, ConfirmPolicy policy) {
     this.shard = shard;
@@ -55,13 +54,8 @@ final class ConfirmPolicyExchange {
   /** Writes the handshake commands and returns their number. */
   int write(ReplyBuffer out) {
     answeredCount = 0;
-    presented = shard.handovers.toVerify();
     for (String query : QUERIES) {
-      boolean hasPosition = query.equals(ProxyCommands.HANDOVER) && presented != null;
-      out.raw(
-          hasPosition
-              ? CommandText.of(ProxyCommands.VEDETTE, query, presented.position())
-              : CommandText.of(ProxyCommands.VEDETTE, query));
+      out.raw(CommandText.of(ProxyCommands.VEDETTE, query));
     }
     if (policy == null) {
       return QUERIES.size();
@@ -88,8 +82,6 @@ final class ConfirmPolicyExchange {
       shard.setReadSettings(isText ? ReadSettings.parse(ReplyBytes.textOf(bytes, from)) : null);
     } else if (query.equals(ProxyCommands.LIMITS) && isText) {
       shard.setOutputLimits(OutputLimits.parse(ReplyBytes.textOf(bytes, from)));
-    } else if (query.equals(ProxyCommands.HANDOVER)) {
-      shard.handovers.onVerdict(presented, bytes[from] == ':' && bytes[from + 1] == '1');
     }
     return true;
   }

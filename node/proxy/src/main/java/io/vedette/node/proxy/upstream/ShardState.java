@@ -96,8 +96,9 @@ public final class ShardState {
       return;
     }
     generation++;
-    handovers.onMasterChanged(previousEpoch, generation);
-    boolean isPlanned = core.topology().shard(name).orElseThrow().handoverEpoch() > previousEpoch;
+    boolean isPlanned =
+        core.topology().shard(name).orElseThrow().earliestLosslessEpoch() <= previousEpoch;
+    handovers.onMasterChanged(isPlanned, generation);
     for (UpstreamConnection upstream : shared) {
       upstream.onMasterChanged(isPlanned);
     }
@@ -105,13 +106,13 @@ public final class ShardState {
       upstream.onMasterChanged(isPlanned);
     }
     subscriptions.onMasterChanged(isPlanned);
-    if (handovers.toVerify() != null) {
+    if (isPlanned) {
       // Connect now, because a master reports its next handover only on an open connection.
       usual[0].connect();
     }
   }
 
-  /** Whether a planned change of master has begun and is not verified yet. */
+  /** Whether a planned change of master has begun and the next master is not connected yet. */
   public boolean isHandingOver() {
     return target != null && handovers.isInProgress(target.epoch());
   }

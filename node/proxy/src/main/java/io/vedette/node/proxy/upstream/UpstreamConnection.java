@@ -276,8 +276,7 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
       }
       core.markDirty(this);
       pipeline.onScriptBusy(bytes, from, to);
-    } else if (HandoverCheck.Report.parse(bytes, from, to) instanceof HandoverCheck.Report report) {
-      shard.handovers.onReport(report);
+    } else if (shard.handovers.onPush(bytes, from, to)) {
       waits.onHandoverReport(!isHandshakeOutdated() || state() == UpstreamState.DRAINING);
     } else if (!core.handleInvalidation(bytes, from, to)
         && !policyExchange.onPush(bytes, from, to)
@@ -329,6 +328,7 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
 
   @Override
   protected void onConnected(boolean isNewSocket) {
+    shard.handovers.onConnected();
     pipeline.onHandshakeAccepted();
     waits.setMasterFenced(false);
     backoff.succeeded();

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.ProxyHarness;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.topology.Topology;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Key {@code bar} is in the first of two shards, {@code foo} in the second. */
 class ScatterTest {
-  private static final String HANDOVER = ">3|$8|handover|:1|$9|history:1";
+  private static final String HANDOVER = ">2|$8|handover|:1";
 
   private final ProxyHarness proxy = new ProxyHarness();
   private final ProxyHarness.FakeClient client = proxy.client();
@@ -402,9 +403,19 @@ class ScatterTest {
     assertThat(client.replies()).isEqualTo("+OK|:0");
   }
 
+  @Test
+  void aHandoverDoesNotHideAFailoverThatTheProxyHasMissed() {
+    proxy.exchange(client, "SET foo 1", 1, "+OK");
+    Topology next = topology(2, 3, 3);
+    proxy.topology(next.with(next.shards().getLast().withLosslessSinceEpoch(2)));
+    client.send("WAIT 1 500");
+    assertThat(client.replies()).isEqualTo("+OK|:0");
+  }
+
   private void finishHandover(String resent) {
     assertThat(client.replies()).isEqualTo("+OK");
-    proxy.topology(topology(2, 2, 2));
+    Topology next = topology(2, 2, 2);
+    proxy.topology(next.with(next.shards().getLast().withLosslessSinceEpoch(1)));
     proxy.accept();
     assertThat(proxy.link(1).received()).isEqualTo(resent);
     proxy.link(1).reply("+OK", ">3|$4|wait|:1|:1");

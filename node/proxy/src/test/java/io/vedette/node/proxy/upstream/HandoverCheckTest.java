@@ -10,29 +10,23 @@ class HandoverCheckTest {
 
   @BeforeEach
   void appointTheFirstMaster() {
-    check.onMasterChanged(0, 2);
-  }
-
-  private void handOver(long epoch, long generation, boolean hasAllWrites) {
-    check.onReport(new HandoverCheck.Report(epoch, "history:" + epoch));
-    check.onMasterChanged(epoch, generation);
-    check.onVerdict(check.toVerify(), hasAllWrites);
+    check.onMasterChanged(false, 2);
   }
 
   @Test
-  void writesSurviveASeriesOfVerifiedHandovers() {
-    handOver(1, 3, true);
-    handOver(2, 4, true);
+  void writesSurviveASeriesOfHandovers() {
+    check.onMasterChanged(true, 3);
+    check.onMasterChanged(true, 4);
 
     assertThat(check.covers(2, 4)).isTrue();
     assertThat(check.covers(2, 5)).as("a connection was lost since").isFalse();
   }
 
   @Test
-  void aMasterThatLacksWritesEndsTheSeries() {
-    handOver(1, 3, false);
+  void aFailoverEndsTheSeries() {
+    check.onMasterChanged(false, 3);
     assertThat(check.covers(2, 3)).isFalse();
-    handOver(2, 4, true);
+    check.onMasterChanged(true, 4);
 
     assertThat(check.covers(2, 4)).isFalse();
     assertThat(check.covers(3, 4)).isTrue();
@@ -40,8 +34,9 @@ class HandoverCheckTest {
 
   @Test
   void aReportOfAnAbortedHandoverProvesNothing() {
-    check.onReport(new HandoverCheck.Report(1, "history:1"));
-    check.onMasterChanged(2, 3);
+    byte[] report = ReplyBytes.ascii(">2\r\n$8\r\nhandover\r\n:1\r\n");
+    assertThat(check.onPush(report, 0, report.length)).isTrue();
+    check.onMasterChanged(false, 3);
 
     assertThat(check.covers(2, 3)).isFalse();
   }

@@ -169,7 +169,7 @@ class UpstreamTransitionsTest {
     FakeLink old = proxy.link(0);
     old.reply("+OK", "+WAITING");
     handOver(3);
-    old.reply(">3|$8|handover|:1|$3|a:1");
+    old.reply(">2|$8|handover|:1");
     assertThat(old.closed).isFalse();
     old.reply(">3|$4|wait|:1|*2|$1|a|$1|x", READONLY);
     assertThat(client.replies()).isEqualTo("*2|$1|a|$1|x");
@@ -181,7 +181,7 @@ class UpstreamTransitionsTest {
     FakeLink old = send("SET a 1");
     old.reply("+OK");
     client.send("WAIT 1 0");
-    old.reply("+OK", ">3|$8|handover|:1|$3|a:1");
+    old.reply("+OK", ">2|$8|handover|:1");
     handOver(2);
     old.lose();
     assertThat(hasLostWrites()).isFalse();
@@ -194,7 +194,7 @@ class UpstreamTransitionsTest {
     FakeLink old = proxy.link(0);
     old.reply("+OK", "+WAITING");
     newEpoch(2);
-    old.reply(">3|$8|handover|:2|$3|a:1", ">3|$4|wait|:1|-UNBLOCKED force unblock");
+    old.reply(">2|$8|handover|:2", ">3|$4|wait|:1|-UNBLOCKED force unblock");
     assertThat(client.replies()).isEmpty();
     handOver(3);
     proxy.accept();
@@ -253,7 +253,7 @@ class UpstreamTransitionsTest {
 
   private void handOver(int epoch) {
     Topology next = topology(1, epoch, epoch);
-    proxy.topology(next.with(next.shards().getFirst().withHandoverEpoch(epoch)));
+    proxy.topology(next.with(next.shards().getFirst().withLosslessSinceEpoch(1)));
   }
 
   private void newEpoch(long epoch) {
