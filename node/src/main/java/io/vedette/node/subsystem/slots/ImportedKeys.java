@@ -29,7 +29,10 @@ import java.util.Objects;
  * do not expire by the local clock during these writes. Confined to the shard's thread.
  */
 final class ImportedKeys {
-  /** The most keys that {@link #tryPutBack} may scan, which limits how long it blocks the shard. */
+  /**
+   * The most keys that {@link #tryPutBack} may scan at first, which limits how long it blocks the
+   * shard.
+   */
   static final int MAX_SCANNED_KEYS = 100_000;
 
   private static final byte[] UNLINK = ascii("UNLINK");
@@ -42,6 +45,8 @@ final class ImportedKeys {
 
   /** Imported writes count as changes, so that save points apply to them. */
   private final CopyStats stats;
+
+  private long scanLimit = MAX_SCANNED_KEYS;
 
   ImportedKeys(ShardCopyContext copy, WriteStream stream) {
     this.keyspace = copy.keyspace();
@@ -144,7 +149,9 @@ final class ImportedKeys {
   boolean tryPutBack(SlotSet slots, int[] databases, Keyspace to) {
     List<Database> affected =
         Arrays.stream(databases).mapToObj(keyspace::existing).filter(Objects::nonNull).toList();
-    if (affected.stream().mapToLong(Database::size).sum() > MAX_SCANNED_KEYS) {
+    if (affected.stream().mapToLong(Database::size).sum() > scanLimit) {
+      // The copy restarts now. With a fixed limit, periodic flushes would restart it forever.
+      scanLimit *= 2;
       return false;
     }
     ExpiryPolicy policy = keyspace.expiryPolicy(ExpiryPolicy.KEEP);

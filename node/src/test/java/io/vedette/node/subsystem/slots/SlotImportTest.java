@@ -362,13 +362,17 @@ class SlotImportTest {
   }
 
   @Test
-  void aFlushOfALargeDatabaseRestartsTheCopy() {
+  void aFlushOfALargeDatabaseRestartsTheCopyButNotForever() {
     for (int i = 0; i < ImportedKeys.MAX_SCANNED_KEYS; i++) {
       put(rig.shard.keyspace.database(0), "{" + out(0) + "}" + i, Database.NO_EXPIRY);
     }
     stream(resp("FLUSHDB"));
-
     assertThat(copying.reachedOffset()).isEqualTo(-1);
+
+    rig.passMs(10_000);
+    load();
+    stream(resp("FLUSHDB"));
+    assertThat(copying.reachedOffset()).isGreaterThan(100);
   }
 
   @Test

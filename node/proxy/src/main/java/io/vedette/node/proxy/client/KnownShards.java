@@ -2,6 +2,7 @@ package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.ShardTarget;
+import io.vedette.node.proxy.upstream.UnconfirmedWrites;
 import io.vedette.node.proxy.upstream.UpstreamContext;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -69,16 +70,20 @@ final class KnownShards {
       ShardState known = old.remove(shard.name());
       shards[i] = known != null ? known : new ShardState(host, shard.name(), i);
     }
-    for (int i = 0; i < heirs.length; i++) {
-      if (!heirs[i].isEmpty()) {
+    for (BitSet ofShard : heirs) {
+      if (!ofShard.isEmpty()) {
         handovers++;
-        inheritUnconfirmedWrites(before[i], heirs[i], sessions);
       }
     }
     // Count removals too, so that commands for all shards restart instead of failing.
     handovers += old.size();
     for (int i = 0; i < shards.length; i++) {
       shards[i].target(targetOf(topology.shards().get(i)));
+    }
+    for (int i = 0; i < heirs.length; i++) {
+      if (!heirs[i].isEmpty()) {
+        inheritUnconfirmedWrites(before[i], heirs[i], sessions);
+      }
     }
     for (int i = 0; i < heirs.length; i++) {
       if (!heirs[i].isEmpty()) {
@@ -95,8 +100,12 @@ final class KnownShards {
   private void inheritUnconfirmedWrites(
       ShardState giver, BitSet heirs, Iterable<ProxySession> sessions) {
     for (ProxySession session : sessions) {
-      if (session.written().wroteTo(giver)) {
-        heirs.stream().forEach(heir -> session.written().inherit(shards[heir], false));
+      UnconfirmedWrites written = session.written();
+      if (written.wroteTo(giver)) {
+        heirs.stream()
+            .mapToObj(this::get)
+            .forEach(
+                heir -> written.inherit(heir, written.hasLost(giver) || written.hasLost(heir)));
       }
     }
   }

@@ -50,7 +50,11 @@ final class HandoverCheck {
 
   /** Whether the master of this epoch is handing over, or has taken over and is not connected. */
   boolean isInProgress(long epoch) {
-    return awaitsSuccessor || reportedEpoch >= epoch;
+    return awaitsSuccessor || isReported(epoch);
+  }
+
+  boolean isReported(long epoch) {
+    return reportedEpoch >= epoch;
   }
 
   /** Whether a WAIT in the present generation covers the writes since an earlier one. */

@@ -3,6 +3,7 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.reads.ReadSettings;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
 import io.vedette.store.client.OutputLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -46,6 +47,10 @@ public final class ShardState {
   private final SubscriptionConnection subscriptions;
   private final List<DirectRequest> questions = new ArrayList<>();
   private ShardTarget target;
+
+  /** The last known epoch of the master that was replaced, or removed with its shard. */
+  private long replacedEpoch;
+
   private ReadSettings readSettings;
   private OutputLimits outputLimits = OutputLimits.DEFAULT;
 
@@ -88,16 +93,18 @@ public final class ShardState {
     if (now.equals(target)) {
       return;
     }
-    boolean isReappointed = now.isProcessOf(target);
     long previousEpoch = target == null ? 0 : target.epoch();
+    Shard shard = core.topology().shard(name).orElseThrow();
+    // The same process can be master again after a failover that this proxy has missed.
+    boolean isReappointed = now.isProcessOf(target) && shard.losslessSinceEpoch() <= previousEpoch;
     target = now;
     if (isReappointed) {
       onNewEpoch();
       return;
     }
+    replacedEpoch = previousEpoch;
     generation++;
-    boolean isPlanned =
-        core.topology().shard(name).orElseThrow().earliestLosslessEpoch() <= previousEpoch;
+    boolean isPlanned = shard.earliestLosslessEpoch() <= previousEpoch;
     handovers.onMasterChanged(isPlanned, generation);
     for (UpstreamConnection upstream : shared) {
       upstream.onMasterChanged(isPlanned);
@@ -115,6 +122,11 @@ public final class ShardState {
   /** Whether a planned change of master has begun and the next master is not connected yet. */
   public boolean isHandingOver() {
     return target != null && handovers.isInProgress(target.epoch());
+  }
+
+  /** Whether the replaced master has reported the handover that ended its last epoch. */
+  boolean isReplacedMasterFenced() {
+    return handovers.isReported(replacedEpoch);
   }
 
   /** Handles a new epoch with the same master, which keeps its connections and writes. */
@@ -356,6 +368,7 @@ public final class ShardState {
    * finished.
    */
   public void retire(String error) {
+    replacedEpoch = target.epoch();
     for (UpstreamConnection upstream : shared) {
       upstream.retire(error);
     }

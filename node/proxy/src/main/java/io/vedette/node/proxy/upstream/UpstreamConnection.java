@@ -277,7 +277,9 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
       core.markDirty(this);
       pipeline.onScriptBusy(bytes, from, to);
     } else if (shard.handovers.onPush(bytes, from, to)) {
-      waits.onHandoverReport(!isHandshakeOutdated() || state() == UpstreamState.DRAINING);
+      waits.onHandoverReport(
+          !isHandshakeOutdated()
+              || state() == UpstreamState.DRAINING && shard.isReplacedMasterFenced());
     } else if (!core.handleInvalidation(bytes, from, to)
         && !policyExchange.onPush(bytes, from, to)
         && !numbering.onPush(bytes, from, to)) {

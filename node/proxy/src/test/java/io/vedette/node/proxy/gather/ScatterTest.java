@@ -412,6 +412,24 @@ class ScatterTest {
     assertThat(client.replies()).isEqualTo("+OK|:0");
   }
 
+  @Test
+  void aMasterThatHasReturnedAfterAFailoverConfirmsNoEarlierWrite() {
+    proxy.exchange(client, "SET foo 1", 1, "+OK");
+    Topology next = topology(2, 3, 1);
+    proxy.topology(next.with(next.shards().getLast().withLosslessSinceEpoch(2)));
+    client.send("WAIT 1 500");
+    assertThat(client.replies()).isEqualTo("+OK|:0");
+  }
+
+  @Test
+  void aSlotMoveDoesNotHideAWriteThatAFailoverMayHaveLost() {
+    proxy.exchange(client, "SET foo 1", 1, "+OK");
+    proxy.topology(topology(2, 2, 2));
+    proxy.topology(topology(1, 3, 2));
+    client.send("WAIT 1 500");
+    assertThat(client.replies()).isEqualTo("+OK|:0");
+  }
+
   private void finishHandover(String resent) {
     assertThat(client.replies()).isEqualTo("+OK");
     Topology next = topology(2, 2, 2);

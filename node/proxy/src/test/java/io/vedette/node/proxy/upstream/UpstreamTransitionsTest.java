@@ -177,6 +177,19 @@ class UpstreamTransitionsTest {
   }
 
   @Test
+  void theReportOfACanceledHandoverDoesNotProveThatNothingWasPopped() {
+    client.send("BLPOP a 0");
+    proxy.accept();
+    FakeLink old = proxy.link(0);
+    old.reply("+OK", "+WAITING");
+    newEpoch(2);
+    handOver(3);
+    old.reply(">2|$8|handover|:1");
+    old.lose();
+    assertThat(client.replies()).startsWith("-UNBLOCKED");
+  }
+
+  @Test
   void aSocketThatEndsWhileDrainingAfterAHandoverLosesNoWrites() {
     FakeLink old = send("SET a 1");
     old.reply("+OK");
