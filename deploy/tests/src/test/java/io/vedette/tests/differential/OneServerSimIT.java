@@ -68,22 +68,7 @@ class OneServerSimIT {
   }
 
   private static void runSeeds(BiConsumer<Scheduler, List<String>> simulation) {
-    List<String> failures = new ArrayList<>();
-    for (long seed : SimSeeds.all(DEFAULT_SEEDS).toArray()) {
-      Scheduler scheduler = new Scheduler(seed);
-      List<String> log = new ArrayList<>();
-      try {
-        simulation.accept(scheduler, log);
-      } catch (RuntimeException | AssertionError e) {
-        String cause = e instanceof AssertionError ? e.getMessage() : SimSeeds.describe(e);
-        String failure = "at " + scheduler.nowMs() + " ms: " + cause;
-        failures.add(SimSeeds.report("OneServerSimIT", seed, failure, log, List.of()));
-      }
-      if (failures.size() == SimSeeds.MAX_REPORTED_FAILURES) {
-        break;
-      }
-    }
-    assertThat(failures).withFailMessage(() -> String.join("\n\n", failures)).isEmpty();
+    SimSeeds.run("OneServerSimIT", DEFAULT_SEEDS, simulation);
   }
 
   private static SimApplication newCluster(Scheduler scheduler, String directives) {

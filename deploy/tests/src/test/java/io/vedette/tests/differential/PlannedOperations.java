@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Runs operations that no client may notice, one after another. */
@@ -57,6 +58,20 @@ final class PlannedOperations {
     while (!steps.isEmpty() || log.size() < COUNT) {
       workload.run();
       scheduler.runFor(scheduler.random().nextInt(20));
+    }
+  }
+
+  /** Requests a handover or a reshard without waiting for earlier ones. */
+  static void requestAny(SimCluster cluster, Scheduler scheduler, Consumer<String> log) {
+    List<Shard> shards = cluster.topology().shards();
+    if (scheduler.random().nextBoolean()) {
+      String shard = scheduler.pick(shards).name();
+      cluster.sentinels().getFirst().requestFailover(shard);
+      log.accept("handover of " + shard);
+    } else if (cluster.topology().moves().isEmpty()) {
+      int wanted = shards.size() == 3 ? 2 : 3;
+      cluster.sentinels().getFirst().requestReshard(wanted);
+      log.accept("reshard to " + wanted);
     }
   }
 

@@ -2,7 +2,6 @@ package io.vedette.tests.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.server.SimCluster;
@@ -54,7 +53,7 @@ class SlowHandoverSimTest {
 
   @Test
   void aShardThatIsAddedAgainDoesNotHideTheLossOfItsPredecessorsMessages() {
-    Run run = new Run(new Scheduler(1));
+    Run run = new Run();
     run.start();
     run.subscriberProxy.freeze();
     IntStream.of(4, 3).forEach(run::reshard);
@@ -65,26 +64,16 @@ class SlowHandoverSimTest {
   }
 
   private static void runSeeds(Consumer<Run> scenario) {
-    List<String> failures = new ArrayList<>();
-    for (long seed : SimSeeds.all(DEFAULT_SEEDS).toArray()) {
-      Run run = new Run(new Scheduler(seed));
-      try {
-        scenario.accept(run);
-      } catch (AssertionError e) {
-        failures.add(
-            SimSeeds.report("SlowHandoverSimTest", seed, e.getMessage(), run.log, List.of()));
-      }
-      if (failures.size() == SimSeeds.MAX_REPORTED_FAILURES) {
-        break;
-      }
-    }
-    assertThat(failures).withFailMessage(() -> String.join("\n\n", failures)).isEmpty();
+    SimSeeds.run(
+        "SlowHandoverSimTest",
+        DEFAULT_SEEDS,
+        (scheduler, log) -> scenario.accept(new Run(scheduler, log, "cluster-clients no")));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {800, 3_000})
   void aLateProxyGetsTheMessagesOfAMasterThatIsReplacedAtOnce(int delayMs) {
-    Run run = new Run(new Scheduler(1));
+    Run run = new Run();
     run.start();
     run.delayTopologies(delayMs);
     for (int i = 0; i < 2; i++) {
@@ -96,7 +85,7 @@ class SlowHandoverSimTest {
 
   @Test
   void aLateProxyGetsTheFirstMessagesOfANewShard() {
-    Run run = new Run(new Scheduler(1));
+    Run run = new Run();
     run.start();
     run.delayTopologies(2_500);
     run.cluster.sentinels().getFirst().requestReshard(4);
@@ -107,7 +96,7 @@ class SlowHandoverSimTest {
 
   @Test
   void aLateProxyGetsNoMessageTwiceFromAMasterThatKeepsItsClusterClients() {
-    Run run = new Run(new Scheduler(1), "cluster-clients yes");
+    Run run = new Run("cluster-clients yes");
     run.start();
     run.delayTopologies(800);
     run.handOver();
@@ -117,7 +106,7 @@ class SlowHandoverSimTest {
 
   @Test
   void aCacheLosesNoKeyMissEventInAHandover() {
-    Run run = new Run(new Scheduler(1), "confirm-reads no");
+    Run run = new Run("confirm-reads no");
     run.start();
     run.readMissingKeys();
     run.handOver();
@@ -126,7 +115,7 @@ class SlowHandoverSimTest {
 
   @Test
   void theNewOwnerOfASlotDoesNotOvertakeThePreviousOne() {
-    Run run = new Run(new Scheduler(1));
+    Run run = new Run();
     run.start();
     SimNode source = run.cluster.node(run.cluster.topology().shards().getLast().master());
     run.network.delay(source, run.subscriberProxy, 400);
@@ -142,7 +131,7 @@ class SlowHandoverSimTest {
     private final SimCluster cluster;
     private final SimNetwork network;
     private final SimProxy subscriberProxy;
-    private final List<String> log = new ArrayList<>();
+    private final List<String> log;
 
     /** The message that each unanswered command causes. */
     private final Queue<Message> unanswered = new ArrayDeque<>();
@@ -153,11 +142,16 @@ class SlowHandoverSimTest {
     private boolean isPublishing = true;
     private int sent;
 
-    Run(Scheduler scheduler) {
-      this(scheduler, "cluster-clients no");
+    Run(String directives) {
+      this(new Scheduler(1), new ArrayList<>(), directives);
     }
 
-    Run(Scheduler scheduler, String directives) {
+    Run() {
+      this("cluster-clients no");
+    }
+
+    Run(Scheduler scheduler, List<String> log, String directives) {
+      this.log = log;
       this.scheduler = scheduler;
       String policy =
           scheduler.pick(SimSeeds.choices("sim.policies", List.of("in-sync", "majority")));
@@ -330,16 +324,7 @@ class SlowHandoverSimTest {
     }
 
     private void requestOperation() {
-      List<Shard> shards = cluster.topology().shards();
-      if (scheduler.random().nextBoolean()) {
-        String shard = scheduler.pick(shards).name();
-        cluster.sentinels().getFirst().requestFailover(shard);
-        note("handover of " + shard);
-      } else if (cluster.topology().moves().isEmpty()) {
-        int wanted = shards.size() == 3 ? 2 : 3;
-        cluster.sentinels().getFirst().requestReshard(wanted);
-        note("reshard to " + wanted);
-      }
+      PlannedOperations.requestAny(cluster, scheduler, this::note);
     }
 
     /** Delays a node's replica acknowledgments or its leases, but not enough for a failover. */

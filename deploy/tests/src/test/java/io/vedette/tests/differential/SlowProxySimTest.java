@@ -2,7 +2,6 @@ package io.vedette.tests.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.server.SimCluster;
@@ -32,24 +31,15 @@ class SlowProxySimTest {
   @ParameterizedTest
   @ValueSource(strings = {"in-sync", "no"})
   void everyCommandSucceedsOnce(String policy) {
-    List<String> failures = new ArrayList<>();
-    for (long seed : SimSeeds.all(DEFAULT_SEEDS).toArray()) {
-      Run run = new Run(new Scheduler(seed), policy);
-      try {
-        run.run();
-      } catch (AssertionError e) {
-        failures.add(SimSeeds.report("SlowProxySimTest", seed, e.getMessage(), run.log, List.of()));
-      }
-      if (failures.size() == SimSeeds.MAX_REPORTED_FAILURES) {
-        break;
-      }
-    }
-    assertThat(failures).withFailMessage(() -> String.join("\n\n", failures)).isEmpty();
+    SimSeeds.run(
+        "SlowProxySimTest",
+        DEFAULT_SEEDS,
+        (scheduler, log) -> new Run(scheduler, log, policy).run());
   }
 
   @Test
   void waitCountsReplicasIfTheTopologyOvertakesTheOldMaster() {
-    Run run = new Run(new Scheduler(1), "no");
+    Run run = new Run(new Scheduler(1), new ArrayList<>(), "no");
     run.application.connectWriterToProxy();
     run.application.writer.call("SET bar 1");
     SimNode master = run.cluster.node(run.cluster.topology().shards().getFirst().master());
@@ -67,11 +57,12 @@ class SlowProxySimTest {
     private final SimCluster cluster;
     private final SimNetwork network;
     private final SimProxy proxy;
-    private final List<String> log = new ArrayList<>();
+    private final List<String> log;
     private final List<String> errors = new ArrayList<>();
     private boolean isWriting = true;
 
-    Run(Scheduler scheduler, String policy) {
+    Run(Scheduler scheduler, List<String> log, String policy) {
+      this.log = log;
       this.scheduler = scheduler;
       application = new SimApplication(scheduler, 3, "appendonly yes confirm-writes " + policy);
       cluster = application.cluster;
@@ -100,16 +91,7 @@ class SlowProxySimTest {
     }
 
     private void requestOperation() {
-      List<Shard> shards = cluster.topology().shards();
-      if (scheduler.random().nextBoolean()) {
-        String shard = scheduler.pick(shards).name();
-        cluster.sentinels().getFirst().requestFailover(shard);
-        note("handover of " + shard);
-      } else if (cluster.topology().moves().isEmpty()) {
-        int wanted = shards.size() == 3 ? 2 : 3;
-        cluster.sentinels().getFirst().requestReshard(wanted);
-        note("reshard to " + wanted);
-      }
+      PlannedOperations.requestAny(cluster, scheduler, this::note);
     }
 
     private void slowDown() {

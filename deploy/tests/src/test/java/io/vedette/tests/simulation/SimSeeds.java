@@ -1,9 +1,14 @@
 package io.vedette.tests.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.vedette.tests.process.Seed;
 import io.vedette.tests.simulation.workload.SimViolation;
+import io.vedette.tests.simulation.world.Scheduler;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -25,6 +30,31 @@ public final class SimSeeds {
 
   public static LongStream all(int defaultCount) {
     return LongStream.range(FIRST_SEED, FIRST_SEED + Integer.getInteger("sim.seeds", defaultCount));
+  }
+
+  /**
+   * Runs a simulation for each seed, and fails with the reports of the first seeds that throw.
+   *
+   * @param simulation adds a line to the list for each fault or operation
+   */
+  public static void run(
+      String test, int defaultCount, BiConsumer<Scheduler, List<String>> simulation) {
+    List<String> failures = new ArrayList<>();
+    for (long seed : all(defaultCount).toArray()) {
+      Scheduler scheduler = new Scheduler(seed);
+      List<String> log = new ArrayList<>();
+      try {
+        simulation.accept(scheduler, log);
+      } catch (RuntimeException | AssertionError e) {
+        String cause = e instanceof AssertionError ? e.getMessage() : describe(e);
+        String failure = "at " + scheduler.nowMs() + " ms: " + cause;
+        failures.add(report(test, seed, failure, log, List.of()));
+      }
+      if (failures.size() == MAX_REPORTED_FAILURES) {
+        break;
+      }
+    }
+    assertThat(failures).withFailMessage(() -> String.join("\n\n", failures)).isEmpty();
   }
 
   /** Returns the comma-separated values of a property, or all choices if it is not set. */
