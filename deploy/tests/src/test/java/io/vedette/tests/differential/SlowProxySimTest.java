@@ -24,9 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SlowProxySimTest {
   private static final int DEFAULT_SEEDS = 3;
   private static final int ROUNDS = 8;
-  private static final int WRITERS = 4;
+  private static final int WRITERS = 5;
   private static final int WRITE_PERIOD_MS = 25;
   private static final long TIMEOUT_MS = 60_000;
+  private static final String WAIT = "WAIT 1 0";
 
   @ParameterizedTest
   @ValueSource(strings = {"in-sync", "no"})
@@ -49,6 +50,21 @@ class SlowProxySimTest {
 
     assertThat(run.cluster.topology().shards().getFirst().master()).isNotEqualTo(master.host());
     assertThat(run.application.writer.call("WAIT 2 3000").text()).isEqualTo("2");
+  }
+
+  @Test
+  void aBlockedClientDoesNotProlongAHandover() {
+    Run run = new Run(new Scheduler(1), new ArrayList<>(), "in-sync");
+    run.application.connectWriterToProxy();
+    run.application.writer.call("SET bar 1");
+    new SimByteConnection(run.application.clients, run.proxy.address()).send("BLPOP {bar}jobs 0");
+    run.scheduler.runFor(10_000);
+    run.cluster.sentinels().getFirst().requestFailover("shard-0");
+    run.scheduler.runFor(100);
+
+    long startMs = run.scheduler.nowMs();
+    assertThat(run.application.writer.call("INCR bar").text()).isEqualTo("2");
+    assertThat(run.scheduler.nowMs() - startMs).isLessThan(200);
   }
 
   private static final class Run {
@@ -151,12 +167,15 @@ class SlowProxySimTest {
           pushed.add(job);
           unanswered.add("PUBLISH news:" + id + " " + job);
           unanswered.add("RPUSH jobs:" + id + " " + job);
+          if (id == WRITERS - 1) {
+            unanswered.add(WAIT);
+          }
           unanswered.forEach(writer::send);
         }
       }
 
       private void recordError(String command, RespReply reply) {
-        if (reply.isError()) {
+        if (reply.isError() || command.equals(WAIT) && reply.text().equals("0")) {
           errors.add(scheduler.nowMs() + " ms: " + command + ": " + reply);
         }
       }

@@ -87,6 +87,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   private long timeouts;
   private boolean isClusterReplica;
 
+  /** Whether the current message has made this copy a replica. */
+  private boolean isDemoting;
+
   public ConfirmSubsystem(ShardCopyContext copy) {
     this.copy = copy;
     this.held = copy.held();
@@ -123,7 +126,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
                 policy ->
                     new ConfirmedOffset(policy, copy, replication, disk, () -> answered(policy)))
             .toArray(ConfirmedOffset[]::new);
-    tickedAtMs = copy.clock().monotonicMs();
+    tickedAtMs = copy.ticks().activeMs();
     copy.settings()
         .subscribe(
             List.of(
@@ -207,7 +210,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
       }
     }
     fallbacks.deactivateAll();
-    tickedAtMs = copy.clock().monotonicMs();
+    tickedAtMs = copy.ticks().activeMs();
     askWhereAwaited();
   }
 
@@ -248,6 +251,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   @Override
   public void onMasterChanged(Optional<Endpoint> master) {
     master.ifPresent(_ -> held.refuseAll(DEMOTED));
+    isDemoting = master.isPresent();
     if (master.isPresent() && replication.epoch() > 0) {
       isClusterReplica = true;
       watch(Durability.NOTHING);
@@ -344,6 +348,12 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   @Override
   public Runnable afterMessageHook() {
     return () -> {
+      if (isDemoting) {
+        // Other subsystems have answered their blocked clients meanwhile. Nothing can confirm that
+        // output any more.
+        isDemoting = false;
+        held.refuseAll(DEMOTED);
+      }
       if (isWanted) {
         long written = replication.writtenOffset();
         if (changes != null) {

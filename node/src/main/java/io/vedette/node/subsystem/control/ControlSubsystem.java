@@ -324,7 +324,8 @@ public final class ControlSubsystem implements Subsystem {
 
   private void onFence(Fence fence) {
     if (fence.handover()) {
-      if (subscribers.isReplayPending() || !slots.mayHandOver(fence.mayMoveSlots())) {
+      if (subscribers.tryDelayFence(control.shardName(), fence.epoch())
+          || !slots.mayHandOver(fence.mayMoveSlots())) {
         // The sentinel repeats the fence.
         return;
       }

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lets the subscription connections of proxies continue across a handover or slot migration. It
@@ -23,6 +25,7 @@ import java.util.Set;
  * ProxyCommands#REPLAY replays} the first messages of a new master. Confined to the shard's thread.
  */
 public final class ProxySubscribers {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final long NOT_MASTER = -1;
 
   /** The sender epoch with which a proxy approaches a new shard. */
@@ -60,6 +63,7 @@ public final class ProxySubscribers {
 
   private boolean awaitsFirstSlots;
   private long replayDeadlineMs;
+  private long delayedFenceEpoch;
 
   ProxySubscribers(ShardCopyContext copy, PubSub pubSub) {
     this.copy = copy;
@@ -85,10 +89,24 @@ public final class ProxySubscribers {
   }
 
   /** Whether a proxy has yet to fetch messages, which another planned switch would lose. */
-  public boolean isReplayPending() {
+  boolean isReplayPending() {
     return recent.isRecording()
         && copy.clock().monotonicMs() < replayDeadlineMs
         && (!expected.isEmpty() || recent.hasReaders());
+  }
+
+  /** Returns whether a planned fence must wait for a replay, and logs that once per attempt. */
+  public boolean tryDelayFence(String shardName, long epoch) {
+    boolean isPending = isReplayPending();
+    if (isPending && epoch != delayedFenceEpoch) {
+      delayedFenceEpoch = epoch;
+      LOG.info(
+          "Refusing handovers and slot moves of {} for up to {} ms: a proxy has not fetched"
+              + " the Pub/Sub messages of this new master yet",
+          shardName,
+          replayDeadlineMs - copy.clock().monotonicMs());
+    }
+    return isPending;
   }
 
   /** Whether a replay is pending, and this copy has been the master since the epoch. */

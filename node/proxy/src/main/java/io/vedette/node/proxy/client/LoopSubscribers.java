@@ -9,7 +9,9 @@ import io.vedette.store.channel.PubSubFrames;
 import io.vedette.store.channel.SubscriberIndex;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +38,7 @@ public final class LoopSubscribers {
 
   private boolean closesOnLoss;
   private boolean isClosePending;
-  private long nextLogMs = Long.MIN_VALUE;
+  private final Map<String, Long> nextLogMs = new HashMap<>();
 
   LoopSubscribers(ProxyCore core) {
     this.core = core;
@@ -208,8 +210,8 @@ public final class LoopSubscribers {
     if (!hasAny(index) && !hasAny(expected)) {
       return;
     }
-    if (core.nowMs() >= nextLogMs) {
-      nextLogMs = core.nowMs() + LOG_INTERVAL_MS;
+    if (core.nowMs() >= nextLogMs.getOrDefault(shard, Long.MIN_VALUE)) {
+      nextLogMs.put(shard, core.nowMs() + LOG_INTERVAL_MS);
       LOG.warn("Subscribers may have missed messages of {}: {}", shard, reason);
     }
     isClosePending = closesOnLoss;
