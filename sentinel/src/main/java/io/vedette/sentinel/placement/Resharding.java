@@ -97,7 +97,8 @@ public final class Resharding {
 
   /**
    * Returns the topology with new, empty shards and with migrations that balance data and load. If
-   * a master has not reported its weight, they balance slot counts instead.
+   * a master has not reported its weight, or a shard would get no slots, they balance slot counts
+   * instead.
    *
    * @param epoch the epoch of the proposing leader
    */
@@ -112,6 +113,9 @@ public final class Resharding {
     int there = next.shards().size();
     SlotWeights weights = weights(next).orElse(SlotWeights.EQUAL);
     SlotPlan plan = new SlotPlan(next, weights, shards == SAME ? there : Math.min(shards, there));
+    if (shards != SAME && plan.hasEmptyShard()) {
+      plan = new SlotPlan(next, SlotWeights.EQUAL, Math.min(shards, there));
+    }
     return shards == SAME && !plan.isWorthIt() ? topology : next.with(plan.moves(epoch));
   }
 

@@ -217,6 +217,11 @@ final class SlotPlan {
     return over;
   }
 
+  /** Whether a shard that should own slots gets none, as when one slot has all the weight. */
+  boolean hasEmptyShard() {
+    return Arrays.stream(has, 0, shards).anyMatch(weight -> weight[Kind.SLOTS.ordinal()] == 0);
+  }
+
   /** Whether the plan relieves the heaviest shards enough. One heavy slot can prevent that. */
   boolean isWorthIt() {
     double sum = Arrays.stream(before).sum();

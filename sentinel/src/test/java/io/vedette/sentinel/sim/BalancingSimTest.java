@@ -106,6 +106,18 @@ class BalancingSimTest {
   }
 
   @Test
+  void aReshardAddsItsShardEvenIfOneSlotHasAllTheData() {
+    Cluster cluster = ready(1, 0);
+    assertThat(reshard(cluster, 1)).isEmpty();
+    awaitRest(cluster);
+    cluster.slotBytes = slot -> slot == 77 ? 100 * MB : 0;
+    cluster.world.runFor(3_000);
+    assertThat(reshard(cluster, 2)).isEmpty();
+    awaitRest(cluster);
+    assertThat(cluster.topology().shards()).hasSize(2).noneMatch(it -> it.slots().isEmpty());
+  }
+
+  @Test
   void oneHotSlotMovesNothing() {
     Cluster cluster = skewed(3, AFTER_MS);
     cluster.slotBytes = slot -> MB;
