@@ -30,6 +30,9 @@ class OneServerSimIT {
   private static final int BATCHES_PER_WATCH = 4;
   private static final int CACHED_HASHES = 400;
 
+  /** The product's default. Consecutive replica stalls can outlast that of other simulations. */
+  private static final long PARK_TIMEOUT_MS = 10_000;
+
   /**
    * Matches the random commands that are skipped because their result depends on timing: those on
    * all keys, and those with a short TTL.
@@ -75,7 +78,10 @@ class OneServerSimIT {
     String policy =
         scheduler.pick(SimSeeds.choices("sim.policies", List.of("no", "in-sync", "majority")));
     return new SimApplication(
-        scheduler, scheduler.random().nextInt(1, 4), directives + " confirm-writes " + policy);
+        scheduler,
+        scheduler.random().nextInt(1, 4),
+        directives + " confirm-writes " + policy,
+        proxy -> proxy.setParkTimeoutMs(PARK_TIMEOUT_MS));
   }
 
   /** Writes more hashes than fit, and updates one field of those that still exist. */

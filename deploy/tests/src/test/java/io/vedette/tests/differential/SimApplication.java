@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimClusterLayout;
+import io.vedette.tests.simulation.server.SimProxy;
 import io.vedette.tests.simulation.workload.SimClients;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +44,10 @@ final class SimApplication {
   private SimByteConnection cacheReader;
 
   SimApplication(Scheduler scheduler, int shards, String directives) {
+    this(scheduler, shards, directives, _ -> {});
+  }
+
+  SimApplication(Scheduler scheduler, int shards, String directives, Consumer<SimProxy> setup) {
     SimNetwork network = new SimNetwork(scheduler, scheduler.pick(List.of(200, 1_000)));
     String common = " save  lost-writes-max-bytes 0 protected-mode no notify-keyspace-events KAn";
     cluster =
@@ -50,6 +56,7 @@ final class SimApplication {
             new SimClusterLayout(3, shards, List.of((directives + common).split(" ")), 500));
     clients = new SimClients(network);
     clients.start();
+    cluster.proxies().forEach(setup);
     cluster.startAll();
     assertThat(cluster.awaitHealthy(TIMEOUT_MS)).isTrue();
     // A master counts its replicas at its next tick.

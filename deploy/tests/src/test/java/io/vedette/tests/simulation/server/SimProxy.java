@@ -33,11 +33,11 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   private static final int ANNOUNCE_MS = 200;
   private static final long TICK_US = 5_000;
   private static final long MAX_PROBE_PAUSE_MS = 1_000;
-  private static final long PARK_TIMEOUT_MS = 3_000;
   private static final long PARK_MAX_BYTES = 1 << 20;
 
   private final SimClusterLayout layout;
   private final Set<ProxySession> sessions = new LinkedHashSet<>();
+  private long parkTimeoutMs = 3_000;
   private ProxyCore core;
   private ProxyAccess routing;
   private Topology topology;
@@ -52,6 +52,11 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   /** The address for clients. */
   public Endpoint address() {
     return new Endpoint(host(), PORT);
+  }
+
+  /** Sets {@code proxy-park-timeout-ms} for the next start. */
+  public void setParkTimeoutMs(long timeoutMs) {
+    parkTimeoutMs = timeoutMs;
   }
 
   /** Sets {@code proxy-close-subscribers-on-loss} until the next restart. */
@@ -95,7 +100,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
             10_000,
             0,
             511,
-            PARK_TIMEOUT_MS,
+            parkTimeoutMs,
             PARK_MAX_BYTES,
             true,
             false,
@@ -108,7 +113,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
     topology = Topology.none();
     isFlushScheduled = false;
     isTickScheduled = false;
-    core = new ProxyCore(new FailoverBufferLimit(PARK_MAX_BYTES, PARK_TIMEOUT_MS), this);
+    core = new ProxyCore(new FailoverBufferLimit(PARK_MAX_BYTES, parkTimeoutMs), this);
     core.updateClock(monotonicNs());
     String runId = ReplicationHistory.newId(scheduler.random());
     routing = new ProxyAccess(config, core, runId, this::execute);

@@ -63,9 +63,10 @@ public final class SimSentinel extends SimStatefulProcess {
 
   /** Does what {@code SENTINEL RESHARD} does. Returns whether the request was accepted. */
   public boolean requestReshard(int shards) {
-    boolean isAccepted = core.requestReshard(shards, monotonicMs()).isEmpty();
+    Optional<String> refusal = core.requestReshard(shards, monotonicMs());
+    scheduler.trace(() -> host() + " reshard to " + shards + ": " + refusal.orElse("OK"));
     tick();
-    return isAccepted;
+    return refusal.isEmpty();
   }
 
   /** Does what {@code SENTINEL RECOVER} does. */
