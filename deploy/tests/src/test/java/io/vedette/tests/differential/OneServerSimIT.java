@@ -2,6 +2,7 @@ package io.vedette.tests.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.proxy.ProxyDirectives;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.world.Scheduler;
@@ -31,7 +32,7 @@ class OneServerSimIT {
   private static final int CACHED_HASHES = 400;
 
   /** The product's default. Consecutive replica stalls can outlast that of other simulations. */
-  private static final long PARK_TIMEOUT_MS = 10_000;
+  private static final long PARK_TIMEOUT_MS = ProxyDirectives.PARK_TIMEOUT.defaultValue();
 
   /**
    * Matches the random commands that are skipped because their result depends on timing: those on
