@@ -36,6 +36,7 @@ import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.failover.ReplicaResyncTracker;
 import io.vedette.sentinel.failover.TopologyAcceptor;
 import io.vedette.sentinel.failover.TopologyPublisher;
+import io.vedette.sentinel.failover.TopologyRecovery;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.LeaseGrants;
 import io.vedette.sentinel.monitor.MemberNames;
@@ -73,6 +74,7 @@ public final class SentinelCore {
   private final Election election;
   private final TopologyAcceptor acceptor;
   private final Reconciler reconciler;
+  private final TopologyRecovery recovery;
   private final MasterRebalancer masterRebalancer;
   private final SlotRebalancer slotRebalancer;
   private final ReplicaResyncTracker resyncTracker;
@@ -99,6 +101,7 @@ public final class SentinelCore {
     election = new Election(config, ledger, monitor, promises, random);
     acceptor = new TopologyAcceptor(config, ledger, monitor, promises);
     reconciler = new Reconciler(config, ledger, monitor, nowMs);
+    recovery = reconciler.topologyRecovery();
     masterRebalancer = new MasterRebalancer(config, ledger, monitor, nowMs);
     slotRebalancer = new SlotRebalancer(config, ledger, monitor, nowMs);
     resyncTracker = new ReplicaResyncTracker(config.failoverTimeoutMs());
@@ -113,11 +116,15 @@ public final class SentinelCore {
       case Announce m -> onAnnounce(m, nowMs);
       case HeartbeatReply m -> monitor.onHeartbeatReply(m, nowMs, out);
       case HealthReport m -> monitor.onReport(m, nowMs, out);
-      case DownVotes m -> monitor.onDownVotes(m, nowMs, out);
-      case RequestVote m -> election.onRequestVote(m, unfit(), nowMs, out);
+      case DownVotes m -> {
+        monitor.onDownVotes(m, nowMs, out);
+        catchUp(m.from(), nowMs);
+      }
+      case RequestVote m ->
+          election.onRequestVote(m, unfit().or(() -> recovery.rejection(m)), nowMs, out);
       case Vote m -> election.onVote(m, nowMs, out);
       case Propose m -> {
-        if (acceptor.onPropose(m, unfit(), nowMs, out)) {
+        if (acceptor.onPropose(m, unfit().or(() -> recovery.rejection(m)), nowMs, out)) {
           election.onLeaderAtWork(m.topology().version().epoch(), nowMs);
         }
       }
@@ -151,10 +158,15 @@ public final class SentinelCore {
     if (ledger.accepted().sentinels().isDroppedBy(update.topology().sentinels())) {
       return;
     }
-    if (monitor.sentinels().isTrusted(update.from())
-        || reconciler.topologyRecovery().onOffered(update.topology())) {
+    if (recovery.onOffered(update)) {
       learn(update.topology(), Optional.of(update.from()), nowMs);
+    } else {
+      catchUp(update.from(), nowMs);
     }
+  }
+
+  private void catchUp(Endpoint peer, long nowMs) {
+    recovery.catchUp(out).ifPresent(topology -> learn(topology, Optional.of(peer), nowMs));
   }
 
   private void onAnnounce(Announce heartbeat, long nowMs) {
@@ -162,7 +174,7 @@ public final class SentinelCore {
       return;
     }
     monitor.onAnnounce(heartbeat, nowMs, out);
-    reconciler.topologyRecovery().onAnnounce(heartbeat, nowMs, out);
+    recovery.onAnnounce(heartbeat, nowMs, out);
     if (heartbeat.leaving()) {
       relieve(heartbeat.name(), nowMs);
     } else if (heartbeat.role() == Role.NODE

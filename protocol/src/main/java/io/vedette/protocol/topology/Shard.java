@@ -190,6 +190,15 @@ public record Shard(
     return with(copies, now);
   }
 
+  /** Returns this shard with replicas that must catch up before an election counts them. */
+  public Shard withUntrustedReplicas() {
+    Voters untrusted = voters;
+    for (String node : voters.nodes()) {
+      untrusted = untrusted.with(node, node.equals(master) ? masterIncarnation : Voters.NO_PROCESS);
+    }
+    return withVoters(untrusted);
+  }
+
   /** Ends the change of the voters. The copies that are no longer members are removed. */
   public Shard withVotersChanged() {
     List<CopyLocation> now =

@@ -2,6 +2,7 @@ package io.vedette.sentinel.consensus;
 
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.Optional;
 public final class Electorate {
   private final SentinelConfig config;
   private final VoteLedger ledger;
-  private SentinelGroup offered = SentinelGroup.NONE;
+  private Topology offered = Topology.none();
   private SentinelGroup forced = SentinelGroup.NONE;
 
   public Electorate(SentinelConfig config, VoteLedger ledger) {
@@ -28,12 +29,12 @@ public final class Electorate {
 
   /** Returns the group of the newest topology, which may not be committed. */
   public SentinelGroup accepted() {
-    return ledger.accepted().isNone() ? offered : ledger.accepted().sentinels();
+    return newest().sentinels();
   }
 
   /** Returns the newest group that is known to be committed. */
   public SentinelGroup committed() {
-    return ledger.committed().isNone() ? offered : ledger.committed().sentinels();
+    return (ledger.committed().isNone() ? offered : ledger.committed()).sentinels();
   }
 
   public List<Endpoint> voters() {
@@ -67,9 +68,14 @@ public final class Electorate {
         || ledger.committed().sentinels().contains(config.control());
   }
 
-  /** Sets the group of a node's topology, which applies while this sentinel has no topology. */
-  public void onOffered(SentinelGroup group) {
-    offered = group;
+  /** Sets another process's topology, which applies while this sentinel has none. */
+  public void onOffered(Topology topology) {
+    offered = topology;
+  }
+
+  /** Returns the topology that this sentinel would start from as a leader. */
+  public Topology newest() {
+    return ledger.accepted().isNone() ? offered : ledger.accepted();
   }
 
   /** Overrides the topology's group; {@link SentinelGroup#NONE} ends the override. */

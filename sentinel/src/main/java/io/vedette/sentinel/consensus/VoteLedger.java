@@ -92,7 +92,7 @@ public final class VoteLedger {
     return Optional.of(epoch == state.votedEpoch() ? VoteRejection.VOTED : VoteRejection.OLD_EPOCH);
   }
 
-  private boolean hasVoted(long epoch, Endpoint candidate) {
+  public boolean hasVoted(long epoch, Endpoint candidate) {
     return epoch == state.votedEpoch() && state.votedFor().equals(Optional.of(candidate));
   }
 

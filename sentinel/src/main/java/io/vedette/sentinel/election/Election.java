@@ -246,7 +246,7 @@ public final class Election {
 
   private void stand(List<String> shards, long nowMs, Outbox out) {
     long epoch = ledger.epoch() + 1;
-    TopologyVersion accepted = ledger.accepted().version();
+    TopologyVersion accepted = monitor.electorate().newest().version();
     out.persist(ledger.vote(epoch, config.control(), accepted));
     out.emit("+new-epoch", Long.toString(epoch));
     for (String name : shards) {
@@ -344,8 +344,7 @@ public final class Election {
         && monitor.sentinels().hasOldRelease(request.from())) {
       return Optional.of(VoteRejection.OLD_RELEASE);
     }
-    // Skip this check for a candidate without a topology. It is checked when it proposes the
-    // topology that it has recovered.
+    // Skip this check for a candidate without a topology. It is checked when it proposes one.
     TopologyStamp candidate = new TopologyStamp(ledger.accepted().databaseId(), request.accepted());
     if (request.accepted().epoch() > 0 && monitor.members().hasNewerTopologyThan(candidate)) {
       return Optional.of(VoteRejection.NODE_HAS_NEWER_TOPOLOGY);

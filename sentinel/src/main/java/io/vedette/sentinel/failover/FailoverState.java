@@ -2,7 +2,6 @@ package io.vedette.sentinel.failover;
 
 import io.vedette.control.message.FenceAck;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.protocol.topology.Voters;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -57,12 +56,7 @@ public sealed interface FailoverState {
       for (String node : forgotten) {
         next = next.withoutCopy(node);
       }
-      Voters voters = next.voters();
-      for (String node : next.voters().nodes()) {
-        boolean isMaster = node.equals(shard.master());
-        voters = voters.with(node, isMaster ? shard.masterIncarnation() : Voters.NO_PROCESS);
-      }
-      return next.withVoters(voters);
+      return next.withUntrustedReplicas();
     }
   }
 

@@ -155,6 +155,12 @@ public final class Leader {
       failed = true;
       return Optional.empty();
     }
+    if (!adopted
+        && !ledger.accepted().isNone()
+        && TopologyRecovery.isRecoveryEpoch(epoch, ledger.accepted().version())) {
+      return propose(
+          TopologyRecovery.distrustReplicas(ledger.accepted(), epoch), List.of(), nowMs, out);
+    }
     if (!adopted && isUncommitted()) {
       return propose(ledger.accepted(), List.of(), nowMs, out);
     }
@@ -344,7 +350,11 @@ public final class Leader {
   }
 
   private Topology place(long nowMs) {
-    return reconciler.topologyRecovery().recovered(nowMs).orElseGet(() -> create(nowMs));
+    return reconciler
+        .topologyRecovery()
+        .recovered(nowMs)
+        .map(topology -> TopologyRecovery.distrustReplicas(topology, epoch))
+        .orElseGet(() -> create(nowMs));
   }
 
   private Topology create(long nowMs) {

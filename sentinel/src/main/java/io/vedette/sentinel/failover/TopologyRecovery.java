@@ -1,6 +1,9 @@
 package io.vedette.sentinel.failover;
 
 import io.vedette.control.message.Announce;
+import io.vedette.control.message.DownVotes;
+import io.vedette.control.message.Propose;
+import io.vedette.control.message.RequestVote;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Topology;
@@ -9,20 +12,29 @@ import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.Electorate;
 import io.vedette.sentinel.consensus.VoteLedger;
+import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members;
+import io.vedette.sentinel.monitor.SentinelPeers;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Makes sure that a database is created only once. Sentinels that have lost their directories, or
- * have returned with older ones, get the topology back from the nodes.
+ * Gives a sentinel that has lost its journal the newest topology, and keeps it from voting until
+ * then. Such a sentinel may have been the only one in a majority to know a decision, so a single
+ * peer's topology proves nothing. It learns the newest one in either of two ways:
  *
- * <p>A sentinel that has a topology adopts a newer one at once. Without one, it cannot tell whether
- * a node's topology is the last, so it first waits for every node that the topology names.
+ * <ul>
+ *   <li>from enough peers to overlap with every majority;
+ *   <li>from all nodes that the topology names. It then proposes that topology itself.
+ * </ul>
+ *
+ * <p>A sentinel that has a topology, perhaps from an older directory, adopts a newer one at once.
  */
 public final class TopologyRecovery {
   /**
@@ -40,8 +52,16 @@ public final class TopologyRecovery {
   private final VoteLedger ledger;
   private final Members members;
   private final Electorate electorate;
+  private final SentinelPeers peers;
   private final long startMs;
   private Topology offered = Topology.none();
+
+  /** The newest committed topology that a peer has sent while this sentinel had none. */
+  private Topology fromPeers = Topology.none();
+
+  /** No topology newer than this is committed; empty until enough peers have been heard. */
+  private Optional<TopologyVersion> newestPossible = Optional.empty();
+
   private boolean isForced;
   private long nextRequestMs = Long.MIN_VALUE;
 
@@ -50,6 +70,7 @@ public final class TopologyRecovery {
     this.ledger = ledger;
     this.members = monitor.members();
     this.electorate = monitor.electorate();
+    this.peers = monitor.sentinels();
     this.startMs = nowMs;
   }
 
@@ -69,17 +90,85 @@ public final class TopologyRecovery {
     }
   }
 
-  /** Takes a node's topology. Returns whether it can be committed here without an election. */
-  public boolean onOffered(Topology topology) {
+  /** Takes a committed topology. Returns whether this sentinel may commit it now. */
+  public boolean onOffered(TopologyUpdate update) {
+    Topology topology = update.topology();
+    boolean isFromPeer = peers.isTrusted(update.from());
     if (!ledger.accepted().isNone()) {
-      return topology.stamp().supersedes(ledger.accepted().stamp());
+      return isFromPeer || topology.stamp().supersedes(ledger.accepted().stamp());
+    }
+    if (isFromPeer && topology.version().isNewerThan(fromPeers.version())) {
+      fromPeers = topology;
     }
     if (topology.version().isNewerThan(offered.version())) {
       offered = topology;
       isForced = false;
-      electorate.onOffered(topology.sentinels());
+      electorate.onOffered(topology);
     }
     return false;
+  }
+
+  /** Returns the peers' topology once it is known to be the newest, if this sentinel has none. */
+  public Optional<Topology> catchUp(Outbox out) {
+    if (!ledger.accepted().isNone() || fromPeers.isNone()) {
+      return Optional.empty();
+    }
+    List<DownVotes> heard = peers.overlappingEveryMajority();
+    if (newestPossible.isEmpty() && !heard.isEmpty()) {
+      newestPossible = heard.stream().map(DownVotes::accepted).max(Comparator.naturalOrder());
+      // The lost journal may have had a vote in any epoch that a candidate has reached.
+      long epoch = heard.stream().mapToLong(DownVotes::votedEpoch).max().orElseThrow();
+      if (epoch > ledger.state().epoch()) {
+        out.persist(ledger.vote(epoch, config.control(), TopologyVersion.NONE));
+      }
+    }
+    return Optional.of(fromPeers).filter(topology -> isNewest(topology.version()));
+  }
+
+  private boolean isNewest(TopologyVersion version) {
+    return newestPossible.filter(newest -> !newest.isNewerThan(version)).isPresent();
+  }
+
+  /**
+   * Returns why a sentinel without a topology must refuse its vote. It votes for a candidate that
+   * creates the database, recovers it, or has the newest topology.
+   */
+  public Optional<VoteRejection> rejection(RequestVote request) {
+    return rejectionUnless(
+        request.accepted().equals(TopologyVersion.NONE)
+            || isRecoveryEpoch(request.epoch(), request.accepted())
+            || isNewest(request.accepted()));
+  }
+
+  /** Returns why a sentinel without a topology must refuse a proposal. */
+  public Optional<VoteRejection> rejection(Propose proposal) {
+    TopologyVersion version = proposal.topology().version();
+    return rejectionUnless(ledger.hasVoted(version.epoch(), proposal.from()) || isNewest(version));
+  }
+
+  private Optional<VoteRejection> rejectionUnless(boolean isSafe) {
+    return isSafe || !ledger.accepted().isNone()
+        ? Optional.empty()
+        : Optional.of(VoteRejection.NO_TOPOLOGY);
+  }
+
+  /** Returns whether the leader of this epoch does without the journals of a majority. */
+  static boolean isRecoveryEpoch(long epoch, TopologyVersion base) {
+    return epoch > base.epoch() + SKIPPED_EPOCHS;
+  }
+
+  /**
+   * Returns the topology with which the leader of a recovery epoch starts. A lost decision may have
+   * excluded any replica, so no election counts one until it has caught up in the new epoch.
+   */
+  static Topology distrustReplicas(Topology topology, long epoch) {
+    return topology.withShards(
+        topology.shards().stream()
+            .map(
+                it ->
+                    it.withMaster(it.master(), it.masterIncarnation(), epoch)
+                        .withUntrustedReplicas())
+            .toList());
   }
 
   /** Returns whether a node has a topology that this sentinel lacks. */
@@ -91,7 +180,9 @@ public final class TopologyRecovery {
         || members.nodes().stream().anyMatch(node -> newest(node.announce()).epoch() > 0);
   }
 
-  /** Returns the newest topology that a node has sent; empty if this sentinel has its own. */
+  /**
+   * Returns the newest topology that a node or peer has sent; empty if this sentinel has its own.
+   */
   public Optional<Topology> offered() {
     return ledger.accepted().isNone() && !offered.isNone()
         ? Optional.of(offered)
@@ -114,7 +205,9 @@ public final class TopologyRecovery {
   /** Returns the topology to propose as the first one; empty if there is none, or not yet. */
   Optional<Topology> recovered(long nowMs) {
     return offered()
-        .filter(_ -> nowMs - startMs >= PEERS_FIRST_MS && (isForced || silentNodes().isEmpty()))
+        .filter(_ -> nowMs - startMs >= PEERS_FIRST_MS && newestPossible.isEmpty())
+        .filter(_ -> electorate.isMember() && peers.isMajorityRunning(electorate.voters(), nowMs))
+        .filter(_ -> isForced || silentNodes().isEmpty())
         .filter(
             topology ->
                 members.nodes().stream()

@@ -76,7 +76,8 @@ final class DownVoteSender {
                     ledger.committed().databaseId(),
                     asksToJoin,
                     AgreedSetting.allOf(config),
-                    config.sentinels())));
+                    config.sentinels(),
+                    ledger.accepted().version())));
     peers.recipients(nowMs).forEach(peer -> out.toSentinel(peer, votes));
   }
 

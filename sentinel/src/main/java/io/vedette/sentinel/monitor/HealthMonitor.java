@@ -280,12 +280,14 @@ public final class HealthMonitor {
       return;
     }
     boolean first = peer.last().isEmpty();
+    if (first || peer.last().get().incarnation() != news.incarnation()) {
+      downVoteSender.sendSoon();
+    }
     peer.onDownVotes(news, awake.at(nowMs), nowMs);
     if (first) {
       for (Shard shard : ledger.committed().shards()) {
         out.emit("+sentinel", MemberNames.sentinel(shard, news));
       }
-      downVoteSender.sendSoon();
     }
     if (isOutdated(news.committed()) && peers.isKnown(news.from())) {
       out.toSentinel(news.from(), new TopologyUpdate(config.control(), ledger.committed()));

@@ -4,6 +4,7 @@ import io.vedette.control.message.DownVotes;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.TopologyStamp;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.Electorate;
 import io.vedette.sentinel.consensus.VoteLedger;
@@ -85,6 +86,20 @@ public final class SentinelPeers {
         .flatMap(PeerObservation::last)
         .filter(last -> last.standing().isEmpty())
         .isPresent();
+  }
+
+  /**
+   * Returns the last messages of the other voters that have a topology, if they overlap with every
+   * majority even without this sentinel; otherwise none. One of them has then accepted each
+   * committed topology.
+   */
+  public List<DownVotes> overlappingEveryMajority() {
+    List<DownVotes> heard =
+        voters().stream()
+            .flatMap(peer -> peer.last().stream())
+            .filter(peer -> !peer.accepted().equals(TopologyVersion.NONE))
+            .toList();
+    return heard.size() > electorate.voters().size() - electorate.majority() ? heard : List.of();
   }
 
   public boolean isMajorityRunning(List<Endpoint> sentinels, long nowMs) {

@@ -1,9 +1,11 @@
 package io.vedette.sentinel.view;
 
 import io.vedette.control.message.DiskHealth;
+import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.failover.FenceQuorum;
 import io.vedette.sentinel.failover.TopologyRecovery;
@@ -14,6 +16,7 @@ import io.vedette.sentinel.view.RecoveryReport.BlockedShard;
 import io.vedette.sentinel.view.RecoveryReport.CopyHolding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +50,7 @@ final class RecoveryDiagnosis {
       }
     }
     checkNodes();
+    checkEmptySentinels(topology);
     List<String> silent =
         recovery.offered().map(_ -> List.copyOf(recovery.silentNodes())).orElse(List.of());
     if (!silent.isEmpty()) {
@@ -146,6 +150,27 @@ final class RecoveryDiagnosis {
             it ->
                 problems.add(
                     shard.name() + ": the disk of " + it.copy().node() + " hangs or fails"));
+  }
+
+  /** Reports the running sentinels that lack the topology, if there is no majority without them. */
+  private void checkEmptySentinels(Topology topology) {
+    Map<Boolean, List<String>> byEmptiness =
+        monitor.peers().stream()
+            .filter(peer -> peer.isFresh(nowMs))
+            .flatMap(peer -> peer.last().stream())
+            .collect(
+                Collectors.partitioningBy(
+                    peer -> peer.accepted().equals(TopologyVersion.NONE),
+                    Collectors.mapping(DownVotes::name, Collectors.toList())));
+    if (!topology.isNone()
+        && !byEmptiness.get(true).isEmpty()
+        && 1 + byEmptiness.get(false).size() < monitor.electorate().majority()) {
+      problems.add(
+          "no majority of the sentinels can vote, because "
+              + String.join(", ", byEmptiness.get(true))
+              + " started empty and may have lost a newer topology; start the other sentinels or all nodes, or "
+              + RECOVER);
+    }
   }
 
   private void checkNodes() {

@@ -108,4 +108,48 @@ class LostLedgerSimTest {
     assertThat(cluster.topology().shards()).hasSize(2);
     assertRecovers(1);
   }
+
+  @Test
+  void anEmptySentinelLearnsTheTopologyFromBothPeers() {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      start(seed);
+      cluster.nodes.values().forEach(Process::crash);
+      sentinels.subList(0, 2).forEach(Process::start);
+      restart(LedgerState.EMPTY, sentinels.subList(2, 3));
+      cluster.world.runFor(1_500);
+      assertThat(sentinels.getLast().durable().committed()).as("seed %d", seed).isEqualTo(before);
+      assertRecovers(seed);
+    }
+  }
+
+  @Test
+  void anEmptySentinelLearnsTheTopologyFromOnePeerAndAllNodes() {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      start(seed);
+      sentinels.get(1).start();
+      restart(LedgerState.EMPTY, sentinels.subList(2, 3));
+      cluster.world.runFor(6_000);
+      SimNode master = cluster.masterNode("shard-0");
+      assertThat(master.copies.get("shard-0").mayWrite()).as("seed %d, %s", seed, cluster).isTrue();
+      assertRecovers(seed);
+    }
+  }
+
+  @Test
+  void anEmptySentinelDoesNotFormAMajorityWithAStalePeer() {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      start(seed);
+      cluster.nodes.values().forEach(Process::crash);
+      cluster.node("node-2").stored = firstLedger.committed();
+      cluster.node("node-2").start();
+      restart(firstLedger, sentinels.subList(1, 2));
+      restart(LedgerState.EMPTY, sentinels.subList(2, 3));
+      cluster.world.runFor(30_000);
+      assertThat(sentinels.getLast().durable()).as("seed %d", seed).isEqualTo(LedgerState.EMPTY);
+      SimSentinel stale = sentinels.get(1);
+      assertThat(stale.core.views(stale.clockMs()).recovery().problems())
+          .anyMatch(problem -> problem.contains("sentinel-3 started empty"));
+      assertRecovers(seed);
+    }
+  }
 }

@@ -88,7 +88,7 @@ final class RecoveryPlan {
     }
     line("");
     line(
-        "The sentinels have lost the topology. The newest one on a running node is "
+        "The sentinels have lost the topology. The newest one in a running process is "
             + recovery.offeredTopology()
             + ".");
     line(

@@ -9,6 +9,7 @@ import io.vedette.cluster.PollSleep;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -25,7 +26,8 @@ public final class RecoveryClient {
    * The cluster state according to the sentinels.
    *
    * @param sentinels one entry per sentinel, in inventory order
-   * @param source the sentinel with the newest topology, which supplied {@code recovery}
+   * @param source the sentinel that supplied {@code recovery}: the one with the newest topology,
+   *     unless an empty one blocks all changes
    * @param hasQuorum whether enough sentinels run to change the topology
    */
   public record Survey(
@@ -60,14 +62,27 @@ public final class RecoveryClient {
                             + reports.getFirst().refusal()
                             + "). Start the sentinels. One whose directory is lost can start with"
                             + " an empty one, and gets the topology from the others or the nodes."));
+    SentinelReport source = awaitingTopology(reports, newest).orElse(newest);
     return new Survey(
         reports.stream()
             .map(it -> new ClusterView.SentinelView(it.from(), it.refusal(), it.epoch()))
             .toList(),
-        newest.from(),
-        newest.shards().isEmpty() || hasQuorum(newest),
-        !newest.shards().isEmpty(),
-        newest.recovery());
+        source.from(),
+        source.shards().isEmpty() || hasQuorum(source),
+        !source.shards().isEmpty(),
+        source.recovery());
+  }
+
+  /** Returns a sentinel that started empty, if the majority needs its vote. */
+  private static Optional<SentinelReport> awaitingTopology(
+      List<SentinelReport> reports, SentinelReport newest) {
+    List<SentinelReport> running = reports.stream().filter(SentinelReport::isReachable).toList();
+    long withTopology = running.stream().filter(it -> !it.shards().isEmpty()).count();
+    int majority = newest.group().voters().size() / 2 + 1;
+    return running.stream()
+        .filter(it -> withTopology < majority && running.size() >= majority)
+        .filter(it -> !it.recovery().offeredTopology().isEmpty())
+        .findFirst();
   }
 
   private boolean hasQuorum(SentinelReport report) {

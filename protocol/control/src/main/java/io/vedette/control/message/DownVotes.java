@@ -45,14 +45,25 @@ public record DownVotes(
    * @param asksToJoin whether the sender is not a voter, and is ready to become one
    * @param settings the database-wide values of the sender's configuration, by directive
    * @param configured the sentinels in the sender's configuration
+   * @param accepted the newest topology version that the sender has accepted; none if its release
+   *     does not report that
    */
   public record Standing(
       long databaseId,
       boolean asksToJoin,
       Map<String, Integer> settings,
-      List<Endpoint> configured) {}
+      List<Endpoint> configured,
+      TopologyVersion accepted) {}
 
   public DownVotes {
     down = List.copyOf(down);
+  }
+
+  /** Returns the newest topology version that the sender is known to have accepted. */
+  public TopologyVersion accepted() {
+    return standing
+        .map(Standing::accepted)
+        .filter(it -> it.isNewerThan(committed))
+        .orElse(committed);
   }
 }

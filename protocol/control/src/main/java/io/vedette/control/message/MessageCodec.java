@@ -165,6 +165,7 @@ public final class MessageCodec {
       out.writeBoolean(m.standing().get().asksToJoin());
       TopologyCodec.writeSettings(out, m.standing().get().settings());
       out.writeList(m.standing().get().configured(), TopologyCodec::write);
+      TopologyCodec.write(out, m.standing().get().accepted());
     }
   }
 
@@ -239,7 +240,8 @@ public final class MessageCodec {
                     in.readFixedLong(),
                     in.readBoolean(),
                     TopologyCodec.readSettings(in),
-                    in.readList(TopologyCodec::readEndpoint)))
+                    in.readList(TopologyCodec::readEndpoint),
+                    in.hasMore() ? TopologyCodec.readVersion(in) : TopologyVersion.NONE))
             : Optional.empty());
   }
 

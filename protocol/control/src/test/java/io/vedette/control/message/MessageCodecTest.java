@@ -103,6 +103,7 @@ class MessageCodecTest {
         out.writeBoolean(standing.asksToJoin());
         TopologyCodec.writeSettings(out, standing.settings());
         out.writeList(standing.configured(), TopologyCodec::write);
+        TopologyCodec.write(out, standing.accepted());
       }
       case Propose m -> writeAfterZones(out, m.topology());
       case TopologyUpdate m -> writeAfterZones(out, m.topology());

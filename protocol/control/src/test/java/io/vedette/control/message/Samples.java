@@ -86,7 +86,11 @@ final class Samples {
             true,
             Optional.of(
                 new DownVotes.Standing(
-                    random.nextLong(), random.nextBoolean(), Map.of(text(), 2), List.of(from)))),
+                    random.nextLong(),
+                    random.nextBoolean(),
+                    Map.of(text(), 2),
+                    List.of(from),
+                    version()))),
         new RequestVote(from, number(), version(), List.of(text(), text())),
         new Vote(from, number(), random.nextBoolean(), number()),
         new Propose(from, withVoters(topology()), List.of(text())),
