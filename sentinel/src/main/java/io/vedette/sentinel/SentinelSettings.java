@@ -18,6 +18,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.process.Watchdog;
+import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.tls.Tls;
@@ -57,6 +58,12 @@ public final class SentinelSettings {
       Directive.integer("balance-after-milliseconds", 600_000, 0, Integer.MAX_VALUE);
   static final Directive<Integer> UNCLEAN_ELECTION_AFTER =
       Directive.integer("unclean-election-after-milliseconds", 0, 0, Integer.MAX_VALUE);
+  static final Directive<Integer> MAJORITY_ELECTION_AFTER =
+      Directive.integer(
+          "majority-election-after-milliseconds",
+          AgreedSetting.UNSET,
+          AgreedSetting.UNSET,
+          Integer.MAX_VALUE);
   static final Directive<String> DIR = Directive.text("dir", "");
   static final Directive<String> AUTH_PASS = Directive.password("auth-pass");
 
@@ -82,6 +89,7 @@ public final class SentinelSettings {
           REPLACE_AFTER,
           BALANCE_AFTER,
           UNCLEAN_ELECTION_AFTER,
+          MAJORITY_ELECTION_AFTER,
           BackupSettings.DESTINATION,
           BackupSettings.INTERVAL,
           BackupSettings.RETENTION,
@@ -218,6 +226,7 @@ public final class SentinelSettings {
           get(REPLACE_AFTER),
           get(BALANCE_AFTER),
           get(UNCLEAN_ELECTION_AFTER),
+          get(MAJORITY_ELECTION_AFTER),
           get(ControlDirectives.ZONE));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(e.getMessage());

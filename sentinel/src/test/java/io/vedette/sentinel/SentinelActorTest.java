@@ -58,6 +58,7 @@ class SentinelActorTest {
         0,
         0,
         0,
+        0,
         "");
   }
 
@@ -186,7 +187,7 @@ class SentinelActorTest {
     recovered();
     sentinel.tell(new RequestVote(PEER, 5, TopologyVersion.NONE, List.of()));
     for (int i = 0; i < 4_000; i++) {
-      sentinel.tell(new Vote(PEER, 1, false, 1));
+      sentinel.tell(new Vote(PEER, 1, false, 1, List.of()));
     }
     RequestVote last = new RequestVote(PEER, 6, TopologyVersion.NONE, List.of());
     await()
@@ -194,7 +195,7 @@ class SentinelActorTest {
             () -> {
               sentinel.tell(last);
               return world.effects.contains(
-                  new Effect.Send(Role.SENTINEL, PEER, new Vote(CONTROL, 6, true, 6)));
+                  new Effect.Send(Role.SENTINEL, PEER, new Vote(CONTROL, 6, true, 6, List.of())));
             });
   }
 

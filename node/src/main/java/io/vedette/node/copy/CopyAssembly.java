@@ -20,6 +20,7 @@ import io.vedette.node.subsystem.aof.AppendOnlyFile;
 import io.vedette.node.subsystem.client.ClientSubsystem;
 import io.vedette.node.subsystem.cluster.ClusterSubsystem;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
+import io.vedette.node.subsystem.control.CleanShutdownFile;
 import io.vedette.node.subsystem.control.ConditionReporter;
 import io.vedette.node.subsystem.control.ControlSubsystem;
 import io.vedette.node.subsystem.control.CopyMembership;
@@ -174,6 +175,7 @@ public final class CopyAssembly {
                   replicationSubsystem,
                   confirm,
                   conditions,
+                  new CleanShutdownFile(descriptor.directory()),
                   pubSubSubsystem.proxies(),
                   access,
                   environment.userReplication(),

@@ -19,8 +19,8 @@ import java.util.TreeSet;
  * They remain <em>members</em>: they keep their data, the policies {@code majority} and {@code
  * majority-disk} still count them, and they vote again when they have caught up.
  *
- * @param current for each voter's node, the incarnation of the process that held the copy's data
- *     when the master was appointed; or {@link #ANY_PROCESS} or {@link #NO_PROCESS}
+ * @param current for each voter's node, the incarnation of the last process that the sentinels have
+ *     seen with all of the copy's data; or {@link #ANY_PROCESS} or {@link #NO_PROCESS}
  * @param next the nodes that will be the voters; empty unless a change is in progress
  * @param outOfSync the members that are excluded, or that the change in progress excludes
  */

@@ -44,8 +44,9 @@ import java.util.Optional;
  *   <li>A slot migration has {@code slots from to phase keys expected-keys trouble}.
  *   <li>A zone has {@code name processes shards-at-risk quorum-at-risk}; see {@link ZoneReport}.
  *   <li>{@code recovery} has {@code problems data-losses blocked offered-topology silent-nodes};
- *       see {@link RecoveryReport}. A blocked shard has {@code name has-master copies}, and each of
- *       its copies {@code node state voter data-epoch offset}. The last two are -1 if unknown.
+ *       see {@link RecoveryReport}. A blocked shard has {@code name has-master cut-off-master
+ *       copies}, and each of its copies {@code node state voter data-epoch offset}. The last two
+ *       are -1 if unknown.
  *   <li>{@code sentinels} has {@code voters has-majority problems warnings}; see {@link
  *       GroupReport}. A voter has {@code name control}.
  * </ul>
@@ -117,9 +118,10 @@ final class TopologyReply {
     out.bulk("blocked");
     out.array(report.blocked().size());
     for (RecoveryReport.BlockedShard shard : report.blocked()) {
-      out.map(3);
+      out.map(4);
       field("name", shard.name());
       field("has-master", shard.hasMaster() ? 1 : 0);
+      field("cut-off-master", shard.cutOffMaster());
       out.bulk("copies");
       out.array(shard.copies().size());
       shard.copies().forEach(this::holding);

@@ -16,10 +16,17 @@ public enum AgreedSetting {
   BALANCE_AFTER_MS("balance-after-milliseconds", SentinelConfig::balanceAfterMs),
   UNCLEAN_ELECTION_AFTER_MS(
       "unclean-election-after-milliseconds", SentinelConfig::uncleanElectionAfterMs),
+  MAJORITY_ELECTION_AFTER_MS(
+      "majority-election-after-milliseconds", SentinelConfig::majorityElectionAfterMs),
   /** Only checked for mismatches, because a sentinel's lease grants depend on its startup value. */
   DOWN_AFTER_MS("down-after-milliseconds", SentinelConfig::downAfterMs),
   /** Only checked for mismatches, because it affects only the local sentinel. */
   FAILOVER_TIMEOUT_MS("failover-timeout", SentinelConfig::failoverTimeoutMs);
+
+  /** The value of a directive that a configuration leaves to the database. */
+  public static final int UNSET = -1;
+
+  private static final int NEW_MAJORITY_ELECTION_AFTER_MS = 30_000;
 
   private final String directive;
   private final ToIntFunction<SentinelConfig> configured;
@@ -33,9 +40,16 @@ public enum AgreedSetting {
     return directive;
   }
 
-  /** Returns the group's value, or the configured one if the group has none. */
+  /** Returns the group's value, or else the configured one, or else 0. */
   public int in(SentinelGroup group, SentinelConfig config) {
-    return group.settings().getOrDefault(directive, configured.applyAsInt(config));
+    return group.settings().getOrDefault(directive, Math.max(0, configured.applyAsInt(config)));
+  }
+
+  /** Adds the defaults that only a new database gets, so that an upgrade changes no behavior. */
+  public static SentinelGroup withNewDefaults(SentinelGroup group) {
+    Map<String, Integer> settings = new TreeMap<>(group.settings());
+    settings.putIfAbsent(MAJORITY_ELECTION_AFTER_MS.directive, NEW_MAJORITY_ELECTION_AFTER_MS);
+    return new SentinelGroup(group.members(), group.changes(), group.changedAfter(), settings);
   }
 
   /** Returns the values of one configuration, by directive. */
@@ -44,6 +58,7 @@ public enum AgreedSetting {
     for (AgreedSetting setting : values()) {
       all.put(setting.directive, setting.configured.applyAsInt(config));
     }
+    all.values().removeIf(value -> value == UNSET);
     return all;
   }
 }

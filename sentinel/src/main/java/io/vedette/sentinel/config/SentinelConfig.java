@@ -31,6 +31,8 @@ import java.util.Objects;
  *     never
  * @param uncleanElectionAfterMs how long a shard waits for copies that may hold newer data; 0: for
  *     ever
+ * @param majorityElectionAfterMs how long a majority of restarted voters waits for the others; 0:
+ *     for ever; {@link AgreedSetting#UNSET}: as the database has recorded
  * @param zone this sentinel's {@code availability-zone}; empty if not set
  */
 public record SentinelConfig(
@@ -52,6 +54,7 @@ public record SentinelConfig(
     int replaceAfterMs,
     int balanceAfterMs,
     int uncleanElectionAfterMs,
+    int majorityElectionAfterMs,
     String zone) {
   public SentinelConfig {
     Objects.requireNonNull(name, "name");

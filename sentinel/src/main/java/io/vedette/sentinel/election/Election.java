@@ -1,6 +1,7 @@
 package io.vedette.sentinel.election;
 
 import io.vedette.control.message.DownVotes;
+import io.vedette.control.message.FsyncedPosition;
 import io.vedette.control.message.RequestVote;
 import io.vedette.control.message.Vote;
 import io.vedette.protocol.topology.Endpoint;
@@ -333,7 +334,20 @@ public final class Election {
     }
     out.toSentinel(
         request.from(),
-        new Vote(config.control(), request.epoch(), rejection.isEmpty(), ledger.epoch()));
+        new Vote(
+            config.control(),
+            request.epoch(),
+            rejection.isEmpty(),
+            ledger.epoch(),
+            positions(request)));
+  }
+
+  private List<FsyncedPosition> positions(RequestVote request) {
+    return request.shards().stream()
+        .flatMap(name -> ledger.committed().shard(name).stream())
+        .flatMap(shard -> monitor.copies(shard))
+        .flatMap(copy -> copy.fsynced().stream())
+        .toList();
   }
 
   private Optional<VoteRejection> rejection(RequestVote request, long nowMs) {
@@ -373,6 +387,9 @@ public final class Election {
   }
 
   public void onVote(Vote vote, long nowMs, Outbox out) {
+    for (FsyncedPosition seen : vote.positions()) {
+      monitor.copy(seen.shard(), seen.node()).ifPresent(copy -> copy.recordFsynced(seen));
+    }
     if (ledger.observe(vote.epoch())) {
       out.emit("+new-epoch", Long.toString(vote.epoch()));
     }

@@ -32,6 +32,10 @@ public sealed interface FailoverState {
    */
   record Selected(String node, long incarnation, boolean released, Optional<Recovery> recovery)
       implements FailoverState {
+    Selected asReleased() {
+      return new Selected(node, incarnation, true, recovery);
+    }
+
     /** Returns the shard with this master. */
     Shard appoint(Shard shard, long epoch) {
       Shard next = shard.withMaster(node, incarnation, epoch);

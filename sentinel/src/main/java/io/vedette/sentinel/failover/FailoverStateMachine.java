@@ -188,7 +188,7 @@ public final class FailoverStateMachine {
   private void decideFailover(Fencing fencing, long nowMs, Outbox out) {
     MasterSelection selection = selection(fencing.answers().values(), nowMs);
     FenceQuorum.Verdict verdict = selection.verdict();
-    if (verdict != FenceQuorum.Verdict.ALL_COPIES && awaitsLatecomers(fencing, nowMs)) {
+    if (verdict != FenceQuorum.Verdict.ALL_HOLDERS && awaitsLatecomers(fencing, nowMs)) {
       return;
     }
     Optional<Selected> next =
@@ -207,9 +207,16 @@ public final class FailoverStateMachine {
   private void decideIsolation(Fencing fencing, long nowMs, Outbox out) {
     MasterSelection selection = selection(replicaAnswers(fencing), nowMs);
     FenceQuorum.Verdict verdict = selection.verdict();
-    if (verdict == FenceQuorum.Verdict.TRUSTED_HALF && !awaitsLatecomers(fencing, nowMs)) {
-      selection.select(verdict, true).ifPresent(next -> select(next, out));
+    if (awaitsLatecomers(fencing, nowMs)) {
+      return;
     }
+    Optional<Selected> next =
+        verdict == FenceQuorum.Verdict.TRUSTED_HALF
+            ? selection.select(verdict, true)
+            : promotion
+                .flatMap(selection(fencing.answers().values(), nowMs)::force)
+                .map(Selected::asReleased);
+    next.ifPresent(it -> select(it, out));
   }
 
   private MasterSelection selection(Collection<FenceAck> answers, long nowMs) {

@@ -2,8 +2,10 @@ package io.vedette.sentinel.failover;
 
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.ReplicationProgress;
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Voters;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
@@ -16,15 +18,20 @@ import java.util.stream.Stream;
  * Decides whether enough copies of a shard have answered a fence to elect a master.
  *
  * <p>A confirmed write is on a majority of the voters. If half of the voters are {@linkplain
- * ReplicationProgress#isTrusted trusted}, one of them has it. Otherwise any copy may be its last
- * holder, so the election waits for every copy that may hold data.
+ * ReplicationProgress#isTrusted trusted}, one of them has it. After a crash, the files of half of
+ * the voters have it too, unless it was not yet synced. The election then gives the other voters
+ * time to return. Without such files, any copy may be the write's last holder, so the election
+ * waits for every copy that may hold data.
  */
 public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard shard) {
   public enum Verdict {
     /** The voters that answered hold every confirmed write. */
     TRUSTED_HALF,
-    /** The copies that answered hold everything that still exists. */
-    ALL_COPIES,
+    /** The files of the voters that answered hold every confirmed write. */
+    FSYNCED,
+
+    /** The copies that answered hold every confirmed write that still exists. */
+    ALL_HOLDERS,
     /** An absent copy may hold more, but the shard is not to wait any longer. */
     TIMED_OUT,
     WAIT
@@ -41,9 +48,24 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
       return Verdict.WAIT;
     }
     List<CopyFailureDetector> absent = absent(answers, nowMs);
-    if (absent.isEmpty() && !isExcludedCopyAhead(answers)) {
-      return Verdict.ALL_COPIES;
+    int majorityElectionAfterMs =
+        monitor.desiredState().get(AgreedSetting.MAJORITY_ELECTION_AFTER_MS);
+    boolean trustsFiles = majorityElectionAfterMs > 0;
+    if (areConfirmedWritesFsynced(answers, trustsFiles || absent.isEmpty())) {
+      return Verdict.FSYNCED;
     }
+    boolean areVotersPresent =
+        absent.stream().noneMatch(it -> shard.voters().contains(it.copy().node()));
+    if (absent.isEmpty() && !isExcludedCopyAhead(answers)
+        || trustsFiles && areVotersPresent && hasOwnDataOfHalf(answers)) {
+      return Verdict.ALL_HOLDERS;
+    }
+    if (trustsFiles
+        && isDownFor(majorityElectionAfterMs, nowMs)
+        && isMajorityBack(readyFor(majorityElectionAfterMs, answers, nowMs))) {
+      return Verdict.TIMED_OUT;
+    }
+
     // A copy that is loading or busy will answer.
     boolean areAllDown = absent.stream().allMatch(CopyFailureDetector::isAbsent);
     boolean mayGiveUp =
@@ -54,16 +76,86 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
     return areAllDown && mayGiveUp ? Verdict.TIMED_OUT : Verdict.WAIT;
   }
 
+  /** Returns whether the policy waits for fsyncs, and these answers include one of each write. */
+  private boolean areConfirmedWritesFsynced(List<Answer> answers, boolean trustsFiles) {
+    int voters = shard.voters().nodes().size();
+    return 2 * withOwnData(answers) > voters
+        && answers.stream()
+            .filter(answer -> shard.voters().contains(answer.node))
+            .map(
+                answer ->
+                    monitor
+                        .copy(shard.name(), answer.node)
+                        .flatMap(CopyFailureDetector::reportedCondition))
+            .map(condition -> condition.map(CopyCondition::policy).orElse(ConfirmPolicy.NO))
+            .allMatch(
+                policy ->
+                    policy == ConfirmPolicy.IN_SYNC && voters == 1
+                        || policy == ConfirmPolicy.MAJORITY_DISK && (trustsFiles || voters == 1));
+  }
+
   /**
-   * Returns whether a copy that is out of sync is ahead of every voter that has answered. The
-   * voters have then lost data, so promoting any of the copies may lose confirmed writes.
+   * Returns whether these answers come from a majority of the voters or of the members, and at most
+   * the unsynced writes are missing from them.
    */
-  public boolean isExcludedCopyAhead(List<Answer> answers) {
-    List<Answer> voters = answers.stream().filter(it -> shard.voters().contains(it.node)).toList();
+  public boolean isMajorityBack(List<Answer> answers) {
+    Voters voters = shard.voters();
+    long members = answers.stream().filter(it -> voters.isMember(it.node)).count();
+    return 2 * withOwnData(answers) > voters.nodes().size()
+        || hasOwnDataOfHalf(answers) && 2 * members > voters.members().size();
+  }
+
+  private List<Answer> readyFor(long durationMs, List<Answer> answers, long nowMs) {
     return answers.stream()
         .filter(
-            it -> shard.voters().outOfSync().contains(it.node) && it.progress.appliedOffset() > 0)
-        .anyMatch(it -> voters.stream().allMatch(voter -> it.progress.isAheadOf(voter.progress)));
+            answer ->
+                monitor
+                    .copy(shard.name(), answer.node)
+                    .filter(copy -> copy.isReadyFor(durationMs, nowMs))
+                    .isPresent())
+        .toList();
+  }
+
+  /** Returns whether one of these voters had each confirmed write when it stopped. */
+  boolean hasOwnDataOfHalf(List<Answer> answers) {
+    return withOwnData(answers) >= shard.voters().half();
+  }
+
+  /**
+   * Counts the voters that are trusted, or have restarted with an AOF that is not known to be old.
+   */
+  private long withOwnData(List<Answer> answers) {
+    return answers.stream()
+        .filter(it -> shard.voters().contains(it.node))
+        .filter(it -> it.progress.isTrusted(shard, it.node, it.incarnation) || hasOwnAof(it))
+        .count();
+  }
+
+  private boolean hasOwnAof(Answer answer) {
+    ReplicationProgress progress = answer.progress;
+    return progress.dataEpoch() > 0
+        && progress.fsyncedOffset() >= progress.appliedOffset()
+        && monitor
+            .copy(shard.name(), answer.node)
+            .flatMap(CopyFailureDetector::fsynced)
+            .filter(seen -> seen.isMissingFrom(progress))
+            .isEmpty();
+  }
+
+  /**
+   * Returns whether the voters have lost their directories, and a copy that is out of sync is ahead
+   * of them. Promoting any of the copies may then lose confirmed writes.
+   */
+  public boolean isExcludedCopyAhead(List<Answer> answers) {
+
+    List<Answer> voters = answers.stream().filter(it -> shard.voters().contains(it.node)).toList();
+    return !hasOwnDataOfHalf(answers)
+        && answers.stream()
+            .filter(
+                it ->
+                    shard.voters().outOfSync().contains(it.node) && it.progress.appliedOffset() > 0)
+            .anyMatch(
+                it -> voters.stream().allMatch(voter -> it.progress.isAheadOf(voter.progress)));
   }
 
   private long trusted(List<Answer> answers) {
@@ -125,7 +217,7 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
   }
 
   Stream<CopyFailureDetector> copies() {
-    return shard.copies().stream().flatMap(it -> monitor.copy(shard.name(), it.node()).stream());
+    return monitor.copies(shard);
   }
 
   private int uncleanElectionAfterMs() {

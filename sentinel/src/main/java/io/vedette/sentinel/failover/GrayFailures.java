@@ -38,7 +38,7 @@ final class GrayFailures {
   /** Returns how the shard's master is to be replaced now; empty if it stays. */
   Optional<Reason> assess(Shard shard, long nowMs) {
     Optional<HealthReport> master = monitor.liveReport(shard, shard.master());
-    boolean isIsolated = master.filter(report -> isIsolated(shard, report)).isPresent();
+    boolean isIsolated = master.filter(report -> isIsolated(shard, report, nowMs)).isPresent();
     boolean hasFailedDisk = master.filter(report -> hasDisk(report, DiskHealth.FAILED)).isPresent();
     if (!isIsolated && !hasFailedDisk) {
       suspicions.remove(shard.name());
@@ -62,7 +62,7 @@ final class GrayFailures {
     if (!suspicions.containsKey(shard.name())) {
       return Optional.empty();
     }
-    return candidates(shard).stream()
+    return monitor.replicas().successors(shard).stream()
         .filter(report -> report.linkUp() && hasDisk(report, DiskHealth.OK))
         .max(Comparator.comparingLong(report -> report.progress().appliedOffset()))
         .map(HealthReport::node);
@@ -71,24 +71,21 @@ final class GrayFailures {
   /**
    * Returns whether the master is cut off from replicas that could take over. They must have synced
    * with this master before; otherwise a network that separates all nodes would move the master
-   * from one node to the next.
+   * from one node to the next. A master that the proxies reach stays if it may continue alone.
    */
-  private boolean isIsolated(Shard shard, HealthReport master) {
-    if (master.condition().filter(CopyCondition::isolated).isEmpty()) {
+  private boolean isIsolated(Shard shard, HealthReport master, long nowMs) {
+    CopyCondition condition = master.condition().filter(CopyCondition::isolated).orElse(null);
+    if (condition == null
+        || condition.inSync().minCopies() == 1
+            && monitor.replicas().isReachedByProxies(shard, nowMs)) {
       return false;
     }
-    List<HealthReport> replicas = candidates(shard);
+    List<HealthReport> replicas =
+        monitor.replicas().disconnectedSuccessors(shard, ISOLATED_MS, nowMs);
+
     long minOffset = master.progress().appliedOffset() - MAX_LOST_BYTES;
     return replicas.size() >= shard.voters().half()
         && replicas.stream().anyMatch(report -> report.progress().appliedOffset() >= minOffset);
-  }
-
-  private List<HealthReport> candidates(Shard shard) {
-    return shard.replicas().stream()
-        .filter(copy -> shard.voters().isStaying(copy.node()))
-        .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream())
-        .filter(report -> report.priority() != 0 && report.progress().isSyncedWith(shard))
-        .toList();
   }
 
   private static boolean hasDisk(HealthReport report, DiskHealth health) {

@@ -12,6 +12,7 @@ import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.protocol.topology.Voters;
+import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Outbox;
@@ -19,6 +20,7 @@ import io.vedette.sentinel.failover.FailoverState.Selected;
 import io.vedette.sentinel.failover.FailoverStateMachine.Reason;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.Members;
 import io.vedette.sentinel.placement.InitialPlacement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -291,6 +293,11 @@ public final class Leader {
    * caught up with the master of the new epoch.
    */
   private Shard recordProcesses(Shard shard) {
+    if (shard.epoch() == epoch
+        && shard.voters().equals(Voters.of(shard.copies()))
+        && ledger.committed().shard(shard.name()).isEmpty()) {
+      return withAnnouncedProcesses(shard);
+    }
     Shard before = ledger.committed().shard(shard.name()).orElse(shard);
     boolean isRecovery =
         machine(shard.name())
@@ -312,6 +319,17 @@ public final class Leader {
       } else if (voters.current().get(node) == Voters.ANY_PROCESS) {
         voters = voters.with(node, Voters.NO_PROCESS);
       }
+    }
+    return shard.withVoters(voters);
+  }
+
+  /** Records the running processes in a new shard, which saves a change once they are in sync. */
+  private Shard withAnnouncedProcesses(Shard shard) {
+    Voters voters = shard.voters();
+    for (String node : shard.voters().nodes()) {
+      Optional<Members.Member> member = monitor.members().node(node);
+      voters =
+          member.isPresent() ? voters.with(node, member.get().announce().incarnation()) : voters;
     }
     return shard.withVoters(voters);
   }
@@ -367,7 +385,7 @@ public final class Leader {
         ? created
         : created
             .withDatabaseId(config.incarnation() | 1)
-            .withSentinels(reconciler.groupChanges().current(nowMs));
+            .withSentinels(AgreedSetting.withNewDefaults(reconciler.groupChanges().current(nowMs)));
   }
 
   private Optional<Topology> propose(

@@ -29,7 +29,8 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
               .map(
                   best ->
                       new Selected(best.node(), best.incarnation(), released, Optional.empty()));
-      case ALL_COPIES -> newest().map(best -> recover(best, Set.of(), knownLoss(best)));
+      case FSYNCED -> newest().map(best -> recover(best, Set.of(), ""));
+      case ALL_HOLDERS -> newest().map(best -> recover(best, Set.of(), knownLoss(best)));
       case TIMED_OUT -> newest().map(best -> recover(best, Set.of(), possibleLoss(best)));
     };
   }
@@ -55,15 +56,14 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
   }
 
   /**
-   * Returns the answer of the copy with the most data. Among equal copies, a voter is preferred.
+   * Returns the answer of the copy with the most data. Among equal copies, a voter is preferred. A
+   * copy without a vote that may not be promoted does not block voters that have their own data.
    */
   private Optional<FenceAck> newest() {
+    Optional<FenceAck> voter = ReplicaSelector.select(voters());
     return ReplicaSelector.select(answers)
-        .map(
-            best ->
-                ReplicaSelector.select(voters())
-                    .filter(voter -> !best.progress().isAheadOf(voter.progress()))
-                    .orElse(best));
+        .map(best -> voter.filter(it -> !best.progress().isAheadOf(it.progress())).orElse(best))
+        .or(() -> voter.filter(_ -> quorum.hasOwnDataOfHalf(asAnswers())));
   }
 
   private static Selected recover(FenceAck best, Set<String> forgotten, String dataLoss) {

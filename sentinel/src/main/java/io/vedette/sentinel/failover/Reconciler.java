@@ -1,11 +1,13 @@
 package io.vedette.sentinel.failover;
 
 import io.vedette.control.message.CopyCondition;
+import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.Voters;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.failover.FailoverStateMachine.Reason;
@@ -167,7 +169,7 @@ public final class Reconciler {
       if (monitor.downQuorum().isDown(shard)) {
         failovers.add(shard);
         fencedSinceMs.remove(shard.name());
-      } else if (gray == Reason.ISOLATION) {
+      } else if (gray == Reason.ISOLATION || recoveryRequests.promotion(shard.name()).isPresent()) {
         isolated.add(shard);
       } else if (gray == Reason.HANDOVER
           || handovers.containsKey(shard.name())
@@ -199,9 +201,10 @@ public final class Reconciler {
     if (committed == placedIn
         && passedMs < PLACE_MS
         && (passedMs < URGENT_PLACE_MS
-            || committed.shards().stream().noneMatch(monitor::lacksInSyncMajority))) {
+            || committed.shards().stream().noneMatch(monitor.replicas()::lacksInSyncMajority))) {
       return;
     }
+    monitor.replicas().evaluate(committed, nowMs);
     CopyPlacement.Plan plan =
         copyPlacement.next(committed, recoveryRequests.forgottenNodes(), nowMs);
     placementHandover = plan.handover();
@@ -209,7 +212,7 @@ public final class Reconciler {
     for (int k = 0; k < committed.shards().size(); k++) {
       Shard before = committed.shards().get(k);
       Shard after = readdress(plan.shards().getOrDefault(before.name(), before), k, nowMs);
-      after = recordRetention(after, nowMs);
+      after = recordRetention(recordProcesses(after, nowMs), nowMs);
       after = recoveryRequests.isAcknowledged(before) ? after.withDataLoss("") : after;
       if (after != before) {
         updates.add(new LeaderPlan.Update(before, after));
@@ -218,6 +221,27 @@ public final class Reconciler {
     nextGroup = groupChanges.next(nowMs);
     placedIn = committed;
     placedAtMs = nowMs;
+  }
+
+  /**
+   * Records the voters that have restarted and caught up. The files that their predecessors left in
+   * a clean shutdown then no longer count, should they return from a backup.
+   */
+  private Shard recordProcesses(Shard shard, long nowMs) {
+    if (shard.voters().isChanging() || monitor.servingMaster(shard).isEmpty()) {
+      return shard;
+    }
+    Voters voters = shard.voters();
+    for (String node : shard.voters().nodes()) {
+      Optional<HealthReport> synced =
+          monitor.liveReport(shard, node).filter(it -> it.progress().isSyncedWith(shard));
+      if (synced.isPresent() && synced.get().incarnation() != voters.current().get(node)) {
+        voters = voters.with(node, synced.get().incarnation());
+      }
+    }
+    return voters == shard.voters() || monitor.isUpgradeInProgress(nowMs)
+        ? shard
+        : shard.withVoters(voters);
   }
 
   /**

@@ -63,7 +63,7 @@ public final class RecoveryRequests {
     if (shard == null) {
       return Optional.of("ERR No such master with that name");
     }
-    if (!monitor.downQuorum().isDown(shard)) {
+    if (!monitor.downQuorum().isDown(shard) && !monitor.replicas().isCutOffFromAProxy(shard)) {
       return Optional.of(
           "ERR a quorum of sentinels does not consider the master of "
               + name

@@ -3,8 +3,10 @@ package io.vedette.sentinel.monitor;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.FsyncedPosition;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
@@ -42,6 +44,8 @@ public final class CopyFailureDetector {
   private boolean isSilent;
   private boolean isReplicating;
   private Optional<CopyCondition> conditionAsMaster = Optional.empty();
+  private Optional<FsyncedPosition> fsynced = Optional.empty();
+  private long readySinceMs;
   private boolean refused;
   private long refusedAtSeq;
   private long downSinceMs = -1;
@@ -177,6 +181,8 @@ public final class CopyFailureDetector {
       }
       return false;
     }
+    boolean wasReady =
+        isRunning() && !isLoading() && report.get().incarnation() == news.incarnation();
     if (refused) {
       boolean sameProcess = report.isPresent() && report.get().incarnation() == news.incarnation();
       if (sameProcess && news.seq() <= refusedAtSeq) {
@@ -195,10 +201,33 @@ public final class CopyFailureDetector {
       conditionAsMaster = news.condition();
     }
     report = Optional.of(news);
+    readySinceMs = wasReady ? readySinceMs : nowMs;
+    ReplicationProgress progress = news.progress();
+    if (progress.intact() && progress.fsyncedOffset() > 0) {
+      recordFsynced(
+          new FsyncedPosition(shard, copy.node(), progress.dataEpoch(), progress.fsyncedOffset()));
+    }
     recordWeight(news);
     reportedMs = nowMs;
     lastSeenAwakeMs = awakeMs;
     return true;
+  }
+
+  /** Records what this or another sentinel has seen on the copy's disk. */
+  public void recordFsynced(FsyncedPosition seen) {
+    if (fsynced.filter(known -> !seen.isAheadOf(known)).isEmpty()) {
+      fsynced = Optional.of(seen);
+    }
+  }
+
+  /** Returns the least that the copy's own directory holds; empty if nothing is known. */
+  public Optional<FsyncedPosition> fsynced() {
+    return fsynced;
+  }
+
+  /** Returns whether one process has been running with its data loaded for this long. */
+  public boolean isReadyFor(long durationMs, long nowMs) {
+    return isRunning() && !isLoading() && nowMs - readySinceMs >= durationMs;
   }
 
   private void recordWeight(HealthReport news) {

@@ -1,12 +1,10 @@
 package io.vedette.sentinel.monitor;
 
 import io.vedette.control.message.Announce;
-import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.HeartbeatReply;
-import io.vedette.control.message.InSyncReport;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.protocol.topology.CopyLocation;
@@ -30,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Monitors the cluster: sends health checks (heartbeats) to every shard copy in the committed
@@ -54,6 +53,7 @@ public final class HealthMonitor {
   private final SentinelPeers peers;
   private final Map<String, Map<String, CopyFailureDetector>> copies = new HashMap<>();
   private final DownQuorum detector;
+  private final ReplicaFailureDetector replicas = new ReplicaFailureDetector(this);
   private final DownVoteSender downVoteSender;
   private final HealthCheckSender checks;
   private final ClusterStatusSender statusSender;
@@ -143,6 +143,14 @@ public final class HealthMonitor {
     return Optional.ofNullable(copies.getOrDefault(shard, Map.of()).get(node));
   }
 
+  public Stream<CopyFailureDetector> copies(Shard shard) {
+    return shard.copies().stream().flatMap(it -> copy(shard.name(), it.node()).stream());
+  }
+
+  public ReplicaFailureDetector replicas() {
+    return replicas;
+  }
+
   /** Returns the last report of a copy that is not down. */
   public Optional<HealthReport> liveReport(Shard shard, String node) {
     return copy(shard.name(), node).flatMap(CopyFailureDetector::liveReport);
@@ -166,18 +174,6 @@ public final class HealthMonitor {
             .anyMatch(peer -> peer.last().filter(last -> !last.knowsVoters()).isPresent())
         || members.nodes().stream()
             .anyMatch(node -> node.isFresh(nowMs) && node.announce().stored().isEmpty());
-  }
-
-  /** Returns whether the master uses {@code in-sync}, and reports too few voters that keep up. */
-  public boolean lacksInSyncMajority(Shard shard) {
-    InSyncReport report =
-        liveReport(shard, shard.master())
-            .flatMap(HealthReport::condition)
-            .map(CopyCondition::inSync)
-            .orElse(InSyncReport.NONE);
-    return report.minCopies() > 0
-        && report.caughtUp().stream().filter(shard.voters()::contains).count()
-            < shard.voters().nodes().size() / 2;
   }
 
   /** Returns whether this sentinel has verified that the appointed master process is dead. */
@@ -394,7 +390,8 @@ public final class HealthMonitor {
         areWell &= copy.isWell(config.checkIntervalMs(), nowMs);
       }
     }
-    areWell = areWell && ledger.committed().shards().stream().noneMatch(this::lacksInSyncMajority);
+    areWell =
+        areWell && ledger.committed().shards().stream().noneMatch(replicas::lacksInSyncMajority);
     checks.sendRound(copies, isIdle && areWell, nowMs, out);
     return areWell;
   }

@@ -58,13 +58,14 @@ public final class PeerObservation {
     return nowMs - lastSeenMs < FRESH_MS;
   }
 
-  /** Whether this peer has recently reported the shard's current master as down. */
-  public boolean findsMasterDown(Shard shard, long nowMs) {
+  /** Whether this peer has recently reported the node's copy as down in the shard's epoch. */
+  public boolean findsDown(Shard shard, String node, long nowMs) {
+
     if (last.isEmpty() || areVotesStale || !isFresh(nowMs)) {
       return false;
     }
     for (DownVote vote : votesByShard.getOrDefault(shard.name(), List.of())) {
-      if (vote.node().equals(shard.master()) && vote.epoch() == shard.epoch()) {
+      if (vote.node().equals(node) && vote.epoch() == shard.epoch()) {
         return true;
       }
     }

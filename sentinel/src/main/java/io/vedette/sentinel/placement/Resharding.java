@@ -229,14 +229,14 @@ public final class Resharding {
   }
 
   /**
-   * Whether the target shard has as many voters as the source, or the desired number if that is
-   * lower. Slots move only then.
+   * Whether the target shard has as many members as the source, or the desired number if that is
+   * lower, and most of them vote. Slots move only then.
    */
   private boolean hasEnoughTargetVoters(Topology topology, SlotMove move) {
     Shard from = topology.shard(move.from()).orElseThrow();
     Shard to = topology.shard(move.to()).orElseThrow();
     int wanted = Math.min(from.voters().members().size(), monitor.desiredState().replicas() + 1);
-    return to.voters().nodes().size() >= wanted;
+    return to.voters().members().size() >= wanted && 2 * to.voters().nodes().size() > wanted;
   }
 
   /** Removes only trailing empty shards, because a shard's index determines its port. */

@@ -8,12 +8,11 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.protocol.topology.Voters;
+import io.vedette.sentinel.monitor.ReplicaFailureDetector;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -21,12 +20,15 @@ import java.util.stream.Collectors;
  * a voter are the same change, and so is replacing several lost ones. It needs a serving master and
  * a majority of the new voters, but none of those that it removes.
  *
- * <p>Under {@code confirm-writes in-sync}, the same change excludes the unavailable voters when the
- * others do not form a majority, and readmits them when they have caught up.
+ * <p>Under {@code confirm-writes in-sync}, the same change excludes the voters that have failed,
+ * and readmits them when they have caught up.
  *
  * @param forgotten nodes whose copies are removed even if nothing replaces them
  */
 record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten) {
+  /** How long a master that is cut off may wait to be replaced before it continues alone. */
+  private static final int REPLACEMENT_MS = 10_000;
+
   /**
    * Returns the shard after the next step; the same object if there is none.
    *
@@ -39,6 +41,10 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
     }
     Voters voters = shard.voters();
     if (voters.isChanging()) {
+      if (voters.nodes().stream()
+          .anyMatch(node -> voters.outOfSync().contains(node) && isHeard(shard, master, node))) {
+        return shard.withVoters(voters.changingTo(Set.of()));
+      }
       if (master.known().equals(known)
           && master.condition().filter(CopyCondition::nextVotersReady).isPresent()) {
         return shard.withVotersChanged();
@@ -50,12 +56,13 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
           : shard.withVoters(voters.changingTo(Set.of()));
     }
     InSyncReport inSync = inSync(master);
-    Set<String> available = new TreeSet<>(voters.nodes());
-    available.removeIf(node -> !node.equals(shard.master()) && !isAvailable(shard, inSync, node));
+    Set<String> available = available(shard);
     if (inSync.minCopies() > 0
         && available.size() >= inSync.minCopies()
-        && 2 * available.size() <= voters.nodes().size()
-        && hasMajority(shard, master, available)) {
+        && available.size() < voters.nodes().size()
+        && hasMajority(shard, master, available)
+        && !awaitsReplacement(shard)) {
+
       return shard.withVoters(voters.shrinkingTo(available));
     }
     Set<String> members = target(shard);
@@ -78,14 +85,38 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
   }
 
   /**
-   * Whether a voter can confirm writes. The master's view takes precedence, so that a sentinel that
-   * is cut off from a replica does not exclude it. A copy with a failed disk is unavailable,
-   * because cross-shard commits wait for that disk.
+   * Returns the voters that stay. A failure must last for a while, unless it is certain and blocks
+   * writes.
    */
-  private boolean isAvailable(Shard shard, InSyncReport inSync, String node) {
-    return !hasDisk(shard, node, disk -> disk == DiskHealth.FAILED)
-        && (inSync.caughtUp().contains(node)
-            || !inSync.lagging().contains(node) && !copies.isDown(shard, node));
+  private Set<String> available(Shard shard) {
+    ReplicaFailureDetector detector = copies.monitor().replicas();
+    Set<String> available = new TreeSet<>(shard.voters().nodes());
+    available.removeIf(
+        node -> detector.hasFailedFor(shard, node, ReplicaFailureDetector.CONFIRM_MS));
+    Set<String> running = new TreeSet<>(available);
+    for (CopyLocation replica : shard.replicas()) {
+      switch (detector.failure(shard, replica.node(), copies.nowMs())) {
+        case DOWN, DISK -> running.remove(replica.node());
+        case NONE, RESTARTED, DISCONNECTED -> {}
+      }
+    }
+    return 2 * running.size() > shard.voters().nodes().size() ? available : running;
+  }
+
+  /**
+   * Returns whether the master, not its replicas, is cut off. An exclusion would then remove the
+   * only copies that can serve the proxies.
+   */
+  private boolean awaitsReplacement(Shard shard) {
+    ReplicaFailureDetector detector = copies.monitor().replicas();
+    long nowMs = copies.nowMs();
+    return detector.disconnectedSuccessors(shard, 0, nowMs).size() >= shard.voters().half()
+        && detector.disconnectedSuccessors(shard, REPLACEMENT_MS, nowMs).isEmpty()
+        && !detector.isReachedByProxies(shard, nowMs);
+  }
+
+  private boolean isHeard(Shard shard, HealthReport master, String node) {
+    return master.condition().filter(it -> it.hears(node)).isPresent() && isUsable(shard, node);
   }
 
   private boolean isNeedless(Shard shard, String learner, Set<String> target) {
@@ -143,28 +174,20 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
 
   /** Returns whether the master and enough of these nodes can receive and persist writes now. */
   private boolean hasMajority(Shard shard, HealthReport master, Set<String> nodes) {
-    List<String> followers = master.condition().map(CopyCondition::followers).orElse(List.of());
-    long replicas =
-        nodes.stream()
-            .filter(followers::contains)
-            .filter(it -> !inSync(master).lagging().contains(it))
-            .filter(it -> isUsable(shard, it))
-            .count();
+    long replicas = nodes.stream().filter(node -> isHeard(shard, master, node)).count();
+
     return (isUsable(shard, shard.master()) || shard.voters().changingTo(nodes).isReadmitting())
         && replicas >= nodes.size() / 2;
   }
 
   private boolean isUsable(Shard shard, String node) {
-    return copies.hasData(shard, node) && hasDisk(shard, node, disk -> disk != DiskHealth.FAILED);
-  }
-
-  private boolean hasDisk(Shard shard, String node, Predicate<DiskHealth> test) {
-    return copies
-        .monitor()
-        .liveReport(shard, node)
-        .flatMap(HealthReport::condition)
-        .map(CopyCondition::disk)
-        .filter(test)
-        .isPresent();
+    return copies.hasData(shard, node)
+        && copies
+            .monitor()
+            .liveReport(shard, node)
+            .flatMap(HealthReport::condition)
+            .map(CopyCondition::disk)
+            .filter(disk -> disk != DiskHealth.FAILED)
+            .isPresent();
   }
 }

@@ -6,19 +6,21 @@ import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.failover.FenceQuorum;
 import io.vedette.sentinel.failover.TopologyRecovery;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members;
+import io.vedette.sentinel.monitor.ReplicaFailureDetector;
+import io.vedette.sentinel.monitor.ReplicaFailureDetector.Failure;
 import io.vedette.sentinel.view.RecoveryReport.BlockedShard;
 import io.vedette.sentinel.view.RecoveryReport.CopyHolding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Builds a {@link RecoveryReport}. One instance serves one report. */
 final class RecoveryDiagnosis {
@@ -41,6 +43,8 @@ final class RecoveryDiagnosis {
     for (Shard shard : topology.shards()) {
       if (monitor.downQuorum().isDown(shard)) {
         checkElection(shard);
+      } else if (monitor.replicas().isCutOffFromAProxy(shard)) {
+        reportCutOffMaster(shard);
       } else {
         checkVoters(shard);
       }
@@ -74,7 +78,8 @@ final class RecoveryDiagnosis {
    */
   private void checkElection(Shard shard) {
     List<HealthReport> ready =
-        copies(shard)
+        monitor
+            .copies(shard)
             .filter(copy -> copy.isRunning() && !copy.isLoading())
             .flatMap(copy -> copy.report().stream())
             .toList();
@@ -85,7 +90,7 @@ final class RecoveryDiagnosis {
     FenceQuorum quorum = new FenceQuorum(config, monitor, shard);
     List<CopyFailureDetector> absent = quorum.absent(answers, nowMs);
     if (ready.isEmpty()) {
-      block(shard, false, "no copy is ready: " + describe(copies(shard).toList()));
+      block(shard, false, "no copy is ready: " + describe(monitor.copies(shard).toList()));
     } else if (absent.isEmpty() && quorum.isExcludedCopyAhead(answers)) {
       block(
           shard,
@@ -96,13 +101,15 @@ final class RecoveryDiagnosis {
               + RECOVER);
     } else if (quorum.judge(answers, nowMs) == FenceQuorum.Verdict.WAIT) {
       boolean isLoading = absent.stream().allMatch(CopyFailureDetector::isRunning);
+      int waitMs = monitor.desiredState().get(AgreedSetting.MAJORITY_ELECTION_AFTER_MS);
+      String remedy =
+          waitMs > 0 && quorum.isMajorityBack(answers)
+              ? "; the wait ends " + waitMs + " ms after a majority has returned"
+              : isLoading ? "" : "; if that data is lost for good, " + RECOVER;
       block(
           shard,
           false,
-          "the election waits for "
-              + describe(absent)
-              + ", which may hold newer data"
-              + (isLoading ? "" : "; if that data is lost for good, " + RECOVER));
+          "the election waits for " + describe(absent) + ", which may hold newer data" + remedy);
     } else if (ready.stream().allMatch(it -> it.priority() == 0 || isBehindAny(it, ready))) {
       block(
           shard,
@@ -115,14 +122,37 @@ final class RecoveryDiagnosis {
     return others.stream().anyMatch(other -> other.progress().isAheadOf(copy.progress()));
   }
 
+  private void reportCutOffMaster(Shard shard) {
+    problems.add(
+        shard.name()
+            + ": the master on "
+            + shard.master()
+            + " does not answer "
+            + String.join(", ", monitor.replicas().proxiesWithoutMaster(shard, nowMs))
+            + "; repair the network, or "
+            + RECOVER);
+    blocked.add(new BlockedShard(shard.name(), true, shard.master(), holdings(shard)));
+  }
+
+  private boolean isLost(Shard shard, CopyFailureDetector copy) {
+    String node = copy.copy().node();
+    return copy.isAbsent()
+        || monitor.replicas().failure(shard, node, nowMs) != Failure.NONE
+            && monitor.replicas().hasFailedFor(shard, node, ReplicaFailureDetector.CONFIRM_MS);
+  }
+
   private void checkVoters(Shard shard) {
     List<CopyFailureDetector> down =
-        copies(shard)
-            .filter(copy -> shard.voters().isMember(copy.copy().node()) && copy.isAbsent())
+        monitor
+            .copies(shard)
+            .filter(copy -> shard.voters().isMember(copy.copy().node()) && isLost(shard, copy))
             .toList();
     int voters = shard.voters().members().size();
     List<CopyFailureDetector> outOfSync =
-        copies(shard).filter(it -> shard.voters().outOfSync().contains(it.copy().node())).toList();
+        monitor
+            .copies(shard)
+            .filter(it -> shard.voters().outOfSync().contains(it.copy().node()))
+            .toList();
     String exclusion =
         (shard.voters().isMasterAlone() ? "no redundancy: " : "")
             + "writes are confirmed without "
@@ -132,7 +162,11 @@ final class RecoveryDiagnosis {
           outOfSync.containsAll(down)
               ? exclusion
               : "confirmed and cross-shard writes have no majority without " + describe(down);
-      block(shard, true, reason + "; if the copies are lost for good, " + RECOVER);
+      String remedy =
+          down.stream().anyMatch(CopyFailureDetector::isAbsent)
+              ? "; if the copies are lost for good, " + RECOVER
+              : "; the master gets no confirmations from them, so check their logs and the network";
+      block(shard, true, reason + remedy);
     } else if (!outOfSync.isEmpty()) {
       problems.add(shard.name() + ": " + exclusion);
     } else if (voters < shard.copies().size()
@@ -142,7 +176,8 @@ final class RecoveryDiagnosis {
   }
 
   private void checkDisks(Shard shard) {
-    copies(shard)
+    monitor
+        .copies(shard)
         .filter(CopyFailureDetector::isRunning)
         .filter(
             it -> it.reportedCondition().filter(now -> now.disk() == DiskHealth.FAILED).isPresent())
@@ -183,17 +218,20 @@ final class RecoveryDiagnosis {
 
   private void block(Shard shard, boolean hasMaster, String reason) {
     problems.add(shard.name() + ": " + reason);
-    List<CopyHolding> holdings =
-        copies(shard)
-            .map(
-                copy ->
-                    new CopyHolding(
-                        copy.copy().node(),
-                        state(copy),
-                        shard.voters().contains(copy.copy().node()),
-                        copy.report().map(HealthReport::progress)))
-            .toList();
-    blocked.add(new BlockedShard(shard.name(), hasMaster, holdings));
+    blocked.add(new BlockedShard(shard.name(), hasMaster, "", holdings(shard)));
+  }
+
+  private List<CopyHolding> holdings(Shard shard) {
+    return monitor
+        .copies(shard)
+        .map(
+            copy ->
+                new CopyHolding(
+                    copy.copy().node(),
+                    state(copy),
+                    shard.voters().contains(copy.copy().node()),
+                    copy.report().map(HealthReport::progress)))
+        .toList();
   }
 
   private static String describe(List<CopyFailureDetector> copies) {
@@ -207,9 +245,5 @@ final class RecoveryDiagnosis {
       return copy.isLoading() ? "loading" : "running";
     }
     return copy.isRefused() ? "stopped" : "unreachable";
-  }
-
-  private Stream<CopyFailureDetector> copies(Shard shard) {
-    return shard.copies().stream().flatMap(it -> monitor.copy(shard.name(), it.node()).stream());
   }
 }

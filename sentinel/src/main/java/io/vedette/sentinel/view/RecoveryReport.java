@@ -23,7 +23,14 @@ public record RecoveryReport(
   public static final RecoveryReport NONE =
       new RecoveryReport(List.of(), List.of(), List.of(), "", List.of());
 
-  public record BlockedShard(String name, boolean hasMaster, List<CopyHolding> copies) {}
+  /**
+   * A shard that accepts no writes, or has lost its redundancy.
+   *
+   * @param cutOffMaster the node of a master that runs, but does not answer a proxy; otherwise
+   *     empty
+   */
+  public record BlockedShard(
+      String name, boolean hasMaster, String cutOffMaster, List<CopyHolding> copies) {}
 
   /**
    * The data of one copy, as it last reported.

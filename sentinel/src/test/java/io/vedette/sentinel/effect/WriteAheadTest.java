@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class WriteAheadTest {
   private static final Endpoint A = new Endpoint("a", 1);
   private static final Effect CHECK = send(new HealthCheck(A, "shard-0", 1, 1, 1, 1));
-  private static final Effect REFUSAL = send(new Vote(A, 1, false, 1));
+  private static final Effect REFUSAL = send(new Vote(A, 1, false, 1, List.of()));
 
   private final WriteAhead writeAhead = new WriteAhead();
 
@@ -27,7 +27,7 @@ class WriteAheadTest {
   }
 
   private static Effect vote(long epoch) {
-    return send(new Vote(A, epoch, true, epoch));
+    return send(new Vote(A, epoch, true, epoch, List.of()));
   }
 
   private static Effect persist(LedgerEvent... events) {

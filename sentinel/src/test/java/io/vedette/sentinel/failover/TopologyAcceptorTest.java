@@ -47,6 +47,7 @@ class TopologyAcceptorTest {
           0,
           0,
           0,
+          0,
           "");
 
   /** The shard as committed in epoch 6. */

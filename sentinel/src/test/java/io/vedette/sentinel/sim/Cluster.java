@@ -150,6 +150,7 @@ final class Cluster {
               REPLACE_AFTER_MS,
               balanceAfterMs,
               uncleanElectionAfterMs,
+              0,
               String.valueOf((char) ('a' + i % 3)));
       sentinels.put(controls.get(i), new SimSentinel(this, config));
     }
@@ -197,6 +198,7 @@ final class Cluster {
         5_000,
         60_000,
         REPLACE_AFTER_MS,
+        0,
         0,
         0,
         "");

@@ -7,6 +7,7 @@ import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.DiskHealth;
@@ -24,6 +25,7 @@ import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Retention;
@@ -100,6 +102,7 @@ final class LargeCluster {
               replicas,
               DOWN_AFTER_MS,
               10_000,
+              0,
               0,
               0,
               0,
@@ -428,7 +431,9 @@ final class LargeCluster {
                       shard.replicas().stream().map(CopyLocation::node).toList(),
                       0,
                       1,
-                      InSyncReport.NONE)));
+                      InSyncReport.NONE,
+                      ConfirmPolicy.NO,
+                      CopyActivity.IDLE)));
     }
 
     private List<SlotMoveProgress> moves() {

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.sim;
 
 import io.vedette.control.lease.Lease;
+import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
@@ -13,6 +14,7 @@ import io.vedette.control.message.ReplicaReport;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.control.message.SlotBand;
 import io.vedette.control.message.SlotBands;
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
@@ -244,7 +246,9 @@ final class SimCopy {
         followers(),
         soloOffset,
         log.size(),
-        InSyncReport.NONE);
+        InSyncReport.NONE,
+        ConfirmPolicy.MAJORITY,
+        CopyActivity.IDLE);
   }
 
   private boolean isOnMajority(Set<String> voters, int length) {

@@ -38,7 +38,8 @@ final class RecoveryPlan {
     describeSentinels(survey);
     RecoveryView recovery = survey.recovery();
     for (String shard : choices.keySet()) {
-      if (recovery.blocked().stream().noneMatch(it -> it.name().equals(shard) && !it.hasMaster())) {
+      if (recovery.blocked().stream()
+          .noneMatch(it -> it.name().equals(shard) && it.needsMaster())) {
         throw new ClusterException(
             "--promote: " + shard + " is not a shard that waits for a master");
       }
@@ -52,6 +53,11 @@ final class RecoveryPlan {
     } else {
       recovery.blocked().forEach(shard -> plan(shard, choices.get(shard.name())));
       planForgetting();
+      if (recovery.blocked().isEmpty() && !recovery.problems().isEmpty()) {
+        line("");
+        line("No data has to be given up, but these problems remain:");
+        recovery.problems().forEach(problem -> line("  " + problem));
+      }
     }
   }
 
@@ -104,18 +110,27 @@ final class RecoveryPlan {
 
   private void plan(BlockedShard shard, String choice) {
     line("");
-    line(
-        shard.name() + (shard.hasMaster() ? " has no majority of its voters:" : " has no master:"));
+    line(shard.name() + " " + problem(shard) + ":");
     text.append(table(shard).indent(2));
     List<String> down = shard.copies().stream().filter(Holding::isDown).map(Holding::node).toList();
-    if (shard.hasMaster()) {
+    if (!shard.needsMaster() && down.isEmpty()) {
+      block(
+          "  The replicas run, but confirm no writes. Repair their network or disks. To give them up instead, stop their nodes and run this command again.");
+      return;
+    }
+    if (!shard.needsMaster()) {
       line("  The master has all writes, so forgetting the copies that are down loses none.");
       lostNodes.addAll(down);
       return;
     }
-    List<Holding> running = shard.copies().stream().filter(Holding::isRunning).toList();
+    List<Holding> running =
+        shard.copies().stream()
+            .filter(copy -> copy.isRunning() && !copy.node().equals(shard.cutOffMaster()))
+            .toList();
     if (shard.copies().stream().anyMatch(Holding::isLoading)) {
       block("  A copy is loading its data. Wait until it has finished.");
+    } else if (running.isEmpty() && shard.hasMaster()) {
+      block("  No other copy is running. Repair the network, or start another node of this shard.");
     } else if (running.isEmpty()) {
       block(
           "  No copy is running. Start a node of this shard, with an empty directory if all are lost.");
@@ -124,6 +139,15 @@ final class RecoveryPlan {
           copy -> line("  Promoting " + copy.node() + " " + cost(copy, shard, down) + "."));
       promote(shard, choose(shard, running, choice), down);
     }
+  }
+
+  private static String problem(BlockedShard shard) {
+    if (!shard.hasMaster()) {
+      return "has no master";
+    }
+    return shard.cutOffMaster().isEmpty()
+        ? "has no majority of its voters"
+        : "has a master on " + shard.cutOffMaster() + " that a proxy cannot reach";
   }
 
   private static Holding choose(BlockedShard shard, List<Holding> running, String choice) {
@@ -147,7 +171,7 @@ final class RecoveryPlan {
             Stream.concat(Stream.of("PROMOTE", shard.name(), copy.node()), down.stream()).toList(),
             now ->
                 now.recovery().blocked().stream()
-                    .noneMatch(it -> it.name().equals(shard.name()) && !it.hasMaster())));
+                    .noneMatch(it -> it.name().equals(shard.name()) && it.needsMaster())));
   }
 
   private void planForgetting() {
@@ -156,7 +180,10 @@ final class RecoveryPlan {
           new Step(
               "forget all copies on " + String.join(", ", lostNodes),
               Stream.concat(Stream.of("FORGET"), lostNodes.stream()).toList(),
-              now -> now.recovery().blocked().stream().noneMatch(BlockedShard::hasMaster)));
+              now ->
+                  now.recovery().blocked().stream()
+                      .flatMap(it -> it.copies().stream().filter(_ -> !it.needsMaster()))
+                      .noneMatch(copy -> lostNodes.contains(copy.node()))));
     }
   }
 

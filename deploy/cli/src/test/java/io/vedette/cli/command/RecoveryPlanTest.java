@@ -60,7 +60,8 @@ class RecoveryPlanTest {
   }
 
   private static Survey survey(boolean hasMaster, Holding... copies) {
-    List<BlockedShard> blocked = List.of(new BlockedShard("shard-0", hasMaster, List.of(copies)));
+    List<BlockedShard> blocked =
+        List.of(new BlockedShard("shard-0", hasMaster, "", List.of(copies)));
     RecoveryView recovery = new RecoveryView(List.of(), List.of(), blocked, "", List.of());
     return new Survey(List.of(), new Address("db1", 26379), true, true, recovery);
   }

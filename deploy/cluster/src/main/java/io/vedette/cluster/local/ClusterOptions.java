@@ -63,6 +63,7 @@ public record ClusterOptions(
           "down-after-milliseconds",
           "failover-timeout",
           "unclean-election-after-milliseconds",
+          "majority-election-after-milliseconds",
           "replace-after-milliseconds",
           "backup-destination",
           "backup-interval",

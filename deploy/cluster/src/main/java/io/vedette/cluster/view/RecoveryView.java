@@ -19,8 +19,18 @@ public record RecoveryView(
     List<String> silentNodes) {
   static final RecoveryView NONE = new RecoveryView(List.of(), List.of(), List.of(), "", List.of());
 
-  /** A shard without a master, or with a master that lacks a majority of its voters. */
-  public record BlockedShard(String name, boolean hasMaster, List<Holding> copies) {}
+  /**
+   * A shard without a master, or with a master that lacks a majority of its voters or is cut off.
+   *
+   * @param cutOffMaster the node of a master that runs, but does not answer a proxy; otherwise
+   *     empty
+   */
+  public record BlockedShard(
+      String name, boolean hasMaster, String cutOffMaster, List<Holding> copies) {
+    public boolean needsMaster() {
+      return !hasMaster || !cutOffMaster.isEmpty();
+    }
+  }
 
   /**
    * The data of one copy, as it last reported.
@@ -65,6 +75,7 @@ public record RecoveryView(
     return new BlockedShard(
         fields.get("name").text(),
         number(fields, "has-master") == 1,
+        fields.containsKey("cut-off-master") ? fields.get("cut-off-master").text() : "",
         fields.get("copies").items().stream().map(it -> holding(it.fields())).toList());
   }
 

@@ -181,7 +181,8 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
                 topology.version())
             .withTrouble(Watchdog.ofProcess().trouble())
             .withZone(config.zone())
-            .withNotices(Notices.ofProcess(warnings));
+            .withNotices(
+                Notices.ofProcess(warnings).withUnreachableShards(port.unreachableShards()));
     wire.recipients(config.sentinels())
         .forEach(sentinel -> wire.send(Role.SENTINEL, sentinel, announce));
   }

@@ -78,6 +78,7 @@ final class ProxyLoop implements ProxyCore.Shell {
   private final Runnable probe = new PeriodicTask("upstream connection probe", this::probe);
   private long probeAgainMs;
   private volatile boolean hasClients;
+  private volatile List<String> unreachableShards = List.of();
 
   /** All event loops of the proxy, including this one. */
   private Collection<ProxyLoop> all = List.of();
@@ -179,6 +180,11 @@ final class ProxyLoop implements ProxyCore.Shell {
           hasTopology = true;
           core.onTopology(topology);
         });
+  }
+
+  /** Returns the shards whose masters did not answer the last probe. Thread-safe. */
+  List<String> unreachableShards() {
+    return unreachableShards;
   }
 
   void updateClock() {
@@ -393,6 +399,7 @@ final class ProxyLoop implements ProxyCore.Shell {
   private void probe() {
     updateClock();
     probeAgainMs = core.probe();
+    unreachableShards = core.unreachableShards();
     processInfo.commands().sample(core.nowMs());
     long timeoutMs = processInfo.settings().timeoutSeconds() * 1000L;
     if (timeoutMs > 0 && core.nowMs() - idleCheckedMs >= IDLE_CHECK_MS) {

@@ -242,6 +242,14 @@ public final class ProxyPort implements AutoCloseable {
     return processInfo.clients().all();
   }
 
+  /** Returns the shards whose masters do not answer this proxy. Thread-safe. */
+  List<String> unreachableShards() {
+    return loops.values().stream()
+        .flatMap(loop -> loop.unreachableShards().stream())
+        .distinct()
+        .toList();
+  }
+
   /** Returns the event loops that serve clients. */
   public List<EventLoop> threads() {
     return List.copyOf(loops.keySet());

@@ -46,8 +46,16 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   /** The maximum time counted per tick. Ticks are 100 ms apart unless the process stalls. */
   private static final long MAX_PER_TICK_MS = 200;
 
-  /** The extra time that {@code in-sync} gives the sentinels to exclude replicas that fail. */
-  private static final long EXCLUSION_MS = 3_000;
+  /**
+   * The extra time that {@code in-sync} waits for replicas. Within it, a busy replica answers, or
+   * the sentinels exclude it.
+   */
+  private static final long EXCLUSION_MS = 11_000;
+
+  /**
+   * The extra time if {@code min-in-sync-copies} rules an exclusion out, for replicas to connect.
+   */
+  private static final long RECONNECT_MS = 3_000;
 
   /**
    * Under {@code in-sync}, a connected replica counts as missing after this silence. Replicas
@@ -312,8 +320,13 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
     return policy == ConfirmPolicy.IN_SYNC
             && policyResolver.isWanted(policy)
             && copy.state().mayAcknowledge()
-        ? timeoutMs + EXCLUSION_MS
+        ? inSyncTimeoutMs()
         : timeoutMs;
+  }
+
+  private long inSyncTimeoutMs() {
+    boolean hasEnoughCopies = replication.replicas().attached().size() + 1 >= minInSyncCopies;
+    return timeoutMs + (hasEnoughCopies ? EXCLUSION_MS : RECONNECT_MS);
   }
 
   /** Activates the fallback policy when it is due, and checks whether it is still needed. */
@@ -466,7 +479,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
     ConfirmedOffset confirmed = thresholds[policy.ordinal()];
     boolean isLacking =
         policy == ConfirmPolicy.IN_SYNC
-            ? confirmed.isLacking(timeoutMs + EXCLUSION_MS)
+            ? confirmed.isLacking(timeoutMs) && confirmed.isLacking(inSyncTimeoutMs())
                 || replication.quorum().size() < minInSyncCopies
             : confirmed.isLacking(timeoutMs);
     return isLacking ? NO_REPLICAS : null;

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.control;
 
+import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.InSyncReport;
@@ -10,6 +11,7 @@ import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.aof.AppendOnlyFile;
+import io.vedette.node.subsystem.confirm.ConfirmDirectives;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
 import io.vedette.node.subsystem.replication.Checkpoint;
 import io.vedette.node.subsystem.replication.ReplicaProgress;
@@ -151,7 +153,11 @@ public final class ConditionReporter implements Subsystem {
         followers(),
         isolation.soloOffset(),
         replication.writtenOffset(),
-        inSync == null ? InSyncReport.NONE : inSync.report());
+        inSync == null ? InSyncReport.NONE : inSync.report(),
+        copy.settings().get(ConfirmDirectives.WRITES),
+        replication.isReplicating(copy.clock().monotonicMs())
+            ? CopyActivity.REPLICATING
+            : CopyActivity.IDLE);
   }
 
   private List<String> followers() {

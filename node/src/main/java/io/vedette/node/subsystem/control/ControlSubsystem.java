@@ -31,6 +31,7 @@ import io.vedette.node.subsystem.replication.ReplicationDirectives;
 import io.vedette.node.subsystem.replication.ReplicationListener;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.keyspace.SubscribedProxies;
 import java.util.List;
@@ -61,6 +62,7 @@ public final class ControlSubsystem implements Subsystem {
   private final ReplicationSubsystem replicationSubsystem;
   private final ConfirmSubsystem confirm;
   private final ConditionReporter conditions;
+  private final CleanShutdownFile cleanShutdown;
   private final ProxySubscribers subscribers;
   private final BooleanSupplier scriptPaused;
   private final Supplier<SlotGuard> slotGuard;
@@ -98,6 +100,7 @@ public final class ControlSubsystem implements Subsystem {
       ReplicationSubsystem replicationSubsystem,
       ConfirmSubsystem confirm,
       ConditionReporter conditions,
+      CleanShutdownFile cleanShutdown,
       ProxySubscribers subscribers,
       AccessSubsystem access,
       UserReplication shared,
@@ -107,6 +110,7 @@ public final class ControlSubsystem implements Subsystem {
     this.replicationSubsystem = replicationSubsystem;
     this.confirm = confirm;
     this.conditions = conditions;
+    this.cleanShutdown = cleanShutdown;
     this.subscribers = subscribers;
     this.scriptPaused = scriptPaused;
     this.slotGuard = slotGuard;
@@ -182,7 +186,8 @@ public final class ControlSubsystem implements Subsystem {
 
   @Override
   public void onStart(Optional<RecoveredState> data) {
-    data.ifPresent(read -> control.onRecovered(read.epoch()));
+    long predecessor = cleanShutdown.take(data.map(RecoveredState::history));
+    data.ifPresent(read -> control.onRecovered(read.epoch(), predecessor));
     takeDeferred();
   }
 
@@ -211,6 +216,17 @@ public final class ControlSubsystem implements Subsystem {
   @Override
   public void retire() {
     control.retire();
+    if (conditions.condition().retention() == Retention.DISK) {
+      control
+          .dataHolder()
+          .ifPresent(
+              holder ->
+                  cleanShutdown.write(
+                      holder,
+                      replication.history().id(),
+                      replication.writtenOffset(),
+                      replication.offset()));
+    }
   }
 
   // ---- sentinel messages

@@ -17,6 +17,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * State machine for a shard copy's role in a cluster. The copy takes the role that the topology
@@ -60,6 +61,7 @@ public final class CopyRoleController {
   private boolean intact;
   private boolean wasIntactBeforeRelease;
   private long syncedEpoch;
+  private long predecessor = ReplicationProgress.NO_PREDECESSOR;
 
   /** Whether this replica has caught up with the master of {@link #roleEpoch}. */
   private boolean caughtUp;
@@ -156,7 +158,7 @@ public final class CopyRoleController {
    * @return whether the role changed
    */
   public boolean onTopology(Topology topology, long nowMs) {
-    if (!topology.version().isNewerThan(known)) {
+    if (retired || !topology.version().isNewerThan(known)) {
       return false;
     }
     known = topology.version();
@@ -199,6 +201,7 @@ public final class CopyRoleController {
     master = Optional.empty();
     intact = false;
     wasIntactBeforeRelease = false;
+    predecessor = ReplicationProgress.NO_PREDECESSOR;
     lease.revoke();
     // A copy that missed a failover may hold writes that the new master does not have.
     replication.discardData(replication.dataEpoch() < shard.epoch());
@@ -252,6 +255,19 @@ public final class CopyRoleController {
   public void retire() {
     retired = true;
     lease.revoke();
+    if (role == CopyRole.REPLICA) {
+      replication.cutLink();
+    }
+  }
+
+  /** Returns the incarnation of the last process whose data this copy has in full, if any. */
+  OptionalLong dataHolder() {
+    if (intact) {
+      return OptionalLong.of(incarnation);
+    }
+    return predecessor == ReplicationProgress.NO_PREDECESSOR
+        ? OptionalLong.empty()
+        : OptionalLong.of(predecessor);
   }
 
   /**
@@ -266,6 +282,7 @@ public final class CopyRoleController {
   /** Called when this replica has freed its data for a full resync; it counts as restarted. */
   public void onDataReleased() {
     wasIntactBeforeRelease = intact;
+    predecessor = ReplicationProgress.NO_PREDECESSOR;
     intact = false;
     caughtUp = false;
   }
@@ -292,10 +309,13 @@ public final class CopyRoleController {
 
   /**
    * Called when data of this epoch was recovered from an earlier process's files. Writes that it
-   * acknowledged but had not persisted are missing, so the copy does not count as intact. Masters
-   * of older epochs are no longer followed, so that their data cannot replace the recovered data.
+   * acknowledged may be missing, so the copy does not count as intact. Masters of older epochs are
+   * no longer followed, so that their data cannot replace the recovered data.
+   *
+   * @param predecessor see {@link ReplicationProgress#predecessor}
    */
-  public void onRecovered(long epoch) {
+  public void onRecovered(long epoch, long predecessor) {
+    this.predecessor = predecessor;
     promisedEpoch = Math.max(promisedEpoch, epoch);
   }
 
@@ -404,7 +424,8 @@ public final class CopyRoleController {
         replication.appliedOffset(),
         replication.fsyncedOffset(),
         intact,
-        intact ? syncedEpoch : 0);
+        intact ? syncedEpoch : 0,
+        predecessor);
   }
 
   /** Like {@link #refusal}, but also refuses a new write while the lease is about to expire. */

@@ -34,7 +34,10 @@ public final class MasterInput {
     /** Called when the stream continues from the requested offset. */
     void onPartialResync(String replicationIdOrNull, LinkEvent.Origin origin);
 
-    /** Delivers complete commands. The listener owns the batch from now on. */
+    /**
+     * Delivers complete commands. The listener owns the batch from now on. An empty batch reports
+     * progress within a long command.
+     */
     void stream(CommandBatch batch);
 
     void failed(String reason);
@@ -197,6 +200,8 @@ public final class MasterInput {
         complete.movePartialTo(receiving);
       }
       listener.stream(complete);
+    } else {
+      listener.stream(batches.get());
     }
   }
 

@@ -44,6 +44,7 @@ final class ReplicaRole {
 
   private static final long QUICK_RETRY_MS = 50;
   private static final long RETRY_MS = 1000;
+  private static final long MAX_IDLE_MS = 1000;
 
   private final Replication replication;
   private final Keyspace keyspace;
@@ -210,6 +211,14 @@ final class ReplicaRole {
     return master.isUp() && !isPaused ? acks.nextAckMs() : TickPacer.BUSY;
   }
 
+  /** Returns whether input arrives, or this replica has a reason of its own to receive none. */
+  boolean isReplicating(long nowMs) {
+    return master != null
+        && (state == State.POSTPONED
+            || master.link() == MasterView.Link.SYNC
+            || master.isUp() && (isPaused || master.idleMs(nowMs) < MAX_IDLE_MS));
+  }
+
   private boolean isRetryDue(long nowMs) {
     return switch (state) {
       case DISCONNECTED, LINKED -> false;
@@ -250,6 +259,10 @@ final class ReplicaRole {
       return;
     }
     switch (event) {
+      case LinkEvent.Stream stream when stream.batch().size() == 0 -> {
+        master.received(nowMs);
+        replication.port().recycle(stream.batch());
+      }
       case LinkEvent.Stream stream -> applyStream(stream, nowMs);
       case LinkEvent.Connected connected -> session = connected.master();
       case LinkEvent.Changed changed -> master.changed(changed.link(), nowMs);

@@ -468,6 +468,11 @@ public final class Replication implements WriteStream {
     return Optional.ofNullable(replicaRole.master());
   }
 
+  /** Returns whether this replica is making progress on its link, however slowly. */
+  public boolean isReplicating(long nowMs) {
+    return replicaRole.isReplicating(nowMs);
+  }
+
   /** Sets the master to follow after loading; empty if there is none, or loading has finished. */
   public void expectMaster(Optional<Endpoint> endpoint, long nowMs) {
     expected = endpoint.map(master -> new MasterView(master, nowMs));

@@ -9,6 +9,7 @@ import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.ReplicaReport;
+import io.vedette.control.message.ReplicationProgress;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -49,7 +50,7 @@ class CopyRoleControllerTest {
   @Test
   void aReplicaHasItsSlotsOnlyWhileDataAndTopologyAreOfOneEpoch() {
     dataEpoch = 5;
-    copy.onRecovered(5);
+    copy.onRecovered(5, ReplicationProgress.NO_PREDECESSOR);
     copy.onTopology(appointing("node-2", 5), 0);
     assertThat(copy.hasDataOfOwnSlots()).as("recovered files may lack keys").isFalse();
     copy.onSynced();

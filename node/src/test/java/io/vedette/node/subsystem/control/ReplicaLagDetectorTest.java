@@ -2,19 +2,30 @@ package io.vedette.node.subsystem.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 class ReplicaLagDetectorTest {
-  @ParameterizedTest
-  @CsvSource({"0, 100, 500", "0, 10000000, 1500", "0, 500000000, 3000", "-1, 500000000, 500"})
-  void aConnectedReplicaGetsMoreTimeForALargeWrite(long acked, long written, long limitMs) {
-    ReplicaLagDetector detector = new ReplicaLagDetector();
-    detector.tick(0, written, 0);
-    detector.tick(acked, written, limitMs - 1);
+  private final ReplicaLagDetector detector = new ReplicaLagDetector();
+
+  @Test
+  void aReplicaWithoutProgressLags() {
+    detector.tick(0, 100, 0);
+    detector.tick(0, 100, ReplicaLagDetector.MAX_LAG_MS - 1);
     assertThat(detector.isLagging()).isFalse();
-    detector.tick(acked, written, 1);
+    detector.tick(0, 100, 1);
     assertThat(detector.isLagging()).isTrue();
     assertThat(detector.isCaughtUp()).isFalse();
+  }
+
+  @Test
+  void aSlowReplicaNeitherLagsNorIsCaughtUp() {
+    detector.tick(0, 1_000_000, 0);
+    for (long acked = 1; acked <= 100; acked++) {
+      detector.tick(acked, 1_000_000, 100);
+      assertThat(detector.isLagging()).isFalse();
+    }
+    assertThat(detector.isCaughtUp()).isFalse();
+    detector.tick(1_000_000, 1_000_000, ReplicaLagDetector.PROBATION_MS);
+    assertThat(detector.isCaughtUp()).isTrue();
   }
 }

@@ -34,6 +34,9 @@ public final class HeartbeatResponder {
   /** The last published state together with its revision. */
   private HealthReport published;
 
+  /** That report while the copy is busy; null until it is needed. */
+  private HealthReport busy;
+
   private long publishedMs;
   private long lastGrantMs = Long.MIN_VALUE;
 
@@ -45,7 +48,9 @@ public final class HeartbeatResponder {
       // Start from the random incarnation, so that two processes do not use the same revisions.
       long previous = state == null ? report.incarnation() : published.revision();
       state = current;
-      published = current.withRevision(previous + 1);
+      // The revision in between belongs to the busy report.
+      published = current.withRevision(previous + 2);
+      busy = null;
     }
     return published.revision();
   }
@@ -66,9 +71,26 @@ public final class HeartbeatResponder {
       grants.put(check.from(), check);
       lastGrantMs = nowMs;
     }
-    return state == null || nowMs - publishedMs >= MAX_BUSY_MS
-        ? Optional.empty()
-        : Optional.of(published.at(check.seq(), nowMs));
+    if (state == null || nowMs - publishedMs >= MAX_BUSY_MS) {
+      return Optional.empty();
+    }
+    HealthReport report = nowMs - publishedMs >= BUSY_MS ? busyReport() : published;
+    return Optional.of(report.at(check.seq(), nowMs));
+  }
+
+  private HealthReport busyReport() {
+    if (busy == null) {
+      busy =
+          published
+              .condition()
+              .map(
+                  it ->
+                      published
+                          .with(published.more().with(it.asBusy()))
+                          .withRevision(published.revision() + 1))
+              .orElse(published);
+    }
+    return busy;
   }
 
   /** Handles a single check. Returns an answer only if the copy is too busy to give its own. */

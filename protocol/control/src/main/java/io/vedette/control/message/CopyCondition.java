@@ -1,5 +1,6 @@
 package io.vedette.control.message;
 
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.Retention;
 import java.util.List;
 
@@ -16,6 +17,7 @@ import java.util.List;
  * @param soloOffset the end of the last write that this master acknowledged while it had been cut
  *     off from a majority for seconds; 0 if a majority has that write
  * @param writtenOffset the end of the last write, without the heartbeats that follow it
+ * @param policy the database's {@code confirm-writes}; {@code no} if the release does not report it
  */
 public record CopyCondition(
     Retention retention,
@@ -26,10 +28,33 @@ public record CopyCondition(
     List<String> followers,
     long soloOffset,
     long writtenOffset,
-    InSyncReport inSync) {
+    InSyncReport inSync,
+    ConfirmPolicy policy,
+    CopyActivity activity) {
 
   public CopyCondition {
     followers = List.copyOf(followers);
+  }
+
+  /** Returns this condition as the node reports it for a copy whose thread does not respond. */
+  public CopyCondition asBusy() {
+    return new CopyCondition(
+        retention,
+        disk,
+        loading,
+        isolated,
+        nextVotersReady,
+        followers,
+        soloOffset,
+        writtenOffset,
+        inSync,
+        policy,
+        CopyActivity.BUSY);
+  }
+
+  /** Returns whether this master hears the node's replica, and its acknowledgments advance. */
+  public boolean hears(String node) {
+    return followers.contains(node) && !inSync.lagging().contains(node);
   }
 
   static void write(WireWriter out, CopyCondition condition) {
@@ -42,6 +67,8 @@ public record CopyCondition(
     out.writeLong(condition.soloOffset);
     out.writeLong(condition.writtenOffset);
     condition.inSync.write(out);
+    out.writeByte(condition.policy.ordinal());
+    out.writeByte(condition.activity.ordinal());
   }
 
   static CopyCondition read(WireReader in) {
@@ -54,6 +81,12 @@ public record CopyCondition(
         in.readList(WireReader::readString),
         in.readLong(),
         in.readLong(),
-        InSyncReport.read(in));
+        InSyncReport.read(in),
+        in.hasMore()
+            ? MemberMessages.constant(ConfirmPolicy.values(), in.readByte())
+            : ConfirmPolicy.NO,
+        in.hasMore()
+            ? MemberMessages.constant(CopyActivity.values(), in.readByte())
+            : CopyActivity.IDLE);
   }
 }

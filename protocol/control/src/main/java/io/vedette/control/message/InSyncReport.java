@@ -4,11 +4,11 @@ import java.util.List;
 
 /**
  * What a master knows about its replicas, from which the sentinels choose the voters under {@code
- * confirm-writes in-sync}. A replica that has only just disconnected, or is receiving a large
- * write, is in neither list.
+ * confirm-writes in-sync}. A replica that has only just disconnected, or is slow but makes
+ * progress, is in neither list.
  *
  * @param minCopies the smallest allowed number of voters; 0 if no voter may be excluded
- * @param lagging the nodes whose replicas are overdue with an acknowledgment
+ * @param lagging the nodes whose replicas owe an acknowledgment and have stopped making progress
  * @param caughtUp the nodes whose replicas are connected and acknowledge in time
  */
 public record InSyncReport(int minCopies, List<String> lagging, List<String> caughtUp) {

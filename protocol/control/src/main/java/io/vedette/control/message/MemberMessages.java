@@ -112,7 +112,10 @@ final class MemberMessages {
         });
     write(out, m.more());
     out.writeLong(m.progress().syncedEpoch());
-    m.condition().ifPresent(condition -> CopyCondition.write(out, condition));
+    if (m.condition().isPresent()) {
+      CopyCondition.write(out, m.condition().get());
+      out.writeLong(m.progress().predecessor());
+    }
   }
 
   static HealthReport readHealthReport(Endpoint from, WireReader in) {
@@ -135,6 +138,8 @@ final class MemberMessages {
         in.readList(
             i -> new ReplicaReport(TopologyCodec.readEndpoint(i), i.readLong(), i.readBoolean()));
     HealthReport.More more = readMore(in);
+    progress = readSyncedEpoch(in, progress);
+    more = in.hasMore() ? more.with(CopyCondition.read(in)) : more;
     return new HealthReport(
         from,
         shard,
@@ -146,14 +151,14 @@ final class MemberMessages {
         role,
         epoch,
         known,
-        readSyncedEpoch(in, progress),
+        readPredecessor(in, progress),
         linkUp,
         linkDownMs,
         master,
         priority,
         leaseHeld,
         replicas,
-        in.hasMore() ? more.with(CopyCondition.read(in)) : more);
+        more);
   }
 
   static void write(WireWriter out, HealthReport.More more) {
@@ -195,6 +200,7 @@ final class MemberMessages {
     write(out, m.progress());
     out.writeLong(m.priority());
     out.writeLong(m.progress().syncedEpoch());
+    out.writeLong(m.progress().predecessor());
   }
 
   static FenceAck readFenceAck(Endpoint from, WireReader in) {
@@ -214,7 +220,7 @@ final class MemberMessages {
         epoch,
         asked,
         role,
-        readSyncedEpoch(in, progress),
+        readPredecessor(in, readSyncedEpoch(in, progress)),
         priority);
   }
 
@@ -288,8 +294,8 @@ final class MemberMessages {
   }
 
   /**
-   * Reads the optional synced epoch. It comes last in its message, because release 0.4 does not
-   * send it.
+   * Reads the optional synced epoch. It follows the other fields, because release 0.4 does not send
+   * it.
    */
   private static ReplicationProgress readSyncedEpoch(WireReader in, ReplicationProgress read) {
     return in.hasMore()
@@ -301,6 +307,10 @@ final class MemberMessages {
             read.intact(),
             in.readLong())
         : read;
+  }
+
+  private static ReplicationProgress readPredecessor(WireReader in, ReplicationProgress read) {
+    return in.hasMore() ? read.withPredecessor(in.readLong()) : read;
   }
 
   static <T> T constant(T[] constants, int ordinal) {

@@ -59,6 +59,7 @@ public final class MessageCodec {
         start(out, VOTE, m).writeLong(m.asked());
         out.writeBoolean(m.granted());
         out.writeLong(m.epoch());
+        out.writeList(m.positions(), FsyncedPosition::write);
       }
       case Propose m -> {
         TopologyCodec.write(start(out, PROPOSE, m), m.topology());
@@ -127,7 +128,13 @@ public final class MessageCodec {
               in.readLong(),
               TopologyCodec.readVersion(in),
               in.readList(WireReader::readString));
-      case VOTE -> new Vote(from, in.readLong(), in.readBoolean(), in.readLong());
+      case VOTE ->
+          new Vote(
+              from,
+              in.readLong(),
+              in.readBoolean(),
+              in.readLong(),
+              in.hasMore() ? in.readList(FsyncedPosition::read) : List.of());
       case PROPOSE -> {
         Topology topology = TopologyCodec.readTopology(in);
         List<String> released = in.readList(WireReader::readString);

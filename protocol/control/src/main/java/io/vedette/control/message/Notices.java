@@ -9,12 +9,19 @@ import java.util.OptionalLong;
  *
  * @param warnings phrases that are shown after the process's name
  * @param certificateDays whole days until its TLS certificate or CA expires; empty without TLS
+ * @param unreachableShards the shards whose masters do not answer this proxy
  */
-public record Notices(List<String> warnings, OptionalLong certificateDays) {
-  public static final Notices NONE = new Notices(List.of(), OptionalLong.empty());
+public record Notices(
+    List<String> warnings, OptionalLong certificateDays, List<String> unreachableShards) {
+  public static final Notices NONE = new Notices(List.of(), OptionalLong.empty(), List.of());
 
   public Notices {
     warnings = List.copyOf(warnings);
+    unreachableShards = List.copyOf(unreachableShards);
+  }
+
+  public Notices withUnreachableShards(List<String> shards) {
+    return new Notices(warnings, certificateDays, shards);
   }
 
   /** Returns the notices of this process. */
@@ -23,18 +30,21 @@ public record Notices(List<String> warnings, OptionalLong certificateDays) {
         warnings,
         Tls.ofProcess().certificateDaysLeft().stream()
             .mapToLong(days -> (long) Math.floor(days))
-            .findAny());
+            .findAny(),
+        List.of());
   }
 
   void write(WireWriter out) {
     out.writeList(warnings, WireWriter::writeString);
     out.writeBoolean(certificateDays.isPresent());
     certificateDays.ifPresent(out::writeFixedLong);
+    out.writeList(unreachableShards, WireWriter::writeString);
   }
 
   static Notices read(WireReader in) {
     return new Notices(
         in.readList(WireReader::readString),
-        in.readBoolean() ? OptionalLong.of(in.readFixedLong()) : OptionalLong.empty());
+        in.readBoolean() ? OptionalLong.of(in.readFixedLong()) : OptionalLong.empty(),
+        in.hasMore() ? in.readList(WireReader::readString) : List.of());
   }
 }

@@ -1,6 +1,7 @@
 package io.vedette.control.message;
 
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Voters;
 
 /**
  * How much of a shard's replication history a copy has. Offsets are comparable only between copies
@@ -15,6 +16,8 @@ import io.vedette.protocol.topology.Shard;
  * @param intact whether the copy still has everything that it acknowledged in dataEpoch; false from
  *     process start until it is appointed master or completes a resync
  * @param syncedEpoch the epoch of the last master that this process has caught up with, or has been
+ * @param predecessor the incarnation of an earlier process that shut down cleanly and left this one
+ *     all its data; or {@link #NO_PREDECESSOR}
  */
 public record ReplicationProgress(
     String replId,
@@ -22,7 +25,10 @@ public record ReplicationProgress(
     long appliedOffset,
     long fsyncedOffset,
     boolean intact,
-    long syncedEpoch) {
+    long syncedEpoch,
+    long predecessor) {
+  public static final long NO_PREDECESSOR = 0;
+
   /** The progress of a copy that has just started without data. */
   public static final ReplicationProgress EMPTY =
       new ReplicationProgress("0".repeat(40), 0, 0, 0, false);
@@ -31,6 +37,22 @@ public record ReplicationProgress(
   public ReplicationProgress(
       String replId, long dataEpoch, long appliedOffset, long fsyncedOffset, boolean intact) {
     this(replId, dataEpoch, appliedOffset, fsyncedOffset, intact, intact ? dataEpoch : 0);
+  }
+
+  /** Creates the progress of a copy without a {@link #predecessor}. */
+  public ReplicationProgress(
+      String replId,
+      long dataEpoch,
+      long appliedOffset,
+      long fsyncedOffset,
+      boolean intact,
+      long syncedEpoch) {
+    this(replId, dataEpoch, appliedOffset, fsyncedOffset, intact, syncedEpoch, NO_PREDECESSOR);
+  }
+
+  public ReplicationProgress withPredecessor(long incarnation) {
+    return new ReplicationProgress(
+        replId, dataEpoch, appliedOffset, fsyncedOffset, intact, syncedEpoch, incarnation);
   }
 
   /** Returns whether this has a later data epoch, or the same one and a higher offset. */
@@ -46,12 +68,19 @@ public record ReplicationProgress(
   }
 
   /**
-   * Returns whether this is a voter that holds every write that its node has ever confirmed. Files
-   * never prove that, because they can lack the last writes or come from an older directory. A
-   * resync proves it only if it came from the current master, not from a deposed one.
+   * Returns whether this is a voter that holds every write that its node has ever confirmed. A
+   * resync proves that only if it came from the current master, not from a deposed one. Files prove
+   * it only if the recorded process left them in a clean shutdown, because other files can lack the
+   * last writes or come from an older directory.
    */
   public boolean isTrusted(Shard shard, String node, long incarnation) {
-    return shard.voters().contains(node)
-        && (isSyncedWith(shard) || intact && shard.voters().isRecorded(node, incarnation));
+    Voters voters = shard.voters();
+    if (!voters.contains(node)) {
+      return false;
+    }
+    long recorded = voters.current().get(node);
+    return isSyncedWith(shard)
+        || intact && voters.isRecorded(node, incarnation)
+        || predecessor != NO_PREDECESSOR && (recorded == predecessor || recorded == incarnation);
   }
 }

@@ -92,10 +92,17 @@ class MessageCodecTest {
       }
       case HealthReport m -> {
         out.writeLong(m.progress().syncedEpoch());
-        m.condition().ifPresent(condition -> CopyCondition.write(out, condition));
+        if (m.condition().isPresent()) {
+          CopyCondition.write(out, m.condition().get());
+          out.writeLong(m.progress().predecessor());
+        }
       }
       case Fence m -> out.writeBoolean(m.mayMoveSlots());
-      case FenceAck m -> out.writeLong(m.progress().syncedEpoch());
+      case FenceAck m -> {
+        out.writeLong(m.progress().syncedEpoch());
+        out.writeLong(m.progress().predecessor());
+      }
+      case Vote m -> out.writeList(m.positions(), FsyncedPosition::write);
       case DownVotes m -> {
         out.writeBoolean(m.knowsVoters());
         DownVotes.Standing standing = m.standing().orElseThrow();

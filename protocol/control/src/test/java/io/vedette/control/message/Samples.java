@@ -1,5 +1,6 @@
 package io.vedette.control.message;
 
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Retention;
@@ -41,9 +42,9 @@ final class Samples {
                 version())
             .withZone(text())
             .withStored(new TopologyStamp(random.nextLong(), version()))
-            .withNotices(new Notices(List.of(), OptionalLong.of(-3))),
+            .withNotices(new Notices(List.of(), OptionalLong.of(-3), List.of())),
         new Announce(from, "vedette", Role.PROXY, text(), 1, "::1", port(), 1, version())
-            .withNotices(new Notices(List.of(text()), OptionalLong.empty())),
+            .withNotices(new Notices(List.of(text()), OptionalLong.empty(), List.of(text()))),
         new HealthCheck(from, text(), number(), number(), -1, 1_000),
         report(from),
         new Heartbeat(
@@ -92,7 +93,12 @@ final class Samples {
                     List.of(from),
                     version()))),
         new RequestVote(from, number(), version(), List.of(text(), text())),
-        new Vote(from, number(), random.nextBoolean(), number()),
+        new Vote(
+            from,
+            number(),
+            random.nextBoolean(),
+            number(),
+            List.of(new FsyncedPosition(text(), text(), number(), number()))),
         new Propose(from, withVoters(topology()), List.of(text())),
         new Accepted(from, version(), random.nextBoolean(), number()),
         new TopologyUpdate(from, withVoters(topology())),
@@ -176,7 +182,9 @@ final class Samples {
         List.of(text()),
         number(),
         number(),
-        new InSyncReport(random.nextInt(3), List.of(text()), List.of(text(), text())));
+        new InSyncReport(random.nextInt(3), List.of(text()), List.of(text(), text())),
+        ConfirmPolicy.values()[random.nextInt(6)],
+        CopyActivity.values()[random.nextInt(3)]);
   }
 
   /** Migrates slots from the first shard to the second, and plans a migration back. */

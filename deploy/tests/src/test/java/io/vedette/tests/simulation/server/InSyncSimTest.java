@@ -26,6 +26,11 @@ class InSyncSimTest {
   private static final long OUTAGE_MS = 10_000;
   private static final long MAX_STALL_MS = 1_200;
 
+  /**
+   * A replica that still answers the sentinels may only be slow, and ruling that out takes time.
+   */
+  private static final long MAX_PARTITION_STALL_MS = 4_500;
+
   private final Scheduler scheduler = new Scheduler(SEED);
   private final SimNetwork network = new SimNetwork(scheduler, 500);
   private SimCluster cluster;
@@ -42,7 +47,8 @@ class InSyncSimTest {
       case "freeze" -> replicas.forEach(SimNode::freeze);
       default -> replicas.forEach(replica -> network.block(master(), replica));
     }
-    assertThat(timeIncrementMs()).isLessThan(MAX_STALL_MS);
+    assertThat(timeIncrementMs())
+        .isLessThan(fault.equals("partition") ? MAX_PARTITION_STALL_MS : MAX_STALL_MS);
     assertThat(shard().voters().nodes()).containsExactly(shard().master());
     assertThat(problems()).anyMatch(it -> it.contains("no redundancy"));
 
@@ -54,12 +60,17 @@ class InSyncSimTest {
   }
 
   @Test
-  void aMinorityOfMissingVotersIsNotExcluded() {
+  void aDeadVoterIsExcludedAfterSomeSecondsAlthoughAMajorityRemains() {
     start(3);
-    replicas().getFirst().kill();
-    scheduler.runFor(OUTAGE_MS);
+    SimNode dead = replicas().getFirst();
+    dead.kill();
+    scheduler.runFor(2_000);
     increment();
     assertThat(shard().isSettled()).isTrue();
+    scheduler.runFor(2_500);
+    assertThat(shard().voters().outOfSync()).containsExactly(dead.host());
+    assertThat(shard().voters().isChanging()).isFalse();
+    increment();
   }
 
   @Test

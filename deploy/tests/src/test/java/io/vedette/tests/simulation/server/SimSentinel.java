@@ -143,6 +143,7 @@ public final class SimSentinel extends SimStatefulProcess {
             0,
             0,
             0,
+            0,
             SimClusterLayout.zoneOf(host()));
     connections.clear();
     tickAtMs = Long.MAX_VALUE;

@@ -154,6 +154,16 @@ final class KnownShards {
     return pauseMs;
   }
 
+  List<String> unreachable() {
+    List<String> names = new ArrayList<>();
+    for (ShardState shard : shards) {
+      if (shard.isMasterUnreachable()) {
+        names.add(shard.name());
+      }
+    }
+    return names;
+  }
+
   /** Does periodic work; returns whether it needs another tick. */
   boolean tick() {
     boolean again = false;

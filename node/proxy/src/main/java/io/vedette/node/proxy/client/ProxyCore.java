@@ -390,6 +390,11 @@ public final class ProxyCore implements UpstreamContext {
     return shards.probe();
   }
 
+  /** Returns the names of the shards whose masters do not answer. */
+  public List<String> unreachableShards() {
+    return shards.unreachable();
+  }
+
   /**
    * Does periodic work: upstream connections reconnect and time out commands that waited too long.
    */

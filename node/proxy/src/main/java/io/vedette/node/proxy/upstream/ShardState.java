@@ -48,6 +48,9 @@ public final class ShardState {
   private final List<DirectRequest> questions = new ArrayList<>();
   private ShardTarget target;
 
+  /** Probes the current master; null while it is unknown. */
+  private MasterProbe masterProbe;
+
   /** The last known epoch of the master that was replaced, or removed with its shard. */
   private long replacedEpoch;
 
@@ -98,6 +101,7 @@ public final class ShardState {
     // The same process can be master again after a failover that this proxy has missed.
     boolean isReappointed = now.isProcessOf(target) && shard.losslessSinceEpoch() <= previousEpoch;
     target = now;
+    masterProbe = new MasterProbe(core, this);
     if (isReappointed) {
       onNewEpoch();
       return;
@@ -320,10 +324,19 @@ public final class ShardState {
       dropWatchUpstream(idleWatchUpstreams.removeLast().upstream);
     }
     long pauseMs = Long.MAX_VALUE;
+    boolean isSilent = false;
     for (UpstreamConnection upstream : shared) {
+      isSilent |= upstream.isSilentFor(MasterProbe.INTERVAL_MS);
       pauseMs = Math.min(pauseMs, upstream.probe());
     }
+    if (masterProbe != null) {
+      masterProbe.tick(isSilent);
+    }
     return pauseMs;
+  }
+
+  public boolean isMasterUnreachable() {
+    return masterProbe != null && masterProbe.isUnreachable();
   }
 
   /**

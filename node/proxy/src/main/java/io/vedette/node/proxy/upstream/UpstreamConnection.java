@@ -191,6 +191,11 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
     return pauseMs;
   }
 
+  /** Returns whether commands are waiting, and the master has sent nothing for this long. */
+  boolean isSilentFor(long durationMs) {
+    return !pipeline.isEmpty() && core.nowMs() - lastProgressMs >= durationMs;
+  }
+
   /** Connects ahead of the first command. Returns whether the handshake has been accepted. */
   boolean connect() {
     if (state().needsHandshake() && pipeline.isEmpty()) {

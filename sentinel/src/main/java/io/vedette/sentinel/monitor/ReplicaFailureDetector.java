@@ -1,0 +1,195 @@
+package io.vedette.sentinel.monitor;
+
+import io.vedette.control.message.CopyActivity;
+import io.vedette.control.message.CopyCondition;
+import io.vedette.control.message.DiskHealth;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.InSyncReport;
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.monitor.Members.Member;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tells the replicas that have failed from those that are only slow. A master that waits for a
+ * replica proves nothing, because the replica may be busy or receiving. A failure needs a second
+ * witness: the sentinels, or the replica itself. The same goes for a master that proxies wait for.
+ */
+public final class ReplicaFailureDetector {
+  /** Why a replica cannot confirm writes. */
+  public enum Failure {
+    /** The replica confirms writes, perhaps slowly. */
+    NONE,
+
+    /** Its process has stopped, or a quorum of sentinels gets no answer from it. */
+    DOWN,
+
+    /** Its disk hangs or fails, and cross-shard commits would wait for it. */
+    DISK,
+
+    /** Its process has restarted, and does not follow the master yet. */
+    RESTARTED,
+
+    /** It runs and has nothing to do, but the link to its master carries nothing. */
+    DISCONNECTED
+  }
+
+  /**
+   * How long a failure lasts before it counts. This outlasts outdated reports, a new master's
+   * handshakes and several TCP retransmissions, and gives the proxies time to report.
+   */
+  public static final int CONFIRM_MS = 3_000;
+
+  /** The most time that one evaluation counts, so that a pause of this sentinel is no evidence. */
+  private static final int MAX_STEP_MS = 700;
+
+  /** Identifies the link from a master to a replica, or to the proxies if the node is empty. */
+  private record Link(String shard, long epoch, String node) {}
+
+  private final HealthMonitor monitor;
+  private Map<Link, Long> failedMs = Map.of();
+  private long evaluatedMs;
+
+  ReplicaFailureDetector(HealthMonitor monitor) {
+    this.monitor = monitor;
+  }
+
+  /** Adds the elapsed time to the failures that last. Time does not count while a copy is busy. */
+  public void evaluate(Topology topology, long nowMs) {
+    long stepMs = Math.clamp(nowMs - evaluatedMs, 0, MAX_STEP_MS);
+    evaluatedMs = nowMs;
+    Map<Link, Long> lasting = new HashMap<>();
+    for (Shard shard : topology.shards()) {
+      long masterStepMs = isBusy(shard, shard.master()) ? 0 : stepMs;
+      for (CopyLocation replica : shard.replicas()) {
+        if (failure(shard, replica.node(), nowMs) != Failure.NONE) {
+          extend(
+              link(shard, replica.node()),
+              isBusy(shard, replica.node()) ? 0 : masterStepMs,
+              lasting);
+        }
+      }
+      if (monitor.servingMaster(shard).isPresent()
+          && !proxiesWithoutMaster(shard, nowMs).isEmpty()) {
+        extend(link(shard, ""), masterStepMs, lasting);
+      }
+    }
+    failedMs = lasting;
+  }
+
+  private void extend(Link link, long stepMs, Map<Link, Long> lasting) {
+    lasting.put(link, failedMs.containsKey(link) ? failedMs.get(link) + stepMs : 0);
+  }
+
+  private static Link link(Shard shard, String node) {
+    return new Link(shard.name(), shard.epoch(), node);
+  }
+
+  /** Returns what the latest reports say about a replica; no failure without a serving master. */
+  public Failure failure(Shard shard, String node, long nowMs) {
+    CopyCondition master =
+        monitor.servingMaster(shard).flatMap(HealthReport::condition).orElse(null);
+    CopyFailureDetector copy = monitor.copy(shard.name(), node).orElse(null);
+    if (master == null || copy == null) {
+      return Failure.NONE;
+    }
+    Optional<CopyCondition> own = copy.liveReport().flatMap(HealthReport::condition);
+    if (own.filter(it -> it.disk() == DiskHealth.FAILED).isPresent()) {
+      return Failure.DISK;
+    }
+    if (master.hears(node)) {
+      return Failure.NONE;
+    }
+    if (copy.isDown()) {
+      return copy.isRefused() || isDownForQuorum(shard, node, nowMs)
+          ? Failure.DOWN
+          : Failure.DISCONNECTED;
+    }
+    HealthReport report = copy.report().orElse(null);
+    if (report == null) {
+      return Failure.NONE;
+    }
+    if (!shard.voters().isRecorded(node, report.incarnation())
+        && !report.progress().isSyncedWith(shard)) {
+      return Failure.RESTARTED;
+    }
+    // A replica that streams acknowledges once a second, so its master must hear it.
+    boolean isUnheard = report.linkUp() && !master.followers().contains(node);
+    boolean isReplicating = own.filter(it -> it.activity() == CopyActivity.REPLICATING).isPresent();
+    return isReplicating && !isUnheard ? Failure.NONE : Failure.DISCONNECTED;
+  }
+
+  private boolean isDownForQuorum(Shard shard, String node, long nowMs) {
+    long others = monitor.peers().stream().filter(it -> it.findsDown(shard, node, nowMs)).count();
+    return 1 + others >= monitor.electorate().quorum();
+  }
+
+  private boolean isBusy(Shard shard, String node) {
+    return monitor
+        .liveReport(shard, node)
+        .flatMap(HealthReport::condition)
+        .filter(it -> it.activity() == CopyActivity.BUSY)
+        .isPresent();
+  }
+
+  /** Returns whether the replica has had a {@link Failure} for this long. */
+  public boolean hasFailedFor(Shard shard, String node, long durationMs) {
+    return failedMs.getOrDefault(link(shard, node), -1L) >= durationMs;
+  }
+
+  /** Returns the reports of the replicas that could take over from a running master. */
+  public List<HealthReport> successors(Shard shard) {
+    return shard.replicas().stream()
+        .filter(copy -> shard.voters().isStaying(copy.node()))
+        .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream())
+        .filter(report -> report.priority() != 0 && report.progress().isSyncedWith(shard))
+        .toList();
+  }
+
+  /** Returns the {@link #successors} that have been disconnected from the master for this long. */
+  public List<HealthReport> disconnectedSuccessors(Shard shard, long durationMs, long nowMs) {
+    return successors(shard).stream()
+        .filter(it -> failure(shard, it.node(), nowMs) == Failure.DISCONNECTED)
+        .filter(it -> hasFailedFor(shard, it.node(), durationMs))
+        .toList();
+  }
+
+  /** Returns the names of the running proxies that get no answer from the shard's master. */
+  public List<String> proxiesWithoutMaster(Shard shard, long nowMs) {
+    return monitor.members().proxies().stream()
+        .filter(proxy -> proxy.isFresh(nowMs))
+        .map(Member::announce)
+        .filter(proxy -> proxy.known().epoch() >= shard.epoch())
+        .filter(proxy -> proxy.notices().unreachableShards().contains(shard.name()))
+        .map(proxy -> proxy.name())
+        .toList();
+  }
+
+  /** Returns whether most of the running proxies reach the shard's master. */
+  public boolean isReachedByProxies(Shard shard, long nowMs) {
+    long running = monitor.members().proxies().stream().filter(it -> it.isFresh(nowMs)).count();
+    return 2L * proxiesWithoutMaster(shard, nowMs).size() < running;
+  }
+
+  /** Returns whether a proxy has had no answer for seconds from a master that is not busy. */
+  public boolean isCutOffFromAProxy(Shard shard) {
+    return hasFailedFor(shard, "", CONFIRM_MS);
+  }
+
+  /** Returns whether the master uses {@code in-sync}, and reports too few voters that keep up. */
+  public boolean lacksInSyncMajority(Shard shard) {
+    InSyncReport report =
+        monitor
+            .liveReport(shard, shard.master())
+            .flatMap(HealthReport::condition)
+            .map(CopyCondition::inSync)
+            .orElse(InSyncReport.NONE);
+    return report.minCopies() > 0
+        && report.caughtUp().stream().filter(shard.voters()::contains).count()
+            < shard.voters().nodes().size() / 2;
+  }
+}
