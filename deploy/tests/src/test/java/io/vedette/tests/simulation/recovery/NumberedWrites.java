@@ -9,39 +9,45 @@ import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimProcess;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A light workload that appends unique numbers to a few lists. Each pair of a proxy and a shard has
  * its own client, so an unavailable shard does not stop the writes to another.
  */
-final class NumberedWrites {
+public final class NumberedWrites {
   private static final int KEYS_PER_SHARD = 2;
-  private static final int MAX_PAUSE_US = 600_000;
 
   private final SimCluster cluster;
   private final SimProcess host;
   private final Scheduler scheduler;
+  private final int maxPauseUs;
   private final List<String> keys = new ArrayList<>();
   private final List<Appender> appenders = new ArrayList<>();
   private IntConsumer onAcknowledged;
   private int nextNumber;
   private boolean isStopped;
 
-  NumberedWrites(SimCluster cluster, SimProcess host) {
+  /**
+   * @param maxPauseMs the longest pause of a client between a reply and its next write
+   */
+  public NumberedWrites(SimCluster cluster, SimProcess host, int maxPauseMs) {
+    this.maxPauseUs = maxPauseMs * 1000;
     this.cluster = cluster;
     this.host = host;
     this.scheduler = host.scheduler();
   }
 
-  List<String> keys() {
+  public List<String> keys() {
     return keys;
   }
 
   /** Starts the clients. The listener gets the number of every acknowledged write. */
-  void start(IntConsumer listener) {
+  public void start(IntConsumer listener) {
     onAcknowledged = listener;
     for (Shard shard : cluster.topology().shards()) {
       List<String> own =
@@ -52,7 +58,7 @@ final class NumberedWrites {
               .toList();
       keys.addAll(own);
       for (SimProxy proxy : cluster.proxies()) {
-        appenders.add(new Appender(proxy.address(), own));
+        appenders.add(new Appender(proxy.address(), shard.name(), own));
       }
     }
     appenders.forEach(Appender::loop);
@@ -63,7 +69,7 @@ final class NumberedWrites {
   }
 
   /** Sends one more write from every client now, so that a fault meets writes in flight. */
-  void burst() {
+  public void burst() {
     appenders.forEach(appender -> appender.append(() -> {}));
   }
 
@@ -72,30 +78,49 @@ final class NumberedWrites {
     int first = nextNumber;
     burst();
     return scheduler.runUntil(
-        () -> appenders.stream().allMatch(appender -> appender.lastAcknowledged >= first),
+        () -> appenders.stream().allMatch(appender -> appender.acknowledged.length() > first),
         timeoutMs);
   }
 
+  /** The numbers of a shard's acknowledged writes. */
+  public BitSet acknowledged(String shard) {
+    BitSet numbers = new BitSet();
+    clientsOf(shard).forEach(appender -> numbers.or(appender.acknowledged));
+    return numbers;
+  }
+
+  /** The latest time at or after which every client of a shard has sent a successful write. */
+  public long lastSuccessMs(String shard) {
+    return clientsOf(shard).mapToLong(appender -> appender.lastSuccessMs).min().orElseThrow();
+  }
+
+  private Stream<Appender> clientsOf(String shard) {
+    return appenders.stream().filter(appender -> appender.shard.equals(shard));
+  }
+
   /** The last error of each client. */
-  List<String> lastErrors() {
+  public List<String> lastErrors() {
     return appenders.stream().map(it -> it.proxy + " " + it.own + ": " + it.lastError).toList();
   }
 
   private final class Appender {
     private final Endpoint proxy;
+    private final String shard;
     private final List<String> own;
+    private final BitSet acknowledged = new BitSet();
     private SimRespConnection connection;
-    private int lastAcknowledged = -1;
+    private long lastSuccessMs = -1;
     private String lastError = "none";
 
-    Appender(Endpoint proxy, List<String> own) {
+    Appender(Endpoint proxy, String shard, List<String> own) {
+      this.shard = shard;
       this.proxy = proxy;
       this.own = own;
     }
 
     void loop() {
       if (!isStopped) {
-        append(() -> host.schedule(scheduler.random().nextInt(1, MAX_PAUSE_US), this::loop));
+        append(() -> host.schedule(scheduler.random().nextInt(1, maxPauseUs), this::loop));
       }
     }
 
@@ -104,13 +129,15 @@ final class NumberedWrites {
         connection = new SimRespConnection(host, proxy);
       }
       int number = nextNumber++;
+      long sentMs = scheduler.nowMs();
       connection.send(
           List.of(List.of("RPUSH", scheduler.pick(own), Integer.toString(number))),
           replies -> {
             if (replies.getFirst() instanceof Reply.Failure error) {
               lastError = error.message();
             } else {
-              lastAcknowledged = number;
+              acknowledged.set(number);
+              lastSuccessMs = sentMs;
               onAcknowledged.accept(number);
             }
             then.run();

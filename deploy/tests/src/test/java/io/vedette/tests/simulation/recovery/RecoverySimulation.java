@@ -20,6 +20,7 @@ final class RecoverySimulation {
   private static final int MAX_NETWORK_LATENCY_US = 1_000;
   private static final long TIMEOUT_MS = 30_000;
   private static final long POLL_MS = 50;
+  private static final int MAX_WRITE_PAUSE_MS = 600;
 
   /** How long the operator waits for a failover before running {@code recover}. */
   private static final long RECOVER_AFTER_MS = 5_000;
@@ -64,7 +65,7 @@ final class RecoverySimulation {
     cluster = new SimCluster(network, scenario.layout());
     clients = new SimProcess(network, "clients");
     log = new SimFaultLog(scheduler);
-    writes = new NumberedWrites(cluster, clients);
+    writes = new NumberedWrites(cluster, clients, MAX_WRITE_PAUSE_MS);
     locator = new WriteLocator(cluster, writes.keys());
     checker = new DurabilityChecker(scenario, locator);
     operator = new SimOperator(cluster, clients, checker, log);

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /** Finds the numbers of {@link NumberedWrites} in the memory and the files of shard copies. */
-final class WriteLocator {
+public final class WriteLocator {
   /** The directory, below that of a copy, to which the copy moves files that it must replace. */
   private static final String REPLACED = "/replaced";
 
   /** A node's copy of a shard. */
-  record Holder(SimNode node, String shard) {
+  public record Holder(SimNode node, String shard) {
     @Override
     public String toString() {
       return shard + " on " + node.host();
@@ -26,7 +26,7 @@ final class WriteLocator {
   private final SimCluster cluster;
   private final List<String> keys;
 
-  WriteLocator(SimCluster cluster, List<String> keys) {
+  public WriteLocator(SimCluster cluster, List<String> keys) {
     this.cluster = cluster;
     this.keys = keys;
   }
@@ -39,7 +39,7 @@ final class WriteLocator {
     return members;
   }
 
-  List<Holder> copiesOf(Shard shard) {
+  public List<Holder> copiesOf(Shard shard) {
     List<Holder> copies = new ArrayList<>();
     for (CopyLocation copy : shard.copies()) {
       copies.add(new Holder(cluster.node(copy.node()), shard.name()));
@@ -51,12 +51,12 @@ final class WriteLocator {
     return copy.node().isAlive() ? copy.node().lists(copy.shard(), keys) : Map.of();
   }
 
-  BitSet inMemory(Holder copy) {
+  public BitSet inMemory(Holder copy) {
     return numbers(lists(copy));
   }
 
   /** The writes that the copy would load at a restart. */
-  BitSet inFiles(Holder copy) {
+  public BitSet inFiles(Holder copy) {
     return numbers(copy.node().storedLists(copy.shard(), keys));
   }
 
@@ -88,7 +88,7 @@ final class WriteLocator {
   }
 
   /** Returns those of the writes that none of the copies has in memory or in its files. */
-  BitSet missingFrom(List<Holder> copies, BitSet writes) {
+  public BitSet missingFrom(List<Holder> copies, BitSet writes) {
     BitSet missing = (BitSet) writes.clone();
     copies.forEach(copy -> missing.andNot(inMemory(copy)));
     for (Holder copy : copies) {

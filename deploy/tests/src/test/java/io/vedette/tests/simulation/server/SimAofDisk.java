@@ -26,10 +26,14 @@ final class SimAofDisk implements AofDisk {
     long nowUs = copy.node().scheduler().nowUs();
     busyUntilUs = Math.max(busyUntilUs, nowUs) + WRITE_US + syncUs;
     long dueUs = busyUntilUs;
+    long loopBusyUs = copy.node().totalBusyUs();
     copy.afterDiskAccess(
         dueUs - nowUs,
         () -> {
-          long stalledUs = isSynced ? copy.node().scheduler().nowUs() - dueUs : 0;
+          // The disk has its own thread, so a long command does not make an fsync look slow.
+          long lateUs = copy.node().scheduler().nowUs() - dueUs;
+          long waitedForLoopUs = copy.node().totalBusyUs() - loopBusyUs;
+          long stalledUs = isSynced ? Math.max(0, lateUs - waitedForLoopUs) : 0;
           complete(files.run(chain, task), syncUs + stalledUs);
         });
   }

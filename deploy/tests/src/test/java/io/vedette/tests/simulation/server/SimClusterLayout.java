@@ -11,13 +11,24 @@ import java.util.stream.IntStream;
  * @param maxDiskLatencyUs the longest time that an fsync takes
  */
 public record SimClusterLayout(
-    int nodes, int shards, int replicas, List<String> directives, int maxDiskLatencyUs) {
+    int nodes,
+    int shards,
+    int replicas,
+    List<String> directives,
+    int maxDiskLatencyUs,
+    SimSentinelSettings sentinelSettings) {
   static final String DATABASE = "sim";
 
   static final int PROXIES = 2;
 
   private static final List<Endpoint> SENTINELS =
       IntStream.rangeClosed(1, 3).mapToObj(i -> new Endpoint("sentinel-" + i, 1)).toList();
+
+  /** Creates a layout whose sentinels have short timeouts. */
+  public SimClusterLayout(
+      int nodes, int shards, int replicas, List<String> directives, int maxDiskLatencyUs) {
+    this(nodes, shards, replicas, directives, maxDiskLatencyUs, SimSentinelSettings.SHORT_TIMEOUTS);
+  }
 
   /** Creates a layout with three copies of each shard. */
   public SimClusterLayout(int nodes, int shards, List<String> directives, int maxDiskLatencyUs) {

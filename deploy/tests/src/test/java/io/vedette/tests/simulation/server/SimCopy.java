@@ -25,7 +25,6 @@ import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.subsystem.control.CopyControlMessage;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.replication.MasterConnector;
-import io.vedette.node.subsystem.shutdown.ShutdownCoordinator;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.service.Supervision;
 import io.vedette.store.keyspace.Keyspace;
@@ -96,7 +95,7 @@ final class SimCopy implements ShardClock, CopyHost {
             new UserReplication(users, (_, _) -> {}),
             node.memory(),
             FACTS,
-            unsupported(ShutdownCoordinator.class),
+            node.shutdown().coordinator(),
             Optional.empty(),
             Optional.of(membership));
     CopyAdapters adapters =
@@ -151,14 +150,6 @@ final class SimCopy implements ShardClock, CopyHost {
           long delayUs = ((TimeUnit) arguments[2]).toMicros((Long) arguments[1]);
           node.schedule(Math.max(MIN_TIMER_US, delayUs), (Runnable) arguments[0]);
           return null;
-        });
-  }
-
-  private static <T> T unsupported(Class<T> type) {
-    return implement(
-        type,
-        (_, method, _) -> {
-          throw new UnsupportedOperationException(method.toString());
         });
   }
 

@@ -34,6 +34,7 @@ final class SimCopyConnection implements SimSocket.Handler, ClientSocket {
         .read(bytes)
         .ifPresent(
             batch -> {
+              SlowCommands.charge(copy.node(), batch);
               client.offer(batch);
               copy.tell(new ShardMessage.Input(client));
             });

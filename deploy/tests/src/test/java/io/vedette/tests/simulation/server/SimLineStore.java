@@ -34,7 +34,7 @@ final class SimLineStore implements LwwStore {
   /** A disk that hangs or is full keeps the previous content. */
   @Override
   public void save(List<String> lines) {
-    node.schedule(
+    node.scheduleOnControlThread(
         WRITE_US,
         () -> {
           if (!node.isDiskHung() && !node.disk().isFull()) {

@@ -2,6 +2,7 @@ package io.vedette.tests.simulation.server;
 
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.engine.runtime.SubsystemMessage;
+import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.subsystem.replication.LinkEvent;
 import io.vedette.node.subsystem.replication.MasterHandshake;
 import io.vedette.node.subsystem.replication.MasterInput;
@@ -44,9 +45,10 @@ final class SimMasterLink
     this.target = target;
     this.number = target.number();
     this.toMessage = toMessage;
+    String askId =
+        copy.node().takeForcedFullSync(copy.shard()) ? ReplicationHistory.NO_ID : target.askId();
     MasterHandshake handshake =
-        new MasterHandshake(
-            target.settings(), target.askId(), target.askOffset(), target.takeOver());
+        new MasterHandshake(target.settings(), askId, target.askOffset(), target.takeOver());
     this.input = new MasterInput(handshake, this::snapshotTarget, CommandBatch::new, this);
     this.socket = copy.node().network().connect(copy.node(), target.master(), this);
     this.heardMs = copy.monotonicMs();
@@ -152,6 +154,7 @@ final class SimMasterLink
 
   @Override
   public void stream(CommandBatch batch) {
+    SlowCommands.charge(copy.node(), batch);
     report(new LinkEvent.Stream(number, batch));
   }
 

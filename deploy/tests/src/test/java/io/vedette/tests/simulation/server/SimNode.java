@@ -65,12 +65,14 @@ public final class SimNode extends SimStatefulProcess {
   private final SimDisk disk = new SimDisk();
   private final Map<String, SimCopy> copies = new TreeMap<>();
   private final Map<String, Report> reports = new HashMap<>();
+  private final Set<String> forcedFullSyncs = new HashSet<>();
   private ConfigSet config;
   private long heapBytes = Runtime.getRuntime().maxMemory();
   private MemoryShare memory;
   private HeartbeatResponders outbox;
   private Topology topology;
   private StoredTopology stored;
+  private SimShutdown shutdown;
   private boolean isDiskHung;
   private long loadDelayMs;
   private Consumer<String> snapshotListener = _ -> {};
@@ -134,6 +136,29 @@ public final class SimNode extends SimStatefulProcess {
       scheduler.trace(() -> host() + " has files that cannot be loaded: " + e.getMessage());
     }
     return lists;
+  }
+
+  /** Does what SIGTERM does. The process exits later, unless a copy cannot prepare to stop. */
+  public void terminate() {
+    scheduleOnControlThread(0, shutdown::request);
+  }
+
+  /** Makes the next sync of a replica a full one, as if it had fallen out of the backlog. */
+  public void forceFullSync(String shard) {
+    forcedFullSyncs.add(shard);
+  }
+
+  /** Returns whether this sync must be a full one. The next one need not. */
+  boolean takeForcedFullSync(String shard) {
+    return forcedFullSyncs.remove(shard);
+  }
+
+  SimShutdown shutdown() {
+    return shutdown;
+  }
+
+  Topology topology() {
+    return topology;
   }
 
   public SimDisk disk() {
@@ -210,8 +235,9 @@ public final class SimNode extends SimStatefulProcess {
     } catch (InvalidValueException e) {
       throw new IllegalArgumentException(e);
     }
+    shutdown = new SimShutdown(this, layout.sentinels());
     announce();
-    every(ANNOUNCE_MS, this::announce);
+    everyOnControlThread(ANNOUNCE_MS, this::announce);
   }
 
   @Override
@@ -293,7 +319,10 @@ public final class SimNode extends SimStatefulProcess {
             openAdmission(),
             new EndpointDirectory(host(), config));
     Endpoint port = shard.copy(host()).orElseThrow().endpoint();
-    return new SimCopy(this, port, disk.directory(DIRECTORY + "/" + shard.name()), membership);
+    SimCopy copy =
+        new SimCopy(this, port, disk.directory(DIRECTORY + "/" + shard.name()), membership);
+    shutdown.addCopy(copy);
+    return copy;
   }
 
   private static PeerAuthentication openAdmission() {
@@ -320,19 +349,22 @@ public final class SimNode extends SimStatefulProcess {
   }
 
   private void announce() {
-    Announce announce =
-        new Announce(
-                controlAddress(),
-                SimClusterLayout.DATABASE,
-                Role.NODE,
-                host(),
-                incarnation(),
-                host(),
-                PORT_BASE,
-                1,
-                topology.version())
-            .withZone(SimClusterLayout.zoneOf(host()))
-            .withStored(stored.stamp());
+    Announce announce = announcement();
     layout.sentinels().forEach(sentinel -> network.send(this, sentinel, announce));
+  }
+
+  Announce announcement() {
+    return new Announce(
+            controlAddress(),
+            SimClusterLayout.DATABASE,
+            Role.NODE,
+            host(),
+            incarnation(),
+            host(),
+            PORT_BASE,
+            1,
+            topology.version())
+        .withZone(SimClusterLayout.zoneOf(host()))
+        .withStored(stored.stamp());
   }
 }

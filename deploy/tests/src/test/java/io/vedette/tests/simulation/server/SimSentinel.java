@@ -22,8 +22,6 @@ import java.util.Optional;
 
 /** A sentinel process: the real {@link SentinelCore} with a ledger that survives restarts. */
 public final class SimSentinel extends SimStatefulProcess {
-  private static final int DOWN_AFTER_MS = 500;
-  private static final int FAILOVER_TIMEOUT_MS = 2_000;
   private static final long FSYNC_US = 1_000;
   private static final long RECONNECT_US = 100_000;
 
@@ -137,8 +135,8 @@ public final class SimSentinel extends SimStatefulProcess {
             layout.nodes(),
             layout.shards(),
             layout.replicas(),
-            DOWN_AFTER_MS,
-            FAILOVER_TIMEOUT_MS,
+            layout.sentinelSettings().downAfterMs(),
+            layout.sentinelSettings().failoverTimeoutMs(),
             0,
             0,
             0,

@@ -19,10 +19,18 @@ public final class SimNetwork {
   private static final long CONNECT_TIMEOUT_US = 1_000_000;
   private static final int MIN_LATENCY_US = 50;
 
+  /** The minimum retransmission timeout of Linux. */
+  private static final long MIN_RTO_US = 200_000;
+
   /** One direction between two machines. */
   static final class Route {
     private boolean isBlocked;
     private long extraLatencyUs;
+    private double lossRate;
+
+    /** The bandwidth of each connection; 0 if it is unlimited. */
+    private long bytesPerSecond;
+
     private long lastMessageDueUs;
   }
 
@@ -81,7 +89,7 @@ public final class SimNetwork {
         route.lastMessageDueUs - scheduler.nowUs(),
         () -> {
           if (!route.isBlocked && target.incarnation() == receiver) {
-            target.dispatch(() -> target.onControlMessage(message));
+            target.receive(message);
           }
         });
   }
@@ -98,11 +106,29 @@ public final class SimNetwork {
     route(from, to).extraLatencyUs = extraMs * 1000;
   }
 
-  /** Removes all partitions and all added latency. */
+  /** Loses a share of the segments in one direction. Each loss stalls its connection. */
+  public void losePackets(SimProcess from, SimProcess to, double lossRate) {
+    route(from, to).lossRate = lossRate;
+  }
+
+  /** Limits the bandwidth of each connection in one direction. Control messages do not wait. */
+  public void limitBandwidth(SimProcess from, SimProcess to, long bytesPerSecond) {
+    route(from, to).bytesPerSecond = bytesPerSecond;
+  }
+
+  /** Whether a process runs at the address, and no partition separates it from the given one. */
+  public boolean isReachable(SimProcess from, Endpoint address) {
+    SimProcess to = processes.get(address.host());
+    return to.isAlive() && !route(from, to).isBlocked && !route(to, from).isBlocked;
+  }
+
+  /** Removes all partitions, added latency, packet loss and bandwidth limits. */
   public void heal() {
     for (Route route : routes.values()) {
       route.isBlocked = false;
       route.extraLatencyUs = 0;
+      route.lossRate = 0;
+      route.bytesPerSecond = 0;
     }
     retransmit();
   }
@@ -123,7 +149,19 @@ public final class SimNetwork {
   }
 
   long latencyUs(Route route) {
-    return route.extraLatencyUs + scheduler.random().nextInt(MIN_LATENCY_US, maxLatencyUs);
+    long latencyUs =
+        route.extraLatencyUs + scheduler.random().nextInt(MIN_LATENCY_US, maxLatencyUs);
+    long timeoutUs = MIN_RTO_US + 2 * route.extraLatencyUs;
+    while (route.lossRate > 0 && scheduler.random().nextDouble() < route.lossRate) {
+      latencyUs += timeoutUs;
+      timeoutUs *= 2;
+    }
+    return latencyUs;
+  }
+
+  /** The time that a connection needs to put the bytes on the wire. */
+  long transmissionUs(Route route, int bytes) {
+    return route.bytesPerSecond == 0 ? 0 : bytes * 1_000_000L / route.bytesPerSecond;
   }
 
   boolean isBlocked(Route route) {

@@ -5,10 +5,11 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * A single-threaded process on a machine of its own. It can be killed, frozen as by SIGSTOP, and
- * lose power. Subclasses create their volatile state in {@link #onStart}.
+ * A process on a machine of its own, with an event loop and a control thread. It can be killed,
+ * frozen as by SIGSTOP, and lose power. Subclasses create their volatile state in {@link #onStart}.
  */
 public class SimProcess {
   private static final long WALL_CLOCK_START_MS = 1_800_000_000_000L;
@@ -20,12 +21,23 @@ public class SimProcess {
     POWERED_OFF
   }
 
+  private enum ProcessThread {
+    EVENT_LOOP,
+    CONTROL
+  }
+
+  private record Task(ProcessThread thread, Runnable action) {}
+
   protected final Scheduler scheduler;
   protected final SimNetwork network;
   private final String host;
-  private final Deque<Runnable> deferred = new ArrayDeque<>();
+  private final Deque<Task> deferred = new ArrayDeque<>();
   private State state = State.KILLED;
   private long incarnation;
+  private int powerFailures;
+  private int unfinishedWork;
+  private long busyUntilUs;
+  private long totalBusyUs;
   private long monotonicOriginUs;
   private long wallOriginMs = WALL_CLOCK_START_MS;
 
@@ -71,6 +83,11 @@ public class SimProcess {
   /** A random number that changes at every start. */
   public final long incarnation() {
     return incarnation;
+  }
+
+  /** Identifies the current boot of the machine. Only a power failure changes it. */
+  public final String bootId() {
+    return host + "-boot-" + powerFailures;
   }
 
   public final boolean isAlive() {
@@ -122,6 +139,7 @@ public class SimProcess {
   /** Cuts the power. Peers notice nothing until the machine is back. */
   public final void powerOff() {
     stop(State.POWERED_OFF);
+    powerFailures++;
     onPowerLoss();
   }
 
@@ -129,6 +147,8 @@ public class SimProcess {
     state = next;
     incarnation = 0;
     deferred.clear();
+    unfinishedWork = 0;
+    busyUntilUs = 0;
     network.closeAll(this);
   }
 
@@ -138,8 +158,39 @@ public class SimProcess {
 
   public final void thaw() {
     state = State.RUNNING;
-    while (!deferred.isEmpty()) {
-      dispatch(deferred.remove());
+    dispatchDeferred();
+  }
+
+  /**
+   * Keeps the event loop busy, as a long command does. Its tasks wait, but the control thread runs.
+   */
+  public final void occupyEventLoop(long durationMs) {
+    unfinishedWork++;
+    totalBusyUs += durationMs * 1000;
+    busyUntilUs = Math.max(busyUntilUs, scheduler.nowUs()) + durationMs * 1000;
+    schedule(
+        ProcessThread.CONTROL,
+        busyUntilUs - scheduler.nowUs(),
+        () -> {
+          unfinishedWork--;
+          dispatchDeferred();
+        });
+  }
+
+  /** The sum of all times for which the event loop was occupied. */
+  public final long totalBusyUs() {
+    return totalBusyUs;
+  }
+
+  private void dispatchDeferred() {
+    // Repeat until no task can run: the end of a long command may itself have been deferred.
+    while (state == State.RUNNING) {
+      Optional<Task> next = deferred.stream().filter(this::isRunnable).findFirst();
+      if (next.isEmpty()) {
+        return;
+      }
+      deferred.remove(next.get());
+      dispatch(next.get());
     }
   }
 
@@ -152,12 +203,21 @@ public class SimProcess {
 
   /** Runs a task later, unless the process stops first. */
   public final void schedule(long delayUs, Runnable task) {
+    schedule(ProcessThread.EVENT_LOOP, delayUs, task);
+  }
+
+  /** Like {@link #schedule}, but the task does not wait for a busy event loop. */
+  public final void scheduleOnControlThread(long delayUs, Runnable task) {
+    schedule(ProcessThread.CONTROL, delayUs, task);
+  }
+
+  private void schedule(ProcessThread thread, long delayUs, Runnable task) {
     long owner = incarnation;
     scheduler.after(
         delayUs,
         () -> {
           if (incarnation == owner) {
-            dispatch(task);
+            dispatch(new Task(thread, task));
           }
         });
   }
@@ -177,21 +237,39 @@ public class SimProcess {
 
   /** Runs a task periodically until the process stops. */
   public final void every(long periodMs, Runnable task) {
+    every(ProcessThread.EVENT_LOOP, periodMs, task);
+  }
+
+  /** Like {@link #every}, but the task does not wait for a busy event loop. */
+  public final void everyOnControlThread(long periodMs, Runnable task) {
+    every(ProcessThread.CONTROL, periodMs, task);
+  }
+
+  private void every(ProcessThread thread, long periodMs, Runnable task) {
     schedule(
+        thread,
         periodMs * 1000,
         () -> {
           task.run();
-          every(periodMs, task);
+          every(thread, periodMs, task);
         });
   }
 
-  /** Runs a task now, or after the thaw if the process is frozen. */
-  final void dispatch(Runnable task) {
-    if (state == State.RUNNING) {
+  final void receive(ControlMessage message) {
+    dispatch(new Task(ProcessThread.CONTROL, () -> onControlMessage(message)));
+  }
+
+  /** Runs a task now, or defers it while the process is frozen or its thread is busy. */
+  private void dispatch(Task task) {
+    if (isRunnable(task)) {
       beforeTask();
-      task.run();
-    } else if (state == State.FROZEN) {
+      task.action.run();
+    } else if (isAlive()) {
       deferred.add(task);
     }
+  }
+
+  private boolean isRunnable(Task task) {
+    return state == State.RUNNING && (task.thread == ProcessThread.CONTROL || unfinishedWork == 0);
   }
 }

@@ -12,6 +12,9 @@ public final class SimSocket {
   /** On average, one in this many writes arrives in two parts. */
   private static final int WRITES_PER_SPLIT = 20;
 
+  /** On a link with limited bandwidth, a large write arrives in parts of this size. */
+  private static final int SEGMENT_BYTES = 16 * 1024;
+
   /** Why a connection ended. */
   public enum End {
     REFUSED,
@@ -58,6 +61,7 @@ public final class SimSocket {
   private State state = State.CONNECTING;
   private boolean isClosedByOwner;
   private boolean isDeliveryPending;
+  private long transmittedAtUs;
 
   private SimSocket(SimProcess owner, SimProcess remote, Endpoint port, int number) {
     this.owner = owner;
@@ -105,9 +109,16 @@ public final class SimSocket {
     int split = offset;
     if (length > 1 && scheduler.random().nextInt(WRITES_PER_SPLIT) == 0) {
       split += scheduler.random().nextInt(1, length);
-      enqueue(Kind.DATA, Arrays.copyOfRange(bytes, offset, split));
+      transmit(bytes, offset, split);
     }
-    enqueue(Kind.DATA, Arrays.copyOfRange(bytes, split, end));
+    transmit(bytes, split, end);
+  }
+
+  private void transmit(byte[] bytes, int from, int to) {
+    int step = network.transmissionUs(route, SEGMENT_BYTES) == 0 ? to - from : SEGMENT_BYTES;
+    for (int start = from; start < to; start += step) {
+      enqueue(Kind.DATA, Arrays.copyOfRange(bytes, start, Math.min(to, start + step)));
+    }
   }
 
   /** Closes the connection after the bytes that were sent. */
@@ -147,7 +158,10 @@ public final class SimSocket {
   }
 
   private void enqueue(Kind kind, byte[] bytes) {
-    inFlight.add(new Segment(scheduler.nowUs() + network.latencyUs(route), kind, bytes));
+    // A reset discards the queue, so it does not wait for it.
+    long startUs = Math.max(scheduler.nowUs(), inFlight.isEmpty() ? 0 : transmittedAtUs);
+    transmittedAtUs = startUs + network.transmissionUs(route, bytes == null ? 0 : bytes.length);
+    inFlight.add(new Segment(transmittedAtUs + network.latencyUs(route), kind, bytes));
     if (!isDeliveryPending) {
       scheduleDelivery();
     }

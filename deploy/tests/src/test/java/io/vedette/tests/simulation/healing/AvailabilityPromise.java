@@ -1,0 +1,40 @@
+package io.vedette.tests.simulation.healing;
+
+import io.vedette.protocol.topology.Shard;
+import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.world.SimProcess;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Decides whether a shard must accept writes without an operator, and how soon. It must when a
+ * majority of the sentinels and a majority of its voters run on their own directories and can reach
+ * each other.
+ */
+record AvailabilityPromise(HealingScenario scenario, SimCluster cluster, FailureInjector failures) {
+  static final long MAX_OUTAGE_MS = 15_000;
+  static final long MAX_OUTAGE_AFTER_POWER_FAILURE_MS = 60_000;
+
+  boolean appliesTo(Shard shard) {
+    return cluster.proxies().stream().allMatch(SimProcess::isAlive)
+        && hasMajority(cluster.sentinels())
+        && hasMajorityOfNodes(shard.voters().nodes())
+        && (!scenario.countsAllCopies() || hasMajorityOfNodes(shard.voters().members()));
+  }
+
+  /** Under {@code majority-disk}, a power failure leaves no unsynced write to wait for. */
+  long maxOutageMs(Shard shard) {
+    boolean mayWait =
+        !scenario.confirmsOnDisk()
+            && shard.voters().nodes().stream().map(cluster::node).anyMatch(failures::hasLostPower);
+    return mayWait ? MAX_OUTAGE_AFTER_POWER_FAILURE_MS : MAX_OUTAGE_MS;
+  }
+
+  private boolean hasMajorityOfNodes(Collection<String> names) {
+    return hasMajority(names.stream().map(cluster::node).toList());
+  }
+
+  private boolean hasMajority(List<? extends SimProcess> processes) {
+    return 2 * processes.stream().filter(failures::isIntact).count() > processes.size();
+  }
+}

@@ -1,0 +1,370 @@
+package io.vedette.tests.simulation.healing;
+
+import static io.vedette.tests.simulation.healing.AvailabilityPromise.MAX_OUTAGE_AFTER_POWER_FAILURE_MS;
+import static io.vedette.tests.simulation.healing.AvailabilityPromise.MAX_OUTAGE_MS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.protocol.topology.Shard;
+import io.vedette.tests.simulation.QuietServerLogs;
+import io.vedette.tests.simulation.SimSeeds;
+import io.vedette.tests.simulation.recovery.WriteLocator.Holder;
+import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimNode;
+import io.vedette.tests.simulation.server.SimSentinel;
+import io.vedette.tests.simulation.world.Scheduler;
+import java.util.BitSet;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Scripted failures and slowness of one shard. {@link HealingSimulation} checks its invariants
+ * during each script, and requires a healthy cluster after it.
+ */
+@ExtendWith(QuietServerLogs.class)
+class ScriptedHealingSimTest {
+  private static final int DEFAULT_SEEDS = 1;
+
+  /** Longer than the sentinels need to exclude a dead voter. */
+  private static final long OUTAGE_MS = 8_000;
+
+  /** Longer than the sentinels wait for missing voters after a power failure. */
+  private static final long LONG_OUTAGE_MS = 45_000;
+
+  private HealingSimulation simulation;
+  private Scheduler scheduler;
+  private SimCluster cluster;
+  private FailureInjector failures;
+  private SlownessInjector slowness;
+
+  @ParameterizedTest
+  @CsvSource({
+    "2,SHUTDOWN",
+    "2,CRASH",
+    "2,POWER_FAILURE",
+    "3,SHUTDOWN",
+    "3,CRASH",
+    "3,POWER_FAILURE"
+  })
+  void aMasterThatNeverReturnsIsReplaced(int copies, StopMode mode) {
+    run(
+        HealingScenario.inSync(copies),
+        () -> {
+          failures.stop(mode, master());
+          requireWritesWithoutLoss();
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"in-sync,0", "in-sync,8000", "majority,8000", "majority-disk,8000"})
+  void aMasterRestartsWhileOneOfThreeNodesIsDown(String policy, long downMs) {
+    run(
+        new HealingScenario(policy, 3, 1),
+        () -> {
+          failures.stop(StopMode.CRASH, replica());
+          scheduler.runFor(downMs);
+          restart(StopMode.CRASH, master());
+          requireWritesWithoutLoss();
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aMasterRestartsWhileItsOnlyReplicaIsDown(StopMode mode) {
+    run(
+        HealingScenario.inSync(2),
+        () -> {
+          failures.stop(StopMode.CRASH, replica());
+          awaitLoneMaster();
+          restart(mode, master());
+          simulation.requireWrites(maxOutageMs(mode));
+          simulation.requireNoReportedLoss();
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void allHostsReturn(StopMode mode) {
+    run(
+        HealingScenario.inSync(3),
+        () -> {
+          stopDuringWrites(mode);
+          failures.repairAll();
+          simulation.requireWrites(MAX_OUTAGE_MS);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "in-sync,SHUTDOWN",
+    "in-sync,CRASH",
+    "in-sync,POWER_FAILURE",
+    "majority,POWER_FAILURE",
+    "majority-disk,POWER_FAILURE"
+  })
+  void twoOfThreeHostsReturn(String policy, StopMode mode) {
+    run(
+        new HealingScenario(policy, 3, 1),
+        () -> {
+          stopDuringWrites(mode);
+          scheduler.pick(cluster.nodes(), 2).forEach(failures::start);
+          scheduler.pick(cluster.sentinels(), 2).forEach(failures::start);
+          cluster.proxies().forEach(failures::start);
+          if (mode == StopMode.POWER_FAILURE && !simulation.scenario().confirmsOnDisk()) {
+            simulation.requireWrites(MAX_OUTAGE_AFTER_POWER_FAILURE_MS);
+            assertThat(shard().dataLoss()).as("the reported loss").isNotEmpty();
+          } else {
+            requireWritesWithoutLoss();
+          }
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2,3000", "3,3000", "3,5000"})
+  void aSlowWriteExcludesNoReplica(int copies, long durationMs) {
+    runSlowness(copies, () -> slowness.runSlowWrite(shard(), durationMs));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void largeValuesOverASlowLinkExcludeNoReplica(int copies) {
+    runSlowness(
+        copies,
+        () -> {
+          slowness.limitBandwidth(125_000);
+          slowness.writeLargeValues(shard(), 5);
+        });
+  }
+
+  @Test
+  void packetLossExcludesNoReplica() {
+    runSlowness(
+        2,
+        () -> {
+          slowness.degradeLinks(cluster.processes(), 80, 0.02);
+          scheduler.runFor(120_000);
+        });
+  }
+
+  @Test
+  void overloadExcludesNoReplica() {
+    runSlowness(3, () -> slowness.overload(simulation.replicasOf(shard()), 30_000));
+  }
+
+  @Test
+  void cpuStallsExcludeNoReplica() {
+    runSlowness(2, () -> slowness.stall(cluster.processes(), 30_000));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"majority,3", "in-sync,2", "in-sync,3"})
+  void aMasterThatIsCutOffIsReplaced(String policy, int copies) {
+    run(
+        new HealingScenario(policy, copies, 1),
+        () -> {
+          failures.cutOffDataPort(master());
+          requireWritesWithoutLoss();
+        });
+  }
+
+  @Test
+  void anEmptyAndAStaleSentinelDoNotElectAnExcludedReplica() {
+    run(
+        HealingScenario.inSync(2),
+        () -> {
+          SimNode replica = replica();
+          SimSentinel current = cluster.sentinels().get(0);
+          SimSentinel stale = cluster.sentinels().get(1);
+          SimSentinel empty = cluster.sentinels().get(2);
+          failures.stop(StopMode.CRASH, stale);
+          failures.partition(replica);
+          awaitLoneMaster();
+
+          failures.stop(StopMode.CRASH, List.of(master(), current, empty));
+          failures.stop(StopMode.CRASH, cluster.proxies());
+          failures.wipe(empty);
+          // The writes that the replica has missed must not arrive late.
+          simulation.network().reset(socket -> socket.owner() == replica);
+          failures.reconnect(replica);
+          List.of(stale, empty).forEach(failures::start);
+          cluster.proxies().forEach(failures::start);
+          scheduler.runFor(LONG_OUTAGE_MS);
+          assertThat(cluster.topology().shards().getFirst().master()).isNotEqualTo(replica.host());
+        });
+  }
+
+  /** The directory of the only voter is replaced, so no copy that runs has all writes. */
+  @ParameterizedTest
+  @CsvSource({
+    "SHUTDOWN,true",
+    "CRASH,true",
+    "SHUTDOWN,false",
+    "CRASH,false",
+    "POWER_FAILURE,false"
+  })
+  void anEmptyOrOlderDirectoryIsNotTrusted(StopMode mode, boolean isEmpty) {
+    run(
+        HealingScenario.inSync(2),
+        () -> {
+          SimNode master = master();
+          failures.stop(StopMode.CRASH, replica());
+          awaitLoneMaster();
+          Runnable rollBack = master.backUpDirectory();
+          scheduler.runFor(3_000);
+
+          failures.stop(mode, master);
+          Runnable restore = master.backUpDirectory();
+          if (isEmpty) {
+            failures.wipe(master);
+          } else {
+            failures.replaceDirectory(master, "an older one", rollBack);
+          }
+          requireNoElectionAfterStartOf(List.of(master));
+
+          failures.stop(StopMode.CRASH, master);
+          failures.replaceDirectory(master, "its own", restore);
+        });
+  }
+
+  /** The older directory records a clean shutdown, but not the latest one. */
+  @Test
+  void aDirectoryFromAnEarlierShutdownIsNotTrusted() {
+    run(
+        HealingScenario.inSync(3),
+        () -> {
+          SimNode master = master();
+          SimNode restored = replica();
+          SimNode lagging = simulation.replicasOf(shard()).getLast();
+          failures.stop(StopMode.SHUTDOWN, restored);
+          Runnable rollBack = restored.backUpDirectory();
+          simulation.repairAndRequireHealthy();
+
+          // The lagging copy is away too briefly to be excluded.
+          failures.stop(StopMode.CRASH, lagging);
+          scheduler.runFor(2_500);
+          failures.stop(StopMode.CRASH, List.of(master, restored));
+          failures.replaceDirectory(restored, "an older one", rollBack);
+          requireNoElectionAfterStartOf(List.of(restored, lagging));
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CRASH", "POWER_FAILURE"})
+  void anExcludedCopyWithOnlyUnacknowledgedWritesBlocksNothing(StopMode mode) {
+    run(
+        HealingScenario.inSync(2),
+        () -> {
+          SimNode master = master();
+          SimNode replica = replica();
+          failures.partition(replica);
+          awaitLoneMaster();
+          // The replica receives the stream again, but the master gets no acknowledgment.
+          failures.reconnect(replica);
+          simulation.network().block(replica, master);
+          scheduler.runFor(200);
+          master.setDiskHung(true);
+          simulation.writes().burst();
+          scheduler.runFor(50);
+          failures.stop(mode, master);
+          master.setDiskHung(false);
+          requireAheadByUnacknowledgedWrites(replica, master);
+
+          failures.stop(StopMode.SHUTDOWN, replica);
+          simulation.network().heal();
+          failures.start(replica);
+          scheduler.runFor(1_000);
+          failures.start(master);
+          simulation.requireWrites(maxOutageMs(mode));
+        });
+  }
+
+  private void requireAheadByUnacknowledgedWrites(SimNode replica, SimNode master) {
+    BitSet ahead = simulation.locator().inMemory(new Holder(replica, shard().name()));
+    ahead.andNot(simulation.locator().inFiles(new Holder(master, shard().name())));
+    assertThat(shard().voters().outOfSync()).containsExactly(replica.host());
+    assertThat(ahead.cardinality()).as("writes that only the replica has").isPositive();
+    assertThat(ahead.intersects(simulation.writes().acknowledged(shard().name()))).isFalse();
+  }
+
+  private void requireNoElectionAfterStartOf(List<SimNode> nodes) {
+    long epoch = shard().epoch();
+    nodes.forEach(failures::start);
+    scheduler.runFor(LONG_OUTAGE_MS);
+    assertThat(shard().epoch()).as("the epoch").isEqualTo(epoch);
+  }
+
+  private void run(HealingScenario scenario, Runnable script) {
+    SimSeeds.run(
+        ScriptedHealingSimTest.class.getSimpleName(),
+        DEFAULT_SEEDS,
+        (seeded, report) ->
+            HealingSimulation.run(
+                seeded,
+                scenario,
+                report,
+                started -> {
+                  simulation = started;
+                  scheduler = seeded;
+                  cluster = started.cluster();
+                  failures = started.failures();
+                  slowness = started.slowness();
+                  script.run();
+                }));
+  }
+
+  /** A crash of the master directly after the slowness must be an ordinary failover. */
+  private void runSlowness(int copies, Runnable slowDown) {
+    run(
+        HealingScenario.inSync(copies),
+        () -> {
+          slowDown.run();
+          failures.stop(StopMode.CRASH, master());
+          requireWritesWithoutLoss();
+        });
+  }
+
+  private void requireWritesWithoutLoss() {
+    simulation.requireWrites(MAX_OUTAGE_MS);
+    simulation.requireNoReportedLoss();
+  }
+
+  /** Runs until the master has acknowledged writes as the only voter. */
+  private void awaitLoneMaster() {
+    scheduler.runFor(OUTAGE_MS);
+    simulation.requireWrites(MAX_OUTAGE_MS);
+    assertThat(shard().voters().nodes()).containsExactly(shard().master());
+  }
+
+  private void stopDuringWrites(StopMode mode) {
+    simulation.writes().burst();
+    scheduler.runFor(scheduler.random().nextInt(8));
+    failures.stop(mode, cluster.processes());
+    scheduler.runFor(1_000);
+  }
+
+  private void restart(StopMode mode, SimNode node) {
+    failures.stop(mode, node);
+    scheduler.runFor(500);
+    failures.start(node);
+  }
+
+  private static long maxOutageMs(StopMode mode) {
+    return mode == StopMode.POWER_FAILURE ? MAX_OUTAGE_AFTER_POWER_FAILURE_MS : MAX_OUTAGE_MS;
+  }
+
+  private Shard shard() {
+    return simulation.shards().getFirst();
+  }
+
+  private SimNode master() {
+    return simulation.masterOf(shard());
+  }
+
+  private SimNode replica() {
+    return simulation.replicasOf(shard()).getFirst();
+  }
+}
