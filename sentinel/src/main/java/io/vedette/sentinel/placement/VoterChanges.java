@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
  * a voter are the same change, and so is replacing several lost ones. It needs a serving master and
  * a majority of the new voters, but none of those that it removes.
  *
- * <p>Under {@code confirm-writes in-sync}, the same change excludes the voters that have failed,
- * and readmits them when they have caught up.
+ * <p>If the policy allows it, the same change excludes the voters that have failed, and readmits
+ * them when they have caught up.
  *
  * @param forgotten nodes whose copies are removed even if nothing replaces them
  */

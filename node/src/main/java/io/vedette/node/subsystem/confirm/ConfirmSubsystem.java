@@ -236,15 +236,17 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   }
 
   /**
-   * Returns {@code min-in-sync-copies}, or 0 if no replica may be excluded from the voters. That is
-   * so if no client uses {@code in-sync}, or if the database's policy is stricter, because an
-   * exclusion would weaken its cross-shard commits.
+   * Returns the smallest allowed number of voters, or 0 if no replica may be excluded. Under {@code
+   * majority}, an exclusion must not make a majority of the voters smaller, which would weaken
+   * cross-shard commits. Under {@code majority-disk}, elections gain nothing from it.
    */
   public int minInSyncCopies() {
-    return policyResolver.isWanted(ConfirmPolicy.IN_SYNC)
-            && !policyResolver.defaultPolicy().countsAllMembers()
-        ? minInSyncCopies
-        : 0;
+    return switch (policyResolver.defaultPolicy()) {
+      case MAJORITY -> 2 * replication.quorum().minReplicas(ConfirmPolicy.MAJORITY);
+      case MAJORITY_DISK -> 0;
+      case NO, REPLICA, DISK, IN_SYNC ->
+          policyResolver.isWanted(ConfirmPolicy.IN_SYNC) ? minInSyncCopies : 0;
+    };
   }
 
   public boolean hasWaitingReplies() {

@@ -16,9 +16,9 @@ import java.util.Map;
 /**
  * Checks that the master of one shard has every acknowledged write.
  *
- * <p>A write may be missing only if a power failure took it from a copy that had not synced it. In
- * addition, the topology must report a loss, unless no voter still had the write and all of them
- * ran during the election. Under {@code majority-disk}, no write may be missing.
+ * <p>A write may be missing only if a crash or power failure took it from a copy that had not
+ * synced it. In addition, the topology must report a loss, unless no voter still had the write and
+ * all of them ran during the election. Under {@code majority-disk}, no write may be missing.
  */
 final class AcknowledgedWriteChecker {
   /** A voter that ran this shortly before a new master was committed may have answered. */
@@ -51,8 +51,8 @@ final class AcknowledgedWriteChecker {
     this.shard = shard;
   }
 
-  /** Call this before a power failure, and run the returned action after it. */
-  Runnable beforePowerFailure(List<? extends SimProcess> victims) {
+  /** Call this before a crash or power failure, and run the returned action after it. */
+  Runnable beforeUncleanStop(List<? extends SimProcess> victims) {
     Map<Holder, BitSet> held = new HashMap<>();
     for (Holder copy : locator.copiesOf(shard)) {
       if (victims.contains(copy.node()) && !scenario.confirmsOnDisk()) {

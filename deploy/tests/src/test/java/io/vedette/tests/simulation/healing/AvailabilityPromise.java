@@ -2,6 +2,7 @@ package io.vedette.tests.simulation.healing;
 
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.world.SimProcess;
 import java.util.Collection;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.List;
  */
 record AvailabilityPromise(HealingScenario scenario, SimCluster cluster, FailureInjector failures) {
   static final long MAX_OUTAGE_MS = 15_000;
-  static final long MAX_OUTAGE_AFTER_POWER_FAILURE_MS = 60_000;
+  static final long MAX_OUTAGE_WITHOUT_TRUST_MS = 60_000;
 
   boolean appliesTo(Shard shard) {
     return cluster.proxies().stream().allMatch(SimProcess::isAlive)
@@ -22,12 +23,19 @@ record AvailabilityPromise(HealingScenario scenario, SimCluster cluster, Failure
         && (!scenario.countsAllCopies() || hasMajorityOfNodes(shard.voters().members()));
   }
 
-  /** Under {@code majority-disk}, a power failure leaves no unsynced write to wait for. */
+  /**
+   * The sentinels may wait for missing voters only if a crash has left fewer than half of them with
+   * all their writes. Under {@code majority-disk}, no unsynced write is worth waiting for.
+   */
   long maxOutageMs(Shard shard) {
+    List<SimNode> running =
+        shard.voters().nodes().stream().map(cluster::node).filter(failures::isIntact).toList();
+    long complete = running.stream().filter(node -> !failures.hasStoppedUncleanly(node)).count();
     boolean mayWait =
         !scenario.confirmsOnDisk()
-            && shard.voters().nodes().stream().map(cluster::node).anyMatch(failures::hasLostPower);
-    return mayWait ? MAX_OUTAGE_AFTER_POWER_FAILURE_MS : MAX_OUTAGE_MS;
+            && complete < shard.voters().half()
+            && running.size() < shard.voters().nodes().size();
+    return mayWait ? MAX_OUTAGE_WITHOUT_TRUST_MS : MAX_OUTAGE_MS;
   }
 
   private boolean hasMajorityOfNodes(Collection<String> names) {

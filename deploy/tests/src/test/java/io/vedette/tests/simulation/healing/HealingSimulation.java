@@ -47,6 +47,7 @@ final class HealingSimulation {
   /** For each shard, the latest time at which the promise did not apply. */
   private final Map<String, Long> promisedSinceMs = new HashMap<>();
 
+  private final Map<String, Long> limitsMs = new HashMap<>();
   private final Map<String, String> loggedShards = new HashMap<>();
   private Topology topology = Topology.none();
 
@@ -58,7 +59,7 @@ final class HealingSimulation {
     clients = new SimProcess(network, "clients");
     log = new SimFaultLog(scheduler);
     writes = new NumberedWrites(cluster, clients, MAX_WRITE_PAUSE_MS);
-    failures = new FailureInjector(cluster, network, log, this::beforePowerFailure);
+    failures = new FailureInjector(cluster, network, log, this::beforeUncleanStop);
     slowness = new SlownessInjector(cluster, clients, writes, log);
     promise = new AvailabilityPromise(scenario, cluster, failures);
   }
@@ -196,10 +197,10 @@ final class HealingSimulation {
     scheduler.runFor(scheduler.random().nextInt(500, 2_000));
   }
 
-  private Runnable beforePowerFailure(List<? extends SimProcess> victims) {
+  private Runnable beforeUncleanStop(List<? extends SimProcess> victims) {
     observe();
     List<Runnable> after =
-        checkers.values().stream().map(checker -> checker.beforePowerFailure(victims)).toList();
+        checkers.values().stream().map(checker -> checker.beforeUncleanStop(victims)).toList();
     return () -> after.forEach(Runnable::run);
   }
 
@@ -253,13 +254,19 @@ final class HealingSimulation {
     if (!promise.appliesTo(shard)) {
       promisedSinceMs.put(shard.name(), scheduler.nowMs());
     }
+    long limitMs = promise.maxOutageMs(shard);
+    Long previousLimitMs = limitsMs.put(shard.name(), limitMs);
+    if (previousLimitMs != null && limitMs < previousLimitMs) {
+      // The wait for missing voters has ended, and the shorter limit counts from now.
+      promisedSinceMs.put(shard.name(), scheduler.nowMs());
+    }
     long sinceMs =
         Math.max(
             Math.max(promisedSinceMs.get(shard.name()), failures.lastFailureMs()),
             writes.lastSuccessMs(shard.name()));
     long outageMs = scheduler.nowMs() - sinceMs;
-    if (outageMs > AvailabilityPromise.MAX_OUTAGE_MS && outageMs > promise.maxOutageMs(shard)) {
-      throw unavailable(shard.name(), promise.maxOutageMs(shard));
+    if (outageMs > limitMs) {
+      throw unavailable(shard.name(), limitMs);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.vedette.tests.simulation.healing;
 
-import static io.vedette.tests.simulation.healing.AvailabilityPromise.MAX_OUTAGE_AFTER_POWER_FAILURE_MS;
 import static io.vedette.tests.simulation.healing.AvailabilityPromise.MAX_OUTAGE_MS;
+import static io.vedette.tests.simulation.healing.AvailabilityPromise.MAX_OUTAGE_WITHOUT_TRUST_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.topology.Shard;
@@ -60,7 +60,7 @@ class ScriptedHealingSimTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"in-sync,0", "in-sync,8000", "majority,8000", "majority-disk,8000"})
+  @CsvSource({"in-sync,4500", "majority,4500", "majority-disk,0"})
   void aMasterRestartsWhileOneOfThreeNodesIsDown(String policy, long downMs) {
     run(
         new HealingScenario(policy, 3, 1),
@@ -68,7 +68,21 @@ class ScriptedHealingSimTest {
           failures.stop(StopMode.CRASH, replica());
           scheduler.runFor(downMs);
           restart(StopMode.CRASH, master());
-          requireWritesWithoutLoss();
+          simulation.requireWrites(2_000);
+          simulation.requireNoReportedLoss();
+        });
+  }
+
+  /** The dead replica still votes, and may be the only copy that has the last writes. */
+  @Test
+  void aMasterThatCrashesTogetherWithAReplicaWaitsAndReportsAPossibleLoss() {
+    run(
+        HealingScenario.inSync(3),
+        () -> {
+          failures.stop(StopMode.CRASH, replica());
+          restart(StopMode.CRASH, master());
+          simulation.requireWrites(MAX_OUTAGE_WITHOUT_TRUST_MS);
+          assertThat(shard().dataLoss()).as("the reported loss").isNotEmpty();
         });
   }
 
@@ -81,7 +95,7 @@ class ScriptedHealingSimTest {
           failures.stop(StopMode.CRASH, replica());
           awaitLoneMaster();
           restart(mode, master());
-          simulation.requireWrites(maxOutageMs(mode));
+          simulation.requireWrites(MAX_OUTAGE_MS);
           simulation.requireNoReportedLoss();
         });
   }
@@ -114,8 +128,8 @@ class ScriptedHealingSimTest {
           scheduler.pick(cluster.nodes(), 2).forEach(failures::start);
           scheduler.pick(cluster.sentinels(), 2).forEach(failures::start);
           cluster.proxies().forEach(failures::start);
-          if (mode == StopMode.POWER_FAILURE && !simulation.scenario().confirmsOnDisk()) {
-            simulation.requireWrites(MAX_OUTAGE_AFTER_POWER_FAILURE_MS);
+          if (mode != StopMode.SHUTDOWN && !simulation.scenario().confirmsOnDisk()) {
+            simulation.requireWrites(MAX_OUTAGE_WITHOUT_TRUST_MS);
             assertThat(shard().dataLoss()).as("the reported loss").isNotEmpty();
           } else {
             requireWritesWithoutLoss();
@@ -278,7 +292,7 @@ class ScriptedHealingSimTest {
           failures.start(replica);
           scheduler.runFor(1_000);
           failures.start(master);
-          simulation.requireWrites(maxOutageMs(mode));
+          simulation.requireWrites(MAX_OUTAGE_MS);
         });
   }
 
@@ -350,10 +364,6 @@ class ScriptedHealingSimTest {
     failures.stop(mode, node);
     scheduler.runFor(500);
     failures.start(node);
-  }
-
-  private static long maxOutageMs(StopMode mode) {
-    return mode == StopMode.POWER_FAILURE ? MAX_OUTAGE_AFTER_POWER_FAILURE_MS : MAX_OUTAGE_MS;
   }
 
   private Shard shard() {

@@ -2,6 +2,7 @@ package io.vedette.tests.simulation.server;
 
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.wire.SentinelDirectory;
@@ -141,15 +142,16 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   private void announce() {
     Announce announce =
         new Announce(
-            controlAddress(),
-            SimClusterLayout.DATABASE,
-            Role.PROXY,
-            host(),
-            incarnation(),
-            host(),
-            PORT,
-            1,
-            topology.version());
+                controlAddress(),
+                SimClusterLayout.DATABASE,
+                Role.PROXY,
+                host(),
+                incarnation(),
+                host(),
+                PORT,
+                1,
+                topology.version())
+            .withNotices(Notices.NONE.withUnreachableShards(core.unreachableShards()));
     layout.sentinels().forEach(sentinel -> network.send(this, sentinel, announce));
   }
 

@@ -141,7 +141,7 @@ public final class SimSentinel extends SimStatefulProcess {
             0,
             0,
             0,
-            0,
+            layout.sentinelSettings().majorityElectionAfterMs(),
             SimClusterLayout.zoneOf(host()));
     connections.clear();
     tickAtMs = Long.MAX_VALUE;

@@ -34,7 +34,6 @@ public class SimProcess {
   private final Deque<Task> deferred = new ArrayDeque<>();
   private State state = State.KILLED;
   private long incarnation;
-  private int powerFailures;
   private int unfinishedWork;
   private long busyUntilUs;
   private long totalBusyUs;
@@ -83,11 +82,6 @@ public class SimProcess {
   /** A random number that changes at every start. */
   public final long incarnation() {
     return incarnation;
-  }
-
-  /** Identifies the current boot of the machine. Only a power failure changes it. */
-  public final String bootId() {
-    return host + "-boot-" + powerFailures;
   }
 
   public final boolean isAlive() {
@@ -139,7 +133,6 @@ public class SimProcess {
   /** Cuts the power. Peers notice nothing until the machine is back. */
   public final void powerOff() {
     stop(State.POWERED_OFF);
-    powerFailures++;
     onPowerLoss();
   }
 
