@@ -158,7 +158,7 @@ public final class SentinelCore {
     if (ledger.accepted().sentinels().isDroppedBy(update.topology().sentinels())) {
       return;
     }
-    if (recovery.onOffered(update)) {
+    if (recovery.onOffered(update, nowMs)) {
       learn(update.topology(), Optional.of(update.from()), nowMs);
     } else {
       catchUp(update.from(), nowMs);

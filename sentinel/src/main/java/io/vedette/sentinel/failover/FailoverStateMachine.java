@@ -115,7 +115,10 @@ public final class FailoverStateMachine {
     return state instanceof Fencing || state instanceof Selected;
   }
 
-  /** Sets the operator's choice, which applies only if no copy can be elected safely. */
+  /**
+   * Sets the operator's choice, which applies if the master is cut off, or no copy can be elected
+   * safely.
+   */
   void setPromotion(Optional<RecoveryRequest.Promote> request) {
     promotion = request;
   }
@@ -210,13 +213,16 @@ public final class FailoverStateMachine {
     if (awaitsLatecomers(fencing, nowMs)) {
       return;
     }
-    Optional<Selected> next =
-        verdict == FenceQuorum.Verdict.TRUSTED_HALF
-            ? selection.select(verdict, true)
-            : promotion
-                .flatMap(selection(fencing.answers().values(), nowMs)::force)
-                .map(Selected::asReleased);
-    next.ifPresent(it -> select(it, out));
+    selection
+        .select(verdict, true)
+        .filter(_ -> verdict == FenceQuorum.Verdict.TRUSTED_HALF)
+        .filter(safe -> promotion.stream().allMatch(choice -> choice.node().equals(safe.node())))
+        .or(
+            () ->
+                promotion
+                    .flatMap(selection(fencing.answers().values(), nowMs)::force)
+                    .map(Selected::asReleased))
+        .ifPresent(next -> select(next, out));
   }
 
   private MasterSelection selection(Collection<FenceAck> answers, long nowMs) {

@@ -51,7 +51,10 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
     int majorityElectionAfterMs =
         monitor.desiredState().get(AgreedSetting.MAJORITY_ELECTION_AFTER_MS);
     boolean trustsFiles = majorityElectionAfterMs > 0;
-    if (areConfirmedWritesFsynced(answers, trustsFiles || absent.isEmpty())) {
+    // A copy that is loading or busy will answer.
+    boolean areAllDown = absent.stream().allMatch(CopyFailureDetector::isAbsent);
+    if (areConfirmedWritesFsynced(answers, trustsFiles || absent.isEmpty())
+        && (areAllDown || !hasUnverifiedLoneVoter())) {
       return Verdict.FSYNCED;
     }
     boolean areVotersPresent =
@@ -61,13 +64,11 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
       return Verdict.ALL_HOLDERS;
     }
     if (trustsFiles
+        && areAllDown
         && isDownFor(majorityElectionAfterMs, nowMs)
         && isMajorityBack(readyFor(majorityElectionAfterMs, answers, nowMs))) {
       return Verdict.TIMED_OUT;
     }
-
-    // A copy that is loading or busy will answer.
-    boolean areAllDown = absent.stream().allMatch(CopyFailureDetector::isAbsent);
     boolean mayGiveUp =
         isUncleanElectionDue(nowMs)
             || retention() == Retention.CACHE
@@ -82,16 +83,20 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
     return 2 * withOwnData(answers) > voters
         && answers.stream()
             .filter(answer -> shard.voters().contains(answer.node))
-            .map(
-                answer ->
-                    monitor
-                        .copy(shard.name(), answer.node)
-                        .flatMap(CopyFailureDetector::reportedCondition))
-            .map(condition -> condition.map(CopyCondition::policy).orElse(ConfirmPolicy.NO))
+            .map(this::policy)
             .allMatch(
                 policy ->
                     policy == ConfirmPolicy.IN_SYNC && voters == 1
                         || policy == ConfirmPolicy.MAJORITY_DISK && (trustsFiles || voters == 1));
+  }
+
+  /** Returns whether only an excluded copy could show that the only voter's directory is old. */
+  private boolean hasUnverifiedLoneVoter() {
+    return shard.voters().isMasterAlone()
+        && monitor
+            .copy(shard.name(), shard.master())
+            .flatMap(CopyFailureDetector::fsynced)
+            .isEmpty();
   }
 
   /**
@@ -127,7 +132,7 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
   private long withOwnData(List<Answer> answers) {
     return answers.stream()
         .filter(it -> shard.voters().contains(it.node))
-        .filter(it -> it.progress.isTrusted(shard, it.node, it.incarnation) || hasOwnAof(it))
+        .filter(it -> isTrusted(it) || hasOwnAof(it))
         .count();
   }
 
@@ -159,9 +164,27 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
   }
 
   private long trusted(List<Answer> answers) {
-    return answers.stream()
-        .filter(it -> it.progress.isTrusted(shard, it.node, it.incarnation))
-        .count();
+    return answers.stream().filter(this::isTrusted).count();
+  }
+
+  /**
+   * A replica's clean shutdown proves nothing if the policy lets the master go on without the
+   * voters, because the replica may have been stopped for hours.
+   */
+  private boolean isTrusted(Answer answer) {
+    ReplicationProgress progress = answer.progress;
+    return progress.isTrusted(shard, answer.node, answer.incarnation)
+        && (progress.intact()
+            || shard.isMaster(answer.node, progress.predecessor())
+            || policy(answer).countsCopies());
+  }
+
+  private ConfirmPolicy policy(Answer answer) {
+    return monitor
+        .copy(shard.name(), answer.node)
+        .flatMap(CopyFailureDetector::reportedCondition)
+        .map(CopyCondition::policy)
+        .orElse(ConfirmPolicy.NO);
   }
 
   /**

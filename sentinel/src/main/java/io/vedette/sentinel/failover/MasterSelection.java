@@ -29,7 +29,7 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
               .map(
                   best ->
                       new Selected(best.node(), best.incarnation(), released, Optional.empty()));
-      case FSYNCED -> newest().map(best -> recover(best, Set.of(), ""));
+      case FSYNCED -> newest().map(best -> recover(best, Set.of(), lossOfSlots(best)));
       case ALL_HOLDERS -> newest().map(best -> recover(best, Set.of(), knownLoss(best)));
       case TIMED_OUT -> newest().map(best -> recover(best, Set.of(), possibleLoss(best)));
     };
@@ -80,7 +80,11 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
     if (missingBytes > 0) {
       return describe(best, "without at least the last " + missingBytes + " bytes of writes");
     }
-    // The sentinels forget offsets when they restart, but the topology remembers a reshard.
+    return lossOfSlots(best);
+  }
+
+  /** The sentinels forget offsets when they restart, but the topology remembers a reshard. */
+  private String lossOfSlots(FenceAck best) {
     boolean isFromBeforeReshard =
         best.progress().appliedOffset() > 0
             && best.progress().dataEpoch() < quorum.shard().slotsEpoch();

@@ -74,7 +74,7 @@ public final class Reconciler {
     this.reshardRequests = new ReshardRequests(resharding);
     this.copyPlacement = new CopyPlacement(monitor);
     this.grayFailures = new GrayFailures(monitor);
-    this.topologyRecovery = new TopologyRecovery(config, ledger, monitor, nowMs);
+    this.topologyRecovery = new TopologyRecovery(config, ledger, monitor);
     this.groupChanges = new GroupChanges(config, ledger, monitor, nowMs);
     this.recoveryRequests = new RecoveryRequests(ledger, monitor, topologyRecovery, groupChanges);
   }
@@ -145,7 +145,7 @@ public final class Reconciler {
 
   public LeaderPlan assess(long nowMs) {
     Topology committed = ledger.committed();
-    boolean adoption = isUnfinished(nowMs);
+    boolean adoption = isUnfinished(nowMs) || topologyRecovery.isUnfinished();
     handovers.values().removeIf(request -> nowMs >= request.untilMs());
     recoveryRequests.expire(committed, nowMs);
     groupChanges.expire(nowMs);

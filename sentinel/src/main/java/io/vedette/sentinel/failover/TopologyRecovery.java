@@ -53,7 +53,7 @@ public final class TopologyRecovery {
   private final Members members;
   private final Electorate electorate;
   private final SentinelPeers peers;
-  private final long startMs;
+  private long firstOfferMs;
   private Topology offered = Topology.none();
 
   /** The newest committed topology that a peer has sent while this sentinel had none. */
@@ -65,13 +65,12 @@ public final class TopologyRecovery {
   private boolean isForced;
   private long nextRequestMs = Long.MIN_VALUE;
 
-  TopologyRecovery(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
+  TopologyRecovery(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor) {
     this.config = config;
     this.ledger = ledger;
     this.members = monitor.members();
     this.electorate = monitor.electorate();
     this.peers = monitor.sentinels();
-    this.startMs = nowMs;
   }
 
   /** Requests a node's topology if it is newer, by sending the node this sentinel's own. */
@@ -91,7 +90,7 @@ public final class TopologyRecovery {
   }
 
   /** Takes a committed topology. Returns whether this sentinel may commit it now. */
-  public boolean onOffered(TopologyUpdate update) {
+  public boolean onOffered(TopologyUpdate update, long nowMs) {
     Topology topology = update.topology();
     boolean isFromPeer = peers.isTrusted(update.from());
     if (!ledger.accepted().isNone()) {
@@ -101,6 +100,7 @@ public final class TopologyRecovery {
       fromPeers = topology;
     }
     if (topology.version().isNewerThan(offered.version())) {
+      firstOfferMs = offered.isNone() ? nowMs : firstOfferMs;
       offered = topology;
       isForced = false;
       electorate.onOffered(topology);
@@ -137,6 +137,7 @@ public final class TopologyRecovery {
     return rejectionUnless(
         request.accepted().equals(TopologyVersion.NONE)
             || isRecoveryEpoch(request.epoch(), request.accepted())
+                && !offered.version().isNewerThan(request.accepted())
             || isNewest(request.accepted()));
   }
 
@@ -150,6 +151,15 @@ public final class TopologyRecovery {
     return isSafe || !ledger.accepted().isNone()
         ? Optional.empty()
         : Optional.of(VoteRejection.NO_TOPOLOGY);
+  }
+
+  /**
+   * Returns whether epochs were skipped for a recovery that has committed nothing. The next leader
+   * distrusts all replicas, and that should not wait until a master has failed.
+   */
+  boolean isUnfinished() {
+    return !ledger.accepted().isNone()
+        && isRecoveryEpoch(ledger.epoch() + 1, ledger.accepted().version());
   }
 
   /** Returns whether the leader of this epoch does without the journals of a majority. */
@@ -205,7 +215,7 @@ public final class TopologyRecovery {
   /** Returns the topology to propose as the first one; empty if there is none, or not yet. */
   Optional<Topology> recovered(long nowMs) {
     return offered()
-        .filter(_ -> nowMs - startMs >= PEERS_FIRST_MS && newestPossible.isEmpty())
+        .filter(_ -> nowMs - firstOfferMs >= PEERS_FIRST_MS)
         .filter(_ -> electorate.isMember() && peers.isMajorityRunning(electorate.voters(), nowMs))
         .filter(_ -> isForced || silentNodes().isEmpty())
         .filter(

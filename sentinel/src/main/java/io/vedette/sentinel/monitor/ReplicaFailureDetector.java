@@ -31,8 +31,8 @@ public final class ReplicaFailureDetector {
     /** Its disk hangs or fails, and cross-shard commits would wait for it. */
     DISK,
 
-    /** Its process has restarted, and does not follow the master yet. */
-    RESTARTED,
+    /** It has restarted or missed a failover, and does not follow the master yet. */
+    OUTDATED,
 
     /** It runs and has nothing to do, but the link to its master carries nothing. */
     DISCONNECTED
@@ -113,10 +113,13 @@ public final class ReplicaFailureDetector {
     if (report == null) {
       return Failure.NONE;
     }
-    if (!shard.voters().isRecorded(node, report.incarnation())
-        && !report.progress().isSyncedWith(shard)) {
-      return Failure.RESTARTED;
+    boolean hasRestarted = !shard.voters().isRecorded(node, report.incarnation());
+    boolean isFirstSync = !report.progress().intact() && copy.fsynced().isEmpty();
+    if (!report.progress().isSyncedWith(shard)
+        && (hasRestarted || !report.linkUp() && !isFirstSync)) {
+      return Failure.OUTDATED;
     }
+
     // A replica that streams acknowledges once a second, so its master must hear it.
     boolean isUnheard = report.linkUp() && !master.followers().contains(node);
     boolean isReplicating = own.filter(it -> it.activity() == CopyActivity.REPLICATING).isPresent();

@@ -97,7 +97,7 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
     for (CopyLocation replica : shard.replicas()) {
       switch (detector.failure(shard, replica.node(), copies.nowMs())) {
         case DOWN, DISK -> running.remove(replica.node());
-        case NONE, RESTARTED, DISCONNECTED -> {}
+        case NONE, OUTDATED, DISCONNECTED -> {}
       }
     }
     return 2 * running.size() > shard.voters().nodes().size() ? available : running;

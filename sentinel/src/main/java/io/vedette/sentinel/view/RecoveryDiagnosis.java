@@ -1,5 +1,6 @@
 package io.vedette.sentinel.view;
 
+import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.HealthReport;
@@ -103,7 +104,9 @@ final class RecoveryDiagnosis {
       boolean isLoading = absent.stream().allMatch(CopyFailureDetector::isRunning);
       int waitMs = monitor.desiredState().get(AgreedSetting.MAJORITY_ELECTION_AFTER_MS);
       String remedy =
-          waitMs > 0 && quorum.isMajorityBack(answers)
+          waitMs > 0
+                  && quorum.isMajorityBack(answers)
+                  && absent.stream().noneMatch(CopyFailureDetector::isRunning)
               ? "; the wait ends " + waitMs + " ms after a majority has returned"
               : isLoading ? "" : "; if that data is lost for good, " + RECOVER;
       block(
@@ -141,11 +144,28 @@ final class RecoveryDiagnosis {
             && monitor.replicas().hasFailedFor(shard, node, ReplicaFailureDetector.CONFIRM_MS);
   }
 
+  private static boolean isInFullResync(CopyFailureDetector copy) {
+    return copy.liveReport()
+        .filter(report -> !report.linkUp())
+        .flatMap(HealthReport::condition)
+        .filter(condition -> condition.activity() == CopyActivity.REPLICATING)
+        .isPresent();
+  }
+
   private void checkVoters(Shard shard) {
     List<CopyFailureDetector> down =
         monitor
             .copies(shard)
             .filter(copy -> shard.voters().isMember(copy.copy().node()) && isLost(shard, copy))
+            .toList();
+    List<CopyFailureDetector> syncing =
+        monitor
+            .copies(shard)
+            .filter(
+                copy ->
+                    shard.voters().contains(copy.copy().node())
+                        && !down.contains(copy)
+                        && isInFullResync(copy))
             .toList();
     int voters = shard.voters().members().size();
     List<CopyFailureDetector> outOfSync =
@@ -167,6 +187,9 @@ final class RecoveryDiagnosis {
               ? "; if the copies are lost for good, " + RECOVER
               : "; the master gets no confirmations from them, so check their logs and the network";
       block(shard, true, reason + remedy);
+    } else if (2 * (down.size() + syncing.size()) >= voters && !syncing.isEmpty()) {
+      problems.add(
+          shard.name() + ": confirmed writes wait for the full resync of " + describe(syncing));
     } else if (!outOfSync.isEmpty()) {
       problems.add(shard.name() + ": " + exclusion);
     } else if (voters < shard.copies().size()

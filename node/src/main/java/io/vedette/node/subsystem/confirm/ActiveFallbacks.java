@@ -32,6 +32,11 @@ final class ActiveFallbacks {
         && !isActive(wanted);
   }
 
+  /** Returns the policy that applies when this one cannot be met. */
+  ConfirmPolicy weakest(ConfirmPolicy wanted) {
+    return canActivate(wanted) ? fallback.policy : inForce(wanted);
+  }
+
   void activate(ConfirmPolicy wanted) {
     inForce[wanted.ordinal()] = fallback.policy;
     activations++;

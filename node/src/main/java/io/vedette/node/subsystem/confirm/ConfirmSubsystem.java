@@ -249,6 +249,11 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
     };
   }
 
+  /** Returns the database's policy, or the fallback that may replace it. */
+  public ConfirmPolicy weakestDefaultPolicy() {
+    return fallbacks.weakest(policyResolver.defaultPolicy());
+  }
+
   public boolean hasWaitingReplies() {
     return held.unconfirmed() > 0;
   }

@@ -11,7 +11,6 @@ import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.aof.AppendOnlyFile;
-import io.vedette.node.subsystem.confirm.ConfirmDirectives;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
 import io.vedette.node.subsystem.replication.Checkpoint;
 import io.vedette.node.subsystem.replication.ReplicaProgress;
@@ -154,7 +153,7 @@ public final class ConditionReporter implements Subsystem {
         isolation.soloOffset(),
         replication.writtenOffset(),
         inSync == null ? InSyncReport.NONE : inSync.report(),
-        copy.settings().get(ConfirmDirectives.WRITES),
+        confirm.weakestDefaultPolicy(),
         replication.isReplicating(copy.clock().monotonicMs())
             ? CopyActivity.REPLICATING
             : CopyActivity.IDLE);

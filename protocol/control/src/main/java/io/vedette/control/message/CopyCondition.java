@@ -17,7 +17,8 @@ import java.util.List;
  * @param soloOffset the end of the last write that this master acknowledged while it had been cut
  *     off from a majority for seconds; 0 if a majority has that write
  * @param writtenOffset the end of the last write, without the heartbeats that follow it
- * @param policy the database's {@code confirm-writes}; {@code no} if the release does not report it
+ * @param policy the database's {@code confirm-writes}, or its {@code confirm-fallback}; {@code no}
+ *     if the release does not report it
  */
 public record CopyCondition(
     Retention retention,

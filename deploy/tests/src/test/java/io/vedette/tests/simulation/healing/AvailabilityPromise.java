@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Decides whether a shard must accept writes without an operator, and how soon. It must when a
  * majority of the sentinels and a majority of its voters run on their own directories and can reach
- * each other.
+ * each other. The time that running copies need to load their files does not count.
  */
 record AvailabilityPromise(HealingScenario scenario, SimCluster cluster, FailureInjector failures) {
   static final long MAX_OUTAGE_MS = 15_000;
@@ -18,6 +18,7 @@ record AvailabilityPromise(HealingScenario scenario, SimCluster cluster, Failure
 
   boolean appliesTo(Shard shard) {
     return cluster.proxies().stream().allMatch(SimProcess::isAlive)
+        && cluster.nodes().stream().noneMatch(SimNode::isLoading)
         && hasMajority(cluster.sentinels())
         && hasMajorityOfNodes(shard.voters().nodes())
         && (!scenario.countsAllCopies() || hasMajorityOfNodes(shard.voters().members()));

@@ -145,6 +145,11 @@ final class FailureInjector {
     separate(node, cluster.proxies());
   }
 
+  /** Separates a node from the proxies only. */
+  void cutOffFromProxies(SimNode node) {
+    separate(node, cluster.proxies());
+  }
+
   private void separate(SimProcess process, List<? extends SimProcess> peers) {
     List<? extends SimProcess> others = peers.stream().filter(peer -> peer != process).toList();
     record("cut " + process.host() + " off from " + SimProcess.hosts(others));

@@ -4,7 +4,9 @@ import static io.vedette.tests.simulation.healing.AvailabilityPromise.MAX_OUTAGE
 import static io.vedette.tests.simulation.healing.AvailabilityPromise.MAX_OUTAGE_WITHOUT_TRUST_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.recovery.WriteLocator.Holder;
@@ -14,6 +16,7 @@ import io.vedette.tests.simulation.server.SimSentinel;
 import io.vedette.tests.simulation.world.Scheduler;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,9 +141,13 @@ class ScriptedHealingSimTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2,3000", "3,3000", "3,5000"})
+  @CsvSource({"2,3000", "3,3000", "3,6500"})
   void aSlowWriteExcludesNoReplica(int copies, long durationMs) {
-    runSlowness(copies, () -> slowness.runSlowWrite(shard(), durationMs));
+    runSlowness(
+        copies,
+        () ->
+            assertThat(slowness.runSlowWrite(shard(), durationMs))
+                .isNotInstanceOf(Reply.Failure.class));
   }
 
   @ParameterizedTest
@@ -293,6 +300,74 @@ class ScriptedHealingSimTest {
           scheduler.runFor(1_000);
           failures.start(master);
           simulation.requireWrites(MAX_OUTAGE_MS);
+        });
+  }
+
+  @Test
+  void aReplicaThatStoppedCleanlyDoesNotReplaceAMasterThatWentOnWithoutIt() {
+    run(
+        new HealingScenario("no", 2, 1),
+        () -> {
+          SimNode replica = replica();
+          failures.stop(StopMode.SHUTDOWN, replica);
+          scheduler.runFor(OUTAGE_MS);
+          failures.stop(StopMode.SHUTDOWN, cluster.proxies());
+          scheduler.runFor(100);
+          failures.stop(
+              StopMode.SHUTDOWN, cluster.processes().stream().filter(it -> it != replica).toList());
+          cluster.sentinels().forEach(failures::start);
+          requireNoElectionAfterStartOf(List.of(replica));
+        });
+  }
+
+  @Test
+  void aFormerMasterThatNeedsAFullResyncDoesNotBlockWrites() {
+    run(
+        HealingScenario.inSync(2),
+        () -> {
+          slowness.writeLargeValues(shard(), 40);
+          slowness.limitBandwidth(125_000);
+          SimNode former = master();
+          failures.partition(former);
+          simulation.writes().burst();
+          assertThat(scheduler.runUntil(() -> master() != former, OUTAGE_MS)).isTrue();
+          former.forceFullSync(shard().name());
+          failures.reconnect(former);
+          slowness.limitBandwidth(125_000);
+          simulation.requireWrites(6_000);
+        });
+  }
+
+  @Test
+  void aVoterThatIsStillLoadingIsNotGivenUp() {
+    run(
+        HealingScenario.inSync(3),
+        () -> {
+          master().setLoadDelayMs(LONG_OUTAGE_MS);
+          stopDuringWrites(StopMode.POWER_FAILURE);
+          failures.repairAll();
+          simulation.requireWrites(MAX_OUTAGE_WITHOUT_TRUST_MS);
+          simulation.requireNoReportedLoss();
+        });
+  }
+
+  @Test
+  void anOperatorReplacesAMasterThatOnlyTheProxiesCannotReach() {
+    run(
+        HealingScenario.inSync(3),
+        () -> {
+          SimNode successor = simulation.replicasOf(shard()).getLast();
+          SimSentinel sentinel = cluster.sentinels().getFirst();
+          failures.cutOffFromProxies(master());
+          scheduler.runFor(OUTAGE_MS);
+          assertThat(sentinel.recoveryReport().problems())
+              .singleElement()
+              .asString()
+              .contains("does not answer proxy", "vedette recover");
+          sentinel.requestRecovery(
+              new RecoveryRequest.Promote(shard().name(), successor.host(), Set.of()));
+          requireWritesWithoutLoss();
+          assertThat(master()).isSameAs(successor);
         });
   }
 

@@ -79,9 +79,9 @@ final class SlownessInjector {
             .toList());
   }
 
-  void runSlowWrite(Shard shard, long durationMs) {
+  Reply runSlowWrite(Shard shard, long durationMs) {
     log.add("a write of " + durationMs + " ms on " + shard.name());
-    call(List.of(SlowCommands.write(keyOf(shard), durationMs)));
+    return call(List.of(SlowCommands.write(keyOf(shard), durationMs)));
   }
 
   /** Pauses each of the processes again and again, as a shortage of CPU time does. */
@@ -151,8 +151,8 @@ final class SlownessInjector {
     }
   }
 
-  /** Slowness may turn a reply into an error, so only the log shows the reply. */
-  private void call(List<List<String>> commands) {
+  /** Returns the last reply. */
+  private Reply call(List<List<String>> commands) {
     SimRespConnection connection =
         new SimRespConnection(clients, cluster.proxies().getFirst().address());
     List<Reply> replies =
@@ -161,6 +161,7 @@ final class SlownessInjector {
             .orElseThrow(() -> new AssertionError("CLIENT_HANGS: a write has no reply"));
     log.add("the last reply is " + replies.getLast());
     connection.close();
+    return replies.getLast();
   }
 
   /** Returns a hash tag of the shard, which is also a key that the workload does not use. */

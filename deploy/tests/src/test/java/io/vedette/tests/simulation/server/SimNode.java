@@ -161,6 +161,11 @@ public final class SimNode extends SimStatefulProcess {
     return topology;
   }
 
+  public boolean isLoading() {
+    return isAlive()
+        && copies.values().stream().anyMatch(copy -> copy.parts().loading().isInProgress());
+  }
+
   public SimDisk disk() {
     return disk;
   }
