@@ -157,7 +157,7 @@ public final class AppendOnlyFile implements Durability {
   }
 
   private boolean isHung() {
-    return settings.refusesWhileHung && monitor.isHung();
+    return settings.refusesWhileHung && monitor.isHung(tasks.runningTask());
   }
 
   public DiskHealth diskHealth() {

@@ -54,8 +54,11 @@ final class DiskMonitor {
     return slowForMs > 0 ? DiskHealth.SLOW : DiskHealth.OK;
   }
 
-  /** Returns whether the task in flight has taken so long that clients should stop waiting. */
-  boolean isHung() {
-    return stalledMs >= HUNG_MS;
+  /**
+   * Returns whether the task in flight has taken so long that clients should stop waiting. This
+   * ends with that task, not with the next tick.
+   */
+  boolean isHung(long runningTask) {
+    return stalledMs >= HUNG_MS && runningTask == seenTask;
   }
 }

@@ -18,9 +18,11 @@ class DiskMonitorTest {
     assertThat(monitor.health()).isEqualTo(DiskHealth.SLOW);
     run(1, 2_000);
     assertThat(monitor.health()).isEqualTo(DiskHealth.FAILED);
-    assertThat(monitor.isHung()).isFalse();
+    assertThat(monitor.isHung(1)).isFalse();
     run(1, 2_000);
-    assertThat(monitor.isHung()).isTrue();
+    assertThat(monitor.isHung(1)).isTrue();
+    assertThat(monitor.isHung(2)).isFalse();
+    assertThat(monitor.isHung(IDLE)).isFalse();
   }
 
   @Test
