@@ -57,12 +57,6 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
    */
   private static final long RECONNECT_MS = 3_000;
 
-  /**
-   * Under {@code in-sync}, a connected replica counts as missing after this silence. Replicas
-   * acknowledge once a second, even without writes.
-   */
-  private static final long MAX_SILENCE_MS = 2_000;
-
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final String NO_REPLICAS = "NOREPLICAS Not enough good replicas to write.";
 
@@ -283,7 +277,6 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
 
   @Override
   public void tick() {
-    long nowMs = copy.clock().monotonicMs();
     // Cap the elapsed time: after a pause of this process, unread acknowledgments may be queued.
     long activeMs = copy.ticks().activeMs();
     long passedMs = Math.min(activeMs - tickedAtMs, MAX_PER_TICK_MS);
@@ -293,11 +286,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
     }
     held.advanceTime(passedMs);
     for (ConfirmedOffset each : thresholds) {
-      long maxLagMs =
-          each.policy == ConfirmPolicy.IN_SYNC
-              ? MAX_SILENCE_MS
-              : replication.settings().minReplicasMaxLagMs;
-      each.trackMissingReplicas(replica -> replica.isGood(maxLagMs, nowMs), passedMs);
+      each.trackMissingReplicas(passedMs);
       fallBackIfDue(each);
     }
     askWhereAwaited();

@@ -2,12 +2,10 @@ package io.vedette.node.subsystem.confirm;
 
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.reply.Durability;
-import io.vedette.node.subsystem.replication.ReplicaProgress;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationMessage;
 import io.vedette.node.subsystem.replication.WaitRequest;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import java.util.function.Predicate;
 
 /**
  * Tracks the replication offset up to which one confirmation policy is satisfied. One
@@ -15,6 +13,12 @@ import java.util.function.Predicate;
  * in flight are covered by the next. Confined to the shard's thread.
  */
 final class ConfirmedOffset {
+  /**
+   * Under {@code in-sync}, a connected replica counts as missing after this silence. Replicas
+   * acknowledge once a second, even without writes.
+   */
+  private static final long MAX_SILENCE_MS = 2_000;
+
   final ConfirmPolicy policy;
   private final ShardCopyContext copy;
   private final Replication replication;
@@ -123,18 +127,27 @@ final class ConfirmedOffset {
     return more;
   }
 
-  /**
-   * Accounts for elapsed time.
-   *
-   * @param isGood selects the replicas that follow and have acknowledged recently
-   */
-  void trackMissingReplicas(Predicate<ReplicaProgress> isGood, long passedMs) {
-    boolean lacks = !replication.isReplica() && !replication.quorum().isMet(policy, isGood);
-    lackingForMs = lacks ? lackingForMs + passedMs : 0;
+  /** Accounts for elapsed time. */
+  void trackMissingReplicas(long passedMs) {
+    lackingForMs = hasTooFewReplicas() ? lackingForMs + passedMs : 0;
   }
 
-  /** Whether there have been too few replicas for at least {@code ms}. */
+  /**
+   * Whether there have been too few replicas for at least {@code ms}. This ends when the replicas
+   * return, not with the next tick.
+   */
   boolean isLacking(long ms) {
-    return lackingForMs >= ms;
+    return lackingForMs >= ms && hasTooFewReplicas();
+  }
+
+  /** Counts the replicas that follow and have acknowledged recently. */
+  private boolean hasTooFewReplicas() {
+    long nowMs = copy.clock().monotonicMs();
+    long maxLagMs =
+        policy == ConfirmPolicy.IN_SYNC
+            ? MAX_SILENCE_MS
+            : replication.settings().minReplicasMaxLagMs;
+    return !replication.isReplica()
+        && !replication.quorum().isMet(policy, replica -> replica.isGood(maxLagMs, nowMs));
   }
 }
