@@ -1,7 +1,6 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.reply.NumberedCommands;
 import io.vedette.store.reply.RecordedReply;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +31,7 @@ final class TransactionBatch {
   /** The index of each member's first step, followed by the number of all steps. */
   private final int[] firstSteps;
 
-  /** The result that was recorded with the commit, by member; null if none was. */
+  /** The latest recorded result, by member; null if none was. */
   private final byte[][] recorded;
 
   TransactionBatch(TransactionContext context, ProxyResults results, List<Member> members) {
@@ -105,6 +104,16 @@ final class TransactionBatch {
     return new PartialResult(id, call().protocol(), call().policy(), head.toByteArray(), parts);
   }
 
+  /** Replaces the records of {@link #recordCommit} with results that are not sent yet. */
+  void recordResults(Outcome outcome) {
+    for (int i = 0; i < members.size(); i++) {
+      if (recorded[i] != null && hasAllReplies(i, outcome)) {
+        recorded[i] = result(i, outcome);
+        record(members.get(i).call, RecordedReply.UNSENT, recorded[i]);
+      }
+    }
+  }
+
   /** Sends each member its result, or the error if one of its replies is missing. */
   void answer(Outcome outcome, String error) {
     for (int i = 0; i < members.size(); i++) {
@@ -160,17 +169,17 @@ final class TransactionBatch {
   private void send(int index, byte[] result) {
     ClientCall call = members.get(index).call;
     if (recorded[index] != null) {
-      NumberedCommands source = call.number().source();
-      RecordedReply reply =
-          new RecordedReply(
-              call.number().number(),
-              source.deferredPosition(),
-              result[0] == '-' ? recorded[index] : result);
-      context
-          .commands
-          .replyRecorder()
-          .recordResult(source.sequenceId(), reply, context.commands.mayWrite());
+      long position = call.number().source().deferredPosition();
+      record(call, position, result[0] == '-' ? recorded[index] : result);
     }
     results.send(call.proxy(), call.waitId(), result);
+  }
+
+  private void record(ClientCall call, long position, byte[] result) {
+    RecordedReply reply = new RecordedReply(call.number().number(), position, result);
+    context
+        .commands
+        .replyRecorder()
+        .recordResult(call.number().source().sequenceId(), reply, context.commands.mayWrite());
   }
 }

@@ -448,8 +448,15 @@ final class TransactionCoordinator {
   // ---- completion
 
   private void answerIfComplete() {
-    if (state == State.COLLECTING && awaited.isEmpty()) {
+    if (!awaited.isEmpty()) {
+      return;
+    }
+    if (state == State.COLLECTING) {
       answer();
+    } else {
+      // The client's policy is not met yet, but the commit record is about to be dropped. Without
+      // it, a later master cannot ask the participants for their replies.
+      batch.recordResults(outcome(writtenShards));
     }
   }
 
