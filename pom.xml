@@ -11,6 +11,7 @@
   <name>Vedette</name>
 
   <modules>
+    <module>deploy/testkit</module>
     <module>protocol/runtime</module>
     <module>protocol/offheap</module>
     <module>protocol</module>
@@ -69,6 +70,7 @@
       --add-opens java.base/jdk.internal.misc=ALL-UNNAMED
       --add-exports java.base/jdk.internal.vm=ALL-UNNAMED
       --enable-native-access=ALL-UNNAMED
+      -Djqwik.reporting.onlyfailures=true
       -Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/deploy/rules/logback-test.xml</test.jvm.flags>
     <!-- With -am, -Dtest=X and -Dit.test=X name a class that most modules do not have. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -167,6 +169,12 @@
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-exposition-textformats</artifactId>
         <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vedette</groupId>
+        <artifactId>vedette-testkit</artifactId>
+        <version>${project.version}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>org.junit.jupiter</groupId>
@@ -411,29 +419,6 @@
                 </goals>
               </execution>
             </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- CI uses a fixed seed, so that a failure is caused by the change under test. -->
-      <id>fixed-seed</id>
-      <activation>
-        <property>
-          <name>env.CI</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <vedette.seed>20261122</vedette.seed>
-              </systemPropertyVariables>
-            </configuration>
           </plugin>
         </plugins>
       </build>

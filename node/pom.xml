@@ -123,6 +123,10 @@
       <artifactId>jedis</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.vedette</groupId>
+      <artifactId>vedette-testkit</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -96,5 +96,9 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.vedette</groupId>
+      <artifactId>vedette-testkit</artifactId>
+    </dependency>
   </dependencies>
 </project>

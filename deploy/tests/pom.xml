@@ -56,6 +56,10 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.vedette</groupId>
+      <artifactId>vedette-testkit</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

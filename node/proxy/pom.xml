@@ -90,6 +90,10 @@
       <classifier>linux-x86_64</classifier>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.vedette</groupId>
+      <artifactId>vedette-testkit</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -45,5 +45,9 @@
       <classifier>linux-aarch_64</classifier>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.vedette</groupId>
+      <artifactId>vedette-testkit</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -34,11 +34,18 @@ class Reporter {
     this.games = 0
     this.best = new Map()
     this.attempted = new Map()
+    this.seed = number + 1
+  }
+
+  // Math.random takes no seed, and every run must play the same games.
+  randomBelow (limit) {
+    this.seed = this.seed * 48271 % 2147483647
+    return this.seed % limit
   }
 
   async report () {
-    const player = `player${this.number}.${Math.floor(Math.random() * PLAYERS_EACH)}`
-    const score = Math.floor(Math.random() * 1000000)
+    const player = `player${this.number}.${this.randomBelow(PLAYERS_EACH)}`
+    const score = this.randomBelow(1000000)
     const game = `${this.number}:${++this.games}`
     this.attempted.set(player, Math.max(score, this.attempted.get(player) ?? 0))
     await keepTrying(() => replied(this.client.multi()

@@ -40,6 +40,13 @@ class StyleTest {
               + "TIMEOUT\\w* = (Duration\\.ofSeconds\\()?([0-5]?\\d(_000)?)\\)?;|"
               + "@Timeout\\([0-5]?\\d\\)");
 
+  /** Matches a seed that differs between runs, or that exploration cannot change. */
+  private static final Pattern OWN_SEED =
+      Pattern.compile(
+          "([sS]eed|SEED|Random\\().*System\\.(nanoTime|currentTimeMillis)|Math\\.random\\(|"
+              + "new (Splittable)?Random\\(\\)|get(Long|Integer)\\(\"[a-z.]*seeds?\"|"
+              + "static final .* = Seeds\\.");
+
   private static final Pattern MACHINE_PATH =
       Pattern.compile("(^|[^A-Za-z0-9._-])/(work|farm|root|home)/");
 
@@ -77,10 +84,10 @@ class StyleTest {
         .isEmpty();
   }
 
-  /** CI uses a fixed seed, so that a failure points to a code change. */
+  /** With fixed seeds, a failure points to a code change. */
   @Test
-  void testsTakeTheirSeedFromAProperty() {
-    assertThat(linesWith(Source::isTest, Pattern.compile("[sS]eed = System\\.nanoTime"))).isEmpty();
+  void testsTakeTheirSeedsFromTheTestkit() {
+    assertThat(linesWith(Source::isTest, OWN_SEED)).isEmpty();
   }
 
   @Test

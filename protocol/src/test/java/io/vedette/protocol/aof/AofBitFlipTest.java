@@ -2,6 +2,7 @@ package io.vedette.protocol.aof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.testkit.Seeds;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class AofBitFlipTest {
 
   @Test
   void manyBitsOfLargerFiles() {
-    long seed = Long.getLong("vedette.seed", System.nanoTime());
+    long seed = Seeds.one();
     System.out.println("AofBitFlipTest: -Dvedette.seed=" + seed);
     Random random = new Random(seed);
     for (int i = 0; i < 10; i++) {

@@ -3,6 +3,7 @@ package io.vedette.protocol.aof;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,7 @@ class AofReaderTest {
   /** All earlier blocks survive, whichever sectors of the last block reached the disk. */
   @Test
   void aPowerCutTakesTheLastBlockOnly() throws IOException {
-    long seed = Long.getLong("vedette.seed", System.nanoTime());
+    long seed = Seeds.one();
     Random random = new Random(seed);
     int torn = 0;
     for (int run = 0; run < 1000; run++) {

@@ -6,6 +6,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.placement.Resharding;
+import io.vedette.testkit.Seeds;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
@@ -68,7 +69,7 @@ class BalancingSimTest {
 
   @Test
   void aSkewedClusterConvergesInFewMigrations() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = skewed(seed, AFTER_MS);
       int before = cluster.topology().handovers();
       assertThat(maximum(cluster.topology(), cluster.slotBytes)).isGreaterThan(1.3);

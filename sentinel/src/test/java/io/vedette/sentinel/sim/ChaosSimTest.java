@@ -27,6 +27,7 @@ import static io.vedette.sentinel.sim.Chaos.Fault.STUTTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.topology.Shard;
+import io.vedette.testkit.Seeds;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -36,10 +37,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Random faults under many seeds. After the last one heals, every shard has one master that all
  * agree on within 10 s, writes flow, and no acknowledged write is missing. A failure names scenario
- * and seed; {@code -Dsim.seed=N} runs that one alone, {@code -Dsim.seeds=N} runs more.
+ * and seed; {@code -Dvedette.seed=N} runs that one alone, {@code -Dsim.seeds=N} runs more.
  */
 class ChaosSimTest {
-  private static final int SEEDS = Integer.getInteger("sim.seeds", 50);
+  private static final int SEEDS = 50;
   private static final int FAULTS = 12;
 
   enum Scenario {
@@ -148,11 +149,8 @@ class ChaosSimTest {
   @ParameterizedTest
   @EnumSource
   void recoversFromEverySchedule(Scenario scenario) {
-    Long only = Long.getLong("sim.seed");
-    for (long seed = 0; seed < SEEDS; seed++) {
-      if (only == null || only == seed) {
-        run(scenario, seed);
-      }
+    for (long seed : Seeds.range(SEEDS)) {
+      run(scenario, seed);
     }
   }
 
@@ -179,7 +177,7 @@ class ChaosSimTest {
       assertThat(cluster.awaitHealthy(10_000)).as("recovery").isNotNegative();
       validate(cluster, scenario.mayLose());
     } catch (AssertionError | RuntimeException e) {
-      throw new AssertionError(scenario + " with -Dsim.seed=" + seed + " " + cluster, e);
+      throw new AssertionError(scenario + " with -Dvedette.seed=" + seed + " " + cluster, e);
     }
     return cluster.world.trace();
   }

@@ -6,6 +6,7 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.api.FailoverResult;
+import io.vedette.testkit.Seeds;
 import org.junit.jupiter.api.Test;
 
 class FailoverSimTest {
@@ -41,7 +42,7 @@ class FailoverSimTest {
 
   @Test
   void aKilledMasterIsReplacedWithin50Ms() {
-    for (long seed = 0; seed < 50; seed++) {
+    for (long seed : Seeds.range(50)) {
       Cluster cluster = ready(seed);
       cluster.masterNode("shard-1").crash();
       assertThat(awaitNewMaster(cluster, "shard-1", "node-2", 200))
@@ -52,7 +53,7 @@ class FailoverSimTest {
 
   @Test
   void aSilentMasterIsReplacedWithin150MsAfterDownAfter() {
-    for (long seed = 0; seed < 50; seed++) {
+    for (long seed : Seeds.range(50)) {
       Cluster cluster = ready(seed);
       SimNode master = cluster.masterNode("shard-1");
       master.pause();
@@ -68,7 +69,7 @@ class FailoverSimTest {
   /** The old master resumes after the failover, and its monotonic clock has not advanced. */
   @Test
   void aMasterWhoseMachineSleptAcknowledgesNothingMore() {
-    for (long seed = 0; seed < 50; seed++) {
+    for (long seed : Seeds.range(50)) {
       Cluster cluster = ready(seed);
       SimNode master = cluster.masterNode("shard-1");
       master.sleep();
@@ -82,7 +83,7 @@ class FailoverSimTest {
 
   @Test
   void aPlannedFailoverLosesNothing() {
-    for (long seed = 0; seed < 50; seed++) {
+    for (long seed : Seeds.range(50)) {
       Cluster cluster = ready(seed);
       SimSentinel asked = cluster.sentinels.values().iterator().next();
       assertThat(asked.core.requestFailover("shard-0", asked.clockMs()))
@@ -98,7 +99,7 @@ class FailoverSimTest {
 
   @Test
   void aNodeThatLeavesHasItsMastersHandedOver() {
-    for (long seed = 0; seed < 20; seed++) {
+    for (long seed : Seeds.range(20)) {
       Cluster cluster = ready(seed);
       SimNode leaving = cluster.masterNode("shard-0");
       leaving.announceLeaving();
@@ -110,7 +111,7 @@ class FailoverSimTest {
 
   @Test
   void aWholeClusterThatRestartsServesAgain() {
-    for (long seed = 0; seed < 20; seed++) {
+    for (long seed : Seeds.range(20)) {
       Cluster cluster = ready(seed);
       cluster.world.processes.values().forEach(Process::crash);
       cluster.world.runFor(500);
@@ -124,10 +125,10 @@ class FailoverSimTest {
    */
   @Test
   void successiveNodePausesLeaveNoCopyFenced() {
-    for (long seed = 0; seed < 20; seed++) {
+    for (long seed : Seeds.range(20)) {
       Cluster cluster = sixShardsOfTwoCopies(seed);
       standStill(cluster, "shard-0", 0, 2_600);
-      standStill(cluster, "shard-3", 1_300 + seed * 10, 5_000);
+      standStill(cluster, "shard-3", 1_300 + seed % 20 * 10, 5_000);
       cluster.world.runFor(6_000);
       assertThat(cluster.awaitHealthy(3_000)).as("seed %d", seed).isNotNegative();
     }
@@ -139,11 +140,11 @@ class FailoverSimTest {
    */
   @Test
   void aMasterThatFailsBrieflyWhileALeaderIsAtOtherWorkGetsItsReplicaBack() {
-    for (long seed = 0; seed < 20; seed++) {
+    for (long seed : Seeds.range(20)) {
       Cluster cluster = sixShardsOfTwoCopies(seed);
       standStill(cluster, "shard-0", 0, 4_000);
       Shard brief = cluster.topology().shard("shard-3").orElseThrow();
-      standStill(cluster, brief.masterCopy(), 300, 1_500 + seed * 10);
+      standStill(cluster, brief.masterCopy(), 300, 1_500 + seed % 20 * 10);
       standStill(cluster, brief.replicas().getFirst(), 1_000, 1_900);
       cluster.world.runFor(6_000);
       assertThat(cluster.awaitHealthy(3_000)).as("seed %d", seed).isNotNegative();
@@ -168,7 +169,7 @@ class FailoverSimTest {
 
   @Test
   void sentinelPausesAloneNeverCauseAFailover() {
-    for (long seed = 0; seed < 20; seed++) {
+    for (long seed : Seeds.range(20)) {
       Cluster cluster = ready(seed);
       Topology before = cluster.topology();
       cluster.sentinels.values().forEach(Process::pause);

@@ -11,19 +11,19 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.view.GroupReport;
+import io.vedette.testkit.Seeds;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Changes of the voting sentinels. {@code -Dsim.seed=N} and {@code -Dsim.seeds=N} select seeds. */
+/** Tests changes of the voting sentinels. */
 class GroupChangeSimTest {
-  private static final int SEEDS = Integer.getInteger("sim.seeds", 30);
+  private static final int SEEDS = 30;
   private static final List<Chaos.Fault> FAULTS =
       Stream.of(
               "ADD_SENTINELS ADD_SENTINELS REMOVE_SENTINELS REMOVE_SENTINELS REMOVE_SENTINELS RESTART RESTART",
@@ -237,18 +237,18 @@ class GroupChangeSimTest {
 
   @Test
   void changesAmidFaultsLoseNoWriteAndNeverFork() {
-    Long only = Long.getLong("sim.seed");
+    long[] seeds = Seeds.range(SEEDS);
     long changes = 0;
-    for (long seed : only == null ? LongStream.range(0, SEEDS).toArray() : new long[] {only}) {
+    for (long seed : seeds) {
       try {
         start(seed, seed % 4 == 0 ? 1 : 3);
         new Chaos(cluster, FAULTS).strike(40);
         changes += validate();
       } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("-Dsim.seed=" + seed + " " + cluster, e);
+        throw new AssertionError("-Dvedette.seed=" + seed + " " + cluster, e);
       }
     }
-    assertThat(changes).isGreaterThanOrEqualTo(only == null ? 4L * SEEDS : 0);
+    assertThat(changes).isGreaterThanOrEqualTo(seeds.length < SEEDS ? 0 : 4L * seeds.length);
   }
 
   /** Returns the number of changes of the voters. */

@@ -7,6 +7,7 @@ import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.testkit.Seeds;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests nodes that join, leave or fail in a running cluster. */
 class GrowthSimTest {
-  private static final int SEEDS = Integer.getInteger("sim.seeds", 3);
+  private static final int SEEDS = 3;
   private static final int SHARDS = 4;
   private static final int SPREAD_MS = 3_000;
   private static final int WAIT_TIMEOUT_MS = 20_000;
@@ -56,7 +57,7 @@ class GrowthSimTest {
 
   @Test
   void aNewNodeTakesOverPartOfTheCopiesAndThenAllRest() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 3, SHARDS);
       cluster.addNode().start();
       cluster.world.runFor(WAIT_TIMEOUT_MS);
@@ -88,7 +89,7 @@ class GrowthSimTest {
 
   @Test
   void aCopyTooManyThatDiesIsTakenBack() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 3, SHARDS);
       SimNode node = cluster.addNode();
       node.start();
@@ -107,7 +108,7 @@ class GrowthSimTest {
 
   @Test
   void itGetsCopiesOfAllOnceMoreAreWantedAndMastersToo() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 3, SHARDS);
       cluster.addNode().start();
       cluster.say(DatabaseSize.REPLICAS, "3");
@@ -130,7 +131,7 @@ class GrowthSimTest {
   /** The new copy is still empty during the failover, so it must not be promoted. */
   @Test
   void aMasterThatDiesMeanwhileIsReplacedWithoutLoss() {
-    for (long seed = 0; seed < 3 * SEEDS; seed++) {
+    for (long seed : Seeds.range(3 * SEEDS)) {
       Cluster cluster = ready(seed, 3, SHARDS);
       SimNode added = cluster.addNode();
       added.start();
@@ -138,7 +139,7 @@ class GrowthSimTest {
       while (added.copies.isEmpty()) {
         cluster.world.runFor(1);
       }
-      cluster.world.runFor(seed);
+      cluster.world.runFor(seed % (3 * SEEDS));
       SimNode master = cluster.masterNode("shard-0");
       master.crash();
       cluster.world.runFor(3_000);
@@ -151,7 +152,7 @@ class GrowthSimTest {
 
   @Test
   void aLeavingNodeIsDrainedWithoutLoss() {
-    for (long seed = 0; seed < 3 * SEEDS; seed++) {
+    for (long seed : Seeds.range(3 * SEEDS)) {
       Cluster cluster = ready(seed, 4, SHARDS);
       SimNode node = cluster.masterNode("shard-" + seed % SHARDS);
       leave(cluster, node);
@@ -166,7 +167,7 @@ class GrowthSimTest {
   /** Writes that only the master and the removed replica had must first reach another copy. */
   @Test
   void aMasterThatDiesWhileItLosesAReplicaTakesNothingWithIt() {
-    for (long seed = 0; seed < 20 * SEEDS; seed++) {
+    for (long seed : Seeds.range(20 * SEEDS)) {
       Cluster cluster = ready(seed, 3, 1);
       Shard shard = cluster.topology().shards().getFirst();
       cluster.say(DatabaseSize.REPLICAS, "1");
@@ -188,7 +189,7 @@ class GrowthSimTest {
 
   @Test
   void aLostNodeIsReplacedByAnother() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 4, SHARDS);
       SimNode lost = cluster.masterNode("shard-" + seed % SHARDS);
       lost.crash();

@@ -3,6 +3,7 @@ package io.vedette.sentinel.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.topology.Topology;
+import io.vedette.testkit.Seeds;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ class HeartbeatSimTest {
   /** Runs a test on idle clusters, at a different phase of the check interval for each seed. */
   private static void forIdleClusters(
       int shards, boolean mixesReleases, BiConsumer<Cluster, SimNode> test) {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = new Cluster(seed, 3, 3, shards, 2);
       for (SimNode node : cluster.nodes.values()) {
         node.mixesReleases = mixesReleases;
@@ -23,7 +24,7 @@ class HeartbeatSimTest {
       try {
         cluster.startAll();
         assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
-        cluster.world.runFor(4_000 + 40 * seed);
+        cluster.world.runFor(4_000 + 40 * (seed % SEEDS));
         for (SimNode node : cluster.nodes.values()) {
           node.heartbeats = 0;
           node.checks = 0;

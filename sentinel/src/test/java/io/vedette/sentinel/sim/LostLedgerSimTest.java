@@ -6,12 +6,13 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.testkit.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Sentinels that return with empty or older directories get the topology from the nodes. */
 class LostLedgerSimTest {
-  private static final int SEEDS = Integer.getInteger("sim.seeds", 10);
+  private static final int SEEDS = 10;
 
   private Cluster cluster;
   private List<SimSentinel> sentinels;
@@ -59,7 +60,7 @@ class LostLedgerSimTest {
 
   @Test
   void twoEmptySentinelsServeWithoutTheThird() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       start(seed);
       restart(LedgerState.EMPTY, sentinels.subList(0, 2));
       cluster.world.runFor(6_000);
@@ -74,7 +75,7 @@ class LostLedgerSimTest {
 
   @Test
   void allSentinelsAreEmptyAndAllNodesRestart() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       start(seed);
       cluster.nodes.values().forEach(Process::crash);
       restart(LedgerState.EMPTY, sentinels);
@@ -84,7 +85,7 @@ class LostLedgerSimTest {
 
   @Test
   void allSentinelsReturnWithOlderDirectories() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       start(seed);
       cluster.nodes.values().forEach(Process::crash);
       restart(firstLedger, sentinels);

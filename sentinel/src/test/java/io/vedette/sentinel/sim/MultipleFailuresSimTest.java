@@ -10,6 +10,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.view.RecoveryReport;
+import io.vedette.testkit.Seeds;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MultipleFailuresSimTest {
   private static final String SHARD = "shard-0";
   private static final int LONG_MS = 30_000;
-  private static final int SEEDS = Integer.getInteger("sim.seeds", 10);
+  private static final int SEEDS = 10;
 
   private static Cluster ready(
       long seed, int nodes, int copies, Retention retention, int uncleanMs) {
@@ -130,7 +131,7 @@ class MultipleFailuresSimTest {
 
   @Test
   void theOnlyCopyWithFilesWinsWhenItReturns() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 3, 3, Retention.DISK, 0);
       cluster.isWriting = false;
       cluster.world.runFor(500);
@@ -172,7 +173,7 @@ class MultipleFailuresSimTest {
 
   @Test
   void anOperatorPromotesTheSurvivor() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 4, 3, Retention.DISK, 0);
       assertThat(recover(cluster, new RecoveryRequest.Promote(SHARD, "node-3", Set.of())))
           .isPresent();
@@ -196,7 +197,7 @@ class MultipleFailuresSimTest {
 
   @Test
   void anOperatorForgetsTwoLostReplicas() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 3, 3, Retention.DISK, 0);
       assertThat(recover(cluster, new RecoveryRequest.Forget(Set.of("node-2")))).isPresent();
       fail(cluster, "intact stopped silent");
@@ -212,7 +213,7 @@ class MultipleFailuresSimTest {
 
   @Test
   void oneSpareNodeRestoresTheMajorityAfterTwoReplicasAreLost() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 4, 3, Retention.DISK, 0);
       fail(cluster, "intact stopped stopped");
       cluster.world.runFor(Cluster.REPLACE_AFTER_MS + 5_000);
@@ -223,7 +224,7 @@ class MultipleFailuresSimTest {
 
   @Test
   void writesAreConfirmedWhileADeadReplicaIsReplaced() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 4, 3, Retention.DISK, 0);
       fail(cluster, "intact stopped");
       cluster.world.cut(cluster.node("node-1").control, cluster.node("node-4").control);
@@ -256,7 +257,7 @@ class MultipleFailuresSimTest {
 
   @Test
   void aNewShardDoesNotWaitForTheNodeOnWhichItWasPlaced() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 4, 3, Retention.DISK, 0);
       cluster.node("node-4").crash();
       SimSentinel sentinel = cluster.sentinels.values().iterator().next();
@@ -274,7 +275,7 @@ class MultipleFailuresSimTest {
 
   @Test
   void aForgottenCopyIsOfferedWhenTheLoneMasterIsLost() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 3, 3, Retention.DISK, 0);
       fail(cluster, "intact stopped stopped");
       cluster.world.runFor(3_000);
@@ -295,7 +296,7 @@ class MultipleFailuresSimTest {
 
   @Test
   void aMasterWithAFailedDiskHandsOverOnlyToAWorkingDisk() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 3, 3, Retention.DISK, 0);
       Topology before = cluster.topology();
       cluster.nodes.values().forEach(node -> node.diskHealth = DiskHealth.SLOW);

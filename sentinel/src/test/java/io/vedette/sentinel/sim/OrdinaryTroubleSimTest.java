@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.testkit.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +37,7 @@ class OrdinaryTroubleSimTest {
 
   @Test
   void starvedSentinelsMarkNoCopyDown() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed);
       Topology before = cluster.topology();
       cluster.sentinels.values().forEach(sentinel -> sentinel.starve(20_000, 900));
@@ -48,7 +49,7 @@ class OrdinaryTroubleSimTest {
 
   @Test
   void aBusyMasterKeepsItsPlaceAndItsLease() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed);
       Topology before = cluster.topology();
       SimNode master = cluster.masterNode("shard-0");
@@ -70,7 +71,7 @@ class OrdinaryTroubleSimTest {
 
   @Test
   void aSentinelWithAFullDiskLeavesTheVoteToTheOthersAndReturns() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed);
       List<SimSentinel> sentinels = List.copyOf(cluster.sentinels.values());
       SimSentinel full = sentinels.get((int) (seed % 3));
@@ -94,7 +95,7 @@ class OrdinaryTroubleSimTest {
 
   @Test
   void disksThatTakeHalfASecondDelayAFailoverAndNoMore() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed);
       cluster.sentinels.values().forEach(sentinel -> sentinel.slowDisk(500));
       cluster.masterNode("shard-1").crash();
@@ -106,7 +107,7 @@ class OrdinaryTroubleSimTest {
   /** The third sentinel died with the master, so that the two others need each other's votes. */
   @Test
   void twoSimultaneousCandidatesAgreeQuickly() {
-    for (long seed = 0; seed < 100; seed++) {
+    for (long seed : Seeds.range(100)) {
       Cluster cluster = ready(seed);
       cluster.world.jitterMs = 1 + (int) (seed % 50);
       List<Endpoint> sentinels = List.copyOf(cluster.sentinels.keySet());
@@ -119,7 +120,7 @@ class OrdinaryTroubleSimTest {
   /** The previously partitioned sentinel is one of the two that survive the next host failure. */
   @Test
   void aSentinelThatWasCutOffNoticesDeathsAtOnceAgain() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed);
       List<SimSentinel> sentinels = List.copyOf(cluster.sentinels.values());
       cluster.world.isolate(sentinels.getFirst().control);
@@ -135,7 +136,7 @@ class OrdinaryTroubleSimTest {
 
   @Test
   void withoutAMajorityOfCopiesElectionsBecomeRareUntilSomethingChanges() {
-    for (long seed = 0; seed < 3; seed++) {
+    for (long seed : Seeds.range(3)) {
       Cluster cluster = ready(seed);
       long before = epoch(cluster);
       List<SimNode> nodes = List.copyOf(cluster.nodes.values());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.testkit.Seeds;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,11 +13,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests slot migrations under write load. {@code -Dsim.seed=N} runs a single seed, and {@code
+ * Tests slot migrations under write load. {@code -Dvedette.seed=N} runs a single seed, and {@code
  * -Dsim.seeds=N} sets the number of seeds.
  */
 class ReshardSimTest {
-  private static final int SEEDS = Integer.getInteger("sim.seeds", 200);
+  private static final int SEEDS = 200;
   private static final int FAULTS = 12;
   private static final int WAIT_TIMEOUT_MS = 60_000;
 
@@ -78,7 +79,7 @@ class ReshardSimTest {
 
   @Test
   void shardsComeAndGo() {
-    for (long seed = 0; seed < 3; seed++) {
+    for (long seed : Seeds.range(3)) {
       Cluster cluster = ready(seed, 3);
       for (int shards : new int[] {5, 2, 1, 4}) {
         reshard(cluster, shards);
@@ -97,11 +98,8 @@ class ReshardSimTest {
 
   @Test
   void nothingIsLostWhateverFails() {
-    Long only = Long.getLong("sim.seed");
-    for (long seed = 0; seed < SEEDS; seed++) {
-      if (only == null || only == seed) {
-        run(seed);
-      }
+    for (long seed : Seeds.range(SEEDS)) {
+      run(seed);
     }
   }
 
@@ -114,7 +112,7 @@ class ReshardSimTest {
       awaitRest(cluster);
       everythingIsWhereItBelongs(cluster);
     } catch (AssertionError | RuntimeException e) {
-      throw new AssertionError("-Dsim.seed=" + seed + " " + cluster, e);
+      throw new AssertionError("-Dvedette.seed=" + seed + " " + cluster, e);
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.testkit.Seeds;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -59,7 +60,7 @@ class SpreadingSimTest {
 
   @Test
   void mastersRebalanceWhenHealthyAndConverge() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, AFTER_MS);
       gatherMasters(cluster);
       assertThat(begun).as("while a node was down, seed %d", seed).isZero();

@@ -6,12 +6,13 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.testkit.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The sentinels keep one copy of every shard in each of three zones. */
 class ZoneSimTest {
-  private static final int SEEDS = Integer.getInteger("sim.seeds", 1);
+  private static final int SEEDS = 1;
   private static final int SPREAD_AFTER_MS = 2_000;
   private static final int SETTLE_MS = 30_000;
   private static final List<String> ZONES = List.of("a", "a", "b", "b", "c", "c");
@@ -58,7 +59,7 @@ class ZoneSimTest {
 
   @Test
   void zonesAddedByARollingRestartTakeEffect() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = start(seed, false);
       assertThat(warnings(cluster)).singleElement().asString().contains("not set on node-1");
       for (int i = 0; i < ZONES.size(); i++) {
@@ -73,7 +74,7 @@ class ZoneSimTest {
 
   @Test
   void allMastersOfASilentZoneFailOverTogether() {
-    for (long seed = 0; seed < 3L * SEEDS; seed++) {
+    for (long seed : Seeds.range(3 * SEEDS)) {
       Cluster cluster = start(seed, true, 12);
       cluster.world.runFor(1_500 + cluster.world.random.nextInt(200));
       int zone = (int) (seed % 3);
@@ -102,7 +103,7 @@ class ZoneSimTest {
 
   @Test
   void aLostZoneIsReplacedAndGetsItsCopiesBack() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = start(seed, true);
       node(cluster, 0).crash();
       node(cluster, 1).crash();
@@ -123,7 +124,7 @@ class ZoneSimTest {
 
   @Test
   void leavingAndReshardingNeverPutTwoCopiesInOneZone() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = start(seed, true);
       SimNode leaving = node(cluster, 2);
       String name = "seed " + seed;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.cli.importer.StaleKeys.Key;
 import io.vedette.client.Reply;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,8 +25,7 @@ import org.junit.jupiter.api.Test;
  * write stays visible.
  */
 class ExactlyOnceSimTest {
-  private static final int SEEDS = Integer.getInteger("import.sim.seeds", 100);
-  private static final long FIRST_SEED = Long.getLong("vedette.seed", 0);
+  private static final int SEEDS = 100;
 
   /** Executes the commands of the workload. */
   private static final class Model {
@@ -212,7 +212,7 @@ class ExactlyOnceSimTest {
 
   @Test
   void everyWriteTakesEffectExactlyOnce() throws Exception {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Simulation sim = new Simulation(seed);
       sim.failureRate = 0.05;
       for (int step = 0; step < 120; step++) {
@@ -236,7 +236,7 @@ class ExactlyOnceSimTest {
 
   @Test
   void copyingEndsWhileWritesKeepLinkingKeys() throws Exception {
-    Simulation sim = new Simulation(FIRST_SEED);
+    Simulation sim = new Simulation(Seeds.one(0));
     Runnable load =
         () -> {
           sim.write(0, "RPUSH ring0 " + sim.serial++);

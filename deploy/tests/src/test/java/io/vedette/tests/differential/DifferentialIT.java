@@ -3,8 +3,8 @@ package io.vedette.tests.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Address;
+import io.vedette.testkit.Seeds;
 import io.vedette.tests.process.RealRedis;
-import io.vedette.tests.process.Seed;
 import io.vedette.tests.process.TestServer;
 import java.io.IOException;
 import java.util.List;
@@ -75,7 +75,7 @@ class DifferentialIT {
   @ParameterizedTest
   @MethodSource("mixes")
   void answersAsRedisDoes(CommandMix mix) throws IOException {
-    long seed = Seed.choose();
+    long seed = Seeds.one();
     try (Differential differential = new Differential(redis.address(), vedette, mix, seed)) {
       List<String> differences = differential.run(COMMANDS);
       assertThat(differences).as("seed %d: %s", seed, String.join("\n", differences)).isEmpty();

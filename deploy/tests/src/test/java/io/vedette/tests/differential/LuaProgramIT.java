@@ -6,8 +6,8 @@ import io.vedette.lua.LuaEnvironment;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaTable;
+import io.vedette.testkit.Seeds;
 import io.vedette.tests.process.RealRedis;
-import io.vedette.tests.process.Seed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
@@ -19,7 +19,7 @@ class LuaProgramIT {
 
   @Test
   void programsEndAsInRedis() throws IOException {
-    long seed = Seed.choose();
+    long seed = Seeds.one();
     Random random = new Random(seed);
     LuaEnvironment world = new LuaEnvironment(() -> {});
     world.globals().set("KEYS", new LuaTable());

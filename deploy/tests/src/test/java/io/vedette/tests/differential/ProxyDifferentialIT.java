@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.client.Address;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.testkit.Seeds;
 import io.vedette.tests.process.RealRedis;
-import io.vedette.tests.process.Seed;
 import io.vedette.tests.process.TestDeployment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +90,7 @@ class ProxyDifferentialIT {
    * @param master the master that holds all keys; null if there is none
    */
   private static void compare(CommandMix mix, String keys, Address master) throws IOException {
-    long seed = Seed.choose();
+    long seed = Seeds.one();
     try (Differential differential =
         new Differential(
             redis.address(), cluster.proxy(), master, mix, seed, new Draw(seed, keys))) {

@@ -3,7 +3,7 @@ package io.vedette.tests.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.process.Launcher;
-import io.vedette.tests.process.Seed;
+import io.vedette.testkit.Seeds;
 import io.vedette.tests.process.TestDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ final class Fuzzing {
     command.add(
         "--instrumentation_includes=io.vedette.protocol.**:io.vedette.offheap.**:io.vedette.node.**");
     command.addAll(List.of("-runs=" + RUNS, "-max_len=" + MAX_INPUT_BYTES));
-    command.add("-seed=" + (1 + Math.floorMod(Seed.choose(), Integer.MAX_VALUE)));
+    command.add("-seed=" + (1 + Math.floorMod(Seeds.one(), Integer.MAX_VALUE)));
     command.add(seeds.toString());
     return command;
   }

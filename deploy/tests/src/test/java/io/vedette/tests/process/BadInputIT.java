@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.client.Await;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
+import io.vedette.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -53,7 +54,7 @@ class BadInputIT {
 
   @Test
   void randomBytesAreHarmless() throws IOException {
-    long seed = Seed.choose();
+    long seed = Seeds.one();
     Random random = new Random(seed);
     for (int i = 0; i < 300; i++) {
       byte[] bytes = new byte[1 + random.nextInt(3000)];

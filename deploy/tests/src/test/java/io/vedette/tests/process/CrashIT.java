@@ -1,5 +1,6 @@
 package io.vedette.tests.process;
 
+import io.vedette.testkit.Seeds;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,7 +15,7 @@ class CrashIT {
   @ParameterizedTest
   @ValueSource(strings = {"always", "everysec"})
   void recoversAPrefixWithAllDurableWrites(String policy) throws Exception {
-    long seed = Seed.choose();
+    long seed = Seeds.one();
     System.out.println("CrashIT: -Dvedette.seed=" + seed);
     new Survival(TestDirectory.of("crash-" + policy), policy, seed).prove(RUNS, TestServer::kill);
   }

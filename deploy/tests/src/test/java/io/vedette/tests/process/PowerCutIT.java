@@ -1,6 +1,7 @@
 package io.vedette.tests.process;
 
 import io.vedette.drill.power.LoopDisk;
+import io.vedette.testkit.Seeds;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +18,7 @@ class PowerCutIT {
   @ValueSource(strings = {"always", "everysec", "disk"})
   void fsyncedWritesSurviveAPowerLoss(String policy) throws Exception {
     Assumptions.assumeTrue(RUNS > 0, "cuts the power only with -Dvedette.powercut.runs=N");
-    long seed = Seed.choose();
+    long seed = Seeds.one();
     System.out.println("PowerCutIT: -Dvedette.seed=" + seed);
     try (LoopDisk disk = LoopDisk.mount(TestDirectory.of("powercut-" + policy))) {
       new Survival(disk.root(), policy, seed)

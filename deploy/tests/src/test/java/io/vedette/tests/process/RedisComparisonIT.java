@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
+import io.vedette.testkit.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ class RedisComparisonIT {
 
   @Test
   void randomCommandsOnStringsAndKeys() throws IOException {
-    long seed = Seed.choose();
+    long seed = Seeds.one();
     RandomCommands commands = new RandomCommands(seed);
     for (int i = 0; i < RANDOM_COMMANDS; i++) {
       String[] command = commands.next();

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
+import io.vedette.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ class StreamReplicationIT {
   @AutoClose private static TestServer vedette;
   @AutoClose private static RealRedis redis;
 
-  private final long seed = Seed.choose();
+  private final long seed = Seeds.one();
   private final Random random = new Random(seed);
 
   @BeforeAll

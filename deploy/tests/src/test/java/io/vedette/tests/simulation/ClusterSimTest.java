@@ -10,8 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Runs the real proxy, shard and sentinel code together under random faults, on one thread and in
- * virtual time. It runs {@code -Dsim.seeds=N} consecutive seeds, starting at {@code
- * -Dvedette.seed=N}. A failure prints the command that replays it.
+ * virtual time. A failure prints the command that replays it.
  */
 @ExtendWith(QuietServerLogs.class)
 class ClusterSimTest {
@@ -31,7 +30,7 @@ class ClusterSimTest {
 
   @Test
   void theSameSeedGivesTheSameRun() {
-    for (long seed : SimSeeds.all().limit(5).toArray()) {
+    for (long seed : SimSeeds.all(5).limit(5).toArray()) {
       assertThat(Simulation.run(seed).fingerprint())
           .as("fingerprint of seed %d", seed)
           .isEqualTo(Simulation.run(seed).fingerprint());

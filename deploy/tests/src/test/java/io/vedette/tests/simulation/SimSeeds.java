@@ -2,7 +2,7 @@ package io.vedette.tests.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.tests.process.Seed;
+import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.workload.SimViolation;
 import io.vedette.tests.simulation.world.Scheduler;
 import java.util.ArrayList;
@@ -17,19 +17,19 @@ import java.util.stream.Stream;
 public final class SimSeeds {
   public static final int MAX_REPORTED_FAILURES = 5;
 
-  private static final long FIRST_SEED = Seed.choose();
+  private static final long FIRST_SEED = 20_261_122;
   private static final int DEFAULT_SEEDS = 100;
   private static final int MAX_STACK_FRAMES = 15;
 
   private SimSeeds() {}
 
-  /** Returns {@code -Dsim.seeds=N} consecutive seeds, starting at {@code -Dvedette.seed=N}. */
+  /** Returns the seeds that {@link Seeds#range} selects for the calling test. */
   public static LongStream all() {
     return all(DEFAULT_SEEDS);
   }
 
   public static LongStream all(int defaultCount) {
-    return LongStream.range(FIRST_SEED, FIRST_SEED + Integer.getInteger("sim.seeds", defaultCount));
+    return LongStream.of(Seeds.range(FIRST_SEED, defaultCount));
   }
 
   /**
@@ -71,7 +71,7 @@ public final class SimSeeds {
     violations.forEach(violation -> text.append("\n  ").append(violation));
     text.append("\n  Replay: mvn test -pl deploy/tests -am -Dtest=")
         .append(test)
-        .append(" -Dsim.seeds=1 -Dvedette.seed=")
+        .append(" -Dvedette.seed=")
         .append(seed);
     for (String property : List.of("sim.faults", "sim.policies", "sim.persistence")) {
       Optional.ofNullable(System.getProperty(property))

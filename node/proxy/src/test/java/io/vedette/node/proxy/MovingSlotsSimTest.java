@@ -2,6 +2,7 @@ package io.vedette.node.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,8 +10,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Simulates pipelined commands while slots migrate and shards are added and removed. Every client
@@ -32,12 +34,16 @@ class MovingSlotsSimTest {
   private Random random;
   private final List<String> keys = new ArrayList<>();
 
+  static LongStream seeds() {
+    return LongStream.of(1, 2, 3, 4, 5, 6, 120, 138, 172, 189)
+        .flatMap(block -> LongStream.of(Seeds.range(block * 1000, 10)))
+        .distinct();
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 120, 138, 172, 189})
+  @MethodSource("seeds")
   void eachClientSeesOneRedis(long seed) {
-    for (int i = 0; i < 10; i++) {
-      run(seed * 1000 + i);
-    }
+    run(seed);
   }
 
   private void run(long seed) {

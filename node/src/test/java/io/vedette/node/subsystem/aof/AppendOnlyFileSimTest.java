@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.aof.AofAnnotation;
+import io.vedette.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -23,23 +24,22 @@ class AppendOnlyFileSimTest {
 
   @Test
   void keepsItsDurabilityInvariants() {
-    long first = Long.getLong("sim.seed", 1);
-    long last = Long.getLong("sim.seed", SEEDS);
+    long[] seeds = Seeds.range(1, SEEDS);
     int reachedOn = 0;
     int lost = 0;
     int rewrites = 0;
-    for (long seed = first; seed <= last; seed++) {
+    for (long seed : seeds) {
       World world = new World(seed);
       try {
         world.run();
       } catch (RuntimeException | AssertionError e) {
-        throw new AssertionError("seed " + seed + " (-Dsim.seed=" + seed + ")", e);
+        throw new AssertionError("seed " + seed + " (-Dvedette.seed=" + seed + ")", e);
       }
       reachedOn += world.durableCalls > 0 ? 1 : 0;
       lost += world.losses;
       rewrites += (int) world.aof.rewrite().completed();
     }
-    if (first != last) {
+    if (seeds.length >= SEEDS) {
       assertThat(reachedOn).as("runs that got anywhere").isGreaterThan(SEEDS / 2);
       assertThat(lost).as("files that were given up").isPositive();
       assertThat(rewrites).as("rewrites").isGreaterThan(SEEDS / 4);

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.store.type.Types;
+import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,15 +17,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * have the same data, offset and replication ID.
  */
 class ReplicationSimTest {
-  private static final int SCHEDULES = Integer.getInteger("vedette.sim.replication", 200);
+  private static final int SCHEDULES = 200;
   private static final int STEPS = 60;
 
-  private static List<Long> seeds() {
-    List<Long> seeds = new ArrayList<>();
-    for (long seed = 1; seed <= SCHEDULES; seed++) {
-      seeds.add(seed);
-    }
-    return seeds;
+  private static long[] seeds() {
+    return Seeds.range(1, SCHEDULES);
   }
 
   private static final class Schedule {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.type.Types;
+import io.vedette.testkit.Seeds;
 import java.util.HexFormat;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a full resync during which the master writes much more than a replica may lag. */
@@ -50,8 +52,12 @@ class SlowResyncSimTest {
     master.replication.afterBatch();
   }
 
+  static long[] seeds() {
+    return Seeds.range(1, 3);
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("seeds")
   void theStreamWaitsInAFileAndWritersAreNotSlowed(long seed) {
     resyncUnderLoad(seed, Long.MAX_VALUE);
     assertThat(master.spilledBytes).isGreaterThan(LIMIT_BYTES);

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Many clients want the same keys all the time, and none of them starves. */
 class ContentionSimTest {
@@ -18,20 +19,24 @@ class ContentionSimTest {
 
   // Key b is on the first of the three shards, c on the second, and a on the third.
 
+  static long[] seeds() {
+    return Seeds.range(1, 2);
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2})
+  @MethodSource("seeds")
   void writersTakeTurns(long seed) {
     allGetTheirShare(seed, _ -> "MULTI|INCR b|INCR a|EXEC");
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2})
+  @MethodSource("seeds")
   void readersThatOverlapLetAWriterIn(long seed) {
     allGetTheirShare(seed, who -> who == 0 ? "INCR b" : "LCS b a");
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2})
+  @MethodSource("seeds")
   void twoKeysThatAreNeverFreeTogetherCanBeHad(long seed) {
     allGetTheirShare(
         seed, who -> who == 0 ? "MSETNX {b}0 x {b}1 x a x" : "COPY {b}" + who % 2 + " a");
@@ -39,14 +44,14 @@ class ContentionSimTest {
 
   /** The key that the script needs changes whenever another client runs. */
   @ParameterizedTest
-  @ValueSource(longs = {1, 2})
+  @MethodSource("seeds")
   void scriptsThatNumberTheirKeysAreNotOutrun(long seed) {
     allGetTheirShare(
         seed, _ -> "EVAL return(redis.call('incr','{b}'..redis.call('incr',KEYS[1]))) 1 a");
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2})
+  @MethodSource("seeds")
   void aScriptWaitsForAnUndeclaredKeyOfItsOwnShard(long seed) {
     allGetTheirShare(
         seed, who -> who == 0 ? "EVAL return(redis.call('incr','b')) 1 {b}own" : "COPY b a");

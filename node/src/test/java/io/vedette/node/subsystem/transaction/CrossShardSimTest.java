@@ -6,6 +6,7 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.proxy.ProxyHarness;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.testkit.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests cross-shard commands against real shard cores. */
 class CrossShardSimTest {
@@ -70,9 +71,25 @@ class CrossShardSimTest {
           "MULTI|SELECT 1|APPEND K V|RENAME K K|SELECT 0|GET K|EXEC",
           "MULTI|SET K V|SELECT 1|FLUSHDB|SELECT 0|EXEC");
 
+  static long[] twoSeeds() {
+    return Seeds.range(1, 2);
+  }
+
+  static long[] fourSeeds() {
+    return Seeds.range(1, 4);
+  }
+
+  static long[] sixSeeds() {
+    return Seeds.range(1, 6);
+  }
+
+  static long[] eightSeeds() {
+    return Seeds.range(1, 8);
+  }
+
   /** The replies and the data must equal those of a single server. */
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4})
+  @MethodSource("fourSeeds")
   void threeShardsAnswerAsOne(long seed) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 1);
@@ -118,7 +135,7 @@ class CrossShardSimTest {
 
   /** The sum of all accounts is constant despite failures, and every reader sees that sum. */
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @MethodSource("eightSeeds")
   void moneyIsNeitherLostNorMade(long seed) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 3);
@@ -187,7 +204,7 @@ class CrossShardSimTest {
 
   /** In atomic mode, all keys change at once even without MULTI. */
   @ParameterizedTest
-  @ValueSource(longs = {1, 2})
+  @MethodSource("twoSeeds")
   void commandsThatCanBeCutMayBeAtomic(long seed) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 0);
@@ -217,7 +234,7 @@ class CrossShardSimTest {
 
   /** Each client increments by read-modify-write, and no increment may be lost. */
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4})
+  @MethodSource("fourSeeds")
   void watchPreventsLostUpdates(long seed) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 2);
@@ -313,13 +330,13 @@ class CrossShardSimTest {
 
   /** Scripts can access undeclared keys on any shard. */
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @MethodSource("sixSeeds")
   void scriptsMayBuildTheirKeys(long seed) {
     compareWithOneServer(seed, SCRIPTS);
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4})
+  @MethodSource("fourSeeds")
   void scriptsListCountAndFlushAllShards(long seed) {
     compareWithOneServer(seed, ALL_KEYS_SCRIPTS);
   }

@@ -2,6 +2,7 @@ package io.vedette.store.keyspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.testkit.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HashSet;
@@ -15,7 +16,7 @@ class KeyHashTest {
   /** The publicly known constant that is mixed with the first 8 bytes of a key. */
   private static final long PUBLIC = 0xe7037ed1a0b428dbL;
 
-  private final Random random = new Random();
+  private final Random random = new Random(Seeds.one());
   private final long seed = random.nextLong();
 
   private long hash(ByteBuffer key) {

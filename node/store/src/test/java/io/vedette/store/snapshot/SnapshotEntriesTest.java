@@ -10,13 +10,14 @@ import io.vedette.store.keys.KeyCommands;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.type.Types;
+import io.vedette.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class SnapshotEntriesTest {
-  private final long seed = Long.getLong("vedette.seed", System.nanoTime());
+  private final long seed = Seeds.one();
   private final Random random = new Random(seed);
   private final CommandRunner redis =
       new CommandRunner(

@@ -16,6 +16,7 @@ import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.ConfigException;
+import io.vedette.testkit.Seeds;
 import io.vedette.transport.Transport;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -300,7 +301,7 @@ class ControlPortTest {
 
   @Test
   void noBytesOfAStrangerHaveAnEffect() throws Exception {
-    long seed = Long.getLong("vedette.seed", System.nanoTime());
+    long seed = Seeds.one();
     Random random = new Random(seed);
     byte[] greeting = ControlFrames.greeting(THERE);
     byte[] message = ControlFrames.message(Role.SENTINEL, MESSAGE);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.control.message.WireReader;
 import io.vedette.control.message.WireWriter;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.testkit.Seeds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -169,8 +170,7 @@ class SettingsReplicationTest {
 
   @Test
   void allProcessesConvergeAfterLossesPartitionsAndRestarts() {
-    long firstSeed = Long.getLong("vedette.seed", System.nanoTime());
-    for (long seed = firstSeed; seed < firstSeed + 300; seed++) {
+    for (long seed : Seeds.range(300)) {
       startCluster();
       Random random = new Random(seed);
       for (int step = random.nextInt(200); step >= 0; step--) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vedette.protocol.rdb.Crc64;
 import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.testkit.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,7 +119,7 @@ class RdbCheckTest {
   }
 
   private static Random random() {
-    long seed = Long.getLong("vedette.seed", System.nanoTime());
+    long seed = Seeds.one();
     System.out.println("RdbCheckTest: -Dvedette.seed=" + seed);
     return new Random(seed);
   }

@@ -14,6 +14,7 @@ import io.vedette.backup.archive.catalog.HistoryBranch;
 import io.vedette.backup.archive.catalog.RecoveryCatalog;
 import io.vedette.backup.archive.catalog.ShardReplay;
 import io.vedette.backup.archive.catalog.StreamRun;
+import io.vedette.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,8 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * is simply its whole stream, so a snapshot followed by its replay must equal that stream.
  */
 class ArchiveModelTest {
-  private static final int SEEDS = Integer.getInteger("archive.seeds", 25);
-  private static final long FIRST_SEED = Long.getLong("vedette.seed", 0);
+  private static final int SEEDS = 25;
   private static final int CUTS = 40;
   private static final long STEP_MS = 200;
 
@@ -243,7 +243,7 @@ class ArchiveModelTest {
 
   @Test
   void restoresTheLastCutWithoutDiscardedWritesAndRefusesGaps() throws Exception {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Model model = new Model(seed);
       assertThat(model.restoreAll()).as("seed %d", seed).isEqualTo(model.expected());
     }
@@ -251,7 +251,7 @@ class ArchiveModelTest {
 
   @Test
   void restoresDiscardedWritesOnRequest() throws Exception {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Model model = new Model(seed);
       StoredArchive archive =
           new StoredArchive(model.storage, Set.of(RecoveryCatalog.Inclusion.DISCARDED));
@@ -265,7 +265,7 @@ class ArchiveModelTest {
 
   @Test
   void pruningKeepsEveryLaterRestoreAndFalsifiesNoEarlierOne() throws Exception {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Model model = new Model(seed);
       long keepFromMs = model.times().get(model.random.nextInt(2 * CUTS));
       ArchivePruner.prune(model.storage, keepFromMs);
@@ -276,7 +276,7 @@ class ArchiveModelTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void pruningDeletesEverythingBeforeABackup(boolean keepsFromItsStart) throws Exception {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Model model = new Model(seed);
       model.nowMs += STEP_MS;
       model.cut("");
@@ -300,7 +300,7 @@ class ArchiveModelTest {
 
   @Test
   void aMissingSegmentOrLogNeverChangesWhatATimeRestores() throws Exception {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       Model model = new Model(seed);
       model
           .storage
@@ -330,7 +330,7 @@ class ArchiveModelTest {
   @ParameterizedTest
   @ValueSource(strings = {"archive/streams/.*", ".*\\.rdb"})
   void aDamagedFileFailsTheRestore(String paths) throws Exception {
-    Model model = new Model(FIRST_SEED);
+    Model model = new Model(Seeds.one(0));
     model.storage.files.replaceAll(
         (path, bytes) -> path.matches(paths) ? new byte[bytes.length] : bytes);
     assertThatThrownBy(model::restoreAll).hasMessageContaining("is damaged");
@@ -361,7 +361,7 @@ class ArchiveModelTest {
 
   @Test
   void theLatestTimeIsRefusedIfTheLastLogIsDamaged() throws Exception {
-    Model model = new Model(FIRST_SEED);
+    Model model = new Model(Seeds.one(0));
     model.storage.files.get(model.files.logs().getLast())[20] ^= 1;
     assertThatThrownBy(new StoredArchive(model.storage, Set.of())::latestMs)
         .hasMessageContaining("is damaged, so the latest cut is unknown");

@@ -9,6 +9,7 @@ import io.vedette.backup.archive.ModelArchiver;
 import io.vedette.backup.archive.StoredArchive;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.ArchivedShard;
+import io.vedette.testkit.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,14 +24,13 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the schedule, retention, merging and restores together, under random faults. */
 class BackupSimulationTest {
-  private static final int SEEDS = Integer.getInteger("backup.seeds", 20);
-  private static final long FIRST_SEED = Long.getLong("vedette.seed", 0);
+  private static final int SEEDS = 20;
   private static final int STEPS = 60;
   private static final long GRACE_MINUTES = 60;
 
   @Test
   void everyListedTimeCanBeRestoredAndAGoodBackupRemains() {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       try {
         new Run(seed).run();
       } catch (IOException | BackupException | RuntimeException | AssertionError e) {

@@ -3,6 +3,7 @@ package io.vedette.sentinel.redis.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.sentinel.redis.core.RedisSimulation.Disk;
+import io.vedette.testkit.Seeds;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
@@ -11,8 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests sentinels of plain Redis masters in a simulation with injected faults. */
 class RedisSentinelCoreSimTest {
-  private static final int SEEDS = Integer.getInteger("redis.sim.seeds", 30);
-  private static final long FIRST_SEED = Long.getLong("vedette.seed", 0);
+  private static final int SEEDS = 30;
   private static final int KEYS = 1_000;
 
   private static RedisSimulation ready(long seed, int watchers) {
@@ -46,7 +46,7 @@ class RedisSentinelCoreSimTest {
 
   @Test
   void aKilledMasterIsReplacedAtOnceByTheReplicaThatHasMost() {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       RedisSimulation world = ready(seed, 3);
       world.nodes.get(6001).offset += 100;
       world.nodes.get(6002).offset += 200;
@@ -63,7 +63,7 @@ class RedisSentinelCoreSimTest {
 
   @Test
   void convergesToOneMasterDespiteMessageLoss() {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       RedisSimulation world = ready(seed, seed % 2 == 0 ? 3 : 5);
       world.lossRate = 0.05;
       for (int round = 0; round < 4; round++) {
@@ -107,7 +107,7 @@ class RedisSentinelCoreSimTest {
   }
 
   private static void forEachSeed(int seeds, BiConsumer<RedisSimulation, Long> scenario) {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
+    for (long seed : Seeds.range(seeds)) {
       RedisSimulation world = ready(seed, 3);
       world.runFor(world.random.nextInt(2_000));
       scenario.accept(world, seed);
@@ -159,7 +159,7 @@ class RedisSentinelCoreSimTest {
 
   @Test
   void aSentinelWithoutACandidateLetsTheOthersLead() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     world.kill(6002);
     breakReplica(world, 6001, Disk.AOF);
     // The first candidate forgets that the replica was in sync.
@@ -169,35 +169,35 @@ class RedisSentinelCoreSimTest {
         .restart();
     world.runFor(3_000);
     world.kill(6000);
-    awaitSettled(world, FIRST_SEED, 15_000);
+    awaitSettled(world, Seeds.one(0), 15_000);
     assertThat(world.history()).contains("-failover-abort-no-good-slave");
     assertThat(world.promotions).containsExactly(6001);
   }
 
   @Test
   void aReplicaThatReturnsAfterAnAbortedFailoverIsPromoted() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     List.of(6002, 6001, 6000).forEach(world::kill);
     world.runFor(60_000);
     world.revive(6001);
-    awaitSettled(world, FIRST_SEED, 6_000);
+    awaitSettled(world, Seeds.one(0), 6_000);
     assertThat(world.promotions).containsExactly(6001);
   }
 
   @Test
   void aRestartedSentinelDoesNotUndoAPromotionInProgress() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     world.nodes.get(6001).answer(List.of("SLAVEOF", "NO", "ONE"));
     world.sentinels.get(26_000).restart();
     world.runFor(5_000);
     assertThat(world.nodes.get(6001).leader).isNull();
-    awaitSettled(world, FIRST_SEED, 10_000);
+    awaitSettled(world, Seeds.one(0), 10_000);
   }
 
   @Test
   void keysThatADisconnectedReplicaFailedToDeleteAreNotLostData() {
     for (int deleted : List.of(KEYS * 3 / 4, KEYS)) {
-      RedisSimulation world = ready(FIRST_SEED, 3);
+      RedisSimulation world = ready(Seeds.one(0), 3);
       world.nodes.get(6001).canSync = false;
       world.nodes.get(6001).unlink();
       world.nodes.get(6000).delete(deleted);
@@ -210,7 +210,7 @@ class RedisSentinelCoreSimTest {
 
   @Test
   void aSentinelThatNoticesARestartLateLeavesTheMasterAlone() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     world.nodes.get(6001).canSync = false;
     world.sentinels.values().forEach(each -> each.isCutOff = true);
     restart(world, 6000, Disk.EMPTY, 0);
@@ -225,7 +225,7 @@ class RedisSentinelCoreSimTest {
 
   @Test
   void anOldSnapshotThatLoadsSlowlyLosesNoData() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     world.nodes.get(6000).loadingUntilMs = world.nowMs + 60_000;
     world.nodes.values().forEach(node -> node.canSync = false);
     restart(world, 6000, Disk.OLD_SNAPSHOT, 0);
@@ -233,12 +233,12 @@ class RedisSentinelCoreSimTest {
     assertThat(world.history()).doesNotContain("+sdown");
     world.runFor(1_300);
     world.nodes.values().forEach(node -> node.canSync = true);
-    assertNoDataLost(world, FIRST_SEED);
+    assertNoDataLost(world, Seeds.one(0));
   }
 
   @Test
   void aRefusedPauseIsReportedAndDoesNotPreventTheFailover() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     world.nodes.get(6000).allowsPause = false;
     restart(world, 6000, Disk.EMPTY, 0);
     world.runFor(1_000);
@@ -248,18 +248,18 @@ class RedisSentinelCoreSimTest {
 
   @Test
   void aReplicaOfAnotherHistoryIsNotPromoted() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     RedisSimulation.Node foreign = breakReplica(world, 6001, Disk.EMPTY);
     foreign.keys = 5 * KEYS;
     foreign.offset = 5 * KEYS;
     world.runFor(3_000);
     world.kill(6000);
-    assertNoDataLost(world, FIRST_SEED);
+    assertNoDataLost(world, Seeds.one(0));
   }
 
   @Test
   void onlyTheOperatorPromotesAnEmptyReplica() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     breakReplica(world, 6001, Disk.EMPTY);
     world.kill(6002);
     world.runFor(3_000);
@@ -275,19 +275,19 @@ class RedisSentinelCoreSimTest {
 
   @Test
   void aReplicaThatRestartedFromItsAofIsTheLastResort() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     world.kill(6002);
     breakReplica(world, 6001, Disk.AOF);
     world.kill(6000);
-    assertNoDataLost(world, FIRST_SEED);
+    assertNoDataLost(world, Seeds.one(0));
   }
 
   @Test
   void aQuickRestartWithAllDataCausesNoFailover() {
     for (Disk disk : List.of(Disk.CURRENT_SNAPSHOT, Disk.AOF)) {
-      RedisSimulation world = ready(FIRST_SEED, 3);
+      RedisSimulation world = ready(Seeds.one(0), 3);
       restart(world, 6000, disk, 0);
-      assertNoDataLost(world, FIRST_SEED);
+      assertNoDataLost(world, Seeds.one(0));
       assertThat(world.history()).contains("+reboot").doesNotContain("+sdown");
     }
   }
@@ -295,21 +295,21 @@ class RedisSentinelCoreSimTest {
   @Test
   void aHarmlessRestartDoesNotHideTheNextOne() {
     for (int gapMs : List.of(50, 1_500)) {
-      RedisSimulation world = ready(FIRST_SEED, 3);
+      RedisSimulation world = ready(Seeds.one(0), 3);
       restart(world, 6000, Disk.AOF, 0);
       world.runFor(gapMs);
       restart(world, 6000, Disk.EMPTY, 0);
-      assertNoDataLost(world, FIRST_SEED);
+      assertNoDataLost(world, Seeds.one(0));
     }
   }
 
   @Test
   void flushingTheMasterCausesNoFailoverAndPreventsNone() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     world.nodes.get(6000).delete(KEYS);
     assertThat(world.nodes.get(6001).keys).isZero();
     world.kill(6000);
-    awaitSettled(world, FIRST_SEED, 500);
+    awaitSettled(world, Seeds.one(0), 500);
     world.runFor(10_000);
     assertThat(world.promotions).hasSize(1);
   }
@@ -331,7 +331,7 @@ class RedisSentinelCoreSimTest {
   @Test
   void anEmptyMasterIsReleasedWhenTheSentinelDiesOrTheFailoverTimesOut() {
     for (boolean dies : List.of(true, false)) {
-      RedisSimulation world = ready(FIRST_SEED, 3);
+      RedisSimulation world = ready(Seeds.one(0), 3);
       world.sentinels.values().stream().skip(1).forEach(each -> each.isCutOff = true);
       restart(world, 6000, Disk.EMPTY, 0);
       world.runFor(2_000);
@@ -345,7 +345,7 @@ class RedisSentinelCoreSimTest {
 
   @Test
   void anEmptyMasterStaysPausedWhenTheElectedLeaderDies() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     world.tellAll("simulate-failure crash-after-election");
     restart(world, 6000, Disk.EMPTY, 0);
     for (int ms = 0; ms < 2_000; ms++) {
@@ -362,7 +362,7 @@ class RedisSentinelCoreSimTest {
         sentinel.restart();
       }
     }
-    assertNoDataLost(world, FIRST_SEED);
+    assertNoDataLost(world, Seeds.one(0));
   }
 
   @Test
@@ -385,17 +385,17 @@ class RedisSentinelCoreSimTest {
 
   @Test
   void aSplitVoteIsRepeatedAtOnce() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     world.sentinels.get(26_001).ask("is-master-down-by-addr ::1 6000 1 one");
     world.sentinels.get(26_002).ask("is-master-down-by-addr ::1 6000 1 another");
     world.kill(6000);
-    awaitSettled(world, FIRST_SEED, 600);
+    awaitSettled(world, Seeds.one(0), 600);
     assertThat(world.history()).contains("-failover-abort-not-elected");
   }
 
   @Test
   void aVoterCanLeadTheNextFailoverImmediately() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     world.kill(6000);
     world.runFor(1_000);
     world
@@ -409,17 +409,17 @@ class RedisSentinelCoreSimTest {
 
   @Test
   void aRefusalCountsAlsoAfterTheSentinelsStalled() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     world.stall(2_500);
     world.runFor(500);
     world.kill(6000);
-    awaitSettled(world, FIRST_SEED, 500);
+    awaitSettled(world, Seeds.one(0), 500);
     assertThat(world.history()).contains("+tilt");
   }
 
   @Test
   void aShortStallIsNotHeldAgainstTheServers() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     for (int i = 0; i < 50; i++) {
       world.stall(1_500);
       world.runFor(i % 2 == 0 ? 1 : 100);
@@ -429,25 +429,25 @@ class RedisSentinelCoreSimTest {
 
   @Test
   void noVoteCountsUntilItIsOnTheDisk() {
-    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation world = ready(Seeds.one(0), 3);
     world.sentinels.values().stream().skip(1).forEach(each -> each.isDiskFull = true);
     world.tellAll("flushconfig");
     world.kill(6000);
     world.runFor(5_000);
     assertThat(world.promotions).isEmpty();
     world.sentinels.values().forEach(each -> each.isDiskFull = false);
-    awaitSettled(world, FIRST_SEED, 15_000);
+    awaitSettled(world, Seeds.one(0), 15_000);
   }
 
   @Test
   void namesAndAddressesMeanTheSameServers() {
-    RedisSimulation world = new RedisSimulation(FIRST_SEED, 3, 3, 2);
+    RedisSimulation world = new RedisSimulation(Seeds.one(0), 3, 3, 2);
     world.replicasHost = "replica.test";
     world.tellAll("config set resolve-hostnames yes");
     world.sentinels.get(26_000).ask("config set announce-hostnames yes");
     world.runFor(5_000);
     world.kill(6000);
-    awaitSettled(world, FIRST_SEED, 500);
+    awaitSettled(world, Seeds.one(0), 500);
     world.runFor(10_000);
     for (RedisSimulation.Process each : world.sentinels.values()) {
       assertThat(each.watch.infoLines().getFirst())
@@ -459,7 +459,7 @@ class RedisSentinelCoreSimTest {
   @Test
   void aSimulatedCrashComesAtItsPoint() {
     for (CrashPoint point : CrashPoint.values()) {
-      RedisSimulation world = ready(FIRST_SEED, 3);
+      RedisSimulation world = ready(Seeds.one(0), 3);
       RedisSimulation.Process leader = world.sentinels.get(26_000);
       leader.ask("simulate-failure " + point.text);
       assertThat(leader.ask("failover mymaster")).startsWith("+OK");

@@ -3,6 +3,7 @@ package io.vedette.tests.simulation.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.topology.Shard;
+import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.recovery.RecoveryScenario.Persistence;
 import io.vedette.tests.simulation.server.SimCluster;
@@ -17,12 +18,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Scripted sequences of faults after which an empty process must not replace existing data. */
 @ExtendWith(QuietServerLogs.class)
 class LastGoodDataSimTest {
-  private static final long SEED = Long.getLong("vedette.seed", 1);
   private static final long TIMEOUT_MS = 30_000;
 
   /** The length of an outage: several times the sentinels' {@code failover-timeout}. */
   private static final long OUTAGE_MS = 10_000;
 
+  private final long seed = Seeds.one(1);
   private RecoverySimulation simulation;
   private Scheduler scheduler;
   private SimCluster cluster;
@@ -97,7 +98,7 @@ class LastGoodDataSimTest {
   private void run(Persistence persistence, Runnable script) {
     RecoveryScenario scenario =
         new RecoveryScenario(persistence, "no", "everysec", "", 3, 1, 2, List.of());
-    simulation = new RecoverySimulation(SEED, _ -> scenario);
+    simulation = new RecoverySimulation(seed, _ -> scenario);
     scheduler = simulation.scheduler();
     cluster = simulation.cluster();
     faults = simulation.faults();

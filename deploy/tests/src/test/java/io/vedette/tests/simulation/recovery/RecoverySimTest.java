@@ -12,8 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Checks that a cluster heals itself after up to three overlapping faults, and keeps the confirmed
- * and saved writes that still exist. It runs {@code -Dsim.seeds=N} consecutive seeds, starting at
- * {@code -Dvedette.seed=N}. A failure prints the command that replays it.
+ * and saved writes that still exist. A failure prints the command that replays it.
  */
 @ExtendWith(QuietServerLogs.class)
 class RecoverySimTest {
@@ -33,7 +32,7 @@ class RecoverySimTest {
 
   @Test
   void theSameSeedGivesTheSameRun() {
-    for (long seed : SimSeeds.all().limit(5).toArray()) {
+    for (long seed : SimSeeds.all(5).limit(5).toArray()) {
       assertThat(RecoverySimulation.runRandom(seed).fingerprint())
           .as("fingerprint of seed %d", seed)
           .isEqualTo(RecoverySimulation.runRandom(seed).fingerprint());

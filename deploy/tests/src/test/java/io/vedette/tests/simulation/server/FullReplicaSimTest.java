@@ -6,6 +6,7 @@ import io.vedette.client.Reply;
 import io.vedette.node.subsystem.memory.MemoryShareAccess;
 import io.vedette.node.subsystem.replication.ReplicationListener;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.workload.SimClients;
 import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Test;
  * confirmed write that the other replica lacks, and the master fails during the resync.
  */
 class FullReplicaSimTest {
-  private static final long SEED = Long.getLong("vedette.seed", System.nanoTime());
   private static final long TIMEOUT_MS = 30_000;
 
   /** A heap size that holds 12.5 MB of data and logs. */
@@ -28,7 +28,8 @@ class FullReplicaSimTest {
 
   private static final int VALUE_BYTES = 60_000;
 
-  private final Scheduler scheduler = new Scheduler(SEED);
+  private final long seed = Seeds.one();
+  private final Scheduler scheduler = new Scheduler(seed);
 
   /** A network whose latency hardly varies, so that a snapshot arrives in several parts. */
   private final SimNetwork network = new SimNetwork(scheduler, 55);
@@ -44,7 +45,7 @@ class FullReplicaSimTest {
     prepareFullResync("no", 20);
     await(
         () -> resyncing.replication(shard().name()).master().orElseThrow().isUp() || isReleased());
-    assertThat(isReleased()).as("seed %d", SEED).isFalse();
+    assertThat(isReleased()).as("seed %d", seed).isFalse();
     assertThat(call(master, "INFO stats")).contains("sync_partial_err:1");
   }
 
@@ -58,11 +59,11 @@ class FullReplicaSimTest {
     assertThat(resyncing.report(shard().name()).orElseThrow().health().progress())
         .extracting("dataEpoch", "appliedOffset", "fsyncedOffset", "intact")
         .containsExactly(0L, 0L, 0L, false);
-    assertThat(shard().master()).as("seed %d", SEED).isEqualTo(master.host());
+    assertThat(shard().master()).as("seed %d", seed).isEqualTo(master.host());
 
     network.heal();
     master.thaw();
-    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("seed %d", SEED).isTrue();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("seed %d", seed).isTrue();
     assertThat(call(resyncing, "GET confirmed")).isEqualTo("yes");
   }
 
@@ -78,7 +79,7 @@ class FullReplicaSimTest {
 
     network.heal();
     master.start();
-    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("seed %d", SEED).isTrue();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("seed %d", seed).isTrue();
     assertThat(call(lagging, "GET confirmed")).isEqualTo("yes");
   }
 
@@ -89,14 +90,14 @@ class FullReplicaSimTest {
     MemoryShareAccess.addData(resyncing.memory(), HEAP_BYTES);
     master.kill();
     scheduler.runFor(5_000);
-    assertThat(isReleased()).as("seed %d", SEED).isTrue();
-    assertThat(shard().master()).as("seed %d", SEED).isEqualTo(master.host());
+    assertThat(isReleased()).as("seed %d", seed).isTrue();
+    assertThat(shard().master()).as("seed %d", seed).isEqualTo(master.host());
 
     MemoryShareAccess.addData(resyncing.memory(), -HEAP_BYTES);
     await(() -> shard().master().equals(resyncing.host()));
     network.heal();
     master.start();
-    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("seed %d", SEED).isTrue();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("seed %d", seed).isTrue();
     assertThat(call(lagging, "GET confirmed")).isEqualTo("yes");
   }
 
@@ -113,7 +114,7 @@ class FullReplicaSimTest {
     // The next attempt releases the data again, which blocks the link.
     await(this::isReleased);
     network.heal();
-    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("seed %d", SEED).isTrue();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("seed %d", seed).isTrue();
     assertThat(call(resyncing, "GET beyond-the-backlog")).hasSize(VALUE_BYTES);
   }
 
@@ -129,7 +130,7 @@ class FullReplicaSimTest {
     cluster.nodes().forEach(node -> node.limitHeap(HEAP_BYTES));
     clients.start();
     cluster.startAll();
-    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("seed %d", SEED).isTrue();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("seed %d", seed).isTrue();
     master = cluster.node(shard().master());
     List<SimNode> replicas = cluster.nodes().stream().filter(node -> node != master).toList();
     resyncing = replicas.get(0);
@@ -174,7 +175,7 @@ class FullReplicaSimTest {
   }
 
   private void await(BooleanSupplier condition) {
-    assertThat(scheduler.runUntil(condition, TIMEOUT_MS)).as("seed %d", SEED).isTrue();
+    assertThat(scheduler.runUntil(condition, TIMEOUT_MS)).as("seed %d", seed).isTrue();
   }
 
   /** Returns the reply to the last command. */

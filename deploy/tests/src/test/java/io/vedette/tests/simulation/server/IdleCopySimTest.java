@@ -6,6 +6,7 @@ import io.vedette.client.Reply;
 import io.vedette.node.subsystem.replication.ReplicaProgress;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
@@ -24,7 +25,7 @@ class IdleCopySimTest {
   private static final long TIMEOUT_MS = 30_000;
   private static final long TICK_MS = 100;
 
-  private final Scheduler scheduler = new Scheduler(Long.getLong("vedette.seed", 1));
+  private final Scheduler scheduler = new Scheduler(Seeds.one(1));
   private final SimNetwork network = new SimNetwork(scheduler, 500);
   private final SimProcess host = new SimProcess(network, "client");
   private SimCluster cluster;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
@@ -21,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Scripted failures of one shard under {@code confirm-writes in-sync}. */
 @ExtendWith(QuietServerLogs.class)
 class InSyncSimTest {
-  private static final long SEED = Long.getLong("vedette.seed", 1);
   private static final long TIMEOUT_MS = 30_000;
   private static final long OUTAGE_MS = 10_000;
   private static final long MAX_STALL_MS = 1_200;
@@ -31,7 +31,8 @@ class InSyncSimTest {
    */
   private static final long MAX_PARTITION_STALL_MS = 4_500;
 
-  private final Scheduler scheduler = new Scheduler(SEED);
+  private final long seed = Seeds.one(1);
+  private final Scheduler scheduler = new Scheduler(seed);
   private final SimNetwork network = new SimNetwork(scheduler, 500);
   private SimCluster cluster;
   private SimRespConnection client;
@@ -224,13 +225,13 @@ class InSyncSimTest {
 
   private void heal() {
     cluster.startAll();
-    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("healthy with seed %d", SEED).isTrue();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("healthy with seed %d", seed).isTrue();
   }
 
   /** The reply shows any lost or repeated write. */
   private void increment() {
     assertThat(call("INCR counter"))
-        .as("counter with seed %d", SEED)
+        .as("counter with seed %d", seed)
         .isEqualTo(new Reply.Number(++counter));
   }
 

@@ -7,6 +7,7 @@ import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
@@ -29,7 +30,7 @@ class SharedBacklogSimTest {
   private static final String COLD = "a";
   private static final String HOT = "b";
 
-  private final Scheduler scheduler = new Scheduler(Long.getLong("vedette.seed", 1));
+  private final Scheduler scheduler = new Scheduler(Seeds.one(1));
   private final SimNetwork network = new SimNetwork(scheduler, 500);
   private final SimProcess host = new SimProcess(network, "client");
   private SimCluster cluster;

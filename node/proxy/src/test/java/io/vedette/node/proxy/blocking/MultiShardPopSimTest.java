@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.blocking.MultiShardPop.End;
 import io.vedette.node.proxy.blocking.MultiShardPop.Look;
+import io.vedette.testkit.Seeds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +16,7 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Simulates blocking pops across shards with delays, lost connections, slot migrations and
@@ -60,12 +61,14 @@ class MultiShardPopSimTest {
     }
   }
 
+  static long[] seeds() {
+    return Seeds.range(1_000, 200);
+  }
+
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
-  void nothingIsTakenTwiceOrLost(int seed) {
-    for (int i = 0; i < 25; i++) {
-      run(seed * 1000L + i);
-    }
+  @MethodSource("seeds")
+  void nothingIsTakenTwiceOrLost(long seed) {
+    run(seed);
   }
 
   private Runnable after(long delayMs, Runnable task) {

@@ -3,13 +3,14 @@ package io.vedette.store.type.bitmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.store.type.bitmap.BitField.Overflow;
+import io.vedette.testkit.Seeds;
 import java.math.BigInteger;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 class BitFieldTest {
-  private final long seed = Long.getLong("vedette.seed", System.nanoTime());
+  private final long seed = Seeds.one();
   private final Random random = new Random(seed);
 
   @RepeatedTest(100)

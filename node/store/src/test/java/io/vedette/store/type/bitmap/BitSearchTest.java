@@ -2,12 +2,13 @@ package io.vedette.store.type.bitmap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.testkit.Seeds;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 
 /** Compares bit counting and searching with a naive implementation. */
 class BitSearchTest {
-  private final long seed = Long.getLong("vedette.seed", System.nanoTime());
+  private final long seed = Seeds.one();
   private final Random random = new Random(seed);
 
   @RepeatedTest(50)

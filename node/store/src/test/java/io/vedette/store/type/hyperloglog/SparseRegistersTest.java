@@ -2,13 +2,14 @@ package io.vedette.store.type.hyperloglog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.testkit.Seeds;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 /** Sparse registers against plain ones, under random changes. */
 class SparseRegistersTest {
-  private final long seed = Long.getLong("vedette.seed", System.nanoTime());
+  private final long seed = Seeds.one();
   private final Random random = new Random(seed);
 
   @RepeatedTest(20)

@@ -8,6 +8,7 @@ import io.vedette.store.command.CommandRunner;
 import io.vedette.store.keyspace.EntryDigest;
 import io.vedette.store.keyspace.Value;
 import io.vedette.store.type.Types;
+import io.vedette.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,7 +32,7 @@ class ListModelTest {
   @ParameterizedTest
   @ValueSource(longs = {-2, -1, 1, 3, 128, 0, -5})
   void agreesWithAPlainList(long maxListpackSize) {
-    long seed = Long.getLong("vedette.seed", System.nanoTime());
+    long seed = Seeds.one();
     System.out.println("ListModelTest " + maxListpackSize + " seed " + seed);
     random = new Random(seed);
     runner.keyspace().limits().listMaxListpackSize = maxListpackSize;

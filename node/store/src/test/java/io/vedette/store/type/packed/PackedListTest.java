@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.rdb.packed.Listpack;
 import io.vedette.protocol.rdb.packed.PackedVisitor;
+import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -46,7 +47,7 @@ class PackedListTest {
 
   @Test
   void doesWhatAListOfTextsDoes() throws Exception {
-    long seed = Long.getLong("vedette.seed", System.nanoTime());
+    long seed = Seeds.one();
     Random random = new Random(seed);
     for (int step = 0; step < 20_000; step++) {
       edit(random);

@@ -2,6 +2,7 @@ package io.vedette.store.type.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PendingTreeTest {
   private static final int STEPS = 12_000;
 
-  private final long seed = Long.getLong("vedette.seed", System.nanoTime());
+  private final long seed = Seeds.one();
   private final Random random = new Random(seed);
   private final HeapUse heap = new HeapUse(0);
   private final PendingTree tree = PendingTree.ofGroup(heap);

@@ -8,6 +8,7 @@ import io.vedette.protocol.rdb.packed.Listpack;
 import io.vedette.protocol.rdb.packed.PackedVisitor;
 import io.vedette.store.keyspace.EntryDigest;
 import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -33,7 +34,7 @@ class StreamModelTest {
   @ParameterizedTest
   @CsvSource({"4096, 100", "0, 3", "64, 0", "0, 0", "300, 1", "8192, 300"})
   void agreesWithASortedMap(long maxBytes, long maxEntries) {
-    long seed = Long.getLong("vedette.seed", System.nanoTime());
+    long seed = Seeds.one();
     System.out.println("StreamModelTest " + maxBytes + " " + maxEntries + " seed " + seed);
     random = new Random(seed);
     limits.streamNodeMaxBytes = maxBytes;

@@ -10,6 +10,7 @@ import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.PackedLimits;
 import io.vedette.store.type.OneValueRdb;
+import io.vedette.testkit.Seeds;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -145,7 +146,7 @@ class StreamRdbTest {
   /** RESTORE must either reject a corrupt payload or produce a usable stream. */
   @Test
   void brokenBytesAreRefusedOrMakeAStream() {
-    long seed = Long.getLong("vedette.seed", System.nanoTime());
+    long seed = Seeds.one();
     Random random = new Random(seed);
     StreamValue stream = stream(12, 9);
     byte[] sound = DumpPayload.of(19, out -> stream.freeze().writeSome(out, Integer.MAX_VALUE));

@@ -3,6 +3,7 @@ package io.vedette.store.type.table;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class MemberTableTest {
-  private final long seed = Long.getLong("vedette.seed", System.nanoTime());
+  private final long seed = Seeds.one();
   private final Random random = new Random(seed);
 
   private static byte[] bytes(String text) {

@@ -3,6 +3,7 @@ package io.vedette.store.type.zset;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.testkit.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -74,7 +75,7 @@ class ScoreTextTest {
 
   @Test
   void whatIsShownIsReadBack() {
-    long seed = Long.getLong("vedette.seed", System.nanoTime());
+    long seed = Seeds.one();
     Random random = new Random(seed);
     for (int i = 0; i < 20_000; i++) {
       double score = Double.longBitsToDouble(random.nextLong());

@@ -3,6 +3,7 @@ package io.vedette.store.type.zset;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ScoreTreeTest {
-  private final long seed = Long.getLong("vedette.seed", System.nanoTime());
+  private final long seed = Seeds.one();
   private final Random random = new Random(seed);
   private final ScoreTree tree = new ScoreTree();
   private final TreeMap<byte[], byte[]> model = new TreeMap<>(ScoredMember.ORDER);

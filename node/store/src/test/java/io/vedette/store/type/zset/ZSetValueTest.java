@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ class ZSetValueTest {
   /** The memory that redis-server 7.0.15 uses per element of the set below. */
   private static final int REDIS_BYTES = 104;
 
-  private final long seed = Long.getLong("vedette.seed", System.nanoTime());
+  private final long seed = Seeds.one();
   private final Random random = new Random(seed);
   private final PackedLimits limits = new PackedLimits();
   private final ZSetValue set = new ZSetValue();
