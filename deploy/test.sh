@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# Implements `deploy/vedette test [--full] [MAVEN_OPTION...]`. Sourced by deploy/vedette, whose functions it uses.
+# Implements `deploy/vedette test`. Sourced by deploy/vedette, whose functions it uses.
 
 # With CI=true, up to this many failed test classes run a second time.
 max_retried_classes=5
@@ -44,10 +44,15 @@ install_from_conda_forge() {
 }
 
 run_tests() {
-  local suite=quick argument options=()
+  local suite=quick argument options=() status=0 flaky=
+  case ${1:-} in
+    --explore) shift; explore "$@"; return ;;
+    --explore=*) explore "${1#*=}" "${@:2}"; return ;;
+  esac
   for argument in "$@"; do
     case $argument in
       --full) suite=full ;;
+      --explore | --explore=*) die "--explore must be the first option: deploy/vedette test --explore MINUTES [CLASS...]" ;;
       -h | --help) print_test_usage; return ;;
       *) options+=("$argument") ;;
     esac
@@ -62,55 +67,120 @@ run_tests() {
     install_from_conda_forge seaweedfs seaweedfs weed
     install_from_conda_forge helm kubernetes-helm helm
   fi
+  prepare_test_build
+  : >"$target/.tested"
+  # Two modules run at a time. The system tests depend on all other modules, so they run alone.
+  if [ "${CI:-}" = true ]; then
+    run_with_retry -B -ntp -T 2 verify "${options[@]}" || status=$?
+  else
+    maven -B -ntp -T 2 verify "${options[@]}" || status=$?
+  fi
+  print_test_summary $status
+  return $status
+}
+
+print_test_usage() {
+  printf '%s\n' \
+    'Usage: deploy/vedette test [--full] [MAVEN_OPTION...]' \
+    '       deploy/vedette test --explore MINUTES [CLASS...]' \
+    'Run all unit tests and simulations, and the system tests that are tagged "quick". All seeds are fixed.' \
+    '  --full      Run all system tests as well.' \
+    '  --explore   Run the simulations and randomized unit tests, or only the named classes, with new seeds' \
+    '              for that many minutes. Print each failing seed with the command that replays it.'
+}
+
+prepare_test_build() {
   cd "$home" || exit 1
   mkdir -p "$target"
   exec 9>"$build_lock"
   lock_build
   renew_jars
   delete_stale_resources
-  # Two modules run at a time. The system tests depend on all other modules, so they run alone.
-  if [ "${CI:-}" = true ]; then
-    run_with_retry -B -ntp -T 2 verify "${options[@]}"
-  else
-    maven -B -ntp -T 2 verify "${options[@]}"
-  fi
 }
 
-print_test_usage() {
-  printf '%s\n' \
-    'Usage: deploy/vedette test [--full] [MAVEN_OPTION...]' \
-    'Run all unit tests and simulations, and the system tests that are tagged "quick".' \
-    '  --full   Run all system tests as well.'
+# MINUTES [CLASS...]: compiles the tests once, and then runs them without Maven.
+explore() {
+  local file classes=() libraries
+  case ${1:-} in -h | --help) print_test_usage; return ;; esac
+  [[ ${1:-} =~ ^[1-9][0-9]{0,5}$ ]] ||
+    die "--explore needs a whole number of minutes from 1 to 999999, for example --explore 30${1:+ (got '$1')}"
+  for file in "${@:2}"; do
+    [[ $file != -* ]] || die "--explore takes no other option (got '$file'), only names of test classes"
+  done
+  need_maven
+  install_test_tools quick
+  prepare_test_build
+  say "compiling the tests"
+  maven -q -B -ntp -T 2 test-compile dependency:build-classpath -Dmdep.outputFile=target/test.classpath >&2 ||
+    die "the build failed"
+  for file in {*,*/*}/target/test.classpath; do
+    classes+=("$home/${file%/*}/test-classes" "$home/${file%/*}/classes")
+  done
+  libraries=$(awk -v RS=: -v own="$home/" 'index($0, own) != 1 || !/\/target\// { if (!seen[$0]++) print }' \
+    {*,*/*}/target/test.classpath | paste -sd: -)
+  # Unlike those of a test run, these JVMs live long enough for the C2 compiler to pay off.
+  LC_ALL=C.UTF-8 LANGUAGE=en env -u VEDETTE_S3_ROLE "$java_home/bin/java" @deploy/testkit/target/classes/jvm.args \
+    -XX:TieredStopAtLevel=4 -ea -cp "$(IFS=:; printf '%s' "${classes[*]}"):$libraries" \
+    io.vedette.testkit.explore.ExploreMain "$@" 9>&-
 }
 
 # Runs Maven, then runs the failed classes once more in new JVMs, so that a rare flaky test does not block a change.
-# Tests that pass only on the second attempt are listed at the end.
+# Sets flaky to the tests that pass only on the second attempt.
 run_with_retry() {
-  local failed units processes
-  : >"$target/.tested"
+  local failed units processes status=0
   maven "$@" -Dmaven.test.failure.ignore=true || return
-  failed=$(failed_tests)
+  failed=$(test_results | grep '^failed ')
   [ -n "$failed" ] || return 0
   units=$(test_classes "$failed" surefire) processes=$(test_classes "$failed" failsafe)
-  say "failed tests:"; printf '%s\n' "$failed" >&2
   [ "$(printf '%s,%s' "$units" "$processes" | tr ',' '\n' | grep -c .)" -le $max_retried_classes ] || return 1
-  say "running the failed classes again"
-  maven "$@" -Dtest="${units:-NoTest}" -Dit.test="${processes:-NoTest}" || return
-  say "flaky tests (they passed only on the second attempt; fix them):"; printf '%s\n' "$failed" >&2
+  say "running the failed classes again: $units $processes"
+  maven "$@" -Dtest="${units:-NoTest}" -Dit.test="${processes:-NoTest}" || status=$?
+  flaky=$(grep -vxFf <(test_results | grep '^failed ') <<<"$failed")
+  return $status
 }
 
-# Prints "KIND CLASS METHOD" for each test that failed in this run. KIND is surefire or failsafe. METHOD is empty if
-# the class failed to start.
-failed_tests() {
-  find "$home"/{,*/,*/*/}target/{surefire,failsafe}-reports -name 'TEST-*.xml' -newer "$target/.tested" 2>/dev/null | sort |
-    while IFS= read -r report; do
-      awk -v kind="$(basename "$(dirname "$report")" -reports)" '
-        /<testcase / { name = $0; sub(/.*<testcase name="/, "", name); sub(/".*/, "", name)
-                       class = $0; sub(/.* classname="/, "", class); sub(/".*/, "", class) }
-        /<(failure|error)[ >]/ { print kind, class, name }' "$report"
-    done
+# Prints "RESULT KIND CLASS METHOD" for each test of this run. RESULT is passed, failed or skipped. KIND is surefire or
+# failsafe. METHOD is empty if the class failed to start. A second attempt replaces the report of its class.
+test_results() {
+  find "$home"/{,*/,*/*/}target/{surefire,failsafe}-reports -name 'TEST-*.xml' -newer "$target/.tested" -print0 2>/dev/null |
+    sort -z | xargs -0 -r awk '
+      function attribute(key,  value) {
+        value = $0; sub(".* " key "=\"", "", value); sub(/".*/, "", value)
+        gsub(/&quot;/, "\"", value); gsub(/&lt;/, "<", value); gsub(/&gt;/, ">", value); gsub(/&amp;/, "\\&", value)
+        return value
+      }
+      function finish() { if (result) print result, test; result = "" }
+      /^  <testcase / { finish(); result = "passed"
+                        test = (FILENAME ~ /failsafe-reports/ ? "failsafe" : "surefire") " " attribute("classname") " " attribute("name") }
+      /^    <(failure|error)[ >\/]/ { result = "failed" }
+      /^    <skipped[ >\/]/ { result = "skipped" }
+      END { finish() }'
 }
 
-test_classes() { # FAILED KIND
-  printf '%s\n' "$1" | awk -v kind="$2" '$1 == kind { print $2 }' | sort -u | paste -sd, -
+test_classes() { # RESULTS KIND
+  printf '%s\n' "$1" | awk -v kind="$2" '$2 == kind { print $3 }' | sort -u | paste -sd, -
+}
+
+# LABEL: prints the lines of test_results on standard input as "LABEL: Class#method".
+print_test_names() {
+  sed -E -n "s/^[a-z]+ [a-z]+ ([^ ]*\.)?([^ .]+) (.*)/$1: \2#\3/; s/#\$//; /./p"
+}
+
+# STATUS: prints the counts, the names of the tests that did not simply pass, and the verdict.
+print_test_summary() {
+  local results failed
+  results=$(test_results)
+  failed=$(grep -c '^failed ' <<<"$results")
+  printf '\n%s passed, %s failed, %s skipped\n' "$(grep -c '^passed ' <<<"$results")" "$failed" "$(grep -c '^skipped ' <<<"$results")"
+  grep '^failed ' <<<"$results" | print_test_names failed
+  grep '^skipped ' <<<"$results" | print_test_names skipped
+  print_test_names 'flaky (passed on the second attempt; fix it)' <<<"$flaky"
+  if [ "$1" = 0 ]; then
+    return
+  elif [ "$failed" = 0 ]; then
+    printf '%s\n' "The build failed, but not because of a failed test. See Maven's errors above."
+  else
+    printf '%s\n' "See the failed tests' files in target/surefire-reports or target/failsafe-reports of their module."
+    [ "${CI:-}" = true ] || printf '%s\n' "Maven stops after a module with a failed test, so later modules were not tested."
+  fi
 }

@@ -1,0 +1,95 @@
+package io.vedette.testkit.explore;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs the randomized tests on the class path with new seeds, in one JVM per core. The arguments
+ * are the duration in minutes and, optionally, the test classes. Exits with 1 if a seed fails.
+ */
+final class ExploreMain {
+  private static final Duration MAX_RUN_TIME = Duration.ofMinutes(3);
+  private static final int PROGRESS_SECONDS = 15;
+  private static final int MAX_MESSAGE_LINES = 25;
+  private static final int MAX_LINE_LENGTH = 400;
+
+  /** Seeds are short to type, and tests can multiply them without overflow. */
+  private static final long MAX_SEED = 1_000_000_000_000L;
+
+  private ExploreMain() {}
+
+  static void main(String[] arguments)
+      throws IOException, InterruptedException, ExecutionException {
+    Instant end = Instant.now().plus(Duration.ofMinutes(Long.parseLong(arguments[0])));
+    List<String> classes = List.of(arguments).subList(1, arguments.length);
+    List<ExploredTest> tests =
+        ExploredTest.findAll().stream()
+            .filter(test -> classes.isEmpty() || classes.contains(test.simpleClassName()))
+            .toList();
+    for (String name : classes) {
+      if (tests.stream().noneMatch(test -> test.simpleClassName().equals(name))) {
+        System.err.println(name + " is not the name of a simulation or a randomized unit test");
+        System.exit(2);
+      }
+    }
+    Exploration exploration = new Exploration(tests);
+    int cores = Runtime.getRuntime().availableProcessors();
+    System.out.println("Exploring " + tests.size() + " test methods in " + cores + " JVMs");
+    try (ExecutorService workers = Executors.newFixedThreadPool(cores);
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
+      timer.scheduleAtFixedRate(
+          () ->
+              System.out.println(exploration.totals() + ", " + until(end).toSeconds() + " s left"),
+          PROGRESS_SECONDS,
+          PROGRESS_SECONDS,
+          TimeUnit.SECONDS);
+      Callable<Object> worker = () -> explore(exploration, end);
+      for (Future<Object> finished : workers.invokeAll(Collections.nCopies(cores, worker))) {
+        finished.get();
+      }
+    }
+    exploration.summary().forEach(System.out::println);
+    System.exit(exploration.hasFailures() ? 1 : 0);
+  }
+
+  private static Void explore(Exploration exploration, Instant end) throws IOException {
+    try (WorkerJvm jvm = new WorkerJvm(MAX_RUN_TIME)) {
+      Optional<ExploredTest> next;
+      while (until(end).isPositive() && (next = exploration.startNext()).isPresent()) {
+        long seed = ThreadLocalRandom.current().nextLong(MAX_SEED);
+        SeedResult result = jvm.run(next.get(), seed, until(end));
+        exploration.record(next.get(), seed, result);
+        if (result instanceof SeedResult.Failed(String message)) {
+          System.out.println(describe(next.get(), seed, message));
+        }
+      }
+    }
+    return null;
+  }
+
+  private static Duration until(Instant end) {
+    return Duration.between(Instant.now(), end);
+  }
+
+  private static String describe(ExploredTest test, long seed, String message) {
+    StringBuilder text = new StringBuilder("FAILED " + test.name() + " with seed " + seed);
+    message
+        .lines()
+        .limit(MAX_MESSAGE_LINES)
+        .forEach(
+            line -> text.append("\n  ").append(line, 0, Math.min(line.length(), MAX_LINE_LENGTH)));
+    return text.append("\n  replay: ").append(test.replayCommand(seed)).toString();
+  }
+}
