@@ -4,15 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.lifecycle.AfterProperty;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+import net.jqwik.api.lifecycle.AroundPropertyHook;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
 class PropertySeedHookTest {
-  @Property(tries = 1)
-  void aPropertyGetsTheFixedSeed(@ForAll long value) {}
-
-  @AfterProperty
-  void checkSeed(PropertyLifecycleContext context) {
-    assertThat(context.attributes().seed()).contains(Long.toString(Seeds.one()));
+  static final class SeedCheck implements AroundPropertyHook {
+    @Override
+    public PropertyExecutionResult aroundProperty(
+        PropertyLifecycleContext context, PropertyExecutor property) {
+      PropertyExecutionResult result = property.execute();
+      assertThat(result.seed()).contains(Long.toString(Seeds.one()));
+      return result;
+    }
   }
+
+  @Property(tries = 1)
+  @AddLifecycleHook(SeedCheck.class)
+  void aPropertyGetsTheFixedSeed(@ForAll long value) {}
 }

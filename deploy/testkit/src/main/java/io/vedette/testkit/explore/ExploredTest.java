@@ -60,7 +60,8 @@ record ExploredTest(String module, String className, String method, String param
         || content.contains("net/jqwik/api/Property");
   }
 
-  private static List<ExploredTest> methodsOf(Launcher launcher, String module, List<String> classes) {
+  private static List<ExploredTest> methodsOf(
+      Launcher launcher, String module, List<String> classes) {
     TestPlan plan =
         launcher.discover(
             LauncherDiscoveryRequestBuilder.request()
