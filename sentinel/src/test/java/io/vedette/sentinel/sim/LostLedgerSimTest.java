@@ -112,7 +112,7 @@ class LostLedgerSimTest {
 
   @Test
   void anEmptySentinelLearnsTheTopologyFromBothPeers() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       start(seed);
       cluster.nodes.values().forEach(Process::crash);
       sentinels.subList(0, 2).forEach(Process::start);
@@ -125,7 +125,7 @@ class LostLedgerSimTest {
 
   @Test
   void anEmptySentinelLearnsTheTopologyFromOnePeerAndAllNodes() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       start(seed);
       sentinels.get(1).start();
       restart(LedgerState.EMPTY, sentinels.subList(2, 3));
@@ -138,7 +138,7 @@ class LostLedgerSimTest {
 
   @Test
   void anEmptySentinelDoesNotFormAMajorityWithAStalePeer() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.range(SEEDS)) {
       start(seed);
       cluster.nodes.values().forEach(Process::crash);
       cluster.node("node-2").stored = firstLedger.committed();
