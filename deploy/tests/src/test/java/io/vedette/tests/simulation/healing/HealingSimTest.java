@@ -25,7 +25,7 @@ class HealingSimTest {
 
   @Test
   void theSameSeedGivesTheSameRun() {
-    for (long seed : SimSeeds.all().limit(5).toArray()) {
+    for (long seed : SimSeeds.all(5).limit(5).toArray()) {
       assertThat(fingerprint(seed)).as("fingerprint of seed %d", seed).isEqualTo(fingerprint(seed));
     }
   }
