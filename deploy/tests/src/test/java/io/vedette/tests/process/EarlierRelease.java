@@ -13,12 +13,12 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Provides the launcher and jars of 0.4, the oldest release from which a rolling upgrade must work.
+ * Provides the launcher and jars of 0.5, the oldest release from which a rolling upgrade must work.
  * {@code -Dearlier.release=build} builds it once under {@code deploy/target} from this clone's
  * history. Alternatively, the property names a checkout that is already built.
  */
 final class EarlierRelease {
-  private static final String COMMIT = "37cd47b2a3bfb5b81a54e395a908d3756789ad52";
+  private static final String COMMIT = "2fbe2fe2ca1ff56b57bc424a42684faa15463f87";
   private static final Duration GIT = Duration.ofSeconds(60);
   private static final Duration BUILD = Duration.ofMinutes(10);
 
