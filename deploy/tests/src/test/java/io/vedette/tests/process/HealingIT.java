@@ -4,18 +4,12 @@ import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
-import io.vedette.cluster.Directories;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
-import io.vedette.drill.Drill;
-import io.vedette.drill.fault.MasterFault;
-import io.vedette.drill.report.DrillOptions;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +31,13 @@ class HealingIT {
 
   @BeforeAll
   static void start() {
-    cluster = TestDeployment.start("healing", SHARDS, "appendonly=yes", "confirm-writes=in-sync", "majority-election-after-milliseconds=3000");
+    cluster =
+        TestDeployment.start(
+            "healing",
+            SHARDS,
+            "appendonly=yes",
+            "confirm-writes=in-sync",
+            "majority-election-after-milliseconds=3000");
   }
 
   @AfterAll
@@ -57,7 +57,14 @@ class HealingIT {
     Running master = cluster.nodeOfMaster(0);
     Running dead = nodes().stream().filter(it -> !it.equals(master)).findFirst().orElseThrow();
     cluster.kill(dead);
-    await().atMost(WAIT_TIMEOUT).until(() -> cluster.view().missing().stream().filter(it -> it.contains("confirmed without")).count() == SHARDS);
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .until(
+            () ->
+                cluster.view().missing().stream()
+                        .filter(it -> it.contains("confirmed without"))
+                        .count()
+                    == SHARDS);
     write("crash");
 
     cluster.kill(master);
@@ -100,14 +107,24 @@ class HealingIT {
     nodes.subList(1, 3).forEach(cluster::restart);
     assertStored("synced");
     write("after the crash");
-    assertThat(cluster.view().recovery().dataLosses()).hasSize(SHARDS).allMatch(loss -> loss.contains(nodes.getFirst().member().name()));
+    assertThat(cluster.view().recovery().dataLosses())
+        .hasSize(SHARDS)
+        .allMatch(loss -> loss.contains(nodes.getFirst().member().name()));
     cluster.restart(nodes.getFirst());
     assertThat(run(WAIT_TIMEOUT, "recover", "--acknowledge").status()).isZero();
   }
 
   @Test
   void transactionsAndAReshardSurviveFaults() {
-    ExternalProgram.Output drill = run(DRILL_TIMEOUT, "drill", "chaos", "--seed=7", "--seconds=20", "--confirm=in-sync", "--faults=pause-node,reshard,kill-node");
+    ExternalProgram.Output drill =
+        run(
+            DRILL_TIMEOUT,
+            "drill",
+            "chaos",
+            "--seed=7",
+            "--seconds=20",
+            "--confirm=in-sync",
+            "--faults=pause-node,reshard,kill-node");
     assertThat(drill.status()).as(drill.text()).isZero();
     assertThat(drill.text()).contains("verdict: green").doesNotContain("not checked");
   }
@@ -117,10 +134,15 @@ class HealingIT {
   }
 
   private static void awaitFsyncs(RespClient client, String key) {
-    await().atMost(WAIT_TIMEOUT).until(() -> {
-              
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .until(
+            () -> {
               client.require("SET", key, "synced");
-              return client.call("WAITAOF", "1", "2", "1000").items().equals(List.of(new Reply.Number(1), new Reply.Number(2)));
+              return client
+                  .call("WAITAOF", "1", "2", "1000")
+                  .items()
+                  .equals(List.of(new Reply.Number(1), new Reply.Number(2)));
             });
   }
 
@@ -132,7 +154,11 @@ class HealingIT {
 
   private static void assertStored(String value) {
     for (String key : KEYS) {
-      Reply stored = await().atMost(WAIT_TIMEOUT).ignoreExceptions().until(() -> call("GET", key), reply -> !(reply instanceof Reply.Failure));
+      Reply stored =
+          await()
+              .atMost(WAIT_TIMEOUT)
+              .ignoreExceptions()
+              .until(() -> call("GET", key), reply -> !(reply instanceof Reply.Failure));
       assertThat(stored).isEqualTo(new Reply.Text(value));
     }
   }
