@@ -1,5 +1,6 @@
 package io.vedette.sentinel.view;
 
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.DownVotes;
@@ -49,8 +50,7 @@ final class RecoveryDiagnosis {
       } else {
         checkVoters(shard);
       }
-      checkDisks(shard);
-      if (!shard.dataLoss().isEmpty()) {
+      checkMinCopies(shard); checkDisks(shard); if (!shard.dataLoss().isEmpty()) {
         losses.add(shard.name() + ": " + shard.dataLoss());
       }
     }
@@ -196,6 +196,13 @@ final class RecoveryDiagnosis {
         && voters - down.size() <= monitor.desiredState().replicas()) {
       problems.add(shard.name() + ": a new copy does not vote yet");
     }
+  }
+
+  private void checkMinCopies(Shard shard) {
+    int voters = shard.voters().nodes().size();
+    monitor.servingMaster(shard).flatMap(HealthReport::condition)
+        .filter(master -> master.policy() == ConfirmPolicy.IN_SYNC && master.inSync().minCopies() > voters)
+        .ifPresent(master -> problems.add(shard.name() + ": writes are refused, because min-in-sync-copies is " + master.inSync().minCopies() + " and the number of voters is " + voters + "; add replicas, or lower the setting"));
   }
 
   private void checkDisks(Shard shard) {

@@ -55,14 +55,32 @@ class RecoveryPlanTest {
     assertThat(requests(plan)).containsExactly("FORGET node-1 node-3");
   }
 
+  @Test
+  void replacesAMasterThatAProxyCannotReach() {
+    Holding master = new Holding("node-1", "running", true, 2, 900);
+    Survey survey = survey(new BlockedShard("shard-0", true, "node-1", List.of(master, BEHIND)));
+    RecoveryPlan plan = new RecoveryPlan(survey, Map.of());
+    assertThat(requests(plan)).containsExactly("PROMOTE shard-0 node-2");
+    assertThat(plan.text()).contains("Promoting node-2 loses 200 bytes");
+  }
+
+  @Test
+  void doesNotForgetReplicasThatRun() {
+    RecoveryPlan plan = new RecoveryPlan(survey(true, BEHIND, EMPTY), Map.of());
+    assertThat(plan.steps()).isEmpty();
+    assertThat(plan.isBlocked()).isTrue();
+  }
+
   private static List<String> requests(RecoveryPlan plan) {
     return plan.steps().stream().map(step -> String.join(" ", step.arguments())).toList();
   }
 
   private static Survey survey(boolean hasMaster, Holding... copies) {
-    List<BlockedShard> blocked =
-        List.of(new BlockedShard("shard-0", hasMaster, "", List.of(copies)));
-    RecoveryView recovery = new RecoveryView(List.of(), List.of(), blocked, "", List.of());
+    return survey(new BlockedShard("shard-0", hasMaster, "", List.of(copies)));
+  }
+
+  private static Survey survey(BlockedShard shard) {
+    RecoveryView recovery = new RecoveryView(List.of(), List.of(), List.of(shard), "", List.of());
     return new Survey(List.of(), new Address("db1", 26379), true, true, recovery);
   }
 }

@@ -129,7 +129,15 @@ class InSyncSimTest {
   }
 
   @Test
-  void anExcludedCopyCanBeReplaced() {
+  void aMinimumThatRefusesAllWritesIsReported() {
+    start(2);
+    call("CONFIG SET min-in-sync-copies 3");
+    scheduler.runFor(1_000);
+    assertThat(call("INCR counter").toString()).contains("NOREPLICAS");
+    assertThat(problems()).singleElement().asString().contains("min-in-sync-copies is 3");
+  }
+
+  @Test void anExcludedCopyCanBeReplaced() {
     SimNode replica = startAndExcludeReplica();
     cluster.removeNode(replica);
     SimNode added = cluster.addNode();
