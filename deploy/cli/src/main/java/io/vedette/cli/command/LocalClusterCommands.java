@@ -132,6 +132,9 @@ public final class LocalClusterCommands {
       PrintStream out = System.out;
       Optional<PreviousCluster> former = PreviousCluster.in(cluster.dir());
       ClusterOptions options = options(former).withDefaults(durability(former));
+      if (isCache) {
+        former.flatMap(previous -> previous.cacheWarning(options)).ifPresent(out::println);
+      }
       long start = System.nanoTime();
       ClusterStateFile state = cluster.up(options, timeout(), Up::tell);
       long readyNs = System.nanoTime();

@@ -1,5 +1,7 @@
 package io.vedette.cluster.local;
 
+import static java.util.stream.Collectors.joining;
+
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.process.ClusterMember;
@@ -32,6 +34,7 @@ public record PreviousCluster(
     int zones,
     List<ClusterOptions.Setting> durability) {
   private static final String CONFIG = ".conf";
+  private static final String OFF = "no";
 
   /** The cluster's size. The sentinels' journals also store it, so it must match existing data. */
   public record Shape(int nodes, int shards, int replicas, int sentinels) {
@@ -71,6 +74,31 @@ public record PreviousCluster(
               + ".\nOmit these options to keep using it, choose another directory with --dir, or"
               + " delete the data with --delete-data");
     }
+  }
+
+  /** Returns the warning for a start with {@code --cache}; empty if it turns nothing off. */
+  public Optional<String> cacheWarning(ClusterOptions options) {
+    List<ClusterOptions.Setting> turnedOff =
+        durability.stream()
+            .filter(before -> !before.value().equalsIgnoreCase(OFF))
+            .filter(
+                before ->
+                    options
+                        .settings()
+                        .contains(new ClusterOptions.Setting(before.directive(), OFF)))
+            .toList();
+    if (turnedOff.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "warning: --cache turns off "
+            + turnedOff.stream().map(ClusterOptions.Setting::directive).collect(joining(" and "))
+            + " for the existing cluster, also in later runs of 'up'. A failure can now lose"
+            + " acknowledged writes.\nTo undo this, run 'vedette down', then 'vedette up "
+            + turnedOff.stream()
+                .map(before -> "--set " + before.directive() + "=" + before.value())
+                .collect(joining(" "))
+            + "'");
   }
 
   /** Reads the directory; empty if no cluster has been configured there. */

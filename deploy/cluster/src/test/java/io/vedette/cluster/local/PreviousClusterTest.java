@@ -3,6 +3,7 @@ package io.vedette.cluster.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
@@ -11,6 +12,7 @@ import io.vedette.cluster.local.PreviousCluster.Shape;
 import io.vedette.cluster.process.ClusterMember;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,34 @@ class PreviousClusterTest {
     assertThat(PreviousCluster.of(written, true).orElseThrow().durability())
         .containsExactly(new Setting(directive, value));
     assertThat(PreviousCluster.of(WRITTEN, true).orElseThrow().durability()).isEmpty();
+  }
+
+  @Test
+  void aCacheWarnsOfTheDurabilityThatItTurnsOff() {
+    assertThat(cacheWarning(Map.of("confirm-writes", "majority", "appendonly", "yes")))
+        .get(STRING)
+        .contains("--cache turns off", "--set confirm-writes=majority --set appendonly=yes");
+    assertThat(cacheWarning(Map.of("confirm-writes", "no", "appendonly", "no"))).isEmpty();
+    assertThat(cacheWarning(Map.of())).isEmpty();
+  }
+
+  @Test
+  void aCacheDoesNotWarnOfASettingThatTheOptionsKeep() {
+    Map<String, String> safe = Map.of("confirm-writes", "in-sync", "appendonly", "yes");
+    assertThat(cacheWarning(safe, new Setting("appendonly", "yes")))
+        .get(STRING)
+        .contains("confirm-writes")
+        .doesNotContain("appendonly");
+  }
+
+  private static Optional<String> cacheWarning(Map<String, String> before, Setting... given) {
+    Map<String, Map<String, String>> written = new HashMap<>(WRITTEN);
+    written.put("node-2", before);
+    ClusterOptions options =
+        ClusterOptions.defaults()
+            .withDefaults(List.of(given))
+            .withDefaults(DurabilityPreset.CACHE.settings());
+    return PreviousCluster.of(written, true).orElseThrow().cacheWarning(options);
   }
 
   @Test
