@@ -3,6 +3,7 @@ package io.vedette.protocol.reads;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.confirm.UserPoliciesType;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Voters;
 import io.vedette.runtime.config.InvalidValueException;
 import java.util.List;
 import java.util.Map;
@@ -69,20 +70,23 @@ public record ReadSettings(
   }
 
   /**
-   * Returns whether a client may read from replicas. With {@code confirm-reads}, reads must not see
-   * unconfirmed writes, so the policy must count a write as confirmed once the master and any one
-   * replica have it in memory.
+   * Returns whether a client may read from the replicas that are voters. With {@code
+   * confirm-reads}, reads must not see unconfirmed writes, so the policy must count a write as
+   * confirmed once the master and any one of them have it in memory.
    *
    * @param clientPolicy the policy of the connection or its user; null for none
    */
   public boolean allowsReplicas(ConfirmPolicy clientPolicy, Shard shard) {
     return !confirmsReads
-        || isMetByAnyReplica(confirmPolicy, shard)
-            && (clientPolicy == null || isMetByAnyReplica(clientPolicy, shard));
+        || isMetByAnyVoter(confirmPolicy, shard)
+            && (clientPolicy == null || isMetByAnyVoter(clientPolicy, shard));
   }
 
-  private static boolean isMetByAnyReplica(ConfirmPolicy policy, Shard shard) {
+  private static boolean isMetByAnyVoter(ConfirmPolicy policy, Shard shard) {
+    Voters voters = shard.voters();
+    // Masters report in-sync as majority, which also counts the members that are out of sync.
+    int members = voters.current().size() + voters.outOfSync().size();
     return policy == ConfirmPolicy.NO
-        || !policy.wantsDisk() && shard.isSettled() && policy.replicas(shard.copies().size()) <= 1;
+        || !policy.wantsDisk() && !voters.isChanging() && policy.replicas(members) <= 1;
   }
 }

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One event loop's connections to the replicas of one shard in one epoch. It chooses the replica
- * for a client and connects in the background, so a read never waits for a connection.
+ * One event loop's connections to the voting replicas of one shard in one epoch. It chooses the
+ * replica for a client and connects in the background, so a read never waits for a connection.
  */
 final class ReplicaSet {
   static final long MIN_BACKOFF_MS = 50;
@@ -53,12 +53,15 @@ final class ReplicaSet {
     this.shard = shard;
     this.layout = layout;
     this.staleness = new StalenessBound(pool, shard, layout.epoch());
-    for (CopyLocation replica : layout.replicas()) {
+    // A write that only the master and a learner or an excluded replica have is not confirmed.
+    List<CopyLocation> voters =
+        layout.replicas().stream().filter(copy -> layout.voters().contains(copy.node())).toList();
+    for (CopyLocation replica : voters) {
       resp2.add(new Link(replica, 2));
       resp3.add(new Link(replica, 3));
     }
     this.isMasterNear = pool.isNear(layout.masterCopy());
-    this.hasNearReplica = layout.replicas().stream().anyMatch(pool::isNear);
+    this.hasNearReplica = voters.stream().anyMatch(pool::isNear);
   }
 
   Shard layout() {

@@ -14,8 +14,11 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.protocol.topology.Voters;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -404,6 +407,62 @@ class ReplicaReadsTest {
     report("replica 0 true majority-disk");
     client.send("GET k");
     assertThat(master.received()).isEqualTo("GET k");
+  }
+
+  /** Sends a read after a change of the voters, and returns the hosts that the proxy contacts. */
+  private List<String> hostsContactedWith(Voters voters) {
+    Shard shard = topology(1).shards().getFirst();
+    for (String node : voters.outOfSync()) {
+      shard =
+          shard.withCopy(
+              new CopyLocation(node, new Endpoint(node, 1), new Endpoint(node, 2), node));
+    }
+    shard = shard.withVoters(voters);
+    proxy.topology(new Topology(new TopologyVersion(1, 2), List.of(shard)));
+    int known = proxy.links.size();
+    client.send("GET k");
+    proxy.accept();
+    return proxy.links.stream().skip(known).map(link -> link.target.endpoint().host()).toList();
+  }
+
+  private static Voters allVoters() {
+    return topology(1).shards().getFirst().voters();
+  }
+
+  @Test
+  void theSurvivingVoterServesReadsWhileTheOtherReplicaIsOutOfSync() {
+    start();
+    readFromReplica();
+    Voters voters = new Voters(Map.of("a", 7L, "b", 8L), Set.of(), Set.of("c"));
+    assertThat(hostsContactedWith(voters)).containsExactly("b");
+    assertThat(master.received()).isEqualTo(POSITION + ", GET k, " + POSITION);
+    master.reply(position(100), "+old", position(100));
+    FakeLink survivor = linkTo("b");
+    survivor.received();
+    survivor.reply(":100");
+    client.send("GET k");
+    assertThat(survivor.received()).isEqualTo("GET k");
+    assertThat(replica.received()).isEmpty();
+  }
+
+  @Test
+  void aLearnerServesNoReads() {
+    start();
+    assertThat(hostsContactedWith(allVoters().without("b"))).containsExactly("c");
+  }
+
+  @Test
+  void theMasterServesAllReadsWhileTheVotersChange() {
+    start();
+    assertThat(hostsContactedWith(allVoters().shrinkingTo(Set.of("a", "b")))).isEmpty();
+    assertThat(master.received()).startsWith("GET k");
+  }
+
+  @Test
+  void aMajorityAlsoCountsTheMembersThatAreOutOfSync() {
+    start();
+    Voters voters = new Voters(Map.of("a", 7L, "b", 8L), Set.of(), Set.of("c", "d", "e"));
+    assertThat(hostsContactedWith(voters)).isEmpty();
   }
 
   @Test
