@@ -222,6 +222,11 @@ public final class ReplicationLog {
     return begins;
   }
 
+  /** Returns whether writes are being buffered, and so have no offset yet. */
+  public boolean isInTransaction() {
+    return inTransaction;
+  }
+
   /** Returns a savepoint in the current transaction. */
   public BufferedEffects.Mark mark() {
     return held.mark();

@@ -82,6 +82,9 @@ public final class TransactionCommands {
       throw new CommandError("ERR EXEC without MULTI");
     }
     boolean broken = session.watches().isBroken();
+    if (broken) {
+      session.watches().reportReads(x.keyspace().accessListener());
+    }
     end(session);
     if (transaction.isAborted()) {
       throw new CommandError("EXECABORT Transaction discarded because of previous errors.");

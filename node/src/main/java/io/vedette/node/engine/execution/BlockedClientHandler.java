@@ -282,7 +282,12 @@ public final class BlockedClientHandler {
     reply.clear();
     reply.protocol(client.session().protocol());
     reply.nullArray();
-    answer(client, false, Durability.NOTHING);
+    long shown = invoker.offsetExposedByTimeout(client.spec(), client.command());
+    if (pushes.isRunning(proxied.connectionOf(client.session()))) {
+      // The proxy has ended the wait itself, so this reply follows those of its running batch.
+      invoker.shown(Math.max(shown, invoker.takeExposedOffset()));
+    }
+    answer(client, false, shown);
   }
 
   private void answerError(BlockedClient client, String error) {

@@ -10,6 +10,7 @@ import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.engine.reply.WriteConfirmation;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.stats.CopyStats;
+import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ErrorReply;
@@ -195,6 +196,9 @@ public final class CommandInvoker {
     if (isRecorded) {
       x.markSpansShards();
     }
+    boolean isConfirming = confirmation.isOn();
+    long exposedByCaller =
+        isConfirming ? confirmation.swapExposedOffset(Durability.NOTHING) : Durability.NOTHING;
     try {
       commands.handler(spec).execute(x);
     } catch (ErrorReply e) {
@@ -209,10 +213,28 @@ public final class CommandInvoker {
     if (isGuarded) {
       guard.exit();
     }
-    // A command that changed data needs no check: its reply is held as a write anyway.
-    if (confirmation.isOn() && spec.touchesData() && x.changes() == 0) {
-      shown = Math.max(shown, confirmation.offsetExposedBy(spec, batch, command));
+    if (isConfirming) {
+      recordExposure(x, spec, confirmation.swapExposedOffset(exposedByCaller));
     }
+  }
+
+  private void recordExposure(Execution x, CommandSpec spec, long offset) {
+    // The reply of a command that changed data is held as a write. The messages of cross-shard
+    // transactions wait for confirmation on their own.
+    if (x.changes() == 0 && (spec.touchesData() || !spec.isInternal())) {
+      shown = Math.max(shown, spec.has(CommandFlag.PUBLISHES) ? Long.MAX_VALUE : offset);
+    }
+  }
+
+  /**
+   * Returns the offset up to which the timeout of a blocked command exposes changes to its keys.
+   */
+  long offsetExposedByTimeout(CommandSpec spec, CommandBatch batch) {
+    long exposedByCaller = confirmation.swapExposedOffset(Durability.NOTHING);
+    for (int key : spec.keysIn(batch, 0, 0)) {
+      keyspace.accessListener().onRead(batch.bytes(), batch.offset(0, key), batch.length(0, key));
+    }
+    return confirmation.swapExposedOffset(exposedByCaller);
   }
 
   /**

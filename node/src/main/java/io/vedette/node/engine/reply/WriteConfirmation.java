@@ -1,8 +1,6 @@
 package io.vedette.node.engine.reply;
 
-import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.Session;
 
 /**
@@ -34,7 +32,7 @@ public interface WriteConfirmation {
         }
 
         @Override
-        public long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command) {
+        public long swapExposedOffset(long next) {
           return Durability.NOTHING;
         }
 
@@ -59,10 +57,12 @@ public interface WriteConfirmation {
   ConfirmPolicy pushPolicy();
 
   /**
-   * Returns the stream offset up to which a command has exposed changes; {@link Durability#NOTHING}
-   * if it exposed no recent change.
+   * Returns the stream offset up to which accesses to the data have exposed changes since the
+   * previous call; {@link Durability#NOTHING} if they exposed no recent change.
+   *
+   * @param next the offset to continue with, which lets commands run inside a script or EXEC
    */
-  long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command);
+  long swapExposedOffset(long next);
 
   /** Called when a reply starts to wait for a confirmation under this policy. */
   void request(ConfirmPolicy policy);

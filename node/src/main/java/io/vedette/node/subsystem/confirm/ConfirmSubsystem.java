@@ -13,11 +13,10 @@ import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.replication.ReplicaQuorum;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationListener;
-import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.Session;
+import io.vedette.store.keyspace.AccessListener;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -198,6 +197,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
       copy.keyspace().removeChangeListener(changes);
     }
     changes = tracksChanges() ? new UnconfirmedKeys(since) : null;
+    copy.keyspace().setAccessListener(changes == null ? AccessListener.NONE : changes);
     if (changes != null) {
       copy.keyspace().addChangeListener(changes);
     }
@@ -363,7 +363,8 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
         isDemoting = false;
         held.refuseAll(DEMOTED);
       }
-      if (isWanted) {
+      // The writes of a paused script get their offsets only when it ends.
+      if (isWanted && !replication.log().isInTransaction()) {
         long written = replication.writtenOffset();
         if (changes != null) {
           changes.settle(written);
@@ -409,10 +410,8 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   }
 
   @Override
-  public long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command) {
-    long shown =
-        changes == null ? Durability.NOTHING : changes.offsetExposedBy(spec, batch, command);
-    return shown > 0 ? shown : Durability.NOTHING;
+  public long swapExposedOffset(long next) {
+    return changes == null ? Durability.NOTHING : changes.swapExposedOffset(next);
   }
 
   @Override

@@ -1,17 +1,16 @@
 package io.vedette.node.subsystem.confirm;
 
-import io.vedette.protocol.command.CommandFlag;
-import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.keyspace.AccessListener;
 import io.vedette.store.keyspace.ChangeListener;
 import java.util.Arrays;
 
 /**
  * Records the replication offset of each key's last change, so that a read waits only for
  * confirmation of the keys it read. Keys are hashed into a fixed table that ignores the database
- * number; a collision only causes an unnecessary wait. Confined to the shard's thread.
+ * number; a collision only causes an unnecessary wait. The keyspace reports each access, so it does
+ * not matter which keys a command declares. Confined to the shard's thread.
  */
-final class UnconfirmedKeys implements ChangeListener {
+final class UnconfirmedKeys implements ChangeListener, AccessListener {
   /** Marks a change that the running command has not appended to the log yet. */
   static final long OPEN = Long.MAX_VALUE;
 
@@ -22,12 +21,18 @@ final class UnconfirmedKeys implements ChangeListener {
   private static final int PLACES = 1 << PLACE_BITS;
   private static final int SPREAD = 0x9E3779B9;
 
-  private final long[] changedAt = new long[PLACES];
-  private final int[] open = new int[PLACES];
+  /** The additional place that stands for all function libraries. */
+  private static final int LIBRARIES = PLACES;
+
+  private final long[] changedAt = new long[PLACES + 1];
+  private final int[] open = new int[PLACES + 1];
   private int openCount;
 
   /** The offset of the last change that affected all keys. */
   private long allChangedAt;
+
+  /** The offset of the latest change that the accesses of the running command have exposed. */
+  private long exposed = NONE;
 
   /**
    * @param since the offset at which all keys count as changed, or {@link #NONE}
@@ -39,7 +44,22 @@ final class UnconfirmedKeys implements ChangeListener {
 
   @Override
   public void onChange(int database, byte[] bytes, int offset, int length) {
-    int place = place(bytes, offset, length);
+    markChanged(place(bytes, offset, length));
+  }
+
+  @Override
+  public void onSilentChange(byte[] bytes, int offset, int length) {
+    markChanged(place(bytes, offset, length));
+  }
+
+  @Override
+  public void onLibrariesChange() {
+    markChanged(LIBRARIES);
+  }
+
+  private void markChanged(int place) {
+    // A read that deletes an expired key exposes that deletion.
+    exposed = OPEN;
     if (changedAt[place] != OPEN) {
       changedAt[place] = OPEN;
       open[openCount++] = place;
@@ -62,32 +82,30 @@ final class UnconfirmedKeys implements ChangeListener {
     }
   }
 
-  /** Returns the offset of the latest change that a command's reply may expose. */
-  long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command) {
-    if (spec.has(CommandFlag.PUBLISHES)) {
-      return OPEN;
-    }
-    int first = spec.firstKey();
-    if (first == 0 || spec.has(CommandFlag.MOVABLEKEYS)) {
-      int[] keys = spec.keysIn(batch, command, 0);
-      long latest = keys.length == 0 ? OPEN : allChangedAt;
-      for (int key : keys) {
-        latest = Math.max(latest, changedAt(batch, command, key));
-      }
-      return latest;
-    }
-    int count = batch.argumentCount(command);
-    int last = Math.min(spec.lastKeyIn(count), count - 1);
-    long latest = allChangedAt;
-    for (int key = first; key <= last; key += spec.keyStep()) {
-      latest = Math.max(latest, changedAt(batch, command, key));
-    }
-    return latest;
+  @Override
+  public void onRead(byte[] bytes, int offset, int length) {
+    expose(place(bytes, offset, length));
   }
 
-  private long changedAt(CommandBatch batch, int command, int argument) {
-    return changedAt[
-        place(batch.bytes(), batch.offset(command, argument), batch.length(command, argument))];
+  @Override
+  public void onLibrariesRead() {
+    expose(LIBRARIES);
+  }
+
+  @Override
+  public void onReadAll() {
+    exposed = OPEN;
+  }
+
+  private void expose(int place) {
+    exposed = Math.max(exposed, Math.max(allChangedAt, changedAt[place]));
+  }
+
+  /** Implements {@link io.vedette.node.engine.reply.WriteConfirmation#swapExposedOffset}. */
+  long swapExposedOffset(long next) {
+    long before = exposed;
+    exposed = next;
+    return before > 0 ? before : NONE;
   }
 
   private static int place(byte[] bytes, int offset, int length) {

@@ -26,6 +26,7 @@ final class FunctionRegistry {
 
   private final RedisLibrary redis;
   private final ScriptWatchdog watch;
+  private final Keyspace keyspace;
   private final FunctionLibraries data;
   private final DroppedData dropped;
   private final Map<String, FunctionLibrary> libraries = new LinkedHashMap<>();
@@ -39,13 +40,14 @@ final class FunctionRegistry {
   FunctionRegistry(RedisLibrary redis, ScriptWatchdog watch, Keyspace keyspace) {
     this.redis = redis;
     this.watch = watch;
+    this.keyspace = keyspace;
     this.data = keyspace.libraries();
     this.dropped = keyspace.dropped();
   }
 
   /** The function of this name, or null. */
   FunctionLibrary.Function find(byte[] bytes, int offset, int length) {
-    refresh();
+    beginRead();
     FunctionLibrary.Function found = functions.get(new HashedBytes(bytes, offset, length));
     return found != null
         ? found
@@ -57,18 +59,24 @@ final class FunctionRegistry {
   }
 
   Collection<FunctionLibrary> libraries() {
-    refresh();
+    beginRead();
     return libraries.values();
   }
 
   int count() {
-    refresh();
+    beginRead();
     return functions.size();
   }
 
   /** Returns the source of every library, including those that do not compile. */
   List<byte[]> sources() {
+    keyspace.accessListener().onLibrariesRead();
     return data.names().stream().map(data::source).toList();
+  }
+
+  private void beginRead() {
+    keyspace.accessListener().onLibrariesRead();
+    refresh();
   }
 
   /** Compiles all libraries again if a load has changed their sources. */
@@ -139,7 +147,7 @@ final class FunctionRegistry {
 
   /** Loads a library and returns its name. */
   String load(byte[] source, boolean replace) {
-    refresh();
+    beginRead();
     LibraryHeader header = LibraryHeader.of(source);
     if (data.source(header.name()) != null && !replace) {
       throw new CommandError("ERR Library '" + header.name() + "' already exists");
@@ -150,7 +158,7 @@ final class FunctionRegistry {
 
   /** Adds libraries, all or none. */
   void restore(List<byte[]> sources, boolean flush, boolean replace) {
-    refresh();
+    beginRead();
     List<FunctionLibrary> loaded = new ArrayList<>();
     for (byte[] source : sources) {
       FunctionLibrary library = compile(source);
@@ -187,17 +195,20 @@ final class FunctionRegistry {
       add(library);
       data.put(library.name(), library.source());
     }
-    counted();
+    onChanged();
   }
 
   /** Removes a library; returns whether it existed. */
   boolean delete(String name) {
-    refresh();
+    beginRead();
     FunctionLibrary library = libraries.get(name);
     if (library != null) {
       remove(library);
     }
     boolean existed = data.remove(name);
+    if (existed) {
+      keyspace.accessListener().onLibrariesChange();
+    }
     counted();
     return existed;
   }
@@ -207,6 +218,11 @@ final class FunctionRegistry {
     functions.clear();
     world = null;
     data.clear();
+    onChanged();
+  }
+
+  private void onChanged() {
+    keyspace.accessListener().onLibrariesChange();
     counted();
   }
 }

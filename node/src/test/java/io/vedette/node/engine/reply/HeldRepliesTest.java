@@ -3,9 +3,7 @@ package io.vedette.node.engine.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.TestPeer;
-import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.OrderedSocket;
 import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
@@ -171,7 +169,7 @@ class HeldRepliesTest {
     }
 
     @Override
-    public long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command) {
+    public long swapExposedOffset(long next) {
       return Durability.NOTHING;
     }
 

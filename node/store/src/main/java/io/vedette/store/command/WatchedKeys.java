@@ -1,5 +1,6 @@
 package io.vedette.store.command;
 
+import io.vedette.store.keyspace.AccessListener;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.WatchListener;
 import java.util.ArrayList;
@@ -35,6 +36,11 @@ public final class WatchedKeys implements WatchListener {
             .anyMatch(
                 watched ->
                     watched.database().watchedKeys().hasExpiredSinceWatch(this, watched.key()));
+  }
+
+  /** Reports the keys as read, because a failed EXEC shows that one of them has changed. */
+  public void reportReads(AccessListener listener) {
+    keys.forEach(watched -> listener.onRead(watched.key(), 0, watched.key().length));
   }
 
   public void clear() {

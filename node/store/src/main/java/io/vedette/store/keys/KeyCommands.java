@@ -96,6 +96,7 @@ public final class KeyCommands {
         && !x.keyspace().migration().countBriefly()) {
       throw new CommandError(ProxyCommands.COUNTING);
     }
+    x.keyspace().accessListener().onReadAll();
     x.reply().integer(x.db().visibleSize());
   }
 

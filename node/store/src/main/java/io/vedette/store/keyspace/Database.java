@@ -165,6 +165,7 @@ public final class Database {
 
   private Object lookUp(byte[] key, int offset, int length, int options) {
     keyspace.beforeAccess(this, key, offset, length, (options & WRITE) != 0);
+    keyspace.accessListener().onRead(key, offset, length);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -317,6 +318,7 @@ public final class Database {
    */
   public void putBackSilently(byte[] key, int offset, int length) {
     changedSilently(table.get(key, offset, length));
+    keyspace.accessListener().onSilentChange(key, offset, length);
   }
 
   /** Sets a key to a copy of another entry's value. */
@@ -375,6 +377,7 @@ public final class Database {
 
   private Object remove(byte[] key, int offset, int length, int options) {
     keyspace.beforeAccess(this, key, offset, length, true);
+    keyspace.accessListener().onRead(key, offset, length);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -405,6 +408,7 @@ public final class Database {
 
   /** Returns the entry of a live key, chosen about uniformly at random; null if there is none. */
   public Object randomEntry() {
+    keyspace.accessListener().onReadAll();
     return RandomEntry.pick(this, keyspace);
   }
 
@@ -418,6 +422,7 @@ public final class Database {
    * @return the next cursor, or 0 at the end; never negative and at most 44 bits long
    */
   public long scan(long cursor, long count, Consumer<Object> visitor) {
+    keyspace.accessListener().onReadAll();
     return TableScan.scan(table, cursor, count, visitor);
   }
 
@@ -426,6 +431,7 @@ public final class Database {
    * the database.
    */
   public void forEach(Consumer<Object> visitor) {
+    keyspace.accessListener().onReadAll();
     table.forEach(visitor);
   }
 

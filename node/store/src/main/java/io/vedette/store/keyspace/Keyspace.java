@@ -40,6 +40,7 @@ public final class Keyspace {
 
   private ExpiryListener expiryListener;
   private KeyListener keyListener;
+  private AccessListener accessListener = AccessListener.NONE;
   private final List<ChangeListener> changeListeners = new ArrayList<>(2);
   private ChangeListener changeListener;
   private ExpiryPolicy expiryPolicy = ExpiryPolicy.DELETE;
@@ -329,6 +330,14 @@ public final class Keyspace {
   /** Sets the listener for new keys and key misses; null for none, which has no overhead. */
   public void keyListener(KeyListener listener) {
     keyListener = listener;
+  }
+
+  public AccessListener accessListener() {
+    return accessListener;
+  }
+
+  public void setAccessListener(AccessListener listener) {
+    accessListener = listener;
   }
 
   /** Adds a listener for all changes. Without listeners, there is no overhead. */
