@@ -7,6 +7,7 @@ import io.vedette.node.subsystem.replication.ReplicationPort;
 import io.vedette.node.subsystem.snapshot.SnapshotPorts;
 import io.vedette.node.subsystem.transaction.PeerConnector;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /**
  * Replaces the adapters through which a shard copy uses the network and the disk, so that a
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param peers the links to other masters for cross-shard transactions
  * @param snapshotFiles writes snapshot files
  * @param aofFiles writes the append-only file
+ * @param preservation runs the disk tasks that preserve data before it is replaced
  * @param loader reads the data files
  */
 public record CopyAdapters(
@@ -25,10 +27,12 @@ public record CopyAdapters(
     Optional<PeerConnector> peers,
     Optional<SnapshotPorts> snapshotFiles,
     Optional<AofDisk> aofFiles,
+    Optional<Executor> preservation,
     Optional<LoadingState.Port> loader) {
   /** Selects the real adapter for everything. */
   public static final CopyAdapters REAL =
       new CopyAdapters(
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),

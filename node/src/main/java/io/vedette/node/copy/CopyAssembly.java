@@ -32,6 +32,7 @@ import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
 import io.vedette.node.subsystem.drill.DrillSubsystem;
 import io.vedette.node.subsystem.keyspace.KeyspaceSubsystem;
 import io.vedette.node.subsystem.lostwrites.LostWritesSubsystem;
+import io.vedette.node.subsystem.lostwrites.PreservationQueue;
 import io.vedette.node.subsystem.lostwrites.ReplacedFilesSubsystem;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.memory.MemoryShare;
@@ -131,14 +132,16 @@ public final class CopyAssembly {
     AofSubsystem aof =
         add(new AofSubsystem(copy, descriptor, replication, snapshots, adapters.aofFiles()));
     appendOnly = aof.appendOnly();
-    add(new LostWritesSubsystem(copy, descriptor, replication, aof));
+    PreservationQueue preservation =
+        new PreservationQueue(copy, snapshots, adapters.preservation());
+    add(new LostWritesSubsystem(copy, descriptor, replication, aof, preservation));
     if (membership != null) {
       // Directly after the lost-writes timeline, so that both see the same offset in a tick.
       add(
           new SharedBacklog(
               copy, replication, environment.memory().backlogs(), this::replicaCount));
     }
-    add(new ReplacedFilesSubsystem(copy, descriptor, replication, saves, aof));
+    add(new ReplacedFilesSubsystem(copy, descriptor, replication, saves, aof, preservation));
     recovery = add(new RecoverySubsystem(copy, descriptor, environment.host(), adapters.loader()));
     LoadingState loading = recovery.loading();
 

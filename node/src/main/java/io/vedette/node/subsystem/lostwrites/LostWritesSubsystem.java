@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Saves writes that are about to be lost. If a shard copy has writes that its new master lacks,
- * they go into a file before a full resync replaces the data.
+ * they go into a file before a full resync replaces the data files.
  */
 public final class LostWritesSubsystem implements Subsystem, ReplicationListener {
   private static final long DEFAULT_BYTES = 64L * 1024 * 1024;
@@ -49,6 +49,7 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
   private final CopyDescriptor descriptor;
   private final AofSubsystem aof;
   private final Replication replication;
+  private final PreservationQueue preservation;
   private final OffsetTimeline timeline = new OffsetTimeline();
   private long maxBytes;
 
@@ -63,13 +64,18 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
   private String lastFile = "";
 
   public LostWritesSubsystem(
-      ShardCopyContext copy, CopyDescriptor descriptor, Replication replication, AofSubsystem aof) {
+      ShardCopyContext copy,
+      CopyDescriptor descriptor,
+      Replication replication,
+      AofSubsystem aof,
+      PreservationQueue preservation) {
+    this.preservation = preservation;
     this.copy = copy;
     this.descriptor = descriptor;
     this.aof = aof;
     this.replication = replication;
     copy.settings().subscribe(MAX_BYTES, bytes -> maxBytes = bytes);
-    copy.messages().register(LostWritesActor.Result.class, this::on);
+    copy.messages().register(LostWritesTask.Result.class, this::on);
     replication.addListener(this);
   }
 
@@ -116,18 +122,19 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
             log.offset(),
             0,
             0);
-    LostWritesActor.start(
-        copy.ports(),
-        new LostWritesActor.Loss(
-            head, DivergedLogTail.of(log, timeline, from, maxBytes), aof.place()),
+    LostWritesTask.Loss loss =
+        new LostWritesTask.Loss(
+            head, DivergedLogTail.of(log, timeline, from, maxBytes), aof.place());
+    LostWritesDirectory directory =
         new LostWritesDirectory(
-            descriptor.directory().resolve(LostWritesHeader.DIRECTORY), maxBytes));
+            descriptor.directory().resolve(LostWritesHeader.DIRECTORY), maxBytes);
+    preservation.add(() -> LostWritesTask.save(loss, directory));
   }
 
-  private void on(LostWritesActor.Result result) {
+  private void on(LostWritesTask.Result result) {
     switch (result) {
-      case LostWritesActor.Saved saved -> onSaved(saved.kept());
-      case LostWritesActor.Failed failed -> onFailed(failed.missingBytes(), failed.reason());
+      case LostWritesTask.Saved saved -> onSaved(saved.kept());
+      case LostWritesTask.Failed failed -> onFailed(failed.missingBytes(), failed.reason());
     }
   }
 

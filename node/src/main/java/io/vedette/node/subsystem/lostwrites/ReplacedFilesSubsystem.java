@@ -5,6 +5,7 @@ import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
@@ -19,15 +20,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a shard copy's files before a full resync replaces data that the master may not have. An
  * ordinary failover loses only a short tail of the log, which {@link LostWritesSubsystem} saves.
- *
- * <p>The files must be linked before the resync starts new ones, so this blocks the shard's thread
- * for a few directory operations. A copy that is only behind its master never gets here.
  */
 public final class ReplacedFilesSubsystem implements Subsystem, ReplicationListener {
   private static final String METRICS =
@@ -44,13 +43,25 @@ public final class ReplacedFilesSubsystem implements Subsystem, ReplicationListe
    */
   private static final long MAX_TAIL_BYTES = 16L << 20;
 
+  private static final String MAY_LACK_WRITES = "may lack writes that this copy has";
+
   private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  private sealed interface Result extends SubsystemMessage {}
+
+  private record Kept(Path directory, String reason, long keys) implements Result {}
+
+  /** There are no files, or a lost-writes file covers the difference. */
+  private record Skipped() implements Result {}
+
+  private record Failed(String reason) implements Result {}
 
   private final ShardCopyContext copy;
   private final CopyDescriptor descriptor;
   private final Replication replication;
   private final RdbSaver saver;
   private final AofSubsystem aof;
+  private final PreservationQueue preservation;
 
   /** The offset of the snapshot that was loaded at startup, until its history is replaced. */
   private long loadedOffset = SnapshotSaver.NOTHING;
@@ -62,12 +73,15 @@ public final class ReplacedFilesSubsystem implements Subsystem, ReplicationListe
       CopyDescriptor descriptor,
       Replication replication,
       RdbSaver saver,
-      AofSubsystem aof) {
+      AofSubsystem aof,
+      PreservationQueue preservation) {
     this.copy = copy;
     this.descriptor = descriptor;
     this.replication = replication;
     this.saver = saver;
     this.aof = aof;
+    this.preservation = preservation;
+    copy.messages().register(Result.class, this::on);
     replication.addListener(this);
   }
 
@@ -86,40 +100,58 @@ public final class ReplacedFilesSubsystem implements Subsystem, ReplicationListe
             // An unknown history counts as diverged only in a cluster. A Redis master never reports
             // a shared history, so each of its resyncs would count.
             ? descriptor.isMember()
-            : sharedBytes < savedOffset
-                || sharedBytes < replication.offset() - MAX_TAIL_BYTES
-                || isRewrittenAfter(sharedBytes);
+            : sharedBytes < savedOffset || sharedBytes < replication.offset() - MAX_TAIL_BYTES;
     // Do not overwrite the previous generation with an empty copy's files.
-    if ((isEmpty || isDiverged) && copy.keyspace().size() > 0) {
-      keepFiles(isEmpty ? "is empty" : "may lack writes that this copy has");
+    if (copy.keyspace().size() == 0) {
+      return;
+    }
+    if (isEmpty || isDiverged) {
+      keepFilesIf(() -> true, isEmpty ? "is empty" : MAY_LACK_WRITES);
+    } else if (sharedBytes != ReplicationHistory.UNKNOWN && sharedBytes < replication.offset()) {
+      // A rewrite may have merged the lost writes into the AOF's base, from which no lost-writes
+      // file can be made.
+      aof.place()
+          .ifPresent(
+              files ->
+                  keepFilesIf(() -> !AofBacklogReader.holds(files, sharedBytes), MAY_LACK_WRITES));
     }
   }
 
-  /**
-   * Whether an AOF rewrite has merged writes after this offset into a snapshot, from which no
-   * lost-writes file can be made.
-   */
-  private boolean isRewrittenAfter(long offset) {
-    return offset < replication.offset()
-        && aof.place().filter(files -> !AofBacklogReader.holds(files, offset)).isPresent();
+  /** Queues a task that keeps the files. The condition runs in that task, so it may read them. */
+  private void keepFilesIf(BooleanSupplier isNeeded, String reason) {
+    Path directory = descriptor.directory();
+    Path snapshot = saver.settings().path();
+    Path aofDirectory = directory.resolve(copy.settings().get(AofDirectives.APPENDDIRNAME));
+    long keys = copy.keyspace().size();
+    preservation.add(
+        () -> {
+          try {
+            Optional<Path> kept =
+                isNeeded.getAsBoolean()
+                    ? ReplacedFiles.keep(directory, snapshot, aofDirectory)
+                    : Optional.empty();
+            return kept.isPresent() ? new Kept(kept.get(), reason, keys) : new Skipped();
+          } catch (IOException | RuntimeException | Error e) {
+            return new Failed(e.toString());
+          }
+        });
   }
 
-  private void keepFiles(String reason) {
-    Path directory = descriptor.directory();
-    Path aofDirectory = directory.resolve(copy.settings().get(AofDirectives.APPENDDIRNAME));
-    try {
-      Optional<Path> kept = ReplacedFiles.keep(directory, saver.settings().path(), aofDirectory);
-      if (kept.isPresent()) {
+  private void on(Result result) {
+    switch (result) {
+      case Kept kept -> {
         replaced++;
         LOG.warn(
             "The master's data set {}, and replaces {} keys. The previous data files are kept in"
                 + " {}; delete that directory when you no longer need them.",
-            reason,
-            copy.keyspace().size(),
-            kept.get());
+            kept.reason(),
+            kept.keys(),
+            kept.directory());
       }
-    } catch (IOException e) {
-      LOG.error("Could not keep the data files that a full resync replaces: {}", e.toString());
+      case Skipped _ -> {}
+      case Failed failed ->
+          LOG.error(
+              "Could not keep the data files that a full resync replaces: {}", failed.reason());
     }
   }
 

@@ -6,6 +6,7 @@ import io.vedette.protocol.rdb.RdbDraftSink;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -49,6 +50,7 @@ public final class FileSnapshots {
   private final Supplier<SnapshotSettings> settings;
   private final LongSupplier nanoTime;
   private final ArrayDeque<RdbDraft> free = new ArrayDeque<>();
+  private BooleanSupplier isHeld = () -> false;
   private Running running;
   private long lastNumber;
   private long peakUnwrittenBytes;
@@ -67,14 +69,20 @@ public final class FileSnapshots {
     this.nanoTime = nanoTime;
   }
 
+  /** Sets the condition under which the current files must stay, so that no snapshot starts. */
+  public void holdWhile(BooleanSupplier condition) {
+    isHeld = condition;
+  }
+
   /**
    * Starts a point-in-time snapshot.
    *
    * @param identity its position in the replication stream
-   * @return false while another snapshot for a file or replica is in progress; retry later
+   * @return false while another snapshot for a file or replica is in progress, or the files are
+   *     held; retry later
    */
   public boolean begin(SnapshotTarget target, SnapshotIdentity identity, Listener listener) {
-    if (running != null || keyspace.isTaken()) {
+    if (running != null || keyspace.isTaken() || isHeld.getAsBoolean()) {
       return false;
     }
     Running next = new Running(++lastNumber, listener);

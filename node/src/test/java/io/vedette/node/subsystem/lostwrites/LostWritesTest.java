@@ -48,8 +48,8 @@ class LostWritesTest {
     LostWritesHeader head =
         new LostWritesHeader(
             Instant.ofEpochSecond(1000 + losses++), "host:1", "id", from, log.offset(), 0, 0);
-    LostWritesActor.Loss loss =
-        new LostWritesActor.Loss(
+    LostWritesTask.Loss loss =
+        new LostWritesTask.Loss(
             head, DivergedLogTail.of(log, moments, from, maxBytes), Optional.empty());
     return new LostWritesDirectory(directory, maxBytes).keep(head, moments.from(0, 0), loss::show);
   }

@@ -105,6 +105,7 @@ final class SimCopy implements ShardClock, CopyHost {
             Optional.of(new SimPeerConnector(this)),
             Optional.of(new SimSnapshotFiles(this)),
             Optional.of(new SimAofDisk(this, directory)),
+            Optional.of(task -> afterDiskAccess(0, task)),
             Optional.of(new SimLoader(this)));
     this.parts = new CopyAssembly(copy, environment, adapters);
     parts.control().slots(new CachedWeight(parts.slots()));

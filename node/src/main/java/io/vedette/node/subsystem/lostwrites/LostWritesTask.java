@@ -1,9 +1,5 @@
 package io.vedette.node.subsystem.lostwrites;
 
-import akka.actor.typed.Behavior;
-import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.javadsl.Behaviors;
-import io.vedette.node.engine.runtime.ShardRuntime;
 import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReader;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
@@ -14,21 +10,15 @@ import io.vedette.protocol.aof.AofScanner;
 import io.vedette.protocol.aof.LostWritesHeader;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.Consumer;
 
-/**
- * Saves one set of lost writes to a file and then stops. Start it before the append-only file is
- * replaced, because the old files are deleted once the new ones exist.
- *
- * <p>Supervision: after any failure, the actor sends {@link Failed} and stops.
- */
-final class LostWritesActor {
+/** Saves one set of lost writes to a file. Uses blocking I/O. */
+final class LostWritesTask {
   /** The size of the pieces in which large values are copied. */
   private static final int COPIED_BYTES = 64 * 1024;
 
-  private LostWritesActor() {}
+  private LostWritesTask() {}
 
-  /** The one message that the actor sends to the shard. */
+  /** The message for the shard. */
   sealed interface Result extends SubsystemMessage {}
 
   /** The writes are in a file, or there were none to save. */
@@ -82,22 +72,8 @@ final class LostWritesActor {
     }
   }
 
-  /** Starts the actor as a child of the copy, on a blocking dispatcher. */
-  static void start(ShardRuntime ports, Loss loss, LostWritesDirectory directory) {
-    ports
-        .children()
-        .spawn(create(loss, directory, ports.inbox()::tell), DispatcherSelector.blocking());
-  }
-
-  static Behavior<Void> create(Loss loss, LostWritesDirectory directory, Consumer<Result> shard) {
-    return Behaviors.setup(
-        _ -> {
-          shard.accept(save(loss, directory));
-          return Behaviors.stopped();
-        });
-  }
-
-  private static Result save(Loss loss, LostWritesDirectory directory) {
+  /** Writes and fsyncs the file. Never throws. */
+  static Result save(Loss loss, LostWritesDirectory directory) {
     LostWritesHeader head = loss.head();
     try {
       return new Saved(directory.keep(head, loss.tail().moments(), loss::show));

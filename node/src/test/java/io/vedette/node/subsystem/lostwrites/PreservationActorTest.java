@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
-class LostWritesActorTest {
+class PreservationActorTest {
   private static final long MAX_BYTES = 1 << 20;
 
   private final ActorTestKit kit = ActorTestKit.create("lost-writes");
-  private final TestProbe<LostWritesActor.Result> shard =
-      kit.createTestProbe(LostWritesActor.Result.class);
+  private final TestProbe<LostWritesTask.Result> shard =
+      kit.createTestProbe(LostWritesTask.Result.class);
   private final ReplicationLog log = new ReplicationLog(ReplicationLog.MIN_BACKLOG_BYTES, 0);
 
   @TempDir private Path directory;
@@ -38,20 +38,20 @@ class LostWritesActorTest {
     OffsetTimeline timeline = new OffsetTimeline();
     timeline.add(new OffsetTimeline.Moment(0, 0, 1000));
     log.appendCommand(0, new byte[][] {"DEL".getBytes(US_ASCII), "k".getBytes(US_ASCII)});
-    LostWritesActor.Loss loss =
-        new LostWritesActor.Loss(
+    LostWritesTask.Loss loss =
+        new LostWritesTask.Loss(
             new LostWritesHeader(Instant.EPOCH, "host:1", "id", 0, log.offset(), 0, 0),
             DivergedLogTail.of(log, timeline, 0, MAX_BYTES),
             Optional.empty());
+    LostWritesDirectory files = new LostWritesDirectory(target, MAX_BYTES);
     return kit.spawn(
-        LostWritesActor.create(
-            loss, new LostWritesDirectory(target, MAX_BYTES), shard.getRef()::tell));
+        PreservationActor.create(() -> shard.getRef().tell(LostWritesTask.save(loss, files))));
   }
 
   @Test
   void reportsTheFileAndStops() {
     ActorRef<Void> actor = saveOneWrite(directory);
-    LostWritesDirectory.Kept kept = shard.expectMessageClass(LostWritesActor.Saved.class).kept();
+    LostWritesDirectory.Kept kept = shard.expectMessageClass(LostWritesTask.Saved.class).kept();
     assertThat(kept.writes()).isEqualTo(1);
     assertThat(Path.of(kept.file())).content().contains("DEL");
     shard.expectTerminated(actor);
@@ -60,7 +60,7 @@ class LostWritesActorTest {
   @Test
   void reportsTheMissingBytesAfterAFailureAndStops() throws IOException {
     ActorRef<Void> actor = saveOneWrite(Files.createFile(directory.resolve("obstacle")));
-    LostWritesActor.Failed failed = shard.expectMessageClass(LostWritesActor.Failed.class);
+    LostWritesTask.Failed failed = shard.expectMessageClass(LostWritesTask.Failed.class);
     assertThat(failed.missingBytes()).isEqualTo(log.offset());
     assertThat(failed.reason()).contains("obstacle");
     shard.expectTerminated(actor);
