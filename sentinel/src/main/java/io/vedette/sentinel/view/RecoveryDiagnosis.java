@@ -1,10 +1,10 @@
 package io.vedette.sentinel.view;
 
-import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.HealthReport;
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -50,7 +50,9 @@ final class RecoveryDiagnosis {
       } else {
         checkVoters(shard);
       }
-      checkMinCopies(shard); checkDisks(shard); if (!shard.dataLoss().isEmpty()) {
+      checkMinCopies(shard);
+      checkDisks(shard);
+      if (!shard.dataLoss().isEmpty()) {
         losses.add(shard.name() + ": " + shard.dataLoss());
       }
     }
@@ -200,9 +202,21 @@ final class RecoveryDiagnosis {
 
   private void checkMinCopies(Shard shard) {
     int voters = shard.voters().nodes().size();
-    monitor.servingMaster(shard).flatMap(HealthReport::condition)
-        .filter(master -> master.policy() == ConfirmPolicy.IN_SYNC && master.inSync().minCopies() > voters)
-        .ifPresent(master -> problems.add(shard.name() + ": writes are refused, because min-in-sync-copies is " + master.inSync().minCopies() + " and the number of voters is " + voters + "; add replicas, or lower the setting"));
+    monitor
+        .servingMaster(shard)
+        .flatMap(HealthReport::condition)
+        .filter(
+            master ->
+                master.policy() == ConfirmPolicy.IN_SYNC && master.inSync().minCopies() > voters)
+        .ifPresent(
+            master ->
+                problems.add(
+                    shard.name()
+                        + ": writes are refused, because min-in-sync-copies is "
+                        + master.inSync().minCopies()
+                        + " and the number of voters is "
+                        + voters
+                        + "; add replicas, or lower the setting"));
   }
 
   private void checkDisks(Shard shard) {

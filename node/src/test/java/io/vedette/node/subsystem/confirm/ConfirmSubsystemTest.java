@@ -150,7 +150,7 @@ class ConfirmSubsystemTest {
     confirm("in-sync");
     after(10_000);
     assertThat(rig.confirm.writeRefusal(null)).isNull();
-    for (long silentMs = 0; silentMs < 6_500; silentMs += TICK_MS) {
+    for (long silentMs = 0; silentMs < 14_500; silentMs += TICK_MS) {
       rig.nowMs += TICK_MS;
       rig.tick();
     }

@@ -137,7 +137,8 @@ class InSyncSimTest {
     assertThat(problems()).singleElement().asString().contains("min-in-sync-copies is 3");
   }
 
-  @Test void anExcludedCopyCanBeReplaced() {
+  @Test
+  void anExcludedCopyCanBeReplaced() {
     SimNode replica = startAndExcludeReplica();
     cluster.removeNode(replica);
     SimNode added = cluster.addNode();
