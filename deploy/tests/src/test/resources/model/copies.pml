@@ -52,7 +52,7 @@ inline replicate() {
 }
 
 /* ReplicaQuorum.needsOwnDisk */
-#define NEEDS_OWN_DISK(c) (VIEW(c).voters == ONLY(c))
+#define NEEDS_OWN_DISK(c) (VIEW(c).voters == ONLY(c) || VIEW(c).next == ONLY(c))
 #define FOLLOWS(c) \
   (HAS(intact, c) && dataEpoch[c] == dataEpoch[copy] && promised[c] == dataEpoch[c])
 #define CAN_WRITE(c) (writeEpoch == 0 && data[c] == INITIAL && SERVES(c))

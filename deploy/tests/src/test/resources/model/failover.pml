@@ -19,7 +19,6 @@
  *   NO_JOINT_STEP        the voters change in one commit
  *   NO_DISTRUST          replicas stay trusted after a recovery from the nodes
  *
- * COUNT_EXCLUDED_COPIES removes the exception from the safety property; see checkSafety().
  * SORT_COPIES makes the search faster, but renumbers the copies between the steps of a trail.
  *
  * To read a counterexample, run this in a copy of this directory:
@@ -83,7 +82,7 @@ byte acknowledged = INITIAL;
 byte faults;
 
 /* Working variables of one step. They are zero between steps. */
-mtype = { TRUSTED_HALF, FSYNCED, ALL_HOLDERS, TIMED_OUT, WAIT };
+mtype = { TRUSTED_HALF, FSYNCED, ALL_COPIES, TIMED_OUT, WAIT };
 mtype verdict;
 Topology draft;
 byte base, bystander, copy, source, chosen, synced, best, i, j;
@@ -211,14 +210,14 @@ inline judge() {
   if
   :: IS_HALF(chosen & draft.trusted, draft.voters) -> verdict = TRUSTED_HALF
 #ifdef WAIT_FOR_ALL_COPIES
-  :: else -> verdict = (chosen == ALL && !IS_EXCLUDED_COPY_AHEAD -> ALL_HOLDERS : WAIT)
+  :: else -> verdict = (chosen == ALL && !IS_EXCLUDED_COPY_AHEAD -> ALL_COPIES : WAIT)
 #else
   :: else ->
     verdict =
-      (COUNT(draft.voters) == 1 && HAS_OWN_DATA_OF_MAJORITY -> FSYNCED :
-      (chosen == ALL && (HAS_OWN_DATA_OF_HALF || !IS_EXCLUDED_COPY_AHEAD) -> ALL_HOLDERS :
-      ((draft.voters & ~chosen) == 0 && HAS_OWN_DATA_OF_HALF -> ALL_HOLDERS :
-      (IS_MAJORITY_BACK -> TIMED_OUT : WAIT))))
+      (COUNT(draft.voters) == 1 && HAS_OWN_DATA_OF_MAJORITY &&
+        dataEpoch[draft.master] >= draft.epoch -> FSYNCED :
+      (chosen == ALL && (HAS_OWN_DATA_OF_HALF || !IS_EXCLUDED_COPY_AHEAD) -> ALL_COPIES :
+      (IS_MAJORITY_BACK -> TIMED_OUT : WAIT)))
 #endif
   fi;
   /* Progress: a majority of the voters on their own directories never has to wait. */
@@ -237,21 +236,11 @@ inline selectMaster() {
   chooseCopy(j)
 }
 
-/*
- * Safety: the new master has the acknowledged data, unless a loss is reported or no copy has it.
- * The exception: FSYNCED and ALL_HOLDERS do not wait for an excluded copy, which may be the last
- * one to have a write that the voters have lost in their restarts.
- */
-#ifdef COUNT_EXCLUDED_COPIES
-#define IGNORED 0
-#else
-#define IGNORED (verdict == TRUSTED_HALF -> 0 : ALL & ~draft.voters & ~chosen)
-#endif
-
+/* Safety: the new master has the acknowledged data, unless a loss is reported or no copy has it. */
 inline checkSafety() {
   printf("the set %d answers: %e elects copy %d\n", chosen, verdict, copy);
   keepsAcknowledgedWrites = HAS_ACKNOWLEDGED(copy) || verdict == TIMED_OUT ||
-    (WHERE(HAS_ACKNOWLEDGED) & ALL & ~IGNORED) == 0;
+    (WHERE(HAS_ACKNOWLEDGED) & ALL) == 0;
   assert(keepsAcknowledgedWrites)
 }
 

@@ -191,7 +191,7 @@ public final class FailoverStateMachine {
   private void decideFailover(Fencing fencing, long nowMs, Outbox out) {
     MasterSelection selection = selection(fencing.answers().values(), nowMs);
     FenceQuorum.Verdict verdict = selection.verdict();
-    if (verdict != FenceQuorum.Verdict.ALL_HOLDERS && awaitsLatecomers(fencing, nowMs)) {
+    if (verdict != FenceQuorum.Verdict.ALL_COPIES && awaitsLatecomers(fencing, nowMs)) {
       return;
     }
     Optional<Selected> next =

@@ -30,8 +30,8 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
     /** The files of the voters that answered hold every confirmed write. */
     FSYNCED,
 
-    /** The copies that answered hold every confirmed write that still exists. */
-    ALL_HOLDERS,
+    /** The copies that answered hold everything that still exists. */
+    ALL_COPIES,
     /** An absent copy may hold more, but the shard is not to wait any longer. */
     TIMED_OUT,
     WAIT
@@ -57,11 +57,9 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
         && (areAllDown || !hasUnverifiedLoneVoter())) {
       return Verdict.FSYNCED;
     }
-    boolean areVotersPresent =
-        absent.stream().noneMatch(it -> shard.voters().contains(it.copy().node()));
-    if (absent.isEmpty() && !isExcludedCopyAhead(answers)
-        || trustsFiles && areVotersPresent && hasOwnDataOfHalf(answers)) {
-      return Verdict.ALL_HOLDERS;
+    if (absent.isEmpty() && !isExcludedCopyAhead(answers)) {
+
+      return Verdict.ALL_COPIES;
     }
     if (trustsFiles
         && areAllDown
@@ -83,11 +81,14 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
     return 2 * withOwnData(answers) > voters
         && answers.stream()
             .filter(answer -> shard.voters().contains(answer.node))
-            .map(this::policy)
             .allMatch(
-                policy ->
-                    policy == ConfirmPolicy.IN_SYNC && voters == 1
-                        || policy == ConfirmPolicy.MAJORITY_DISK && (trustsFiles || voters == 1));
+                answer ->
+                    switch (policy(answer)) {
+                      // In an earlier epoch, this voter may not have been alone.
+                      case IN_SYNC -> voters == 1 && answer.progress.dataEpoch() >= shard.epoch();
+                      case MAJORITY_DISK -> trustsFiles || voters == 1;
+                      case NO, REPLICA, DISK, MAJORITY -> false;
+                    });
   }
 
   /** Returns whether only an excluded copy could show that the only voter's directory is old. */

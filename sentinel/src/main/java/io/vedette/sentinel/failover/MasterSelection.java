@@ -30,7 +30,7 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
                   best ->
                       new Selected(best.node(), best.incarnation(), released, Optional.empty()));
       case FSYNCED -> newest().map(best -> recover(best, Set.of(), lossOfSlots(best)));
-      case ALL_HOLDERS -> newest().map(best -> recover(best, Set.of(), knownLoss(best)));
+      case ALL_COPIES -> newest().map(best -> recover(best, Set.of(), knownLoss(best)));
       case TIMED_OUT -> newest().map(best -> recover(best, Set.of(), possibleLoss(best)));
     };
   }

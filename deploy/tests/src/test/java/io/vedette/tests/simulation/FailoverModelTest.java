@@ -66,12 +66,6 @@ final class FailoverModelTest {
     assertThat(searchWith("WAIT_FOR_ALL_COPIES")).contains(PROGRESS_VIOLATION);
   }
 
-  /** Fails once the safety property no longer needs its exception, which can then be deleted. */
-  @Test
-  void electionDoesNotWaitForAnExcludedCopyThatHasTheUnsyncedWrites() {
-    assertThat(searchWith("COUNT_EXCLUDED_COPIES")).contains(SAFETY_VIOLATION);
-  }
-
   /** The verifier also reports no errors if a limit has cut the search short. */
   private static void assertCompleteWithoutViolation(String report) {
     assertThat(report)

@@ -60,11 +60,15 @@ public final class ReplicaQuorum {
 
   /**
    * Returns whether the policy waits for the master's own fsync. Under {@code in-sync}, the disk
-   * replaces the missing replicas, so that a crash of the master does not lose the write.
+   * replaces the missing replicas, so that a crash of the master does not lose the write. That
+   * begins with the change that leaves the master alone, because the sentinels can finish it at any
+   * time.
    */
   public boolean needsOwnDisk(ConfirmPolicy policy, Durability disk) {
     return policy.wantsDisk()
-        || policy == ConfirmPolicy.IN_SYNC && current.size == 1 && disk.isEnabled();
+        || policy == ConfirmPolicy.IN_SYNC
+            && (current.size == 1 || next.size == 1)
+            && disk.isEnabled();
   }
 
   private Group widest(ConfirmPolicy policy) {

@@ -25,7 +25,7 @@ record AvailabilityPromise(HealingScenario scenario, SimCluster cluster, Failure
   }
 
   /**
-   * The sentinels may wait for missing voters only if a crash has left fewer than half of them with
+   * The sentinels may wait for missing copies only if a crash has left fewer than half of them with
    * all their writes. Under {@code majority-disk}, no unsynced write is worth waiting for.
    */
   long maxOutageMs(Shard shard) {
@@ -35,7 +35,8 @@ record AvailabilityPromise(HealingScenario scenario, SimCluster cluster, Failure
     boolean mayWait =
         !scenario.confirmsOnDisk()
             && complete < shard.voters().half()
-            && running.size() < shard.voters().nodes().size();
+            && !shard.voters().members().stream().map(cluster::node).allMatch(failures::isIntact)
+            && shard.voters().nodes().size() > 1;
     return mayWait ? MAX_OUTAGE_WITHOUT_TRUST_MS : MAX_OUTAGE_MS;
   }
 
