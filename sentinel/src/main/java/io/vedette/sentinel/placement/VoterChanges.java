@@ -73,7 +73,7 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
     }
     Set<String> next = new TreeSet<>(members);
     voters.outOfSync().stream()
-        .filter(node -> !inSync.caughtUp().contains(node) || !isUsable(shard, node))
+        .filter(node -> !inSync.caughtUp().contains(node) || !isHeard(shard, master, node))
         .forEach(next::remove);
     return next.equals(voters.nodes()) || !hasMajority(shard, master, next)
         ? shard

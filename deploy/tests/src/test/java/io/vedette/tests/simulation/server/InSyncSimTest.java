@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
@@ -72,6 +73,35 @@ class InSyncSimTest {
     assertThat(shard().voters().outOfSync()).containsExactly(dead.host());
     assertThat(shard().voters().isChanging()).isFalse();
     increment();
+  }
+
+  @Test
+  void aDisconnectedReplicaOfAnIdleMasterStaysExcluded() {
+    start(3);
+    SimNode replica = replicas().getFirst();
+    network.block(master(), replica);
+    network.block(replica, master());
+    scheduler.runFor(OUTAGE_MS);
+    Topology excluded = cluster.topology();
+    assertThat(shard().voters().outOfSync()).containsExactly(replica.host());
+    scheduler.runFor(OUTAGE_MS);
+    assertThat(cluster.topology().version()).isEqualTo(excluded.version());
+  }
+
+  /**
+   * The replica acknowledges the write, but the sentinels may finish its exclusion all the same.
+   */
+  @Test
+  void aWriteDuringTheExclusionOfTheLastReplicaWaitsForTheDisk() {
+    start(2);
+    SimNode replica = replicas().getFirst();
+    replica.freeze();
+    assertThat(scheduler.runUntil(() -> shard().voters().isChanging(), OUTAGE_MS)).isTrue();
+    master().setDiskHung(true);
+    scheduler.runFor(2);
+    cluster.sentinels().forEach(SimProcess::freeze);
+    replica.thaw();
+    assertThat(client.call(List.of(List.of("INCR", "counter")), 100)).isEmpty();
   }
 
   @Test
