@@ -45,8 +45,8 @@ import java.util.Optional;
  *   <li>A zone has {@code name processes shards-at-risk quorum-at-risk}; see {@link ZoneReport}.
  *   <li>{@code recovery} has {@code problems data-losses blocked offered-topology silent-nodes};
  *       see {@link RecoveryReport}. A blocked shard has {@code name has-master cut-off-master
- *       copies}, and each of its copies {@code node state voter data-epoch offset}. The last two
- *       are -1 if unknown.
+ *       copies}, and each of its copies {@code node state voter data-epoch offset lost-bytes}. The
+ *       epoch and offset are -1 if unknown.
  *   <li>{@code sentinels} has {@code voters has-majority problems warnings}; see {@link
  *       GroupReport}. A voter has {@code name control}.
  * </ul>
@@ -131,12 +131,13 @@ final class TopologyReply {
   }
 
   private void holding(RecoveryReport.CopyHolding copy) {
-    out.map(5);
+    out.map(6);
     field("node", copy.node());
     field("state", copy.state());
     field("voter", copy.isVoter() ? 1 : 0);
     field("data-epoch", copy.progress().map(ReplicationProgress::dataEpoch).orElse(-1L));
     field("offset", copy.progress().map(ReplicationProgress::appliedOffset).orElse(-1L));
+    field("lost-bytes", copy.lostBytes());
   }
 
   private void zone(ZoneReport.Zone zone) {

@@ -108,7 +108,7 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
   }
 
   private static String without(Set<String> nodes) {
-    return "without the writes that only " + String.join(" or ", nodes) + " had";
+    return "without any writes that only " + String.join(" or ", nodes) + " had";
   }
 
   private String describe(FenceAck master, String how) {

@@ -225,6 +225,19 @@ public final class CopyFailureDetector {
     return fsynced;
   }
 
+  /** Returns how much fsynced data the running copy lacks, because its directory was replaced. */
+  public long lostBytes() {
+    return report
+        .filter(_ -> isRunning() && !isLoading())
+        .map(HealthReport::progress)
+        .flatMap(
+            progress ->
+                fsynced
+                    .filter(seen -> seen.isMissingFrom(progress))
+                    .map(seen -> seen.offset() - progress.appliedOffset()))
+        .orElse(0L);
+  }
+
   /** Returns whether one process has been running with its data loaded for this long. */
   public boolean isReadyFor(long durationMs, long nowMs) {
     return isRunning() && !isLoading() && nowMs - readySinceMs >= durationMs;

@@ -109,18 +109,38 @@ final class RecoveryDiagnosis {
           waitMs > 0
                   && quorum.isMajorityBack(answers)
                   && absent.stream().noneMatch(CopyFailureDetector::isRunning)
-              ? "; the wait ends " + waitMs + " ms after a majority has returned"
+              ? "; it goes on without an operator when the others have been running for "
+                  + waitMs
+                  + " ms"
               : isLoading ? "" : "; if that data is lost for good, " + RECOVER;
       block(
           shard,
           false,
-          "the election waits for " + describe(absent) + ", which may hold newer data" + remedy);
+          describeOlderDirectories(shard)
+              + "the election waits for "
+              + describe(absent)
+              + ", which may hold newer data"
+              + remedy);
     } else if (ready.stream().allMatch(it -> it.priority() == 0 || isBehindAny(it, ready))) {
       block(
           shard,
           false,
           "the copy with the newest data has replica-priority 0; raise it, or " + RECOVER);
     }
+  }
+
+  private String describeOlderDirectories(Shard shard) {
+    return monitor
+        .copies(shard)
+        .filter(copy -> copy.lostBytes() > 0)
+        .map(
+            copy ->
+                "the directory of "
+                    + copy.copy().node()
+                    + " lacks "
+                    + copy.lostBytes()
+                    + " bytes of writes that it had, so restore it if you can; ")
+        .collect(Collectors.joining());
   }
 
   private static boolean isBehindAny(HealthReport copy, List<HealthReport> others) {
@@ -274,7 +294,8 @@ final class RecoveryDiagnosis {
                     copy.copy().node(),
                     state(copy),
                     shard.voters().contains(copy.copy().node()),
-                    copy.report().map(HealthReport::progress)))
+                    copy.report().map(HealthReport::progress),
+                    copy.lostBytes()))
         .toList();
   }
 

@@ -37,7 +37,12 @@ public record RecoveryReport(
    *
    * @param state {@code running}, {@code loading}, {@code stopped} or {@code unreachable}
    * @param progress empty if the copy has never reported to this sentinel
+   * @param lostBytes the fsynced data that the copy had in an earlier directory, and lacks now
    */
   public record CopyHolding(
-      String node, String state, boolean isVoter, Optional<ReplicationProgress> progress) {}
+      String node,
+      String state,
+      boolean isVoter,
+      Optional<ReplicationProgress> progress,
+      long lostBytes) {}
 }

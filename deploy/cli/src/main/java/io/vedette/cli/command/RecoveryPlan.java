@@ -94,7 +94,7 @@ final class RecoveryPlan {
     }
     line("");
     line(
-        "The sentinels have lost the topology. The newest one in a running process is "
+        "No majority of the sentinels has the topology. The newest one in a running process is "
             + recovery.offeredTopology()
             + ".");
     line(
@@ -206,6 +206,15 @@ final class RecoveryPlan {
               + " bytes of the replication stream that "
               + newest.node()
               + " has reported");
+    }
+    for (Holding other : shard.copies()) {
+      long missingBytes = other.offsetBytes() + other.lostBytes() - copy.offsetBytes();
+      if (other.lostBytes() > 0 && missingBytes > 0) {
+        losses.add(missingBytes + " bytes that the previous directory of " + other.node() + " had");
+      }
+    }
+    if (!copy.isVoter()) {
+      losses.add("any writes that it has missed while it was out of sync");
     }
     if (!down.isEmpty()) {
       losses.add("any unreported writes that only " + or(down) + " has");

@@ -13,9 +13,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RecoveryPlanTest {
-  private static final Holding LOST = new Holding("node-1", "stopped", true, 2, 900);
-  private static final Holding BEHIND = new Holding("node-2", "running", true, 2, 700);
-  private static final Holding EMPTY = new Holding("node-3", "running", true, 0, 0);
+  private static final Holding LOST = new Holding("node-1", "stopped", true, 2, 900, 0);
+  private static final Holding BEHIND = new Holding("node-2", "running", true, 2, 700, 0);
+  private static final Holding EMPTY = new Holding("node-3", "running", true, 0, 0, 0);
 
   @Test
   void promotesTheNewestRunningCopyAndStatesTheCostOfEachChoice() {
@@ -40,7 +40,7 @@ class RecoveryPlanTest {
 
   @Test
   void waitsForACopyThatIsLoading() {
-    Holding loading = new Holding("node-2", "loading", true, 0, 0);
+    Holding loading = new Holding("node-2", "loading", true, 0, 0, 0);
     RecoveryPlan plan = new RecoveryPlan(survey(false, LOST, loading, EMPTY), Map.of());
 
     assertThat(plan.steps()).isEmpty();
@@ -49,7 +49,7 @@ class RecoveryPlanTest {
 
   @Test
   void forgetsTheLostReplicasOfALoneMaster() {
-    Holding silent = new Holding("node-3", "unreachable", true, 2, 700);
+    Holding silent = new Holding("node-3", "unreachable", true, 2, 700, 0);
     RecoveryPlan plan = new RecoveryPlan(survey(true, LOST, BEHIND, silent), Map.of());
 
     assertThat(requests(plan)).containsExactly("FORGET node-1 node-3");
@@ -57,11 +57,21 @@ class RecoveryPlanTest {
 
   @Test
   void replacesAMasterThatAProxyCannotReach() {
-    Holding master = new Holding("node-1", "running", true, 2, 900);
+    Holding master = new Holding("node-1", "running", true, 2, 900, 0);
     Survey survey = survey(new BlockedShard("shard-0", true, "node-1", List.of(master, BEHIND)));
     RecoveryPlan plan = new RecoveryPlan(survey, Map.of());
     assertThat(requests(plan)).containsExactly("PROMOTE shard-0 node-2");
     assertThat(plan.text()).contains("Promoting node-2 loses 200 bytes");
+  }
+
+  @Test
+  void statesWhatAReplacedDirectoryHad() {
+    Holding emptied = new Holding("node-1", "running", true, 0, 0, 900);
+    Holding excluded = new Holding("node-2", "running", false, 2, 700, 0);
+    assertThat(new RecoveryPlan(survey(false, emptied, excluded), Map.of()).text())
+        .contains(
+            "Promoting node-2 loses 200 bytes that the previous directory of node-1 had",
+            "while it was out of sync");
   }
 
   @Test

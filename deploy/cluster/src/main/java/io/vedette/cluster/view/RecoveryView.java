@@ -37,9 +37,15 @@ public record RecoveryView(
    *
    * @param dataEpoch the epoch of the master that wrote its newest data; -1 if unknown
    * @param offsetBytes its replication offset; -1 if unknown
+   * @param lostBytes the data that it had in an earlier directory, and lacks now
    */
   public record Holding(
-      String node, String state, boolean isVoter, long dataEpoch, long offsetBytes) {
+      String node,
+      String state,
+      boolean isVoter,
+      long dataEpoch,
+      long offsetBytes,
+      long lostBytes) {
     /** Orders copies from the oldest data to the newest. */
     public static final Comparator<Holding> AGE =
         Comparator.comparingLong(Holding::dataEpoch).thenComparingLong(Holding::offsetBytes);
@@ -85,7 +91,8 @@ public record RecoveryView(
         fields.get("state").text(),
         number(fields, "voter") == 1,
         number(fields, "data-epoch"),
-        number(fields, "offset"));
+        number(fields, "offset"),
+        fields.containsKey("lost-bytes") ? number(fields, "lost-bytes") : 0);
   }
 
   private static long number(Map<String, Reply> fields, String name) {

@@ -245,6 +245,10 @@ class ScriptedHealingSimTest {
             failures.replaceDirectory(master, "an older one", rollBack);
           }
           requireNoElectionAfterStartOf(List.of(master));
+          assertThat(cluster.sentinels().getFirst().recoveryReport().problems())
+              .singleElement()
+              .asString()
+              .contains("the directory of " + master.host() + " lacks");
 
           failures.stop(StopMode.CRASH, master);
           failures.replaceDirectory(master, "its own", restore);
