@@ -24,6 +24,7 @@ final class DownVoteSender {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private List<DownVote> sent = List.of();
+  private boolean isEmpty;
   private long dueMs = Long.MIN_VALUE;
 
   DownVoteSender(SentinelConfig config, VoteLedger ledger) {
@@ -48,9 +49,13 @@ final class DownVoteSender {
       long nowMs,
       Outbox out) {
     List<DownVote> down = down(copies);
-    if (nowMs < dueMs && down.equals(sent)) {
+    // A sentinel that has missed the first proposal cannot vote until it hears that this one has
+    // it.
+    boolean hasFirstTopology = isEmpty && !ledger.accepted().isNone();
+    if (nowMs < dueMs && down.equals(sent) && !hasFirstTopology) {
       return;
     }
+    isEmpty = ledger.accepted().isNone();
     sent = down;
     // Send an empty list at the next periodic review, so that it shares a wake-up with the
     // heartbeats.

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -89,11 +90,12 @@ final class Exploration {
     classes.forEach(
         (name, methods) ->
             lines.add(
-                "%7s %7s  %s"
-                    .formatted(
-                        methods.stream().mapToInt(it -> it.seeds).sum(),
-                        methods.stream().mapToInt(it -> it.failures).sum(),
-                        name)));
+                String.format(
+                    Locale.ROOT,
+                    "%7s %7s  %s",
+                    methods.stream().mapToInt(it -> it.seeds).sum(),
+                    methods.stream().mapToInt(it -> it.failures).sum(),
+                    name)));
     lines.add(totals());
     replayCommands.stream().sorted().forEach(command -> lines.add("replay: " + command));
     return lines;

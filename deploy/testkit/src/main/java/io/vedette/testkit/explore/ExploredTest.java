@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -93,7 +94,12 @@ record ExploredTest(String module, String className, String method, String param
   }
 
   String replayCommand(long seed) {
-    return "mvn -pl %s -am test -Dtest='%s' -D%s=%s"
-        .formatted(module, name(), Seeds.SEED_PROPERTY, seed);
+    return String.format(
+        Locale.ROOT,
+        "mvn -pl %s -am test -Dtest='%s' -D%s=%s",
+        module,
+        name(),
+        Seeds.SEED_PROPERTY,
+        seed);
   }
 }

@@ -11,6 +11,7 @@ import io.vedette.tests.simulation.world.SimProcess;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -108,13 +109,14 @@ final class AcknowledgedWriteChecker {
     missing.andNot(exempt);
     if (!missing.isEmpty()) {
       throw new AssertionError(
-          "LOST_WRITE: the master of %s, %s, lacks %d acknowledged writes, starting with %s; %s"
-              .formatted(
-                  shard.name(),
-                  master.host(),
-                  missing.cardinality(),
-                  missing.stream().limit(MAX_NUMBERS_SHOWN).boxed().toList(),
-                  shard.dataLoss().isEmpty() ? "no loss is reported" : shard.dataLoss()));
+          String.format(
+              Locale.ROOT,
+              "LOST_WRITE: the master of %s, %s, lacks %d acknowledged writes, starting with %s; %s",
+              shard.name(),
+              master.host(),
+              missing.cardinality(),
+              missing.stream().limit(MAX_NUMBERS_SHOWN).boxed().toList(),
+              shard.dataLoss().isEmpty() ? "no loss is reported" : shard.dataLoss()));
     }
   }
 }

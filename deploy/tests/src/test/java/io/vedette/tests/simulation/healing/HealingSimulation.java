@@ -13,6 +13,7 @@ import io.vedette.tests.simulation.world.SimProcess;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -229,14 +230,15 @@ final class HealingSimulation {
 
   private void logChange(Shard shard) {
     String state =
-        "%s has the master %s in epoch %d, and the voters %s%s %s"
-            .formatted(
-                shard.name(),
-                shard.master(),
-                shard.epoch(),
-                shard.voters().nodes(),
-                shard.voters().isChanging() ? " -> " + shard.voters().next() : "",
-                shard.dataLoss());
+        String.format(
+            Locale.ROOT,
+            "%s has the master %s in epoch %d, and the voters %s%s %s",
+            shard.name(),
+            shard.master(),
+            shard.epoch(),
+            shard.voters().nodes(),
+            shard.voters().isChanging() ? " -> " + shard.voters().next() : "",
+            shard.dataLoss());
     if (!state.equals(loggedShards.put(shard.name(), state))) {
       log.add("  " + state.strip());
     }
@@ -245,8 +247,11 @@ final class HealingSimulation {
   private void checkRedundancy(Shard shard) {
     if (!failures.hasInjected() && !shard.voters().outOfSync().isEmpty()) {
       throw new AssertionError(
-          "EXCLUDED_REPLICA: %s excludes %s, although nothing has failed"
-              .formatted(shard.name(), shard.voters().outOfSync()));
+          String.format(
+              Locale.ROOT,
+              "EXCLUDED_REPLICA: %s excludes %s, although nothing has failed",
+              shard.name(),
+              shard.voters().outOfSync()));
     }
   }
 
@@ -272,8 +277,12 @@ final class HealingSimulation {
 
   private AssertionError unavailable(String shard, long limitMs) {
     return new AssertionError(
-        "UNAVAILABLE: %s has accepted no write for %d ms; %s"
-            .formatted(shard, limitMs, diagnosis()));
+        String.format(
+            Locale.ROOT,
+            "UNAVAILABLE: %s has accepted no write for %d ms; %s",
+            shard,
+            limitMs,
+            diagnosis()));
   }
 
   private String diagnosis() {

@@ -12,6 +12,7 @@ import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -49,8 +50,12 @@ final class SlownessInjector {
   /** Degrades the links between some processes until the network is healed. */
   void degradeLinks(List<? extends SimProcess> processes, long roundTripMs, double lossRate) {
     log.add(
-        "round trips of %d ms with a loss rate of %s between %s"
-            .formatted(roundTripMs, lossRate, SimProcess.hosts(processes)));
+        String.format(
+            Locale.ROOT,
+            "round trips of %d ms with a loss rate of %s between %s",
+            roundTripMs,
+            lossRate,
+            SimProcess.hosts(processes)));
     forEachRoute(
         processes,
         (from, to) -> {
@@ -81,7 +86,11 @@ final class SlownessInjector {
 
   Reply runSlowWrite(Shard shard, long durationMs) {
     log.add("a write of " + durationMs + " ms on " + shard.name());
-    return call(List.of(SlowCommands.write(keyOf(shard), durationMs)));
+    long endMs = scheduler.nowMs() + 2 * durationMs;
+    Reply reply = call(List.of(SlowCommands.write(keyOf(shard), durationMs)));
+    // After a timeout, the replicas are still repeating the write.
+    scheduler.runFor(Math.max(0, endMs - scheduler.nowMs()));
+    return reply;
   }
 
   /** Pauses each of the processes again and again, as a shortage of CPU time does. */
