@@ -35,7 +35,7 @@ import java.util.Optional;
  *     with the most data</td></tr>
  *   <tr><td>Fencing</td><td>the copy that an operator has named replies</td><td>Selected: that
  *     copy</td></tr>
- *   <tr><td>Fencing (isolated master)</td><td>master fenced, enough trusted replicas
+ *   <tr><td>Fencing (isolated master)</td><td>master fenced, a quorum of replicas
  *     reply</td><td>Selected: the replica with the most data, lease released</td></tr>
  *   <tr><td>Fencing (handover)</td><td>master fenced, a replica has caught up</td><td>Selected:
  *     that replica, lease released</td></tr>
@@ -195,7 +195,7 @@ public final class FailoverStateMachine {
       return;
     }
     Optional<Selected> next =
-        selection.select(verdict, false).or(() -> promotion.flatMap(selection::force));
+        selection.select(verdict).or(() -> promotion.flatMap(selection::force));
     if (next.isPresent()) {
       select(next.get(), out);
     } else if (verdict != FenceQuorum.Verdict.WAIT) {
@@ -208,21 +208,14 @@ public final class FailoverStateMachine {
    * replicas cannot catch up with it.
    */
   private void decideIsolation(Fencing fencing, long nowMs, Outbox out) {
-    MasterSelection selection = selection(replicaAnswers(fencing), nowMs);
-    FenceQuorum.Verdict verdict = selection.verdict();
     if (awaitsLatecomers(fencing, nowMs)) {
       return;
     }
-    selection
-        .select(verdict, true)
-        .filter(_ -> verdict == FenceQuorum.Verdict.TRUSTED_HALF)
-        .filter(safe -> promotion.stream().allMatch(choice -> choice.node().equals(safe.node())))
-        .or(
-            () ->
-                promotion
-                    .flatMap(selection(fencing.answers().values(), nowMs)::force)
-                    .map(Selected::asReleased))
-        .ifPresent(next -> select(next, out));
+    selection(replicaAnswers(fencing), nowMs)
+        .selectSuccessor()
+        .filter(best -> promotion.stream().allMatch(choice -> choice.node().equals(best.node())))
+        .or(() -> promotion.flatMap(selection(fencing.answers().values(), nowMs)::force))
+        .ifPresent(next -> select(next.asReleased(), out));
   }
 
   private MasterSelection selection(Collection<FenceAck> answers, long nowMs) {

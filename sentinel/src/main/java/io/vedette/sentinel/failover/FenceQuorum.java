@@ -1,6 +1,7 @@
 package io.vedette.sentinel.failover;
 
 import io.vedette.control.message.CopyCondition;
+import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.Retention;
@@ -34,11 +35,21 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
     ALL_COPIES,
     /** An absent copy may hold more, but the shard is not to wait any longer. */
     TIMED_OUT,
-    WAIT
+    WAIT;
+
+    boolean isLossless() {
+      return this == TRUSTED_HALF || this == FSYNCED;
+    }
   }
 
   /** What a copy has answered, or would answer according to its last report. */
-  public record Answer(String node, long incarnation, ReplicationProgress progress) {}
+  public record Answer(String node, long incarnation, ReplicationProgress progress) {
+    public static List<Answer> allOf(List<HealthReport> reports) {
+      return reports.stream()
+          .map(it -> new Answer(it.node(), it.incarnation(), it.progress()))
+          .toList();
+    }
+  }
 
   public Verdict judge(List<Answer> answers, long nowMs) {
     if (trusted(answers) >= shard.voters().half() && !lacksSoloWrites(answers)) {
@@ -48,8 +59,7 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
       return Verdict.WAIT;
     }
     List<CopyFailureDetector> absent = absent(answers, nowMs);
-    int majorityElectionAfterMs =
-        monitor.desiredState().get(AgreedSetting.MAJORITY_ELECTION_AFTER_MS);
+    int majorityElectionAfterMs = majorityElectionAfterMs();
     boolean trustsFiles = majorityElectionAfterMs > 0;
     // A copy that is loading or busy will answer.
     boolean areAllDown = absent.stream().allMatch(CopyFailureDetector::isAbsent);
@@ -242,6 +252,10 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
 
   Stream<CopyFailureDetector> copies() {
     return monitor.copies(shard);
+  }
+
+  public int majorityElectionAfterMs() {
+    return monitor.desiredState().get(AgreedSetting.MAJORITY_ELECTION_AFTER_MS);
   }
 
   private int uncleanElectionAfterMs() {

@@ -4,6 +4,7 @@ import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.failover.FailoverStateMachine.Reason;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import java.util.Comparator;
@@ -28,10 +29,12 @@ final class GrayFailures {
 
   private record Suspicion(String master, long epoch, long dueMs) {}
 
+  private final SentinelConfig config;
   private final HealthMonitor monitor;
   private final Map<String, Suspicion> suspicions = new HashMap<>();
 
-  GrayFailures(HealthMonitor monitor) {
+  GrayFailures(SentinelConfig config, HealthMonitor monitor) {
+    this.config = config;
     this.monitor = monitor;
   }
 
@@ -62,16 +65,18 @@ final class GrayFailures {
     if (!suspicions.containsKey(shard.name())) {
       return Optional.empty();
     }
-    return monitor.replicas().successors(shard).stream()
+    return monitor
+        .replicas()
+        .successors(shard)
+        .filter(report -> report.progress().isSyncedWith(shard))
         .filter(report -> report.linkUp() && hasDisk(report, DiskHealth.OK))
         .max(Comparator.comparingLong(report -> report.progress().appliedOffset()))
         .map(HealthReport::node);
   }
 
   /**
-   * Returns whether the master is cut off from replicas that could take over. They must have synced
-   * with this master before; otherwise a network that separates all nodes would move the master
-   * from one node to the next. A master that the proxies reach stays if it may continue alone.
+   * Returns whether the master is cut off from replicas that could elect another one. A master that
+   * the proxies reach stays if it may continue alone.
    */
   private boolean isIsolated(Shard shard, HealthReport master, long nowMs) {
     CopyCondition condition = master.condition().filter(CopyCondition::isolated).orElse(null);
@@ -84,8 +89,20 @@ final class GrayFailures {
         monitor.replicas().disconnectedSuccessors(shard, ISOLATED_MS, nowMs);
 
     long minOffset = master.progress().appliedOffset() - MAX_LOST_BYTES;
-    return replicas.size() >= shard.voters().half()
+    return canElect(shard, replicas, nowMs)
         && replicas.stream().anyMatch(report -> report.progress().appliedOffset() >= minOffset);
+  }
+
+  private boolean canElect(Shard shard, List<HealthReport> replicas, long nowMs) {
+    FenceQuorum quorum = new FenceQuorum(config, monitor, shard);
+    if (quorum.judge(FenceQuorum.Answer.allOf(replicas), nowMs).isLossless()) {
+      return true;
+    }
+    int waitMs = quorum.majorityElectionAfterMs();
+    return waitMs > 0
+        && quorum.isMajorityBack(
+            FenceQuorum.Answer.allOf(
+                monitor.replicas().disconnectedSuccessors(shard, waitMs, nowMs)));
   }
 
   private static boolean hasDisk(HealthReport report, DiskHealth health) {

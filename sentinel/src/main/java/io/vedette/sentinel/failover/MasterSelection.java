@@ -21,18 +21,29 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
    * Returns the copy with the most data; empty if the shard must wait, or if that copy may not be
    * promoted.
    */
-  Optional<Selected> select(FenceQuorum.Verdict verdict, boolean released) {
+  Optional<Selected> select(FenceQuorum.Verdict verdict) {
     return switch (verdict) {
       case WAIT -> Optional.empty();
       case TRUSTED_HALF ->
           ReplicaSelector.select(voters())
-              .map(
-                  best ->
-                      new Selected(best.node(), best.incarnation(), released, Optional.empty()));
+              .map(best -> new Selected(best.node(), best.incarnation(), false, Optional.empty()));
       case FSYNCED -> newest().map(best -> recover(best, Set.of(), lossOfSlots(best)));
       case ALL_COPIES -> newest().map(best -> recover(best, Set.of(), knownLoss(best)));
       case TIMED_OUT -> newest().map(best -> recover(best, Set.of(), possibleLoss(best)));
     };
+  }
+
+  /**
+   * Selects the successor of a master that is cut off. {@link GrayFailures} has already waited if
+   * the replicas may lack a write.
+   */
+  Optional<Selected> selectSuccessor() {
+    FenceQuorum.Verdict verdict = verdict();
+    if (verdict.isLossless()) {
+      return select(verdict);
+    }
+    boolean isMajority = quorum.majorityElectionAfterMs() > 0 && quorum.isMajorityBack(asAnswers());
+    return isMajority ? select(FenceQuorum.Verdict.TIMED_OUT) : Optional.empty();
   }
 
   /**

@@ -73,7 +73,7 @@ public final class Reconciler {
     this.resharding = new Resharding(monitor);
     this.reshardRequests = new ReshardRequests(resharding);
     this.copyPlacement = new CopyPlacement(monitor);
-    this.grayFailures = new GrayFailures(monitor);
+    this.grayFailures = new GrayFailures(config, monitor);
     this.topologyRecovery = new TopologyRecovery(config, ledger, monitor);
     this.groupChanges = new GroupChanges(config, ledger, monitor, nowMs);
     this.recoveryRequests = new RecoveryRequests(ledger, monitor, topologyRecovery, groupChanges);

@@ -9,10 +9,12 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.Members.Member;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Tells the replicas that have failed from those that are only slow. A master that waits for a
@@ -144,21 +146,36 @@ public final class ReplicaFailureDetector {
     return failedMs.getOrDefault(link(shard, node), -1L) >= durationMs;
   }
 
-  /** Returns the reports of the replicas that could take over from a running master. */
-  public List<HealthReport> successors(Shard shard) {
+  /** Returns the reports of the running voters that may be promoted, without the master's. */
+  public Stream<HealthReport> successors(Shard shard) {
     return shard.replicas().stream()
         .filter(copy -> shard.voters().isStaying(copy.node()))
         .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream())
-        .filter(report -> report.priority() != 0 && report.progress().isSyncedWith(shard))
+        .filter(report -> report.priority() != 0);
+  }
+
+  /**
+   * Returns the {@link #successors} that have been disconnected from the master for this long. Each
+   * must have followed this master, or have restarted since. Otherwise a network that separates all
+   * nodes would move the master from one node to the next.
+   */
+  public List<HealthReport> disconnectedSuccessors(Shard shard, long durationMs, long nowMs) {
+    return successors(shard)
+        .filter(it -> it.progress().isSyncedWith(shard) || hasRestartedWithoutLink(it))
+        .filter(
+            it ->
+                EnumSet.of(Failure.DISCONNECTED, Failure.OUTDATED)
+                    .contains(failure(shard, it.node(), nowMs)))
+        .filter(it -> hasFailedFor(shard, it.node(), durationMs))
         .toList();
   }
 
-  /** Returns the {@link #successors} that have been disconnected from the master for this long. */
-  public List<HealthReport> disconnectedSuccessors(Shard shard, long durationMs, long nowMs) {
-    return successors(shard).stream()
-        .filter(it -> failure(shard, it.node(), nowMs) == Failure.DISCONNECTED)
-        .filter(it -> hasFailedFor(shard, it.node(), durationMs))
-        .toList();
+  private static boolean hasRestartedWithoutLink(HealthReport report) {
+    return !report.progress().intact()
+        && report
+            .condition()
+            .filter(it -> !it.loading() && it.activity() == CopyActivity.IDLE)
+            .isPresent();
   }
 
   /** Returns the names of the running proxies that get no answer from the shard's master. */

@@ -8,6 +8,7 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.protocol.topology.Voters;
+import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.monitor.ReplicaFailureDetector;
 import java.util.Comparator;
 import java.util.Optional;
@@ -26,7 +27,7 @@ import java.util.stream.Collectors;
  * @param forgotten nodes whose copies are removed even if nothing replaces them
  */
 record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten) {
-  /** How long a master that is cut off may wait to be replaced before it continues alone. */
+  /** The time to replace a master that is cut off, after any wait for untrusted replicas. */
   private static final int REPLACEMENT_MS = 10_000;
 
   /**
@@ -110,8 +111,11 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
   private boolean awaitsReplacement(Shard shard) {
     ReplicaFailureDetector detector = copies.monitor().replicas();
     long nowMs = copies.nowMs();
+    long maxMs =
+        REPLACEMENT_MS
+            + (long) copies.monitor().desiredState().get(AgreedSetting.MAJORITY_ELECTION_AFTER_MS);
     return detector.disconnectedSuccessors(shard, 0, nowMs).size() >= shard.voters().half()
-        && detector.disconnectedSuccessors(shard, REPLACEMENT_MS, nowMs).isEmpty()
+        && detector.disconnectedSuccessors(shard, maxMs, nowMs).isEmpty()
         && !detector.isReachedByProxies(shard, nowMs);
   }
 

@@ -8,7 +8,6 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
-import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.failover.FenceQuorum;
 import io.vedette.sentinel.failover.TopologyRecovery;
@@ -86,10 +85,7 @@ final class RecoveryDiagnosis {
             .filter(copy -> copy.isRunning() && !copy.isLoading())
             .flatMap(copy -> copy.report().stream())
             .toList();
-    List<FenceQuorum.Answer> answers =
-        ready.stream()
-            .map(it -> new FenceQuorum.Answer(it.node(), it.incarnation(), it.progress()))
-            .toList();
+    List<FenceQuorum.Answer> answers = FenceQuorum.Answer.allOf(ready);
     FenceQuorum quorum = new FenceQuorum(config, monitor, shard);
     List<CopyFailureDetector> absent = quorum.absent(answers, nowMs);
     if (ready.isEmpty()) {
@@ -104,7 +100,7 @@ final class RecoveryDiagnosis {
               + RECOVER);
     } else if (quorum.judge(answers, nowMs) == FenceQuorum.Verdict.WAIT) {
       boolean isLoading = absent.stream().allMatch(CopyFailureDetector::isRunning);
-      int waitMs = monitor.desiredState().get(AgreedSetting.MAJORITY_ELECTION_AFTER_MS);
+      int waitMs = quorum.majorityElectionAfterMs();
       String remedy =
           waitMs > 0
                   && quorum.isMajorityBack(answers)

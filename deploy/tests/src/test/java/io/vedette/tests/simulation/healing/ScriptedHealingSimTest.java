@@ -192,6 +192,30 @@ class ScriptedHealingSimTest {
         });
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "in-sync,SHUTDOWN",
+    "in-sync,CRASH",
+    "majority,CRASH",
+    "majority-disk,SHUTDOWN",
+    "majority-disk,CRASH"
+  })
+  void aMasterThatIsCutOffWhileAReplicaRestartsIsReplaced(String policy, StopMode mode) {
+    run(
+        new HealingScenario(policy, 3, 1),
+        () -> {
+          SimNode restarted = replica();
+          failures.stop(mode, restarted);
+          failures.cutOffDataPort(master());
+          failures.start(restarted);
+          if (mode == StopMode.CRASH && !simulation.scenario().confirmsOnDisk()) {
+            simulation.requireWrites(MAX_OUTAGE_WITHOUT_TRUST_MS);
+          } else {
+            requireWritesWithoutLoss();
+          }
+        });
+  }
+
   @Test
   void anEmptyAndAStaleSentinelDoNotElectAnExcludedReplica() {
     run(
