@@ -1,6 +1,7 @@
 package io.vedette.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.control.wire.ControlDirectives.Openness;
@@ -61,8 +62,19 @@ class SentinelDiscoveryTest {
   }
 
   @Test
+  void aMemberCanReopenItsPortAtOnce() throws Exception {
+    PeerAuthentication admission = admission(SECRET, "db");
+    assertThatNoException()
+        .isThrownBy(
+            () -> {
+              for (int i = 0; i < 200; i++) {
+                ControlTransport.open(member, BIND, i, admission).close();
+              }
+            });
+  }
+
+  @Test
   void discoversFromAnyMemberAndRemembersTheResult() throws Exception {
-    openMember().close();
     try (ControlTransport _ = openMember()) {
       assertThat(search(SECRET, "db")).isEqualTo(SENTINELS);
     }
