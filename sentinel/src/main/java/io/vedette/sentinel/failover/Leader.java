@@ -313,6 +313,8 @@ public final class Leader {
           monitor
               .copy(shard.name(), node)
               .flatMap(CopyFailureDetector::report)
+              // A restarted copy that has not synced passes on the record of its predecessor.
+              .filter(report -> report.progress().intact())
               .filter(report -> report.progress().isTrusted(before, node, report.incarnation()));
       if (trusted.isPresent()) {
         voters = voters.with(node, trusted.get().incarnation());

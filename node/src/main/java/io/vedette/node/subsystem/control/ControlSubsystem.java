@@ -13,6 +13,7 @@ import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.Published;
+import io.vedette.control.message.ReplicationProgress;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
@@ -186,7 +187,11 @@ public final class ControlSubsystem implements Subsystem {
 
   @Override
   public void onStart(Optional<RecoveredState> data) {
-    long predecessor = cleanShutdown.take(data.map(RecoveredState::history));
+    // A copy that was retired while it loaded acknowledges nothing, so the file stays true.
+    long predecessor =
+        control.isRetired()
+            ? ReplicationProgress.NO_PREDECESSOR
+            : cleanShutdown.take(data.map(RecoveredState::history));
     data.ifPresent(read -> control.onRecovered(read.epoch(), predecessor));
     takeDeferred();
   }

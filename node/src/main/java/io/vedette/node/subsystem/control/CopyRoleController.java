@@ -260,6 +260,10 @@ public final class CopyRoleController {
     }
   }
 
+  boolean isRetired() {
+    return retired;
+  }
+
   /** Returns the incarnation of the last process whose data this copy has in full, if any. */
   OptionalLong dataHolder() {
     if (intact) {

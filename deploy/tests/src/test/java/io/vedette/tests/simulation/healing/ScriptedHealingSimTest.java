@@ -76,6 +76,22 @@ class ScriptedHealingSimTest {
         });
   }
 
+  @ParameterizedTest
+  @CsvSource({"2", "6", "20", "200"})
+  void aShutdownDuringTheStartKeepsACopyTrusted(long uptimeMs) {
+    run(
+        new HealingScenario("majority", 3, 1),
+        () -> {
+          List<SimNode> nodes = simulation.cluster().nodes();
+          failures.stop(StopMode.SHUTDOWN, nodes);
+          failures.start(nodes.get(1));
+          scheduler.runFor(uptimeMs);
+          restart(StopMode.SHUTDOWN, nodes.get(1));
+          failures.start(nodes.get(2));
+          requireWritesWithoutLoss();
+        });
+  }
+
   /** The dead replica still votes, and may be the only copy that has the last writes. */
   @Test
   void aMasterThatCrashesTogetherWithAReplicaWaitsAndReportsAPossibleLoss() {
