@@ -72,6 +72,9 @@ public final class GracefulShutdown implements ShutdownCoordinator {
     copies.add(shard);
     if (attempt > 0 && !inProgress) {
       shard.tell(new ShutdownMessage.Cancel(attempt));
+    } else if (leaving) {
+      // The other copies may have retired already. This one must not start to serve.
+      shard.tell(ShardMessage.Retire.INSTANCE);
     }
   }
 

@@ -77,7 +77,7 @@ class ScriptedHealingSimTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2", "6", "20", "200"})
+  @CsvSource({"0", "2", "6", "20", "200"})
   void aShutdownDuringTheStartKeepsACopyTrusted(long uptimeMs) {
     run(
         new HealingScenario("majority", 3, 1),
