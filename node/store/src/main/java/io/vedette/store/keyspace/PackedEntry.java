@@ -24,10 +24,6 @@ public final class PackedEntry {
   private static final int HEADER_BYTES = 4;
   private static final int EXPIRY_BYTES = 8;
   private static final int ARRAY_HEADER_BYTES = 12;
-  private static final long HEAP_PAGE_BYTES = 2L << 20;
-
-  /** Arrays up to this size share a JVM heap page. Larger ones occupy whole pages. */
-  private static final long SHARED_PAGE_BYTES = HEAP_PAGE_BYTES / 8;
 
   private PackedEntry() {}
 
@@ -279,11 +275,13 @@ public final class PackedEntry {
   }
 
   /**
-   * Returns the heap size of a byte array with compact object headers. In a small heap, a large
-   * array gets heap pages of its own, and the unused remainder is wasted.
+   * Returns the heap size of a byte array with compact object headers, including the unused
+   * remainder of pages that a large array does not share.
    */
   public static long arrayBytes(int length) {
-    long bytes = ARRAY_HEADER_BYTES + length + 7L & ~7L;
-    return bytes <= SHARED_PAGE_BYTES ? bytes : bytes + HEAP_PAGE_BYTES - 1 & -HEAP_PAGE_BYTES;
+    long bytes = ARRAY_HEADER_BYTES + 7L + length & ~7L;
+    return bytes <= HeapLayout.ALWAYS_SHARED_BYTES
+        ? bytes
+        : HeapLayout.ofThisProcess().occupiedBytes(bytes);
   }
 }
