@@ -196,6 +196,17 @@ public final class ReplyBuffer {
     bulk(value, 0, value.length);
   }
 
+  /** Starts a bulk string. Write its content with {@link #raw}, and then call {@link #endBulk}. */
+  public void beginBulk(int length) {
+    if (ensure(length + LONGEST_NUMBER + 5)) {
+      number('$', length);
+    }
+  }
+
+  public void endBulk() {
+    raw(CRLF);
+  }
+
   /** Writes a range of a large value as a bulk string. */
   public void bulk(PagedBytes pages, int from, int length) {
     number('$', length);

@@ -8,6 +8,7 @@ import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.type.string.StringBytes;
+import io.vedette.store.type.string.StringPieces;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -149,14 +150,14 @@ class LargeValuesTest {
     rig.ask(0, "SET", "b", MEGABYTE);
     rig.ask(0, "SETBIT", "b", "0", "0");
     Object entry = rig.shards.getFirst().keyspace.database(0).peek(new byte[] {'b'}, 0, 1);
-    byte[] array = StringBytes.of(entry).array();
+    byte[] untouched = StringPieces.of(entry).pieceFrom(500_000).array();
     String script =
         "redis.call('bitfield','b','incrby','u16','4','1')redis.call('setbit','b',100,1)"
             + "redis.call('setrange','b',9,redis.call('getrange','b',2,2))return(redis.call('incr','a'))";
     assertThat(rig.call(client, "EVAL " + script + " 1 b")).isEqualTo(":1");
     entry = rig.shards.getFirst().keyspace.database(0).peek(new byte[] {'b'}, 0, 1);
-    assertThat(StringBytes.of(entry).array()).isSameAs(array);
-    assertThat(new String(array, 0, 14, StandardCharsets.ISO_8859_1))
+    assertThat(StringPieces.of(entry).pieceFrom(500_000).array()).isSameAs(untouched);
+    assertThat(new String(StringBytes.of(entry).array(), 0, 14, StandardCharsets.ISO_8859_1))
         .isEqualTo("vv\u0086vvvvvv\u0086vv~v");
   }
 

@@ -3,71 +3,94 @@ package io.vedette.store.keyspace;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 
 /**
- * A string value that is large or grows in place. It is stored in an array with spare capacity, or
- * as {@link PagedBytes} until a command operates on its bytes.
+ * A string value that is large or grows in place. A small one is an array with spare capacity. A
+ * large one is {@link PagedBytes} or {@link SplitBytes}.
  */
 public final class StringValue implements Value {
   private static final int OBJECT_BYTES = 24;
   private static final byte[] NOTHING = {};
 
-  /** Beyond this an array grows by this much instead of doubling. */
-  private static final int MAX_ROOM_BYTES = 1024 * 1024;
+  /** A {@code byte[]}, {@link PagedBytes} or {@link SplitBytes}. */
+  private Object content;
 
-  /** Null while {@link #pages} has the content. */
-  private byte[] bytes;
-
-  private PagedBytes pages;
   private int length;
 
-  /** The overwritten ranges, oldest first; null unless a savepoint is open. */
-  private List<Overwritten> undoLog;
-
-  private record Overwritten(byte[] array, int at, byte[] before) {}
-
   /**
-   * @param bytes the backing array, which is not copied
+   * @param bytes the backing array, which is not copied unless the content is large
    * @param length the length of the content
    */
   public StringValue(byte[] bytes, int length) {
-    this.bytes = bytes;
-    this.length = length;
+    replace(bytes, length);
   }
 
   /**
    * @param pages the content; this value takes over the caller's reference
    */
   public StringValue(PagedBytes pages) {
-    this.pages = pages;
-    this.length = pages.length();
+    store(pages, pages.length());
+  }
+
+  /**
+   * @param split the content, which is not copied
+   */
+  public StringValue(SplitBytes split) {
+    store(split, split.length());
   }
 
   /** Returns the off-heap content; null if the content is on the heap. */
   public PagedBytes pages() {
-    return pages;
+    return content instanceof PagedBytes pages ? pages : null;
   }
 
-  /** The array whose first {@link #length} bytes are the content; it may change with a write. */
+  /** Whether the content is not in a single array. */
+  public boolean isLarge() {
+    return !(content instanceof byte[]);
+  }
+
+  /**
+   * Returns an array whose first {@link #length} bytes are the content. This is the backing array
+   * of a small string, and a copy of a large one.
+   */
   public byte[] bytes() {
-    if (pages != null) {
-      replace(pages.toByteArray(), length);
+    return content instanceof byte[] bytes ? bytes : toByteArray();
+  }
+
+  /**
+   * Converts the content to pieces on the heap, which allow access to any byte in constant time.
+   * The caller may overwrite bytes, but must not change the length.
+   */
+  public SplitBytes split() {
+    if (content instanceof PagedBytes pages) {
+      SplitBytes split = SplitBytes.ofZeros(length);
+      byte[] piece = new byte[SplitBytes.PIECE_BYTES];
+      for (int at = 0; at < length; at += piece.length) {
+        int count = Math.min(piece.length, length - at);
+        pages.copyTo(at, piece, 0, count);
+        split.write(at, piece, 0, count);
+      }
+      store(split, length);
+    } else if (content instanceof byte[] bytes) {
+      store(SplitBytes.copyOf(bytes, 0, length), length);
     }
-    return bytes;
+    return (SplitBytes) content;
   }
 
   /** A copy of the content. */
   public byte[] toByteArray() {
-    return pages != null ? pages.toByteArray() : Arrays.copyOf(bytes, length);
+    return switch (content) {
+      case PagedBytes pages -> pages.toByteArray();
+      case SplitBytes split -> split.toByteArray();
+      default -> Arrays.copyOf((byte[]) content, length);
+    };
   }
 
   /** Releases the off-heap memory. The value must not be used afterwards. */
   void end() {
-    if (pages != null) {
-      replace(NOTHING, 0);
+    if (content instanceof PagedBytes) {
+      store(NOTHING, 0);
     }
   }
 
@@ -77,83 +100,44 @@ public final class StringValue implements Value {
 
   /** Writes bytes at an offset, padding with zeros if it is beyond the end. */
   public void write(int at, byte[] source, int offset, int count) {
-    if (pages != null && pages.isUnshared()) {
-      pages.write(at, source, offset, count);
-      length = pages.length();
-      return;
-    }
     int end = Math.addExact(at, count);
-    if (pages != null) {
-      byte[] now = new byte[end > length ? capacityFor(end) : length];
-      pages.copyTo(0, now, 0, length);
-      replace(now, length);
-    } else if (end > bytes.length) {
-      // Add spare capacity only if the string had content: a new string is unlikely to grow again.
-      bytes = Arrays.copyOf(bytes, length == 0 ? end : capacityFor(end));
+    if (content instanceof PagedBytes pages && pages.isUnshared()) {
+      pages.write(at, source, offset, count);
+    } else if (content instanceof byte[] bytes && !SplitBytes.isLarge(end)) {
+      if (end > bytes.length) {
+        // Add spare capacity only if the string had content: a new one is unlikely to grow again.
+        int capacity = length == 0 ? end : Math.min(2 * end, SplitBytes.MAX_UNSPLIT_BYTES);
+        content = Arrays.copyOf(bytes, capacity);
+      }
+      System.arraycopy(source, offset, content, at, count);
+    } else if (length == 0) {
+      SplitBytes split = SplitBytes.ofZeros(end);
+      split.write(at, source, offset, count);
+      store(split, end);
+    } else {
+      split().write(at, source, offset, count);
     }
-    beforeOverwrite(at, count);
-    System.arraycopy(source, offset, bytes, at, count);
     length = Math.max(length, end);
-  }
-
-  /** Must be called before a range of {@link #bytes} is changed in place. */
-  public void beforeOverwrite(int at, int count) {
-    if (undoLog != null && count > 0) {
-      undoLog.add(new Overwritten(bytes, at, Arrays.copyOfRange(bytes, at, at + count)));
-    }
-  }
-
-  /**
-   * Remembers the current content. A large array is not copied; the changed ranges are logged
-   * instead.
-   */
-  @Override
-  public Savepoint savepoint() {
-    if (pages != null || length < PagedBytes.MIN_BYTES) {
-      return Value.super.savepoint();
-    }
-    boolean isOutermost = undoLog == null;
-    undoLog = isOutermost ? new ArrayList<>() : undoLog;
-    int logged = undoLog.size();
-    byte[] savedArray = bytes;
-    int savedLength = length;
-    return new Savepoint() {
-      @Override
-      public Value rollBack() {
-        while (undoLog.size() > logged) {
-          Overwritten last = undoLog.removeLast();
-          System.arraycopy(last.before, 0, last.array, last.at, last.before.length);
-        }
-        replace(savedArray, savedLength);
-        release();
-        return StringValue.this;
-      }
-
-      @Override
-      public void release() {
-        undoLog = isOutermost ? null : undoLog;
-      }
-    };
   }
 
   /**
    * Replaces the content.
    *
-   * @param now the new backing array, which is not copied and must be zero after the content
+   * @param now the new backing array, which must be zero after the content. It is not copied unless
+   *     the content is large.
    * @param bytesOfContent the length of the content
    */
   public void replace(byte[] now, int bytesOfContent) {
-    bytes = now;
-    length = bytesOfContent;
-    if (pages != null) {
-      pages.release();
-      pages = null;
-    }
+    boolean isLarge = SplitBytes.isLarge(bytesOfContent);
+    store(isLarge ? SplitBytes.copyOf(now, 0, bytesOfContent) : now, bytesOfContent);
   }
 
-  private static int capacityFor(int needed) {
-    long room = Math.min(needed, MAX_ROOM_BYTES);
-    return (int) Math.min(needed + room, Integer.MAX_VALUE - 8);
+  private void store(Object now, int bytesOfContent) {
+    if (content instanceof PagedBytes pages) {
+      pages.release();
+    }
+    content = now;
+    length = bytesOfContent;
   }
 
   @Override
@@ -173,30 +157,38 @@ public final class StringValue implements Value {
 
   @Override
   public long memoryBytes() {
+    if (content instanceof byte[] bytes) {
+      return OBJECT_BYTES + PackedEntry.arrayBytes(bytes.length);
+    }
     return OBJECT_BYTES
-        + (pages != null ? pages.memoryBytes() : PackedEntry.arrayBytes(bytes.length));
+        + (content instanceof PagedBytes pages ? pages.memoryBytes() : split().memoryBytes());
   }
 
   @Override
   public Value copy() {
-    return pages != null
-        ? new StringValue(pages.retain())
-        : new StringValue(Arrays.copyOf(bytes, length), length);
+    return switch (content) {
+      case PagedBytes pages -> new StringValue(pages.retain());
+      case SplitBytes split -> new StringValue(split.copy());
+      default -> new StringValue(toByteArray(), length);
+    };
   }
 
   @Override
   public void digestInto(EntryDigest digest) {
-    digest.mix(pages != null ? pages.toByteArray() : bytes, 0, length);
+    digest.mix(bytes(), 0, length);
   }
 
   /**
-   * Returns a view for a snapshot. For an on-heap string, it is valid only until the string
-   * changes. An off-heap view stays valid.
+   * Returns a view for a snapshot. For a small string, it is valid only until the string changes.
+   * The view of a {@linkplain #isLarge large} string stays valid.
    */
   @Override
   public FrozenValue freeze() {
-    if (pages != null) {
+    if (content instanceof PagedBytes pages) {
       return new FrozenPages(pages.retain());
+    }
+    if (content instanceof SplitBytes split) {
+      return new FrozenSplitBytes(split);
     }
     return new FrozenValue() {
       @Override
@@ -206,7 +198,7 @@ public final class StringValue implements Value {
 
       @Override
       public boolean writeSome(RdbWriter out, int budgetBytes) {
-        out.writeString(bytes, 0, length);
+        out.writeString(bytes(), 0, length);
         return false;
       }
     };

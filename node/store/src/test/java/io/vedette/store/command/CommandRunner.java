@@ -107,6 +107,12 @@ public final class CommandRunner {
     return new String(reply.bytes(), 0, reply.size(), ISO_8859_1).strip().replace("\r\n", " ");
   }
 
+  /** Returns the exact content of the last reply, which must be a bulk string. */
+  public String lastBulk() {
+    String resp = new String(reply.bytes(), 0, reply.size(), ISO_8859_1);
+    return resp.substring(resp.indexOf('\n') + 1, resp.length() - 2);
+  }
+
   private String effectsOf(String[] arguments) {
     if (!execution.hasOwnEffects()) {
       return String.join(" ", arguments);

@@ -7,6 +7,7 @@ import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.RdbWriter;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.Value;
 import io.vedette.store.keyspace.ValueKind;
@@ -31,6 +32,23 @@ public final class OneValueRdb {
     return bytes.toByteArray();
   }
 
+  /** Returns the whole RDB for a view, which is written in several parts. */
+  public static byte[] of(FrozenValue value) {
+    return of(
+        value.rdbType(),
+        out -> {
+          boolean more = true;
+          while (more) {
+            more = value.writeSome(out, 100_000);
+          }
+        });
+  }
+
+  /** Loads an RDB at once, and returns its entry. */
+  public static Object load(Keyspace keyspace, byte[] rdb) throws RdbException {
+    return loadEntry(keyspace, rdb, rdb.length);
+  }
+
   /** Writes a string; one byte for each character. */
   public static void string(RdbWriter out, String text) {
     out.writeString(text.getBytes(ISO_8859_1), 0, text.length());
@@ -41,12 +59,16 @@ public final class OneValueRdb {
    */
   public static <V extends Value> V load(Keyspace keyspace, ValueKind<V> kind, byte[] rdb, int step)
       throws RdbException {
+    Object entry = loadEntry(keyspace, rdb, step);
+    return entry == null ? null : kind.of(entry);
+  }
+
+  private static Object loadEntry(Keyspace keyspace, byte[] rdb, int step) throws RdbException {
     RdbReader reader = new RdbReader(new SnapshotLoader(keyspace));
     for (int at = 0; at < rdb.length; at += step) {
       reader.feed(rdb, at, Math.min(step, rdb.length - at));
     }
     assertThat(reader.isComplete()).isTrue();
-    Object entry = keyspace.database(0).peek(KEY, 0, 1);
-    return entry == null ? null : kind.of(entry);
+    return keyspace.database(0).peek(KEY, 0, 1);
   }
 }

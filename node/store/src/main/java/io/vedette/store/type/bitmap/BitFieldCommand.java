@@ -4,7 +4,7 @@ import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
-import io.vedette.store.type.string.StringBytes;
+import io.vedette.store.type.string.StringPieces;
 import io.vedette.store.type.string.WritableString;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,11 +104,22 @@ final class BitFieldCommand {
   }
 
   private static void get(Execution x, List<Step> steps) {
-    StringBytes bytes = StringBytes.of(x.db().find(x.bytes(), x.offset(KEY), x.length(KEY)));
+    StringPieces string = StringPieces.of(x.db().find(x.bytes(), x.offset(KEY), x.length(KEY)));
     x.reply().array(steps.size());
     for (Step step : steps) {
-      x.reply().integer(step.field.read(bytes.array(), bytes.offset(), bytes.length(), step.bit));
+      byte[] bytes = bytesOfField(string, step);
+      x.reply().integer(step.field.read(bytes, 0, bytes.length, step.bit & 7));
     }
+  }
+
+  /** Returns a copy of the bytes that a field overlaps, which may lie in two pieces. */
+  private static byte[] bytesOfField(StringPieces string, Step step) {
+    int first = (int) (step.bit >> 3);
+    byte[] bytes = new byte[((int) (step.bit & 7) + step.field.bits() + 7) / Byte.SIZE];
+    for (int i = 0; i < bytes.length; i++) {
+      bytes[i] = string.byteAt(first + i);
+    }
+    return bytes;
   }
 
   private static void change(Execution x, List<Step> steps) {
@@ -133,7 +144,8 @@ final class BitFieldCommand {
   /** Executes one operation and writes its reply; returns whether the string changed. */
   private static boolean execute(Execution x, WritableString string, Step step) {
     BitField field = step.field;
-    long old = field.read(string.array(), string.offset(), string.length(), step.bit);
+    byte[] bytes = bytesOfField(string, step);
+    long old = field.read(bytes, 0, bytes.length, step.bit & 7);
     if (step.kind == Kind.GET) {
       x.reply().integer(old);
       return false;
@@ -146,9 +158,10 @@ final class BitFieldCommand {
       return false;
     }
     long result = field.sum(value, increment, step.overflow);
-    int first = (int) (step.bit >> 3);
-    string.beforeOverwrite(first, (int) (step.bit + field.bits() - 1 >> 3) - first + 1);
-    field.write(string.array(), string.offset(), step.bit, result);
+    field.write(bytes, 0, step.bit & 7, result);
+    for (int i = 0; i < bytes.length; i++) {
+      string.set((int) (step.bit >> 3) + i, bytes[i]);
+    }
     x.reply().integer(sets ? old : result);
     return string.grown() || result != old;
   }

@@ -5,12 +5,15 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.SourceKeys;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.keyspace.StringValue;
 import io.vedette.store.type.string.StringBytes;
+import io.vedette.store.type.string.StringPieces;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
 
 /** Implements BITOP. Shorter strings are padded with zeros. */
 final class BitOpCommand {
@@ -55,24 +58,19 @@ final class BitOpCommand {
       throw new CommandError(
           "ERR BITOP " + operation + " must be called with at least two source keys.");
     }
-    StringBytes[] sources =
-        SourceKeys.find(x, FIRST_SOURCE, x.argumentCount(), StringBytes::of)
-            .toArray(StringBytes[]::new);
+    List<StringPieces> sources =
+        SourceKeys.find(x, FIRST_SOURCE, x.argumentCount(), StringPieces::of);
     int longest = 0;
-    for (StringBytes source : sources) {
+    for (StringPieces source : sources) {
       longest = Math.max(longest, source.length());
     }
     if (longest > 0) {
-      byte[] result =
-          operation.isNewer()
-              ? compare(operation, sources, longest)
-              : combine(operation, sources, longest);
-      StringValue value = new StringValue(result, longest);
+      StringValue value = result(operation, sources, longest);
       x.db().putValue(x.bytes(), x.offset(TARGET), x.length(TARGET), value, Database.NO_EXPIRY);
       x.markChanged();
       x.notify(EventClass.STRING, "set", TARGET);
       if (operation.isNewer()) {
-        x.effects().command(3).arg("SET").arg(x, TARGET).arg(result);
+        x.effects().command(3).arg("SET").arg(x, TARGET).arg(value.toByteArray());
       }
     } else if (x.db().delete(x.bytes(), x.offset(TARGET), x.length(TARGET))) {
       x.markChanged();
@@ -91,6 +89,26 @@ final class BitOpCommand {
       }
     }
     throw CommandError.SYNTAX;
+  }
+
+  private static StringValue result(Operation operation, List<StringPieces> sources, int length) {
+    StringValue result =
+        SplitBytes.isLarge(length)
+            ? new StringValue(SplitBytes.ofZeros(length))
+            : new StringValue(new byte[length], length);
+    StringBytes[] pieces = new StringBytes[sources.size()];
+    for (int at = 0; at < length; at += SplitBytes.PIECE_BYTES) {
+      for (int i = 0; i < pieces.length; i++) {
+        pieces[i] = sources.get(i).pieceFrom(at);
+      }
+      int count = Math.min(SplitBytes.PIECE_BYTES, length - at);
+      byte[] piece =
+          operation.isNewer()
+              ? compare(operation, pieces, count)
+              : combine(operation, pieces, count);
+      result.write(at, piece, 0, count);
+    }
+    return result;
   }
 
   private static byte[] combine(Operation operation, StringBytes[] sources, int longest) {

@@ -29,6 +29,13 @@ record BitRange(long first, long last) {
     return new BitRange(0, (bytes << 3) - 1);
   }
 
+  /**
+   * Returns the part of this range in the bytes that begin at bit {@code start}, relative to it.
+   */
+  BitRange within(long start, int bytes) {
+    return new BitRange(Math.max(0, first - start), Math.min(last - start, 8L * bytes - 1));
+  }
+
   boolean isEmpty() {
     return first > last;
   }

@@ -1,5 +1,7 @@
 package io.vedette.store.type.bitmap;
 
+import io.vedette.store.type.string.StringBytes;
+import io.vedette.store.type.string.StringPieces;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -10,6 +12,32 @@ final class BitSearch {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private BitSearch() {}
+
+  /** Returns the number of ones in a range of bits that lies within the string. */
+  static long count(StringPieces string, BitRange range) {
+    long ones = 0;
+    for (long bit = range.first(); bit <= range.last(); ) {
+      long start = bit & ~7L;
+      StringBytes piece = string.pieceFrom((int) (bit >> 3));
+      ones += count(piece.array(), piece.offset(), range.within(start, piece.length()));
+      bit = start + 8L * piece.length();
+    }
+    return ones;
+  }
+
+  /** Returns the first bit of that value in a range that lies within the string; -1 if none. */
+  static long find(boolean one, StringPieces string, BitRange range) {
+    for (long bit = range.first(); bit <= range.last(); ) {
+      long start = bit & ~7L;
+      StringBytes piece = string.pieceFrom((int) (bit >> 3));
+      long found = find(one, piece.array(), piece.offset(), range.within(start, piece.length()));
+      if (found >= 0) {
+        return start + found;
+      }
+      bit = start + 8L * piece.length();
+    }
+    return -1;
+  }
 
   /** Number of ones in a range of bits that lies within the array. */
   static long count(byte[] bytes, int offset, BitRange range) {

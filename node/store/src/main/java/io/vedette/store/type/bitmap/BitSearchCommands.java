@@ -2,7 +2,7 @@ package io.vedette.store.type.bitmap;
 
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
-import io.vedette.store.type.string.StringBytes;
+import io.vedette.store.type.string.StringPieces;
 
 /** BITCOUNT and BITPOS. */
 final class BitSearchCommands {
@@ -17,9 +17,9 @@ final class BitSearchCommands {
       x.reply().integer(0);
       return;
     }
-    StringBytes bytes = StringBytes.of(entry);
-    BitRange range = countedRange(x, bytes.length());
-    x.reply().integer(BitSearch.count(bytes.array(), bytes.offset(), range));
+    StringPieces string = StringPieces.of(entry);
+    BitRange range = countedRange(x, string.length());
+    x.reply().integer(BitSearch.count(string, range));
   }
 
   private static BitRange countedRange(Execution x, int length) {
@@ -59,10 +59,10 @@ final class BitSearchCommands {
       x.reply().integer(bit == 1 ? -1 : 0);
       return;
     }
-    StringBytes bytes = StringBytes.of(entry);
-    int length = bytes.length();
+    StringPieces string = StringPieces.of(entry);
+    int length = string.length();
     BitRange range = searchedRange(x, length);
-    long found = BitSearch.find(bit == 1, bytes.array(), bytes.offset(), range);
+    long found = BitSearch.find(bit == 1, string, range);
     boolean endless = x.argumentCount() < 5 && bit == 0 && !range.isEmpty();
     x.reply().integer(found < 0 && endless ? (long) length << 3 : found);
   }

@@ -4,7 +4,7 @@ import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
-import io.vedette.store.type.string.StringBytes;
+import io.vedette.store.type.string.StringPieces;
 import io.vedette.store.type.string.WritableString;
 
 /** SETBIT and GETBIT. */
@@ -20,12 +20,10 @@ final class SingleBitCommands {
     int at = (int) (bit >> 3);
     int mask = HIGHEST_BIT >> (bit & 7);
     WritableString string = WritableString.open(x, KEY, at + 1);
-    byte[] array = string.array();
-    at += string.offset();
-    boolean was = (array[at] & mask) != 0;
+    byte old = string.byteAt(at);
+    boolean was = (old & mask) != 0;
     if (string.grown() || was != on) {
-      string.beforeOverwrite(at - string.offset(), 1);
-      array[at] = (byte) (on ? array[at] | mask : array[at] & ~mask);
+      string.set(at, (byte) (on ? old | mask : old & ~mask));
       string.changed(x, 1);
       x.notify(EventClass.STRING, "setbit", KEY);
     }
@@ -46,10 +44,8 @@ final class SingleBitCommands {
 
   static void getBit(Execution x) {
     long bit = BitOffset.of(x, 2);
-    StringBytes bytes = StringBytes.of(x.db().find(x.bytes(), x.offset(KEY), x.length(KEY)));
-    int at = (int) (bit >> 3);
-    boolean on =
-        at < bytes.length() && (bytes.array()[bytes.offset() + at] & HIGHEST_BIT >> (bit & 7)) != 0;
+    StringPieces string = StringPieces.of(x.db().find(x.bytes(), x.offset(KEY), x.length(KEY)));
+    boolean on = (string.byteAt((int) (bit >> 3)) & HIGHEST_BIT >> (bit & 7)) != 0;
     x.reply().integer(on ? 1 : 0);
   }
 }

@@ -25,9 +25,6 @@ record OpenedHyperLogLog(Object entry, HyperLogLog registers) {
       return new OpenedHyperLogLog(null, HyperLogLog.empty());
     }
     HyperLogLog registers = HyperLogLog.in(StringBytes.of(entry));
-    if (entry instanceof ObjectEntry object && object.value() instanceof StringValue value) {
-      value.beforeOverwrite(0, value.bytes().length);
-    }
     // The sparse encoding cannot grow inside a packed entry.
     boolean inPlace = entry instanceof ObjectEntry || registers.isDense();
     return new OpenedHyperLogLog(entry, inPlace ? registers : registers.copy());

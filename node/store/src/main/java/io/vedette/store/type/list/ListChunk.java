@@ -1,14 +1,17 @@
 package io.vedette.store.type.list;
 
+import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.type.packed.PackedElement;
+import io.vedette.store.type.packed.PackedList;
 import java.util.Arrays;
 
 /**
  * One chunk of a large list. It holds listpack elements, without the header and terminator, in an
  * array that can have free space on both sides. Positions are indexes into the array.
  */
-final class ListChunk {
+sealed class ListChunk permits LargeElementChunk {
   /** The size of a listpack's header and terminator. */
   static final int LISTPACK_BYTES = 7;
 
@@ -34,6 +37,9 @@ final class ListChunk {
 
   /** Creates a chunk with one element. */
   static ListChunk of(int epoch, byte[] source, int offset, int length) {
+    if (SplitBytes.isLarge(length)) {
+      return new LargeElementChunk(epoch, SplitBytes.copyOf(source, offset, length));
+    }
     byte[] bytes = new byte[PackedElement.bytesFor(source, offset, length)];
     PackedElement.write(bytes, 0, source, offset, length);
     return new ListChunk(epoch, bytes, 0, bytes.length, 1);
@@ -49,6 +55,20 @@ final class ListChunk {
 
   long memoryBytes() {
     return OBJECT_BYTES + PackedEntry.arrayBytes(bytes.length);
+  }
+
+  /** Replies with the element at a position. */
+  void reply(ReplyBuffer reply, int at) {
+    PackedList.reply(reply, bytes, at);
+  }
+
+  /** Returns a copy of the element at a position. */
+  byte[] text(int at) {
+    return PackedList.text(bytes, at);
+  }
+
+  boolean matches(ListPattern pattern, int at) {
+    return pattern.matches(bytes, at);
   }
 
   /** Returns the position of the element at this index, which must exist. */
@@ -178,8 +198,13 @@ final class ListChunk {
     int shown = Math.min(count, 0xFFFF);
     list[4] = (byte) shown;
     list[5] = (byte) (shown >>> 8);
-    System.arraycopy(bytes, start, list, 6, end - start);
+    copyElementsTo(list, 6);
     list[size - 1] = (byte) 0xFF;
     return list;
+  }
+
+  /** Copies the encoded elements to an array. */
+  void copyElementsTo(byte[] target, int at) {
+    System.arraycopy(bytes, start, target, at, end - start);
   }
 }

@@ -1,6 +1,7 @@
 package io.vedette.store.type.list;
 
 import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.type.packed.PackedElement;
 import java.util.Arrays;
 
@@ -192,6 +193,13 @@ final class ListChunks {
   /** Replaces the element at a position in a chunk. */
   void replace(
       int index, int place, int before, ListLimit limit, byte[] source, int offset, int length) {
+    ListChunk chunk = get(index);
+    if (chunk instanceof LargeElementChunk || chunk.count == 1 && SplitBytes.isLarge(length)) {
+      ListChunk made = ListChunk.of(epoch, source, offset, length);
+      bytes += made.memoryBytes() - chunk.memoryBytes();
+      set(index, made);
+      return;
+    }
     ListChunk own = own(index);
     long old = PackedElement.bytesAt(own.bytes, place);
     long size = PackedElement.bytesFor(source, offset, length);

@@ -2,7 +2,6 @@ package io.vedette.store.type.list;
 
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.type.packed.PackedElement;
-import io.vedette.store.type.packed.PackedList;
 
 /**
  * Iterates over a list in either direction. It is invalid once the list changes. A packed list is
@@ -111,15 +110,15 @@ final class ListCursor {
   // ---- the element
 
   void reply(ReplyBuffer reply) {
-    PackedList.reply(reply, chunk.bytes, at);
+    chunk.reply(reply, at);
   }
 
   /** Returns a copy of the element. */
   byte[] text() {
-    return PackedList.text(chunk.bytes, at);
+    return chunk.text(at);
   }
 
   boolean matches(ListPattern pattern) {
-    return pattern.matches(chunk.bytes, at);
+    return chunk.matches(pattern, at);
   }
 }

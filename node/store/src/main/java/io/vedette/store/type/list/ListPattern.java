@@ -2,6 +2,7 @@ package io.vedette.store.type.list;
 
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.command.Execution;
+import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.type.packed.PackedElement;
 import java.util.Arrays;
 
@@ -23,6 +24,10 @@ final class ListPattern {
     length = x.length(argument);
     isNumber = Decimal.isLong(bytes, offset, length);
     number = isNumber ? Decimal.parse(bytes, offset, length) : 0;
+  }
+
+  boolean matches(SplitBytes element) {
+    return element.hasContent(bytes, offset, length);
   }
 
   boolean matches(byte[] list, int at) {

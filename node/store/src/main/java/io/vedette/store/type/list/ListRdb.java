@@ -11,6 +11,7 @@ import io.vedette.protocol.rdb.packed.Ziplist;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.SplitBytes;
 
 /** Reads and writes the RDB encodings of lists. It also reads those of older Redis versions. */
 public final class ListRdb {
@@ -153,7 +154,9 @@ public final class ListRdb {
       } else if (kind == PACKED_NODE) {
         byte[] listpack = in.string();
         int count = Listpack.read(listpack, 0, listpack.length, PackedVisitor.NONE);
-        if (count > 0) {
+        if (SplitBytes.isLarge(listpack.length)) {
+          Listpack.read(listpack, 0, listpack.length, this);
+        } else if (count > 0) {
           chunks.addLast(listpack, HEAD_BYTES, listpack.length - 1, count);
         }
       } else {

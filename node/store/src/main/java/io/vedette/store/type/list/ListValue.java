@@ -9,7 +9,6 @@ import io.vedette.store.keyspace.ValueKind;
 import io.vedette.store.keyspace.ValueType;
 import io.vedette.store.type.packed.PackedElement;
 import io.vedette.store.type.packed.PackedList;
-import io.vedette.store.type.packed.PackedText;
 import java.util.Arrays;
 import java.util.List;
 
@@ -262,7 +261,7 @@ public final class ListValue extends PackableValue {
     while (left-- > 0 && removed < maximum) {
       int from = end == ListEnd.HEAD ? at : PackedElement.before(chunk.bytes, at);
       int to = from + PackedElement.bytesAt(chunk.bytes, from);
-      if (pattern.matches(chunk.bytes, from)) {
+      if (chunk.matches(pattern, from)) {
         at = chunks.delete(index, from, to, 1);
         removed++;
         if (at == ListChunks.GONE) {
@@ -342,12 +341,11 @@ public final class ListValue extends PackableValue {
 
   @Override
   public void digestInto(EntryDigest digest) {
-    PackedText text = new PackedText();
     for (int i = 0; i < chunks(); i++) {
       ListChunk chunk = chunk(i);
       for (int at = chunk.start; at < chunk.end; at += PackedElement.bytesAt(chunk.bytes, at)) {
-        text.of(chunk.bytes, at);
-        digest.mix(text.bytes(), text.offset(), text.length());
+        byte[] text = chunk.text(at);
+        digest.mix(text, 0, text.length);
       }
     }
   }

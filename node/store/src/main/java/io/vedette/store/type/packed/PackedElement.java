@@ -28,6 +28,12 @@ public final class PackedElement {
     return head + backLinkBytes(head);
   }
 
+  /** Returns the encoded size of a string of this length that is not an integer. */
+  public static int bytesForString(int length) {
+    int head = stringHeadBytes(length) + length;
+    return head + backLinkBytes(head);
+  }
+
   /** Returns the encoded size of this number. */
   public static int bytesFor(long number) {
     int head = integerBytes(number);
@@ -169,6 +175,12 @@ public final class PackedElement {
     if (Decimal.isLong(source, offset, length)) {
       return write(target, at, Decimal.parse(source, offset, length));
     }
+    System.arraycopy(source, offset, target, at + stringHeadBytes(length), length);
+    return writeFrame(target, at, length);
+  }
+
+  /** Writes only the header and trailer of a string element; returns the position after it. */
+  public static int writeFrame(byte[] target, int at, int length) {
     int head = stringHeadBytes(length);
     if (head == 1) {
       target[at] = (byte) (0x80 | length);
@@ -179,7 +191,6 @@ public final class PackedElement {
       target[at] = (byte) STRING_32;
       putLittleEndian(target, at + 1, length, 4);
     }
-    System.arraycopy(source, offset, target, at + head, length);
     return backLink(target, at + head + length, head + length);
   }
 

@@ -2,6 +2,30 @@ package io.vedette.store.type.stream;
 
 /** The alternating fields and values of a new entry, in one array. */
 interface EntryFields {
+  /** No fields at all. */
+  EntryFields NONE =
+      new EntryFields() {
+        @Override
+        public int count() {
+          return 0;
+        }
+
+        @Override
+        public byte[] bytes() {
+          return new byte[0];
+        }
+
+        @Override
+        public int offset(int index) {
+          throw new IndexOutOfBoundsException(index);
+        }
+
+        @Override
+        public int length(int index) {
+          throw new IndexOutOfBoundsException(index);
+        }
+      };
+
   /** Returns the number of field-value pairs. */
   int count();
 

@@ -66,7 +66,7 @@ final class FrozenStream implements FrozenValue {
     byte[] id = new byte[StreamId.BYTES];
     StreamId.writeBytes(node.ms, node.seq, id);
     out.writeString(id, 0, id.length);
-    out.writeString(node.bytes(), 0, node.size());
+    node.writeTo(out);
   }
 
   private static void writeId(RdbWriter out, StreamId id) {

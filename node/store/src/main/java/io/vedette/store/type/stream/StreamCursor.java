@@ -54,7 +54,11 @@ final class StreamCursor {
       node = null;
       return;
     }
-    node = nodes.get(index);
+    enter(nodes.get(index));
+  }
+
+  private void enter(StreamNode entered) {
+    node = entered;
     edge = backwards ? node.end() : node.firstAt();
     farEdge = backwards ? node.firstAt() : node.end();
   }
@@ -125,7 +129,16 @@ final class StreamCursor {
     return new StreamId(ms, seq);
   }
 
+  /** Replaces the placeholder of a large entry with a temporary copy that has the fields. */
+  private void loadFields() {
+    if (node instanceof LargeEntryNode) {
+      enter(node.copy(node.epoch));
+      step();
+    }
+  }
+
   int fieldCount() {
+    loadFields();
     return fieldCount;
   }
 
@@ -158,6 +171,7 @@ final class StreamCursor {
   }
 
   private void replyFields(ReplyBuffer reply) {
+    loadFields();
     byte[] bytes = node.bytes();
     reply.array(2 * fieldCount);
     int fieldAt = node.fieldsAt();
@@ -183,6 +197,7 @@ final class StreamCursor {
 
   /** Visits alternating fields and values. */
   void forEachText(FieldVisitor visitor) {
+    loadFields();
     byte[] bytes = node.bytes();
     PackedText text = new PackedText();
     int fieldAt = node.fieldsAt();

@@ -1,5 +1,6 @@
 package io.vedette.store.type.stream;
 
+import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.store.keyspace.PackedEntry;
 import io.vedette.store.type.packed.PackedElement;
 import io.vedette.store.type.packed.PackedList;
@@ -15,7 +16,7 @@ import java.util.Arrays;
  * the sequence delta, either the values or the number of fields followed by fields and values, and
  * finally the number of preceding elements in the entry. A deleted entry is only flagged.
  */
-final class StreamNode {
+sealed class StreamNode permits LargeEntryNode {
   static final int DELETED = 1;
   static final int SAME_FIELDS = 2;
 
@@ -55,6 +56,13 @@ final class StreamNode {
     this.seq = seq;
     this.bytes = bytes;
     this.size = size;
+  }
+
+  /** Creates a node that takes over the array of another. */
+  StreamNode(StreamNode other) {
+    this(other.epoch, other.ms, other.seq, other.bytes, other.size);
+    entries = other.entries;
+    deleted = other.deleted;
   }
 
   /** Creates an empty node with the ID and field names of its first entry. */
@@ -97,7 +105,12 @@ final class StreamNode {
 
   // ---- reading
 
-  /** Its listpack is the first {@link #size} bytes of this array. */
+  /** Writes the listpack as an RDB string. */
+  void writeTo(RdbWriter out) {
+    out.writeString(bytes, 0, size);
+  }
+
+  /** Returns the array to which positions refer. */
   byte[] bytes() {
     return bytes;
   }
@@ -233,9 +246,13 @@ final class StreamNode {
     PackedElement.write(bytes, at, number);
   }
 
+  boolean hasSpareCapacity() {
+    return size < bytes.length;
+  }
+
   /** Releases spare capacity. */
   void trim() {
-    if (size < bytes.length) {
+    if (hasSpareCapacity()) {
       bytes = Arrays.copyOf(bytes, size);
     }
   }

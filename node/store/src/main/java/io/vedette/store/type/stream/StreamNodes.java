@@ -128,7 +128,7 @@ final class StreamNodes {
   StreamNode own(int index) {
     StreamNode node = nodes[from + index];
     nodeBytes -= node.memoryBytes();
-    if (node.epoch != epoch) {
+    if (node.epoch != epoch || node instanceof LargeEntryNode) {
       node = node.copy(epoch);
       nodes[from + index] = node;
     }

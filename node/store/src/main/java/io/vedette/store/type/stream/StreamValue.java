@@ -168,16 +168,18 @@ public final class StreamValue implements Value {
   void append(StreamId id, EntryFields fields, PackedLimits limits) {
     StreamNode tail = nodes.last();
     if (tail != null && isFull(tail, fields, limits)) {
-      // A node that a view shares must be copied before it is trimmed.
-      StreamNode full = nodes.own(nodes.size() - 1);
-      full.trim();
-      nodes.changed(full);
+      if (tail.hasSpareCapacity()) {
+        // A node that a view shares must be copied before it is trimmed.
+        StreamNode full = nodes.own(nodes.size() - 1);
+        full.trim();
+        nodes.changed(full);
+      }
       tail = null;
     }
     if (tail == null) {
       StreamNode made = StreamNode.of(nodes.epoch(), id, fields);
       made.append(id, fields);
-      nodes.addLast(made);
+      nodes.addLast(LargeEntryNode.ifLarge(made));
     } else {
       StreamNode own = nodes.own(nodes.size() - 1);
       own.append(id, fields);
@@ -257,6 +259,10 @@ public final class StreamValue implements Value {
    * @return the number of deleted entries
    */
   long trimFirstNode(StreamId minId, long maxLength) {
+    if (nodes.get(0) instanceof LargeEntryNode) {
+      // The caller removes the whole node if its only entry must be deleted.
+      return 0;
+    }
     StreamNode own = nodes.own(0);
     StreamCursor entries = range(StreamId.MIN, StreamId.MAX);
     int trimmed = 0;
@@ -292,7 +298,7 @@ public final class StreamValue implements Value {
   /** Adds a node of a snapshot, whose id is above those so far; the listpack is kept. */
   void restoreNode(StreamId id, byte[] listpack) {
     StreamNode node = StreamNode.of(nodes.epoch(), id, listpack);
-    nodes.addLast(node);
+    nodes.addLast(LargeEntryNode.ifLarge(node));
     length += node.entries();
   }
 }

@@ -5,7 +5,8 @@ import io.vedette.store.keyspace.PackedEntry;
 import io.vedette.store.keyspace.StringValue;
 
 /**
- * A read-only view of a string's bytes, valid until the keyspace next changes.
+ * A read-only view of a string's bytes, valid until the keyspace next changes. A large string is
+ * copied; {@link StringPieces} avoids that.
  *
  * @param array the backing array, which may also hold other data
  */

@@ -17,6 +17,7 @@ final class StringEntry {
   static final long MAX_BYTES = RespLimits.AUTHENTICATED.maxBulkBytes();
 
   private static final byte[] EMPTY = {};
+  private static final String NO_MEMORY = "OOM not enough memory for a string of this length";
 
   private StringEntry() {}
 
@@ -41,6 +42,8 @@ final class StringEntry {
   static void reply(ReplyBuffer reply, StringValue value, int from, int count) {
     if (value.pages() != null) {
       reply.bulk(value.pages(), from, count);
+    } else if (value.isLarge()) {
+      value.split().reply(reply, from, count);
     } else {
       reply.bulk(value.bytes(), from, count);
     }
@@ -105,7 +108,7 @@ final class StringEntry {
       return PackedEntry.integer(packed);
     }
     StringValue value = value(entry);
-    if (!Decimal.isLong(value.bytes(), 0, value.length())) {
+    if (value.isLarge() || !Decimal.isLong(value.bytes(), 0, value.length())) {
       throw CommandError.NOT_AN_INTEGER;
     }
     return Decimal.parse(value.bytes(), 0, value.length());
@@ -113,10 +116,14 @@ final class StringEntry {
 
   /** Must be the command's first change, so that an OOM error leaves the data unchanged. */
   static void write(StringValue value, int at, byte[] source, int offset, int count) {
+    // Padding is allocated only when it is written, so its size needs a check of its own.
+    if (at > value.length() && at > Runtime.getRuntime().maxMemory()) {
+      throw new CommandError(NO_MEMORY);
+    }
     try {
       value.write(at, source, offset, count);
     } catch (OutOfMemoryError e) {
-      throw new CommandError("OOM not enough memory for a string of this length");
+      throw new CommandError(NO_MEMORY);
     }
   }
 
@@ -133,10 +140,11 @@ final class StringEntry {
    * @throws io.vedette.store.command.CommandError if the entry is not a string
    */
   static boolean equalsArgument(Object entry, Execution x, int argument) {
+    if (entry == null || length(entry) != x.length(argument)) {
+      return false;
+    }
     StringBytes bytes = StringBytes.of(entry);
-    return entry != null
-        && bytes.length() == x.length(argument)
-        && Bytes.equal(
-            bytes.array(), bytes.offset(), x.bytes(), x.offset(argument), bytes.length());
+    return Bytes.equal(
+        bytes.array(), bytes.offset(), x.bytes(), x.offset(argument), bytes.length());
   }
 }

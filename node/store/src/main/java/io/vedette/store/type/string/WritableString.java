@@ -2,30 +2,26 @@ package io.vedette.store.type.string;
 
 import io.vedette.store.command.Execution;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.ObjectEntry;
 import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.keyspace.StringValue;
 
 /**
  * A string opened for modification in place. It is valid for one command, which must report its
  * changes with {@link #changed}.
  */
-public final class WritableString {
+public final class WritableString extends StringPieces {
   /** Strings up to this length are unpacked, so that OBJECT ENCODING reports {@code raw}. */
   private static final int EMBEDDED_BYTES = 44;
 
   private static final byte[] NOTHING = {};
 
-  private final byte[] array;
-  private final int offset;
-  private final int length;
   private final boolean grown;
   private final Object entry;
 
-  private WritableString(byte[] array, int offset, int length, boolean grown, Object entry) {
-    this.array = array;
-    this.offset = offset;
-    this.length = length;
+  private WritableString(
+      byte[] array, int offset, int length, SplitBytes split, boolean grown, Object entry) {
+    super(array, offset, length, split);
     this.grown = grown;
     this.entry = entry;
   }
@@ -41,7 +37,8 @@ public final class WritableString {
     StringEntry.requireString(entry);
     int length = StringEntry.length(entry);
     if (length >= minimumBytes && entry instanceof byte[] packed && length > EMBEDDED_BYTES) {
-      return new WritableString(packed, PackedEntry.valueOffset(packed), length, false, packed);
+      return new WritableString(
+          packed, PackedEntry.valueOffset(packed), length, null, false, packed);
     }
     boolean isPacked = entry == null || entry instanceof byte[];
     StringValue value =
@@ -53,27 +50,18 @@ public final class WritableString {
       entry = x.db().putSilently(x.bytes(), at, x.length(key), value, Database.KEEP_EXPIRY);
     }
     boolean grown = value.length() > length;
-    return new WritableString(value.bytes(), 0, value.length(), grown, entry);
+    return value.isLarge()
+        ? new WritableString(null, 0, value.length(), value.split(), grown, entry)
+        : new WritableString(value.bytes(), 0, value.length(), null, grown, entry);
   }
 
-  /** Must be called before bytes of the string are changed; {@code at} is relative to its start. */
-  public void beforeOverwrite(int at, int count) {
-    if (entry instanceof ObjectEntry object && object.value() instanceof StringValue value) {
-      value.beforeOverwrite(at, count);
+  /** Overwrites a byte within the string. */
+  public void set(int at, byte value) {
+    if (split == null) {
+      array[offset + at] = value;
+    } else {
+      split.set(at, value);
     }
-  }
-
-  /** The array that holds the string. The command may write to the string's range of it. */
-  public byte[] array() {
-    return array;
-  }
-
-  public int offset() {
-    return offset;
-  }
-
-  public int length() {
-    return length;
   }
 
   /** Whether the string was created or extended, which is a change by itself. */
