@@ -119,7 +119,7 @@ public final class ActiveExpiry {
   private boolean expireDue(Database current, Segment segment) {
     byte[][] due = new byte[segment.expiring][];
     int dueCount = 0;
-    List<Object> partlyDue = segment.partlyExpiring == 0 ? List.of() : new ArrayList<>();
+    List<byte[]> partlyDue = segment.partlyExpiring == 0 ? List.of() : new ArrayList<>();
     long earliest = Long.MAX_VALUE;
     for (int slot = 0; slot < Segment.SLOTS; slot++) {
       if (segment.isUsed(slot)) {
@@ -133,14 +133,13 @@ public final class ActiveExpiry {
         if (expiresAtMs >= 0) {
           earliest = Math.min(earliest, expiresAtMs);
         }
-        Object entry = segment.partlyExpiring == 0 ? null : segment.object(slot);
-        PartlyExpiring value = FieldExpiryPolicy.of(entry);
-        if (value != null
-            && value.earliestExpiryMs() <= keyspace.nowMs()
-            && !keyspace.isPinned(entry)) {
-          partlyDue.add(entry);
-        } else if (value != null) {
-          earliest = Math.min(earliest, value.earliestExpiryMs());
+        long fieldMs =
+            segment.partlyExpiring == 0 ? Database.NO_EXPIRY : segment.earliestFieldExpiryMs(slot);
+        if (FieldExpiryPolicy.isDue(fieldMs, keyspace.nowMs())
+            && !keyspace.isPinned(segment.entryInBuffer(slot))) {
+          partlyDue.add(segment.copyKey(slot));
+        } else if (fieldMs >= 0) {
+          earliest = Math.min(earliest, fieldMs);
         }
       }
     }
@@ -152,26 +151,26 @@ public final class ActiveExpiry {
       current.expiration.expire(home, home.find(hash, due[i], 0, due[i].length));
     }
     boolean more = false;
-    for (Object entry : partlyDue) {
-      more |= expireFields(current, entry);
+    for (byte[] key : partlyDue) {
+      more |= expireFields(current, key);
     }
     return more;
   }
 
   /** Deletes some of a value's expired fields; returns whether more remain. */
-  private boolean expireFields(Database current, Object entry) {
-    long hash = Entry.hash(current.table().seed, entry);
+  private boolean expireFields(Database current, byte[] key) {
+    long hash = current.hash(key, 0, key.length);
     Segment home = current.table().segmentOf(hash);
-    PartlyExpiring value = FieldExpiryPolicy.of(entry);
-    long fields = value.elements();
-    int slot = home.find(hash, Entry.keyBytes(entry), 0, Entry.keyLength(entry));
-    boolean isGone = FieldExpiryPolicy.removeSome(keyspace, current, home, slot);
-    deleted += isGone ? 1 : fields - value.elements();
-    if (isGone) {
+    int slot = home.find(hash, key, 0, key.length);
+    deleted += FieldExpiryPolicy.removeSome(keyspace, current, home, slot);
+    // Look the key up again, because its deletion may have merged the segment with its sibling.
+    home = current.table().segmentOf(hash);
+    slot = home.find(hash, key, 0, key.length);
+    if (slot < 0 || !home.hasExpiringFields(slot)) {
       return false;
     }
-    long nextMs = value.earliestExpiryMs();
-    current.table().segmentOf(hash).noteExpiry(nextMs);
+    long nextMs = home.earliestFieldExpiryMs(slot);
+    home.noteExpiry(nextMs);
     return nextMs <= keyspace.nowMs();
   }
 }

@@ -287,7 +287,8 @@ public final class Database {
    * Stores a modified value that is new or came from {@link #findForWrite}. The key keeps its
    * expiry and the access time that was recorded by the lookup.
    */
-  public void putBack(byte[] key, int offset, int length, Value value) {
+  public void putBack(byte[] key, int offset, int length, Value modified) {
+    Value value = modified instanceof PartlyExpiring partly ? partly.settled() : modified;
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -298,14 +299,12 @@ public final class Database {
       PackedEntry.setForm(entry, packable.form());
       if (entry != old) {
         put(hash, segment, slot, entry, clock);
+      } else if (value instanceof PartlyExpiring partly) {
+        segment.noteExpiry(partly.earliestExpiryMs());
       }
       touch(key, offset, length, false);
     } else if (old instanceof ObjectEntry object && object.value() == value) {
-      Value settled = value instanceof PartlyExpiring partly ? partly.settled() : value;
-      if (settled != value) {
-        putSilently(key, offset, length, settled, KEEP_EXPIRY, clock);
-      }
-      changed(settled == value ? object : table.get(key, offset, length));
+      changed(object);
     } else {
       putSilently(key, offset, length, value, KEEP_EXPIRY, clock);
       touch(key, offset, length, false);
@@ -452,11 +451,8 @@ public final class Database {
   /** Whether the key, or one of its hash fields, is past its expiry time but not deleted yet. */
   public boolean hasExpiredData(byte[] key, int offset, int length) {
     Object entry = table.get(key, offset, length);
-    if (entry == null) {
-      return false;
-    }
-    PartlyExpiring value = FieldExpiryPolicy.of(entry);
-    return isExpired(entry) || value != null && value.hasExpiredAt(keyspace.nowMs());
+    return entry != null
+        && (isExpired(entry) || FieldExpiryPolicy.hasExpired(entry, keyspace.nowMs()));
   }
 
   /** Removes all keys by dropping the table at once. */
@@ -489,7 +485,7 @@ public final class Database {
     other.table = mine;
   }
 
-  private void touch(byte[] key, int offset, int length, boolean deleted) {
+  void touch(byte[] key, int offset, int length, boolean deleted) {
     if (!watched.hasNoListeners()) {
       watched.touch(key, offset, length, deleted);
     }

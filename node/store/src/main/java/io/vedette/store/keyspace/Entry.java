@@ -78,6 +78,19 @@ public final class Entry {
         : ((ObjectEntry) entry).expiresAtMs;
   }
 
+  /**
+   * Returns a time before which no hash field of the entry expires, or {@link Database#NO_EXPIRY}
+   * if the value has no expiring fields.
+   */
+  static long earliestFieldExpiryMs(Object entry) {
+    if (entry instanceof byte[] packed) {
+      return PackedEntry.earliestFieldExpiryMs(packed, 0);
+    }
+    return ((ObjectEntry) entry).value() instanceof PartlyExpiring value
+        ? value.earliestExpiryMs()
+        : Database.NO_EXPIRY;
+  }
+
   /** Changes the expiry in place if the entry has room for it. */
   static boolean overwriteExpiry(Object entry, long expiresAtMs) {
     if (entry instanceof ObjectEntry object) {

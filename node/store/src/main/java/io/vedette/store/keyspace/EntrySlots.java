@@ -97,6 +97,14 @@ abstract class EntrySlots {
         : Entry.expiresAtMs(objectAt(address));
   }
 
+  /** See {@link Entry#earliestFieldExpiryMs}. */
+  final long earliestFieldExpiryMs(int slot) {
+    long address = address(slot);
+    return isInSlab(address)
+        ? PackedEntry.earliestFieldExpiryMs(slabs.chunk(address), slabs.offset(address))
+        : Entry.earliestFieldExpiryMs(objectAt(address));
+  }
+
   final int accessClock(int slot) {
     long address = address(slot);
     return isInSlab(address)

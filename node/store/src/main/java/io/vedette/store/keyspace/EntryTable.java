@@ -218,7 +218,7 @@ final class EntryTable {
     }
     account(entry);
     accountExpiry(Entry.expiresAtMs(entry), 1);
-    partlyExpiring += FieldExpiryPolicy.of(entry) == null ? 0 : 1;
+    partlyExpiring += Entry.earliestFieldExpiryMs(entry) < 0 ? 0 : 1;
   }
 
   /** Puts another entry of the same key into a slot. */
@@ -227,9 +227,9 @@ final class EntryTable {
     Object old = segment.object(slot);
     long oldExpiryMs = segment.expiresAtMs(slot);
     long oldBytes = segment.accountedBytes(slot);
+    updateFieldExpiryCounts(segment, slot, Entry.earliestFieldExpiryMs(entry));
     segment.set(slot, entry);
     onExpiryChange(segment, oldExpiryMs, Entry.expiresAtMs(entry));
-    updateFieldExpiryCounts(segment, old, entry);
     entryBytes -= oldBytes;
     account(entry);
     if (old instanceof ObjectEntry before && !before.sharesValue(entry)) {
@@ -280,17 +280,16 @@ final class EntryTable {
     }
   }
 
-  /** Updates the counts of values with expiring fields. Either entry may be null. */
-  private void updateFieldExpiryCounts(Segment segment, Object from, Object to) {
-    if (FieldExpiryPolicy.of(from) != null) {
+  /** Updates the counts of values with expiring fields before a slot's entry is replaced. */
+  private void updateFieldExpiryCounts(Segment segment, int slot, long newEarliestMs) {
+    if (segment.hasExpiringFields(slot)) {
       segment.partlyExpiring--;
       partlyExpiring--;
     }
-    PartlyExpiring value = FieldExpiryPolicy.of(to);
-    if (value != null) {
+    if (newEarliestMs >= 0) {
       segment.partlyExpiring++;
       partlyExpiring++;
-      segment.noteExpiry(value.earliestExpiryMs());
+      segment.noteExpiry(newEarliestMs);
     }
   }
 
@@ -302,7 +301,7 @@ final class EntryTable {
     }
     Object object = segment.object(slot);
     onExpiryChange(segment, segment.expiresAtMs(slot), Database.NO_EXPIRY);
-    updateFieldExpiryCounts(segment, object, null);
+    updateFieldExpiryCounts(segment, slot, Database.NO_EXPIRY);
     entryBytes -= segment.accountedBytes(slot);
     segment.removeAt(slot);
     size--;

@@ -1,5 +1,7 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.type.packed.ExpiringListpack;
+import io.vedette.store.type.packed.PackedList;
 import java.util.List;
 
 /**
@@ -12,17 +14,25 @@ final class FieldExpiryPolicy {
 
   private FieldExpiryPolicy() {}
 
-  /** Returns the entry's value if it has expired fields, otherwise null. */
-  private static PartlyExpiring due(Object entry, long nowMs) {
-    PartlyExpiring value = of(entry);
-    return value != null && value.earliestExpiryMs() <= nowMs ? value : null;
+  /** Whether an {@linkplain Entry#earliestFieldExpiryMs earliest field expiry} has passed. */
+  static boolean isDue(long earliestMs, long nowMs) {
+    return earliestMs >= 0 && earliestMs <= nowMs;
   }
 
-  /** Returns the entry's value if it has fields with an expiry, otherwise null. */
-  static PartlyExpiring of(Object entry) {
-    return entry instanceof ObjectEntry object && object.value() instanceof PartlyExpiring value
-        ? value
-        : null;
+  /** Whether the entry has a field that has expired by this time. */
+  static boolean hasExpired(Object entry, long nowMs) {
+    return isDue(Entry.earliestFieldExpiryMs(entry), nowMs)
+        && (entry instanceof byte[] || largeValue(entry).hasExpiredAt(nowMs));
+  }
+
+  private static PartlyExpiring largeValue(Object entry) {
+    return (PartlyExpiring) ((ObjectEntry) entry).value();
+  }
+
+  private static boolean hasLiveField(Object entry, long nowMs) {
+    return entry instanceof byte[] packed
+        ? ExpiringListpack.hasLiveFieldAt(packed, PackedEntry.valueOffset(packed), nowMs)
+        : largeValue(entry).hasLiveFieldAt(nowMs);
   }
 
   /**
@@ -31,14 +41,15 @@ final class FieldExpiryPolicy {
    * @return whether no field is left for the caller to see
    */
   static boolean isGone(Keyspace keyspace, Database database, Segment segment, int slot) {
-    Object entry = segment.object(slot);
-    PartlyExpiring value = keyspace.expires() ? due(entry, keyspace.nowMs()) : null;
-    if (value == null) {
+    if (!isDue(segment.earliestFieldExpiryMs(slot), keyspace.nowMs()) || !keyspace.expires()) {
       return false;
     }
-    return deletes(keyspace, entry)
-        ? removeSome(keyspace, database, segment, slot)
-        : !value.hasLiveFieldAt(keyspace.nowMs());
+    Object entry = segment.entry(slot);
+    boolean isGone = !hasLiveField(entry, keyspace.nowMs());
+    if (deletes(keyspace, entry)) {
+      removeSome(keyspace, database, segment, slot);
+    }
+    return isGone;
   }
 
   static boolean deletes(Keyspace keyspace, Object entry) {
@@ -46,27 +57,54 @@ final class FieldExpiryPolicy {
   }
 
   /**
-   * Deletes and reports a batch of an entry's expired fields, or its key if no field is live.
+   * Deletes and reports a batch of expired fields, or the key if no field is live. The slot must
+   * hold a hash with expiring fields.
    *
-   * @return whether the key was deleted
+   * @return the number of deleted fields; 1 if the key was deleted
    */
-  static boolean removeSome(Keyspace keyspace, Database database, Segment segment, int slot) {
-    Object entry = segment.object(slot);
-    PartlyExpiring value = due(entry, keyspace.nowMs());
-    if (value == null) {
-      return false;
-    }
+  static int removeSome(Keyspace keyspace, Database database, Segment segment, int slot) {
     database.table().beforeChange(segment, slot);
-    boolean isGone = !value.hasLiveFieldAt(keyspace.nowMs());
-    List<byte[]> fields = value.removeExpired(keyspace.nowMs(), BATCH_FIELDS);
+    Object entry = segment.entry(slot);
     byte[] key = Entry.copyKey(entry);
+    long nowMs = keyspace.nowMs();
+    boolean isGone = !hasLiveField(entry, nowMs);
+    List<byte[]> fields;
+    boolean isEmpty;
+    if (entry instanceof byte[] packed) {
+      int base = PackedEntry.valueOffset(packed);
+      fields = ExpiringListpack.expiredFields(packed, base, nowMs, BATCH_FIELDS);
+      isEmpty =
+          fields.size() * ExpiringListpack.ELEMENTS_PER_FIELD == PackedList.count(packed, base);
+    } else {
+      fields = largeValue(entry).removeExpired(nowMs, BATCH_FIELDS);
+      isEmpty = largeValue(entry).isVoid();
+    }
     if (isGone) {
       database.drop(segment, slot);
-      keyspace.onFieldsExpired(database.index(), key, value.isVoid() ? fields : List.of(), true);
-    } else if (!fields.isEmpty()) {
-      database.putBack(key, 0, key.length, value);
-      keyspace.onFieldsExpired(database.index(), key, fields, false);
+      keyspace.onFieldsExpired(database.index(), key, isEmpty ? fields : List.of(), true);
+      return 1;
     }
-    return isGone;
+    if (fields.isEmpty()) {
+      return 0;
+    }
+    if (entry instanceof byte[] packed) {
+      database.table().replace(segment, slot, withoutFirstFields(packed, fields.size()));
+      database.touch(key, 0, key.length, false);
+    } else {
+      database.putBack(key, 0, key.length, largeValue(entry));
+    }
+    keyspace.onFieldsExpired(database.index(), key, fields, false);
+    return fields.size();
+  }
+
+  /** Returns a new entry, which is a plain hash if none of the remaining fields expires. */
+  private static byte[] withoutFirstFields(byte[] entry, int fields) {
+    int base = PackedEntry.valueOffset(entry);
+    byte[] rest = ExpiringListpack.deleteFirst(entry, base, fields);
+    if (ExpiringListpack.earliestMs(rest, base) == Long.MAX_VALUE) {
+      rest = ExpiringListpack.toPairs(rest, base);
+      PackedEntry.setForm(rest, PackedForm.HASH);
+    }
+    return rest;
   }
 }

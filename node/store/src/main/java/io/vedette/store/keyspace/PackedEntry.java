@@ -1,5 +1,6 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.type.packed.ExpiringListpack;
 import java.util.Arrays;
 
 /**
@@ -21,6 +22,7 @@ public final class PackedEntry {
   private static final int IS_INTEGER = 2;
   private static final int FORM_SHIFT = 2;
   private static final int FORM_MASK = 7 << FORM_SHIFT;
+  private static final int EXPIRING_HASH = PackedForm.EXPIRING_HASH.ordinal() << FORM_SHIFT;
   private static final int HEADER_BYTES = 4;
   private static final int EXPIRY_BYTES = 8;
   private static final int ARRAY_HEADER_BYTES = 12;
@@ -218,6 +220,13 @@ public final class PackedEntry {
     return (bytes[start] & HAS_EXPIRY) == 0
         ? Database.NO_EXPIRY
         : Bytes.getLong(bytes, start + HEADER_BYTES);
+  }
+
+  /** Returns the earliest expiry of a hash field, or {@link Database#NO_EXPIRY}. */
+  static long earliestFieldExpiryMs(byte[] bytes, int start) {
+    return (bytes[start] & FORM_MASK) == EXPIRING_HASH
+        ? ExpiringListpack.earliestMs(bytes, keyOffset(bytes, start) + keyLength(bytes, start))
+        : Database.NO_EXPIRY;
   }
 
   /** Overwrites the expiry in place if the entry has room for it. */

@@ -11,7 +11,9 @@ public enum PackedForm {
   SET(ValueType.SET, "listpack"),
   INTEGER_SET(ValueType.SET, "intset"),
   SORTED_SET(ValueType.ZSET, "listpack"),
-  HASH(ValueType.HASH, "listpack");
+  HASH(ValueType.HASH, "listpack"),
+  /** A hash in which at least one field has an expiry. */
+  EXPIRING_HASH(ValueType.HASH, "listpackex");
 
   private static final PackedForm[] ALL = values();
 

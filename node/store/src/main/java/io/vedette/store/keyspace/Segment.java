@@ -181,7 +181,7 @@ final class Segment extends EntrySlots {
   /** Adds an entry whose key is not here; there must be room. Returns its slot. */
   int add(long hash, Object entry) {
     int slot = insert(tag(hash), store(entry));
-    countExpiry(Entry.expiresAtMs(entry), entry);
+    countExpiry(Entry.expiresAtMs(entry), Entry.earliestFieldExpiryMs(entry));
     return slot;
   }
 
@@ -195,15 +195,19 @@ final class Segment extends EntrySlots {
     return slot;
   }
 
-  private void countExpiry(long expiresAtMs, Object entry) {
+  private void countExpiry(long expiresAtMs, long fieldExpiryMs) {
     if (expiresAtMs >= 0) {
       expiryAdded(expiresAtMs);
     }
-    PartlyExpiring value = FieldExpiryPolicy.of(entry);
-    if (value != null) {
+    if (fieldExpiryMs >= 0) {
       partlyExpiring++;
-      noteExpiry(value.earliestExpiryMs());
+      noteExpiry(fieldExpiryMs);
     }
+  }
+
+  /** Whether the entry of a used slot is a hash with expiring fields. */
+  boolean hasExpiringFields(int slot) {
+    return partlyExpiring > 0 && earliestFieldExpiryMs(slot) >= 0;
   }
 
   /** Lowers the bound for the earliest expiry if necessary. */
@@ -275,7 +279,7 @@ final class Segment extends EntrySlots {
   private int moveFrom(Segment source, int from, long hash) {
     int slot = insert(tag(hash), adopt(source, source.address(from)));
     if (source.expiring > 0 || source.partlyExpiring > 0) {
-      countExpiry(expiresAtMs(slot), object(slot));
+      countExpiry(expiresAtMs(slot), earliestFieldExpiryMs(slot));
     }
     return slot;
   }

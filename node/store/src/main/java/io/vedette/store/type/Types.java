@@ -59,7 +59,7 @@ public final class Types {
     }
     byte[] packed = (byte[]) entry;
     return switch (PackedEntry.form(packed)) {
-      case HASH -> HashValue.KIND.of(packed);
+      case HASH, EXPIRING_HASH -> HashValue.KIND.of(packed);
       case SET, INTEGER_SET -> SetValue.KIND.of(packed);
       case LIST -> ListValue.KIND.of(packed);
       case SORTED_SET -> ZSetValue.KIND.of(packed);

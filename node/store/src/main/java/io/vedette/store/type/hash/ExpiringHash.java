@@ -2,21 +2,27 @@ package io.vedette.store.type.hash;
 
 import io.vedette.store.keyspace.EntryDigest;
 import io.vedette.store.keyspace.FrozenValue;
+import io.vedette.store.keyspace.PackedForm;
 import io.vedette.store.keyspace.PackedLimits;
 import io.vedette.store.keyspace.PartlyExpiring;
+import io.vedette.store.type.packed.ExpiringListpack;
+import io.vedette.store.type.packed.PackedList;
+import io.vedette.store.type.packed.PackedText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * A hash with expiring fields. It always uses the large encoding and stores the expiry times beside
- * the table. Conversion from and to a plain hash therefore does not visit the fields, and plain
- * hashes have no overhead.
+ * A hash with expiring fields. While packed, it is an {@link ExpiringListpack}. When large, it
+ * stores the expiry times beside the table, so conversion from and to a plain hash does not visit
+ * the fields. Plain hashes have no overhead in either encoding.
  */
 final class ExpiringHash extends HashValue implements PartlyExpiring {
   private static final byte[] EXPIRES = "!!hexpire!!".getBytes(StandardCharsets.US_ASCII);
 
-  private final FieldTimes times;
+  /** Null while the hash is packed. */
+  private FieldTimes times;
 
   /** The most expired fields that are counted, because counting takes linear time. */
   private static final int MAX_COUNTED_FIELDS = 1_000;
@@ -26,18 +32,49 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
     this.times = times;
   }
 
+  /** Creates a view of an {@link ExpiringListpack}. */
+  ExpiringHash(byte[] bytes, int from) {
+    super(bytes, from);
+  }
+
   /** Converts a hash to an expiring one, which replaces it. */
   static ExpiringHash of(HashValue hash) {
     if (hash instanceof ExpiringHash expiring) {
       return expiring;
     }
     if (hash.isPacked()) {
-      hash.unpack();
+      return new ExpiringHash(ExpiringListpack.fromPairs(hash.bytes(), hash.from()), hash.from());
     }
     return new ExpiringHash(hash, new FieldTimes());
   }
 
   // ---- fields
+
+  @Override
+  int elementsPerField() {
+    return ExpiringListpack.ELEMENTS_PER_FIELD;
+  }
+
+  @Override
+  void onPairAppended() {
+    edited(PackedList.insert(bytes(), from(), PackedList.NONE, FieldTimes.NONE));
+  }
+
+  @Override
+  void unpack() {
+    times = new FieldTimes();
+    PackedText field = new PackedText();
+    for (int at = PackedList.first(bytes(), from());
+        at != PackedList.NONE;
+        at = ExpiringListpack.nextField(bytes(), at)) {
+      long atMs = ExpiringListpack.expiresAtMs(bytes(), at);
+      if (atMs != FieldTimes.NONE) {
+        field.of(bytes(), at);
+        times.put(field.bytes(), field.offset(), field.length(), atMs);
+      }
+    }
+    super.unpack();
+  }
 
   @Override
   boolean set(
@@ -48,48 +85,54 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
       byte[] value,
       int valueOffset,
       int valueLength) {
-    times.remove(field, offset, length);
+    persist(field, offset, length);
     return setValue(limits, field, offset, length, value, valueOffset, valueLength);
   }
 
   @Override
-  boolean setValue(
-      PackedLimits limits,
-      byte[] field,
-      int offset,
-      int length,
-      byte[] value,
-      int valueOffset,
-      int valueLength) {
-    return super.setValue(limits, field, offset, length, value, valueOffset, valueLength);
-  }
-
-  @Override
   boolean remove(byte[] field, int offset, int length) {
-    times.remove(field, offset, length);
+    if (!isPacked()) {
+      times.remove(field, offset, length);
+    }
     return super.remove(field, offset, length);
   }
 
   @Override
   long expiresAtMs(byte[] field, int offset, int length) {
-    return times.get(field, offset, length);
+    if (!isPacked()) {
+      return times.get(field, offset, length);
+    }
+    int at = findPacked(field, offset, length);
+    return at == PackedList.NONE ? FieldTimes.NONE : ExpiringListpack.expiresAtMs(bytes(), at);
   }
 
   /** Sets the expiry of an existing field. */
   void expireAt(byte[] field, int offset, int length, long atMs) {
-    times.put(field, offset, length, atMs);
+    if (isPacked()) {
+      edited(ExpiringListpack.setExpiry(bytes(), from(), findPacked(field, offset, length), atMs));
+    } else {
+      times.put(field, offset, length, atMs);
+    }
   }
 
   /** Removes a field's expiry; returns whether it had one. */
   boolean persist(byte[] field, int offset, int length) {
-    return times.remove(field, offset, length);
+    if (!isPacked()) {
+      return times.remove(field, offset, length);
+    }
+    int at = findPacked(field, offset, length);
+    if (at == PackedList.NONE || ExpiringListpack.expiresAtMs(bytes(), at) == FieldTimes.NONE) {
+      return false;
+    }
+    edited(ExpiringListpack.setExpiry(bytes(), from(), at, FieldTimes.NONE));
+    return true;
   }
 
   // ---- time
 
   @Override
   public long earliestExpiryMs() {
-    return times.earliestMs();
+    return isPacked() ? ExpiringListpack.earliestMs(bytes(), from()) : times.earliestMs();
   }
 
   @Override
@@ -99,21 +142,32 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
 
   @Override
   public boolean hasLiveFieldAt(long nowMs) {
-    return elements() > times.fields() || times.hasLaterThan(nowMs);
+    return isPacked()
+        ? ExpiringListpack.hasLiveFieldAt(bytes(), from(), nowMs)
+        : elements() > times.fields() || times.hasLaterThan(nowMs);
   }
 
   /** Returns the number of expired fields, which is exact up to {@link #MAX_COUNTED_FIELDS}. */
   long expiredCount(long nowMs) {
-    return times.countUntil(nowMs, MAX_COUNTED_FIELDS);
+    return isPacked()
+        ? ExpiringListpack.expiredFields(bytes(), from(), nowMs, MAX_COUNTED_FIELDS).size()
+        : times.countUntil(nowMs, MAX_COUNTED_FIELDS);
   }
 
   boolean isExpired(byte[] field, int offset, int length, long nowMs) {
-    long atMs = times.get(field, offset, length);
+    long atMs = expiresAtMs(field, offset, length);
     return atMs != FieldTimes.NONE && atMs <= nowMs;
   }
 
   @Override
   public List<byte[]> removeExpired(long nowMs, int maximum) {
+    if (isPacked()) {
+      List<byte[]> expired = ExpiringListpack.expiredFields(bytes(), from(), nowMs, maximum);
+      if (!expired.isEmpty()) {
+        edited(ExpiringListpack.deleteFirst(bytes(), from(), expired.size()));
+      }
+      return expired;
+    }
     List<byte[]> removed = new ArrayList<>();
     while (removed.size() < maximum) {
       byte[] field = times.pollUntil(nowMs);
@@ -126,8 +180,13 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
     return removed;
   }
 
-  /** Returns the live fields as a plain hash. */
+  /** Returns a hash with only the live fields. */
   HashValue liveCopy(PackedLimits limits, long nowMs) {
+    if (isPacked()) {
+      ExpiringHash copy = copy();
+      copy.removeExpired(nowMs, Integer.MAX_VALUE);
+      return copy;
+    }
     HashValue live = new HashValue();
     live.unpack();
     forEach(
@@ -141,10 +200,20 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
 
   @Override
   public HashValue settled() {
+    if (isPacked()) {
+      return earliestExpiryMs() == Long.MAX_VALUE
+          ? new HashValue(ExpiringListpack.toPairs(bytes(), from()), from())
+          : this;
+    }
     return times.fields() == 0 ? new HashValue(table()) : this;
   }
 
   // ---- as a value
+
+  @Override
+  public PackedForm form() {
+    return PackedForm.EXPIRING_HASH;
+  }
 
   @Override
   protected long largeMemoryBytes() {
@@ -153,7 +222,9 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
 
   @Override
   public ExpiringHash copy() {
-    return new ExpiringHash(super.copy(), times.copy());
+    return isPacked()
+        ? new ExpiringHash(Arrays.copyOfRange(bytes(), from(), bytes().length), 0)
+        : new ExpiringHash(super.copy(), times.copy());
   }
 
   /**
@@ -162,6 +233,9 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
    */
   @Override
   public Savepoint savepoint() {
+    if (isPacked()) {
+      return super.savepoint();
+    }
     HashValue fields = super.copy();
     FieldTimes frozen = times.freeze();
     return () -> new ExpiringHash(fields, frozen.thaw());
@@ -169,13 +243,16 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
 
   @Override
   void digestField(EntryDigest pair, byte[] field, int offset, int length) {
-    if (times.get(field, offset, length) != FieldTimes.NONE) {
+    if (expiresAtMs(field, offset, length) != FieldTimes.NONE) {
       pair.xor(EXPIRES, 0, EXPIRES.length);
     }
   }
 
   @Override
   public FrozenValue freeze() {
+    if (isPacked()) {
+      return HashRdb.freeze(bytes(), from());
+    }
     // An attempted write on a replica may have left the hash without expiring fields.
     return times.fields() == 0 ? super.freeze() : HashRdb.freeze(table(), times);
   }

@@ -2,6 +2,7 @@ package io.vedette.store.type.hash;
 
 import io.vedette.store.keyspace.Bytes;
 import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.type.packed.ExpiringListpack;
 import io.vedette.store.type.table.MemberLayout;
 import io.vedette.store.type.table.MemberTable;
 import java.util.ArrayDeque;
@@ -15,7 +16,7 @@ import java.util.Arrays;
  */
 final class FieldTimes {
   /** A field that does not expire. */
-  static final long NONE = -1;
+  static final long NONE = ExpiringListpack.NO_EXPIRY;
 
   private static final int OBJECT_BYTES = 32;
 

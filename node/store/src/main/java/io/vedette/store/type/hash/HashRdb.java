@@ -15,6 +15,9 @@ import io.vedette.protocol.rdb.packed.Zipmap;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.type.packed.ExpiringListpack;
+import io.vedette.store.type.packed.PackedList;
+import io.vedette.store.type.packed.PackedText;
 import io.vedette.store.type.table.FrozenEntries;
 import io.vedette.store.type.table.MemberLayout;
 import io.vedette.store.type.table.MemberTable;
@@ -56,7 +59,10 @@ public final class HashRdb {
       if (expiresAtMs != RdbFormat.NO_EXPIRY) {
         ExpiringHash expiring = ExpiringHash.of(hash);
         expiring.expireAt(
-            name.bytes(), name.offset(), name.length(), Math.min(expiresAtMs, FieldTime.LATEST_MS));
+            name.bytes(),
+            name.offset(),
+            name.length(),
+            Math.clamp(expiresAtMs, 0, FieldTime.LATEST_MS));
         hash = expiring;
       }
     }
@@ -85,16 +91,61 @@ public final class HashRdb {
     return new FrozenHashFields(earliestMs, fields);
   }
 
+  /**
+   * Returns a view of an {@link ExpiringListpack}. It uses the RDB encoding of a hash table,
+   * because Valkey has no packed one.
+   */
+  static FrozenValue freeze(byte[] bytes, int from) {
+    long earliestMs = ExpiringListpack.earliestMs(bytes, from);
+    return new FrozenHashFields(earliestMs, new FrozenTriplets(bytes, from, earliestMs));
+  }
+
+  private record FrozenTriplets(byte[] bytes, int from, long earliestMs) implements FrozenValue {
+    @Override
+    public int rdbType() {
+      return HashFieldsReader.TABLE;
+    }
+
+    @Override
+    public boolean writeSome(RdbWriter out, int budgetBytes) {
+      out.length(PackedList.count(bytes, from) / ExpiringListpack.ELEMENTS_PER_FIELD);
+      PackedText field = new PackedText();
+      PackedText value = new PackedText();
+      for (int at = PackedList.first(bytes, from);
+          at != PackedList.NONE;
+          at = ExpiringListpack.nextField(bytes, at)) {
+        long timeMs = ExpiringListpack.expiresAtMs(bytes, at);
+        field.of(bytes, at);
+        value.of(bytes, PackedList.next(bytes, at));
+        writeTimeBeforePair(out, timeMs, earliestMs);
+        out.writeString(field.bytes(), field.offset(), field.length());
+        out.writeString(value.bytes(), value.offset(), value.length());
+        writeTimeAfterPair(out, timeMs);
+      }
+      return false;
+    }
+  }
+
   private static void write(RdbWriter out, byte[] entry, FieldTimes times, long earliestMs) {
     int at = MemberLayout.BEFORE_VALUE.memberOffset(entry);
     int length = MemberLayout.BEFORE_VALUE.memberLength(entry);
     long timeMs = times.get(entry, at, length);
-    if (out.dialect() == RdbDialect.VALKEY) {
-      write(out, entry);
-      out.writeLittleEndian(timeMs, Long.BYTES);
-    } else {
+    writeTimeBeforePair(out, timeMs, earliestMs);
+    write(out, entry);
+    writeTimeAfterPair(out, timeMs);
+  }
+
+  /** Redis stores a relative time before the field. */
+  private static void writeTimeBeforePair(RdbWriter out, long timeMs, long earliestMs) {
+    if (out.dialect() != RdbDialect.VALKEY) {
       out.length(timeMs == FieldTimes.NONE ? 0 : timeMs - earliestMs + 1);
-      write(out, entry);
+    }
+  }
+
+  /** Valkey stores an absolute time after the value. */
+  private static void writeTimeAfterPair(RdbWriter out, long timeMs) {
+    if (out.dialect() == RdbDialect.VALKEY) {
+      out.writeLittleEndian(timeMs, Long.BYTES);
     }
   }
 

@@ -27,7 +27,8 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
       new ValueKind<>(
           ValueType.HASH,
           HashValue.class,
-          (form, entry, from) -> new HashValue(entry, from),
+          (form, entry, from) ->
+              form == PackedForm.HASH ? new HashValue(entry, from) : new ExpiringHash(entry, from),
           HashValue::new);
 
   private static final int OBJECT_BYTES = 32;
@@ -62,9 +63,18 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
 
   // ---- fields
 
-  private int findPacked(byte[] field, int offset, int length) {
+  /** Returns the number of listpack elements for each field of a packed hash. */
+  int elementsPerField() {
+    return 2;
+  }
+
+  /** Completes a field whose name and value were appended to the listpack. */
+  void onPairAppended() {}
+
+  /** Returns the position of a field in the packed hash, or {@link PackedList#NONE}. */
+  final int findPacked(byte[] field, int offset, int length) {
     int first = PackedList.first(bytes(), from());
-    return PackedList.find(bytes(), first, 1, field, offset, length);
+    return PackedList.find(bytes(), first, elementsPerField() - 1, field, offset, length);
   }
 
   /** Position of a field's value in the packed hash, or {@link PackedList#NONE}. */
@@ -174,6 +184,9 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
             ? PackedList.append(
                 bytes(), from(), field, offset, length, value, valueOffset, valueLength)
             : PackedList.replace(bytes(), from(), at, value, valueOffset, valueLength));
+    if (isNew) {
+      onPairAppended();
+    }
     // The limit may have become lower since the hash was packed.
     if (elements() > limits.hashMaxListpackEntries) {
       unpack();
@@ -213,7 +226,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     if (at == PackedList.NONE) {
       return false;
     }
-    edited(PackedList.delete(bytes(), from(), at, 2));
+    edited(PackedList.delete(bytes(), from(), at, elementsPerField()));
     return true;
   }
 
@@ -225,7 +238,10 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
       for (int at = PackedList.first(bytes(), from()); at != PackedList.NONE; ) {
         int valueAt = PackedList.next(bytes(), at);
         visit(visitor, field.of(bytes(), at), value.of(bytes(), valueAt));
-        at = PackedList.next(bytes(), valueAt);
+        at = valueAt;
+        for (int i = 1; i < elementsPerField(); i++) {
+          at = PackedList.next(bytes(), at);
+        }
       }
       return;
     }
@@ -263,7 +279,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     PackedText value = new PackedText();
     int count = (int) elements();
     for (long i = 0; i < times; i++) {
-      int at = PackedList.at(bytes(), from(), 2L * random.nextInt(count));
+      int at = PackedList.at(bytes(), from(), (long) elementsPerField() * random.nextInt(count));
       int valueAt = PackedList.next(bytes(), at);
       visit(visitor, field.of(bytes(), at), value.of(bytes(), valueAt));
     }
@@ -292,7 +308,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
 
   @Override
   public long elements() {
-    return isPacked() ? PackedList.count(bytes(), from()) / 2 : table.size();
+    return isPacked() ? PackedList.count(bytes(), from()) / elementsPerField() : table.size();
   }
 
   @Override

@@ -270,7 +270,7 @@ public final class PackedList {
   }
 
   /** Replaces a range with a gap, which the caller must fill. */
-  private static byte[] splice(
+  static byte[] splice(
       byte[] bytes, int base, int at, int removedBytes, int addedBytes, int addedElements) {
     if (removedBytes == addedBytes && addedElements == 0) {
       return bytes;

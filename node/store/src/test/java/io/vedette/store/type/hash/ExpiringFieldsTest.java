@@ -227,7 +227,7 @@ class ExpiringFieldsTest {
     assertThat(run("HGETALL h")).isEqualTo("*2 $1 b $1 2");
     byte[] key = {'h'};
     assertThat(Types.value(redis.keyspace().database(0).peek(key, 0, 1)).freeze().rdbType())
-        .isEqualTo(4);
+        .isEqualTo(HashRdb.LISTPACK);
   }
 
   @Test
