@@ -7,6 +7,7 @@ import io.vedette.store.type.OneValueRdb;
 import io.vedette.store.type.Types;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,6 +28,10 @@ class LargeElementMemoryTest {
         "XADD k * f $",
         "XADD k * $ v",
         "XADD k 1-1 f $; XADD k 2-1 f v; XTRIM k MINID 1-0",
+        "HSET k f $",
+        "HSET k f $; HSET k f $; HEXPIRE k 100 FIELDS 1 f",
+        "SADD k $",
+        "SADD a $; SADD b 1; SUNIONSTORE k a b",
         "SET k $; SETBIT k 0 1",
         "SET a $; BITOP NOT k a",
         "SET k a; APPEND k $; APPEND k b",
@@ -72,6 +77,7 @@ class LargeElementMemoryTest {
           bytes += occupiedBytes(element);
         }
       }
+      case Map<?, ?> map -> bytes = occupiedBytes(map.values().toArray());
       default -> {
         Class<?> type = object.getClass();
         for (; type.getName().startsWith("io.vedette"); type = type.getSuperclass()) {

@@ -17,10 +17,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Runs random commands on elements that are stored in pieces, and compares them with a model. */
@@ -109,6 +111,70 @@ class LargeElementsTest {
         model.put(next, "*2 " + bulk(next + "-1") + " " + array(pair));
         expect("XADD k " + next + "-1 " + String.join(" ", pair), bulk(next + "-1"));
       }
+    }
+  }
+
+  @Test
+  void hashesMatchTheModel() throws RdbException {
+    TreeMap<String, String> model = new TreeMap<>();
+    check(() -> changeHash(model), key -> "HMGET " + key + " a b c d", () -> fields(model));
+  }
+
+  private void changeHash(TreeMap<String, String> model) {
+    String field = pick(List.of("a", "b", "c", "d"));
+    String value = model.get(field);
+    switch (model.size() < 2 || value == null ? 0 : random.nextInt(8)) {
+      case 1 -> {
+        model.remove(field);
+        expect("HDEL k " + field, ":1");
+      }
+      case 2 -> expect("HSTRLEN k " + field, ":" + value.length());
+      case 3 -> expect("HEXPIRE k 100 FIELDS 1 " + field, "*1 :1");
+      case 4 -> expect("HSCAN k 0 MATCH " + field, "*2 $1 0 " + array(List.of(field, value)));
+      case 5 -> {
+        String pair = bulk(field) + " " + bulk(value);
+        assertThat(redis.run("HGETALL k").contains(pair)).isTrue();
+        assertThat(redis.run("HRANDFIELD k 9 WITHVALUES").contains(pair)).isTrue();
+        assertThat(redis.run("HKEYS k")).hasSize(array(model.keySet()).length());
+      }
+      default -> {
+        model.put(field, pick(elements));
+        expect("HSET k " + field + " " + model.get(field), value == null ? ":1" : ":0");
+      }
+    }
+  }
+
+  private static String fields(TreeMap<String, String> model) {
+    return entries(
+        Stream.of("a", "b", "c", "d")
+            .map(field -> model.containsKey(field) ? bulk(model.get(field)) : "$-1")
+            .toList());
+  }
+
+  @Test
+  void setsMatchTheModel() throws RdbException {
+    TreeSet<String> model = new TreeSet<>();
+    check(() -> changeSet(model), key -> "SORT " + key + " ALPHA", () -> array(model));
+  }
+
+  private void changeSet(TreeSet<String> model) {
+    String element = pick(elements);
+    switch (model.size() < 3 ? 0 : random.nextInt(8)) {
+      case 1 -> expect("SREM k " + element, model.remove(element) ? ":1" : ":0");
+      case 2 -> expect("SISMEMBER k " + element, model.contains(element) ? ":1" : ":0");
+      case 3 -> {
+        redis.run("SPOP k");
+        assertThat(model.remove(redis.lastBulk())).isTrue();
+      }
+      case 4 -> {
+        model.add(element);
+        redis.run("DEL other");
+        redis.run("SADD other " + element);
+        expect("SUNIONSTORE k other k", ":" + model.size());
+        expect("SINTER k other", array(List.of(element)));
+        expect("SSCAN other 0", "*2 $1 0 " + array(List.of(element)));
+      }
+      default -> expect("SADD k " + element, model.add(element) ? ":1" : ":0");
     }
   }
 

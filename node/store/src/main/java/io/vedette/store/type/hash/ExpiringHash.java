@@ -8,6 +8,8 @@ import io.vedette.store.keyspace.PartlyExpiring;
 import io.vedette.store.type.packed.ExpiringListpack;
 import io.vedette.store.type.packed.PackedList;
 import io.vedette.store.type.packed.PackedText;
+import io.vedette.store.type.table.MemberLayout;
+import io.vedette.store.type.table.MemberTable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -181,21 +183,25 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
   }
 
   /** Returns a hash with only the live fields. */
-  HashValue liveCopy(PackedLimits limits, long nowMs) {
+  HashValue liveCopy(long nowMs) {
     if (isPacked()) {
       ExpiringHash copy = copy();
       copy.removeExpired(nowMs, Integer.MAX_VALUE);
       return copy;
     }
-    HashValue live = new HashValue();
-    live.unpack();
-    forEach(
-        (field, at, length, value, valueAt, valueLength) -> {
-          if (!isExpired(field, at, length, nowMs)) {
-            live.set(limits, field, at, length, value, valueAt, valueLength);
-          }
-        });
-    return live;
+    MemberLayout layout = MemberLayout.BEFORE_VALUE;
+    MemberTable live = new MemberTable(layout);
+    table()
+        .forEach(
+            entry -> {
+              int at = layout.memberOffset(entry);
+              int length = layout.memberLength(entry);
+              if (!isExpired(entry, at, length, nowMs)) {
+                live.locate(entry, at, length);
+                live.putLocated(entry, table().attachment(entry));
+              }
+            });
+    return new HashValue(live);
   }
 
   @Override

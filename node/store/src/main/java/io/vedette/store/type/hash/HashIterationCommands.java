@@ -3,6 +3,7 @@ package io.vedette.store.type.hash;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ScanOptions;
+import io.vedette.store.type.hash.FieldReplies.Form;
 
 /** Implements the commands that iterate over all fields of a hash. */
 final class HashIterationCommands {
@@ -16,28 +17,21 @@ final class HashIterationCommands {
     ReplyBuffer reply = x.reply();
     reply.map(hash == null ? 0 : (int) hash.elements());
     if (hash != null) {
-      hash.forEach(
-          (field, at, length, value, valueAt, valueLength) -> {
-            reply.bulk(field, at, length);
-            reply.bulk(value, valueAt, valueLength);
-          });
+      hash.forEach(new FieldReplies(reply, Form.NAME_AND_VALUE));
     }
   }
 
   static void keys(Execution x) {
     HashValue hash = beginArray(x);
     if (hash != null) {
-      hash.forEach(
-          (field, at, length, value, valueAt, valueLength) -> x.reply().bulk(field, at, length));
+      hash.forEach(new FieldReplies(x.reply(), Form.NAME));
     }
   }
 
   static void values(Execution x) {
     HashValue hash = beginArray(x);
     if (hash != null) {
-      hash.forEach(
-          (field, at, length, value, valueAt, valueLength) ->
-              x.reply().bulk(value, valueAt, valueLength));
+      hash.forEach(new FieldReplies(x.reply(), Form.VALUE));
     }
   }
 
@@ -58,21 +52,17 @@ final class HashIterationCommands {
     ScanOptions options = ScanOptions.parse(x, CURSOR + 1);
     ReplyBuffer found = new ReplyBuffer();
     int[] elements = new int[1];
-    long next =
-        hash.scan(
-            cursor,
-            options.count(),
-            (field, at, length, value, valueAt, valueLength) -> {
-              if (options.matches(field, at, length)
-                  && (due == null || !due.isExpired(field, at, length, x.keyspace().nowMs()))) {
-                found.bulk(field, at, length);
-                elements[0]++;
-                if (!options.namesOnly()) {
-                  found.bulk(value, valueAt, valueLength);
-                  elements[0]++;
-                }
-              }
-            });
+    FieldReplies.Filter filter =
+        (field, at, length) -> {
+          if (!options.matches(field, at, length)
+              || due != null && due.isExpired(field, at, length, x.keyspace().nowMs())) {
+            return false;
+          }
+          elements[0] += options.namesOnly() ? 1 : 2;
+          return true;
+        };
+    Form form = options.namesOnly() ? Form.NAME : Form.NAME_AND_VALUE;
+    long next = hash.scan(cursor, options.count(), new FieldReplies(found, form, filter));
     ReplyBuffer reply = x.reply();
     reply.array(2);
     reply.bulkLong(next);

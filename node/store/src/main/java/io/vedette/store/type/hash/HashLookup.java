@@ -59,7 +59,7 @@ final class HashLookup {
 
   private static HashValue liveFields(Execution x, HashValue hash) {
     ExpiringHash due = ifDue(x, hash);
-    return due == null ? hash : due.liveCopy(x.limits(), x.keyspace().nowMs());
+    return due == null ? hash : due.liveCopy(x.keyspace().nowMs());
   }
 
   /**

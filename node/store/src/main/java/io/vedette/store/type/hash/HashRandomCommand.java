@@ -4,6 +4,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.RandomSample;
+import io.vedette.store.type.hash.FieldReplies.Form;
 import java.util.random.RandomGenerator;
 
 /** HRANDFIELD: random fields, with or without repetition. */
@@ -44,10 +45,7 @@ final class HashRandomCommand {
     if (hash == null) {
       x.reply().nullBulk();
     } else {
-      hash.random(
-          x.keyspace().random(),
-          1,
-          (field, at, length, value, valueAt, valueLength) -> x.reply().bulk(field, at, length));
+      hash.random(x.keyspace().random(), 1, new FieldReplies(x.reply(), Form.NAME));
     }
   }
 
@@ -57,7 +55,7 @@ final class HashRandomCommand {
       throw new CommandError("ERR value is out of range");
     }
     begin(reply, count, withValues);
-    HashValue.PairVisitor visitor = replying(reply, withValues);
+    HashValue.PairVisitor visitor = new FieldReplies(reply, form(reply, withValues));
     for (long left = count; left > 0 && !reply.isOverfull(); left -= FIELDS_AT_ONCE) {
       hash.random(x.keyspace().random(), Math.min(left, FIELDS_AT_ONCE), visitor);
     }
@@ -69,16 +67,11 @@ final class HashRandomCommand {
     reply.array((int) elements);
   }
 
-  private static HashValue.PairVisitor replying(ReplyBuffer reply, boolean withValues) {
-    return (field, at, length, value, valueAt, valueLength) -> {
-      if (withValues && reply.protocol() == 3) {
-        reply.array(2);
-      }
-      reply.bulk(field, at, length);
-      if (withValues) {
-        reply.bulk(value, valueAt, valueLength);
-      }
-    };
+  private static Form form(ReplyBuffer reply, boolean withValues) {
+    if (!withValues) {
+      return Form.NAME;
+    }
+    return reply.protocol() == 3 ? Form.PAIR : Form.NAME_AND_VALUE;
   }
 
   private static void distinct(Execution x, HashValue hash, long count, boolean withValues) {
@@ -86,34 +79,26 @@ final class HashRandomCommand {
     int size = (int) hash.elements();
     int wanted = (int) Math.min(count, size);
     begin(reply, wanted, withValues);
-    HashValue.PairVisitor visitor = replying(reply, withValues);
+    Form form = form(reply, withValues);
+    RandomGenerator random = x.keyspace().random();
     if (hash.isPacked() || !RandomSample.isSparse(wanted, size)) {
-      walk(hash, wanted, x.keyspace().random(), visitor);
+      hash.forEach(new FieldReplies(reply, form, selection(wanted, size, random)));
       return;
     }
     RandomSample seen = new RandomSample();
+    FieldReplies unseen = new FieldReplies(reply, form, seen::add);
     while (seen.size() < wanted) {
-      hash.random(
-          x.keyspace().random(),
-          1,
-          (field, at, length, value, valueAt, valueLength) -> {
-            if (seen.add(field, at, length)) {
-              visitor.pair(field, at, length, value, valueAt, valueLength);
-            }
-          });
+      hash.random(random, 1, unseen);
     }
   }
 
-  /** Picks distinct fields in one pass (selection sampling). */
-  private static void walk(
-      HashValue hash, int wanted, RandomGenerator random, HashValue.PairVisitor visitor) {
-    int[] left = {(int) hash.elements(), wanted};
-    hash.forEach(
-        (field, at, length, value, valueAt, valueLength) -> {
-          if (random.nextInt(left[0]--) < left[1]) {
-            left[1]--;
-            visitor.pair(field, at, length, value, valueAt, valueLength);
-          }
-        });
+  /** Returns a filter that picks distinct fields in one pass (selection sampling). */
+  private static FieldReplies.Filter selection(int wanted, int size, RandomGenerator random) {
+    int[] left = {size, wanted};
+    return (_, _, _) -> {
+      boolean isPicked = random.nextInt(left[0]--) < left[1];
+      left[1] -= isPicked ? 1 : 0;
+      return isPicked;
+    };
   }
 }

@@ -15,6 +15,7 @@ import io.vedette.protocol.rdb.packed.Zipmap;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.type.packed.ExpiringListpack;
 import io.vedette.store.type.packed.PackedList;
 import io.vedette.store.type.packed.PackedText;
@@ -75,7 +76,7 @@ public final class HashRdb {
 
   /** Returns a point-in-time view of a large hash, encoded as a count and field-value pairs. */
   static FrozenValue freeze(MemberTable table) {
-    return new FrozenEntries(PAIRS, table.size(), table.freeze()::next, HashRdb::write);
+    return FrozenEntries.of(PAIRS, table, HashRdb::write);
   }
 
   /** Returns a point-in-time view of a hash with expiring fields. */
@@ -83,11 +84,10 @@ public final class HashRdb {
     long earliestMs = times.earliestMs();
     FieldTimes frozenTimes = times.freeze();
     FrozenValue fields =
-        new FrozenEntries(
+        FrozenEntries.of(
             HashFieldsReader.TABLE,
-            table.size(),
-            table.freeze()::next,
-            (out, entry) -> write(out, entry, frozenTimes, earliestMs));
+            table,
+            (out, entry, largeValue) -> write(out, entry, largeValue, frozenTimes, earliestMs));
     return new FrozenHashFields(earliestMs, fields);
   }
 
@@ -126,12 +126,13 @@ public final class HashRdb {
     }
   }
 
-  private static void write(RdbWriter out, byte[] entry, FieldTimes times, long earliestMs) {
+  private static void write(
+      RdbWriter out, byte[] entry, SplitBytes largeValue, FieldTimes times, long earliestMs) {
     int at = MemberLayout.BEFORE_VALUE.memberOffset(entry);
     int length = MemberLayout.BEFORE_VALUE.memberLength(entry);
     long timeMs = times.get(entry, at, length);
     writeTimeBeforePair(out, timeMs, earliestMs);
-    write(out, entry);
+    write(out, entry, largeValue);
     writeTimeAfterPair(out, timeMs);
   }
 
@@ -149,11 +150,15 @@ public final class HashRdb {
     }
   }
 
-  private static void write(RdbWriter out, byte[] entry) {
+  private static void write(RdbWriter out, byte[] entry, SplitBytes largeValue) {
     int at = MemberLayout.BEFORE_VALUE.memberOffset(entry);
     int valueAt = MemberLayout.valueOffset(entry);
     out.writeString(entry, at, valueAt - at);
-    out.writeString(entry, valueAt, entry.length - valueAt);
+    if (largeValue == null) {
+      out.writeString(entry, valueAt, entry.length - valueAt);
+    } else {
+      largeValue.writeTo(out);
+    }
   }
 
   /** Reads a count and field-value pairs. If input runs out, it resumes after the last pair. */

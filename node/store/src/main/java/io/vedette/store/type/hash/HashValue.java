@@ -8,6 +8,7 @@ import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.PackedForm;
 import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.keyspace.ValueKind;
 import io.vedette.store.keyspace.ValueType;
 import io.vedette.store.type.packed.PackedList;
@@ -20,7 +21,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * A hash value. While packed, it is a listpack of alternating fields and values in insertion order.
- * When large, it is a hash table.
+ * When large, it is a hash table, in which a large value is the attachment of its entry.
  */
 public sealed class HashValue extends PackableValue permits ExpiringHash {
   public static final ValueKind<HashValue> KIND =
@@ -40,6 +41,11 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
   @FunctionalInterface
   interface PairVisitor {
     void pair(byte[] field, int offset, int length, byte[] value, int valueOffset, int valueLength);
+
+    /** Receives a field whose value is large. By default, the value is copied to one array. */
+    default void largePair(byte[] field, int offset, int length, SplitBytes value) {
+      pair(field, offset, length, value.toByteArray(), 0, value.length());
+    }
   }
 
   HashValue() {
@@ -96,8 +102,12 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
       return at == PackedList.NONE ? null : PackedList.text(bytes(), at);
     }
     byte[] entry = table.get(field, offset, length);
-    return entry == null
-        ? null
+    if (entry == null) {
+      return null;
+    }
+    SplitBytes large = table.attachment(entry);
+    return large != null
+        ? large.toByteArray()
         : Arrays.copyOfRange(entry, MemberLayout.valueOffset(entry), entry.length);
   }
 
@@ -115,7 +125,11 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
       return at == PackedList.NONE ? 0 : PackedList.textLength(bytes(), at);
     }
     byte[] entry = table.get(field, offset, length);
-    return entry == null ? 0 : entry.length - MemberLayout.valueOffset(entry);
+    if (entry == null) {
+      return 0;
+    }
+    SplitBytes large = table.attachment(entry);
+    return large != null ? large.length() : entry.length - MemberLayout.valueOffset(entry);
   }
 
   /** Replies with a field's value, or null. */
@@ -130,8 +144,11 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
       return;
     }
     byte[] entry = table.get(field, offset, length);
+    SplitBytes large = entry == null ? null : table.attachment(entry);
     if (entry == null) {
       reply.nullBulk();
+    } else if (large != null) {
+      large.reply(reply);
     } else {
       int at = MemberLayout.valueOffset(entry);
       reply.bulk(entry, at, entry.length - at);
@@ -173,8 +190,11 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     }
     if (!isPacked()) {
       byte[] old = table.locate(field, offset, length);
+      boolean isLarge = SplitBytes.isLarge(valueLength);
       table.putLocated(
-          MemberLayout.beforeValue(field, offset, length, value, valueOffset, valueLength));
+          MemberLayout.beforeValue(
+              field, offset, length, value, valueOffset, isLarge ? 0 : valueLength),
+          isLarge ? SplitBytes.copyOf(value, valueOffset, valueLength) : null);
       return old == null;
     }
     int at = valuePlace(field, offset, length);
@@ -261,10 +281,15 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
         value.length());
   }
 
-  private static void visit(PairVisitor visitor, byte[] entry) {
+  private void visit(PairVisitor visitor, byte[] entry) {
     int at = MemberLayout.BEFORE_VALUE.memberOffset(entry);
     int valueAt = MemberLayout.valueOffset(entry);
-    visitor.pair(entry, at, valueAt - at, entry, valueAt, entry.length - valueAt);
+    SplitBytes large = table.attachment(entry);
+    if (large != null) {
+      visitor.largePair(entry, at, valueAt - at, large);
+    } else {
+      visitor.pair(entry, at, valueAt - at, entry, valueAt, entry.length - valueAt);
+    }
   }
 
   /** Visits random fields, with repetition. The hash must not be empty. */

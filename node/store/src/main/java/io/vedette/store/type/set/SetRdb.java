@@ -10,6 +10,7 @@ import io.vedette.protocol.rdb.packed.PackedVisitor;
 import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackedForm;
 import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.type.packed.PackedList;
 import io.vedette.store.type.table.FrozenEntries;
 import io.vedette.store.type.table.MemberTable;
@@ -35,11 +36,15 @@ public final class SetRdb {
 
   /** Returns a point-in-time view of a large set, encoded as a count and the members. */
   static FrozenValue freeze(MemberTable table) {
-    return new FrozenEntries(
-        MEMBERS,
-        table.size(),
-        table.freeze()::next,
-        (out, entry) -> out.writeString(entry, 0, entry.length));
+    return FrozenEntries.of(MEMBERS, table, SetRdb::write);
+  }
+
+  private static void write(RdbWriter out, byte[] entry, SplitBytes largeMember) {
+    if (largeMember == null) {
+      out.writeString(entry, 0, entry.length);
+    } else {
+      largeMember.writeTo(out);
+    }
   }
 
   /** Writes a packed set member by member, because Redis 7.0 cannot read set listpacks. */

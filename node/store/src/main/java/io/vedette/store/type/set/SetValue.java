@@ -7,6 +7,7 @@ import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.PackedForm;
 import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.keyspace.ValueKind;
 import io.vedette.store.keyspace.ValueType;
 import io.vedette.store.type.packed.PackedList;
@@ -89,9 +90,23 @@ public final class SetValue extends PackableValue {
       return Decimal.isLong(member, offset, length)
           && IntegerSet.find(bytes(), from(), Decimal.parse(member, offset, length)) >= 0;
     }
-    return isPacked()
-        ? place(member, offset, length) != PackedList.NONE
+    if (isPacked()) {
+      return place(member, offset, length) != PackedList.NONE;
+    }
+    return SplitBytes.isLarge(length)
+        ? locate(LargeMembers.entry(member, offset, length))
         : table.get(member, offset, length) != null;
+  }
+
+  /** Locates an entry's slot in the table; returns whether the table has an equal entry. */
+  private boolean locate(byte[] entry) {
+    return table.locate(entry, 0, entry.length) != null;
+  }
+
+  /** Returns the member of a table entry, which is a copy if it is large; read-only. */
+  private byte[] member(byte[] entry) {
+    SplitBytes large = table.attachment(entry);
+    return large == null ? entry : large.toByteArray();
   }
 
   private int place(byte[] member, int offset, int length) {
@@ -116,6 +131,18 @@ public final class SetValue extends PackableValue {
       }
       unpack();
     }
+    return addTo(table, member, offset, length);
+  }
+
+  private static boolean addTo(MemberTable table, byte[] member, int offset, int length) {
+    if (SplitBytes.isLarge(length)) {
+      byte[] entry = LargeMembers.entry(member, offset, length);
+      boolean isNew = table.locate(entry, 0, entry.length) == null;
+      if (isNew) {
+        table.putLocated(entry, SplitBytes.copyOf(member, offset, length));
+      }
+      return isNew;
+    }
     boolean found = table.locate(member, offset, length) != null;
     if (!found) {
       table.putLocated(Arrays.copyOfRange(member, offset, offset + length));
@@ -131,8 +158,8 @@ public final class SetValue extends PackableValue {
     }
     other.table.forEach(
         entry -> {
-          if (table.locate(entry, 0, entry.length) == null) {
-            table.putLocated(entry);
+          if (!locate(entry)) {
+            table.putLocated(entry, other.table.attachment(entry));
           }
         });
   }
@@ -195,7 +222,7 @@ public final class SetValue extends PackableValue {
   /** Converts the set to a hash table. */
   void unpack() {
     MemberTable made = new MemberTable(MemberLayout.WHOLE, elements());
-    forEach((bytes, at, length) -> made.put(Arrays.copyOfRange(bytes, at, at + length)));
+    forEach((bytes, at, length) -> addTo(made, bytes, at, length));
     table = made;
     form = PackedForm.SET;
     unpacked();
@@ -214,6 +241,10 @@ public final class SetValue extends PackableValue {
       return rank >= 0;
     }
     if (!isPacked()) {
+      if (SplitBytes.isLarge(length)) {
+        byte[] entry = LargeMembers.entry(member, offset, length);
+        return table.remove(entry, 0, entry.length) != null;
+      }
       return table.remove(member, offset, length) != null;
     }
     int at = place(member, offset, length);
@@ -252,10 +283,14 @@ public final class SetValue extends PackableValue {
     } else {
       MemberWalk walk = table.walk();
       byte[] entry = walk.next();
-      while (entry != null && test.test(entry, 0, entry.length)) {
+      while (entry != null && test(test, member(entry))) {
         entry = walk.next();
       }
     }
+  }
+
+  private static boolean test(MemberTest test, byte[] member) {
+    return test.test(member, 0, member.length);
   }
 
   private static boolean test(MemberTest test, PackedText text) {
@@ -265,7 +300,9 @@ public final class SetValue extends PackableValue {
   /** Returns a copy of a uniformly random member. The set must not be empty. */
   byte[] random(RandomGenerator random) {
     if (!isPacked()) {
-      return table.random(random).clone();
+      byte[] entry = table.random(random);
+      SplitBytes large = table.attachment(entry);
+      return large == null ? entry.clone() : large.toByteArray();
     }
     int rank = random.nextInt((int) elements());
     if (isIntegers()) {
@@ -283,7 +320,13 @@ public final class SetValue extends PackableValue {
       forEach(visitor);
       return 0;
     }
-    return table.scan(cursor, count, entry -> visitor.member(entry, 0, entry.length));
+    return table.scan(
+        cursor,
+        count,
+        entry -> {
+          byte[] member = member(entry);
+          visitor.member(member, 0, member.length);
+        });
   }
 
   // ---- as a value

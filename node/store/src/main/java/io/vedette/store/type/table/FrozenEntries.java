@@ -2,7 +2,9 @@ package io.vedette.store.type.table;
 
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.store.keyspace.FrozenValue;
+import io.vedette.store.keyspace.SplitBytes;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A point-in-time view of a large collection, encoded in RDB as a count and the entries. */
@@ -10,8 +12,24 @@ public final class FrozenEntries implements FrozenValue {
   private final int rdbType;
   private final int size;
   private final Supplier<byte[]> entries;
-  private final BiConsumer<RdbWriter, byte[]> form;
+  private final Function<byte[], SplitBytes> attachments;
+  private final EntryWriter form;
   private boolean begun;
+
+  /** Writes an entry of a table. */
+  @FunctionalInterface
+  public interface EntryWriter {
+    /**
+     * @param attachment the entry's attachment, or null
+     */
+    void write(RdbWriter out, byte[] entry, SplitBytes attachment);
+  }
+
+  /** Returns a view of a table's entries and their attachments. */
+  public static FrozenEntries of(int rdbType, MemberTable table, EntryWriter form) {
+    MemberTable frozen = table.copy();
+    return new FrozenEntries(rdbType, frozen.size(), frozen.walk()::next, frozen::attachment, form);
+  }
 
   /**
    * @param size how many entries there are
@@ -20,6 +38,16 @@ public final class FrozenEntries implements FrozenValue {
    */
   public FrozenEntries(
       int rdbType, int size, Supplier<byte[]> entries, BiConsumer<RdbWriter, byte[]> form) {
+    this(rdbType, size, entries, _ -> null, (out, entry, _) -> form.accept(out, entry));
+  }
+
+  private FrozenEntries(
+      int rdbType,
+      int size,
+      Supplier<byte[]> entries,
+      Function<byte[], SplitBytes> attachments,
+      EntryWriter form) {
+    this.attachments = attachments;
     this.rdbType = rdbType;
     this.size = size;
     this.entries = entries;
@@ -43,8 +71,9 @@ public final class FrozenEntries implements FrozenValue {
       if (entry == null) {
         return false;
       }
-      form.accept(out, entry);
-      left -= entry.length + 1;
+      SplitBytes attachment = attachments.apply(entry);
+      form.write(out, entry, attachment);
+      left -= entry.length + 1L + (attachment == null ? 0 : attachment.length());
     }
     return true;
   }

@@ -2,6 +2,7 @@ package io.vedette.store.type.table;
 
 import io.vedette.store.keyspace.KeyHash;
 import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.SplitBytes;
 import java.security.SecureRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -11,10 +12,10 @@ import java.util.random.RandomGenerator;
  * hashing: a full segment splits in two, and the table is never rehashed as a whole.
  *
  * <p>An entry is one byte array, which is stored without copying and is replaced rather than
- * modified. {@link #freeze} and {@link #copy} therefore share everything by copy-on-write: a
- * segment or directory from an older epoch than the table's is cloned before it changes.
+ * modified. {@link #copy} therefore shares everything by copy-on-write: a segment or directory from
+ * an older epoch than the table's is cloned before it changes.
  *
- * <p>Confined to one thread. A frozen view may be read on that thread at any later time.
+ * <p>Confined to one thread. A copy may be read on that thread at any later time.
  */
 public final class MemberTable {
   /** The combined size at which buddy segments merge; far below the split threshold. */
@@ -44,6 +45,9 @@ public final class MemberTable {
   private int segments;
   private long entryBytes;
   private long segmentBytes;
+
+  /** Null unless an entry has an attachment. */
+  private Attachments attachments;
 
   /** What {@link #locate} found, for {@link #putLocated} and {@link #removeLocated}. */
   private long locatedHash;
@@ -85,6 +89,7 @@ public final class MemberTable {
     segments = shared.segments;
     entryBytes = shared.entryBytes;
     segmentBytes = shared.segmentBytes;
+    attachments = shared.attachments;
   }
 
   public MemberLayout layout() {
@@ -97,7 +102,8 @@ public final class MemberTable {
 
   /** Estimate of the heap that table and entries occupy. */
   public long memoryBytes() {
-    return OBJECT_BYTES + entryBytes + segmentBytes + 8L * directory.length;
+    long attachedBytes = attachments == null ? 0 : attachments.memoryBytes();
+    return OBJECT_BYTES + entryBytes + segmentBytes + 8L * directory.length + attachedBytes;
   }
 
   static long hash(MemberLayout layout, byte[] entry) {
@@ -131,7 +137,7 @@ public final class MemberTable {
     locatedSegment = null;
     entryBytes += PackedEntry.arrayBytes(entry.length);
     if (locatedSlot >= 0) {
-      entryBytes -= PackedEntry.arrayBytes(segment.slots[locatedSlot].length);
+      forget(segment.slots[locatedSlot]);
       segment.slots[locatedSlot] = entry;
       return;
     }
@@ -147,11 +153,46 @@ public final class MemberTable {
     size++;
   }
 
+  /**
+   * Like {@link #putLocated(byte[])}, with content that is too large for the entry's array.
+   *
+   * @param attachment stays with the entry until it is replaced or removed; may be null
+   */
+  public void putLocated(byte[] entry, SplitBytes attachment) {
+    putLocated(entry);
+    if (attachment != null) {
+      ownAttachments().add(entry, attachment);
+    }
+  }
+
+  /** Returns the attachment of an entry in this table, or null; read-only. */
+  public SplitBytes attachment(byte[] entry) {
+    return attachments == null ? null : attachments.get(entry);
+  }
+
+  /** Stops counting an entry that leaves the table, and removes its attachment. */
+  private void forget(byte[] entry) {
+    entryBytes -= PackedEntry.arrayBytes(entry.length);
+    if (attachment(entry) != null) {
+      ownAttachments().remove(entry);
+      attachments = attachments.isEmpty() ? null : attachments;
+    }
+  }
+
+  private Attachments ownAttachments() {
+    if (attachments == null) {
+      attachments = new Attachments(epoch);
+    } else if (attachments.epoch != epoch) {
+      attachments = attachments.copy(epoch);
+    }
+    return attachments;
+  }
+
   /** Removes the entry that the last {@link #locate} found. */
   public void removeLocated() {
     MemberSegment segment = own(locatedSegment);
     locatedSegment = null;
-    entryBytes -= PackedEntry.arrayBytes(segment.slots[locatedSlot].length);
+    forget(segment.slots[locatedSlot]);
     segment.removeAt(locatedSlot);
     size--;
     if (segment.depth > 0) {
@@ -237,12 +278,6 @@ public final class MemberTable {
     return new MemberWalk(directory, shift);
   }
 
-  /** Returns an iterator over a point-in-time view. */
-  public MemberWalk freeze() {
-    epoch++;
-    return walk();
-  }
-
   /** Returns a copy-on-write copy in constant time. */
   public MemberTable copy() {
     epoch++;
@@ -265,7 +300,7 @@ public final class MemberTable {
     return 1 << 64 - shift - segment.depth;
   }
 
-  /** Returns the segment for writing, cloning it first if a frozen view or a copy shares it. */
+  /** Returns the segment for writing, cloning it first if a copy shares it. */
   private MemberSegment own(MemberSegment segment) {
     if (segment.epoch == epoch) {
       return segment;

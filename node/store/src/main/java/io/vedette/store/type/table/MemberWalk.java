@@ -1,6 +1,6 @@
 package io.vedette.store.type.table;
 
-/** Iterates over a {@link MemberTable} or a frozen view of it. */
+/** Iterates over a {@link MemberTable}. */
 public final class MemberWalk {
   private final MemberSegment[] directory;
   private final int shift;

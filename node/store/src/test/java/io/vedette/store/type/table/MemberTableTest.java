@@ -70,7 +70,7 @@ class MemberTableTest {
           assertThat(old == null ? null : new String(old, ISO_8859_1)).isEqualTo(was);
         }
         if (i % 4_999 == 0) {
-          frozen.add(table.freeze());
+          frozen.add(table.copy().walk());
           expected.add(Map.copyOf(model));
         }
       }
