@@ -36,26 +36,44 @@ public final class TestDeployment implements AutoCloseable {
 
   /** Three nodes and three sentinels; each shard has a copy on every node. */
   public static TestDeployment start(String name, int shards, String... settings) {
-    return start(name, 3, shards, 3, 0, settings);
+    return start(Launcher.ofCheckout(), name, 3, shards, 3, 0, settings);
   }
 
   /** Like {@link #start}, with one node and one sentinel in each of three zones. */
   static TestDeployment startInZones(String name, int shards, String... settings) {
-    return start(name, 3, shards, 3, 3, settings);
+    return start(Launcher.ofCheckout(), name, 3, shards, 3, 3, settings);
   }
 
   /** Starts two nodes and one sentinel, in half the time. For proxy tests that need no majority. */
   public static TestDeployment startSmall(String name, int shards, String... settings) {
-    return start(name, 2, shards, 1, 0, settings);
+    return startSmall(Launcher.ofCheckout(), name, shards, settings);
+  }
+
+  static TestDeployment startSmall(Launcher launcher, String name, int shards, String... settings) {
+    return start(launcher, name, 2, shards, 1, 0, settings);
   }
 
   private static TestDeployment start(
-      String name, int nodes, int shards, int sentinels, int zones, String... settings) {
-    return Servers.onFreePort(port -> start(port, name, nodes, shards, sentinels, zones, settings));
+      Launcher launcher,
+      String name,
+      int nodes,
+      int shards,
+      int sentinels,
+      int zones,
+      String... settings) {
+    return Servers.onFreePort(
+        port -> start(port, launcher, name, nodes, shards, sentinels, zones, settings));
   }
 
   private static TestDeployment start(
-      int port, String name, int nodes, int shards, int sentinels, int zones, String... settings) {
+      int port,
+      Launcher launcher,
+      String name,
+      int nodes,
+      int shards,
+      int sentinels,
+      int zones,
+      String... settings) {
     Path dir = TestDirectory.of(name);
     ClusterOptions options =
         new ClusterOptions(
@@ -67,7 +85,7 @@ public final class TestDeployment implements AutoCloseable {
             true,
             Stream.of(settings).map(Setting::parse).toList(),
             zones);
-    LocalCluster cluster = new LocalCluster(dir, Launcher.ofCheckout());
+    LocalCluster cluster = new LocalCluster(dir, launcher);
     return new TestDeployment(
         cluster, cluster.up(options, Timeout.whileProgressing(), System.out::println));
   }
