@@ -268,7 +268,8 @@ final class HealingSimulation {
     long sinceMs =
         Math.max(
             Math.max(promisedSinceMs.get(shard.name()), failures.lastFailureMs()),
-            writes.lastSuccessMs(shard.name()));
+            Math.max(
+                writes.lastSuccessMs(shard.name()), slowness.lastSlowWriteAcknowledgedMs(shard)));
     long outageMs = scheduler.nowMs() - sinceMs;
     if (outageMs > limitMs) {
       throw unavailable(shard.name(), limitMs);

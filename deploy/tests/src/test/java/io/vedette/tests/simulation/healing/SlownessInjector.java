@@ -11,8 +11,10 @@ import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -37,6 +39,7 @@ final class SlownessInjector {
   private final Scheduler scheduler;
   private final NumberedWrites writes;
   private final SimFaultLog log;
+  private final Map<String, Long> slowWriteAcknowledgedMs = new HashMap<>();
 
   SlownessInjector(SimCluster cluster, SimProcess clients, NumberedWrites writes, SimFaultLog log) {
     this.cluster = cluster;
@@ -88,9 +91,17 @@ final class SlownessInjector {
     log.add("a write of " + durationMs + " ms on " + shard.name());
     long endMs = scheduler.nowMs() + 2 * durationMs;
     Reply reply = call(List.of(SlowCommands.write(keyOf(shard), durationMs)));
+    if (!(reply instanceof Reply.Failure)) {
+      slowWriteAcknowledgedMs.put(shard.name(), scheduler.nowMs());
+    }
     // After a timeout, the replicas are still repeating the write.
     scheduler.runFor(Math.max(0, endMs - scheduler.nowMs()));
     return reply;
+  }
+
+  /** Returns when a shard last acknowledged a slow write; -1 if it never has. */
+  long lastSlowWriteAcknowledgedMs(Shard shard) {
+    return slowWriteAcknowledgedMs.getOrDefault(shard.name(), -1L);
   }
 
   /** Pauses each of the processes again and again, as a shortage of CPU time does. */
