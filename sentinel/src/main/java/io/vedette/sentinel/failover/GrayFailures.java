@@ -24,6 +24,13 @@ final class GrayFailures {
   /** The pause after a failed attempt, because each attempt blocks writes. */
   private static final int RETRY_MS = 5_000;
 
+  /**
+   * The wait for a replica that ran through the last election, but has never reached the new
+   * master. It is longer, because a network that separates all nodes moves the master at this
+   * interval.
+   */
+  private static final int NEVER_FOLLOWED_MS = 8_000;
+
   /** An isolated master stays if its replicas lack more than this. */
   private static final long MAX_LOST_BYTES = 16L << 20;
 
@@ -86,7 +93,13 @@ final class GrayFailures {
       return false;
     }
     List<HealthReport> replicas =
-        monitor.replicas().disconnectedSuccessors(shard, ISOLATED_MS, nowMs);
+        monitor.replicas().disconnectedSuccessors(shard, ISOLATED_MS, nowMs).stream()
+            .filter(
+                it ->
+                    it.progress().isSyncedWith(shard)
+                        || !it.progress().intact()
+                        || monitor.replicas().hasFailedFor(shard, it.node(), NEVER_FOLLOWED_MS))
+            .toList();
 
     long minOffset = master.progress().appliedOffset() - MAX_LOST_BYTES;
     return canElect(shard, replicas, nowMs)

@@ -155,13 +155,12 @@ public final class ReplicaFailureDetector {
   }
 
   /**
-   * Returns the {@link #successors} that have been disconnected from the master for this long. Each
-   * must have followed this master, or have restarted since. Otherwise a network that separates all
-   * nodes would move the master from one node to the next.
+   * Returns the {@link #successors} that have been disconnected from the master for this long. A
+   * copy that loads its files or a snapshot is not disconnected.
    */
   public List<HealthReport> disconnectedSuccessors(Shard shard, long durationMs, long nowMs) {
     return successors(shard)
-        .filter(it -> it.progress().isSyncedWith(shard) || hasRestartedWithoutLink(it))
+        .filter(it -> it.progress().isSyncedWith(shard) || isIdle(it))
         .filter(
             it ->
                 EnumSet.of(Failure.DISCONNECTED, Failure.OUTDATED)
@@ -170,12 +169,11 @@ public final class ReplicaFailureDetector {
         .toList();
   }
 
-  private static boolean hasRestartedWithoutLink(HealthReport report) {
-    return !report.progress().intact()
-        && report
-            .condition()
-            .filter(it -> !it.loading() && it.activity() == CopyActivity.IDLE)
-            .isPresent();
+  private static boolean isIdle(HealthReport report) {
+    return report
+        .condition()
+        .filter(it -> !it.loading() && it.activity() == CopyActivity.IDLE)
+        .isPresent();
   }
 
   /** Returns the names of the running proxies that get no answer from the shard's master. */

@@ -140,9 +140,14 @@ final class FailureInjector {
   /** Separates a node from the other nodes and the proxies, but not from the sentinels. */
   void cutOffDataPort(SimNode node) {
     // The replication links fail first, so that the master has writes that wait for its replicas.
-    separate(node, cluster.nodes());
+    cutOffFromNodes(node);
     network.scheduler().runFor(network.scheduler().random().nextInt(300));
     separate(node, cluster.proxies());
+  }
+
+  /** Separates a node from the other nodes only. */
+  void cutOffFromNodes(SimNode node) {
+    separate(node, cluster.nodes());
   }
 
   /** Separates a node from the proxies only. */

@@ -4,45 +4,20 @@ import static io.vedette.tests.simulation.healing.AvailabilityPromise.MAX_OUTAGE
 import static io.vedette.tests.simulation.healing.AvailabilityPromise.MAX_OUTAGE_WITHOUT_TRUST_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.client.Reply;
-import io.vedette.protocol.topology.Shard;
-import io.vedette.sentinel.failover.RecoveryRequest;
-import io.vedette.tests.simulation.QuietServerLogs;
-import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.recovery.WriteLocator.Holder;
-import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.server.SimSentinel;
-import io.vedette.tests.simulation.world.Scheduler;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Scripted failures and slowness of one shard. {@link HealingSimulation} checks its invariants
- * during each script, and requires a healthy cluster after it.
- */
-@ExtendWith(QuietServerLogs.class)
-class ScriptedHealingSimTest {
-  private static final int DEFAULT_SEEDS = 1;
-
-  /** Longer than the sentinels need to exclude a dead voter. */
-  private static final long OUTAGE_MS = 8_000;
-
+/** Scripted stops, restarts and lost directories. */
+class ScriptedHealingSimTest extends HealingScripts {
   /** Longer than the sentinels wait for missing voters after a power failure. */
   private static final long LONG_OUTAGE_MS = 45_000;
-
-  private HealingSimulation simulation;
-  private Scheduler scheduler;
-  private SimCluster cluster;
-  private FailureInjector failures;
-  private SlownessInjector slowness;
 
   @ParameterizedTest
   @CsvSource({
@@ -150,82 +125,6 @@ class ScriptedHealingSimTest {
           if (mode != StopMode.SHUTDOWN && !simulation.scenario().confirmsOnDisk()) {
             simulation.requireWrites(MAX_OUTAGE_WITHOUT_TRUST_MS);
             assertThat(shard().dataLoss()).as("the reported loss").isNotEmpty();
-          } else {
-            requireWritesWithoutLoss();
-          }
-        });
-  }
-
-  @ParameterizedTest
-  @CsvSource({"2,3000", "3,3000", "3,6500"})
-  void aSlowWriteExcludesNoReplica(int copies, long durationMs) {
-    runSlowness(
-        copies,
-        () ->
-            assertThat(slowness.runSlowWrite(shard(), durationMs))
-                .isNotInstanceOf(Reply.Failure.class));
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void largeValuesOverASlowLinkExcludeNoReplica(int copies) {
-    runSlowness(
-        copies,
-        () -> {
-          slowness.limitBandwidth(125_000);
-          slowness.writeLargeValues(shard(), 5);
-        });
-  }
-
-  @Test
-  void packetLossExcludesNoReplica() {
-    runSlowness(
-        2,
-        () -> {
-          slowness.degradeLinks(cluster.processes(), 80, 0.02);
-          scheduler.runFor(120_000);
-        });
-  }
-
-  @Test
-  void overloadExcludesNoReplica() {
-    runSlowness(3, () -> slowness.overload(simulation.replicasOf(shard()), 30_000));
-  }
-
-  @Test
-  void cpuStallsExcludeNoReplica() {
-    runSlowness(2, () -> slowness.stall(cluster.processes(), 30_000));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"majority,3", "in-sync,2", "in-sync,3"})
-  void aMasterThatIsCutOffIsReplaced(String policy, int copies) {
-    run(
-        new HealingScenario(policy, copies, 1),
-        () -> {
-          failures.cutOffDataPort(master());
-          requireWritesWithoutLoss();
-        });
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "in-sync,SHUTDOWN",
-    "in-sync,CRASH",
-    "majority,CRASH",
-    "majority-disk,SHUTDOWN",
-    "majority-disk,CRASH"
-  })
-  void aMasterThatIsCutOffWhileAReplicaRestartsIsReplaced(String policy, StopMode mode) {
-    run(
-        new HealingScenario(policy, 3, 1),
-        () -> {
-          SimNode restarted = replica();
-          failures.stop(mode, restarted);
-          failures.cutOffDataPort(master());
-          failures.start(restarted);
-          if (mode == StopMode.CRASH && !simulation.scenario().confirmsOnDisk()) {
-            simulation.requireWrites(MAX_OUTAGE_WITHOUT_TRUST_MS);
           } else {
             requireWritesWithoutLoss();
           }
@@ -395,26 +294,6 @@ class ScriptedHealingSimTest {
         });
   }
 
-  @Test
-  void anOperatorReplacesAMasterThatOnlyTheProxiesCannotReach() {
-    run(
-        HealingScenario.inSync(3),
-        () -> {
-          SimNode successor = simulation.replicasOf(shard()).getLast();
-          SimSentinel sentinel = cluster.sentinels().getFirst();
-          failures.cutOffFromProxies(master());
-          scheduler.runFor(OUTAGE_MS);
-          assertThat(sentinel.recoveryReport().problems())
-              .singleElement()
-              .asString()
-              .contains("does not answer proxy", "vedette recover");
-          sentinel.requestRecovery(
-              new RecoveryRequest.Promote(shard().name(), successor.host(), Set.of()));
-          requireWritesWithoutLoss();
-          assertThat(master()).isSameAs(successor);
-        });
-  }
-
   private void requireAheadByUnacknowledgedWrites(SimNode replica, SimNode master) {
     BitSet ahead = simulation.locator().inMemory(new Holder(replica, shard().name()));
     ahead.andNot(simulation.locator().inFiles(new Holder(master, shard().name())));
@@ -428,41 +307,6 @@ class ScriptedHealingSimTest {
     nodes.forEach(failures::start);
     scheduler.runFor(LONG_OUTAGE_MS);
     assertThat(shard().epoch()).as("the epoch").isEqualTo(epoch);
-  }
-
-  private void run(HealingScenario scenario, Runnable script) {
-    SimSeeds.run(
-        ScriptedHealingSimTest.class.getSimpleName(),
-        DEFAULT_SEEDS,
-        (seeded, report) ->
-            HealingSimulation.run(
-                seeded,
-                scenario,
-                report,
-                started -> {
-                  simulation = started;
-                  scheduler = seeded;
-                  cluster = started.cluster();
-                  failures = started.failures();
-                  slowness = started.slowness();
-                  script.run();
-                }));
-  }
-
-  /** A crash of the master directly after the slowness must be an ordinary failover. */
-  private void runSlowness(int copies, Runnable slowDown) {
-    run(
-        HealingScenario.inSync(copies),
-        () -> {
-          slowDown.run();
-          failures.stop(StopMode.CRASH, master());
-          requireWritesWithoutLoss();
-        });
-  }
-
-  private void requireWritesWithoutLoss() {
-    simulation.requireWrites(MAX_OUTAGE_MS);
-    simulation.requireNoReportedLoss();
   }
 
   /** Runs until the master has acknowledged writes as the only voter. */
@@ -483,17 +327,5 @@ class ScriptedHealingSimTest {
     failures.stop(mode, node);
     scheduler.runFor(500);
     failures.start(node);
-  }
-
-  private Shard shard() {
-    return simulation.shards().getFirst();
-  }
-
-  private SimNode master() {
-    return simulation.masterOf(shard());
-  }
-
-  private SimNode replica() {
-    return simulation.replicasOf(shard()).getFirst();
   }
 }
