@@ -251,6 +251,8 @@ public final class CopyAssembly {
     replicationSubsystem.connect(scriptScheduler, saves, aof);
     replication.limitFullResyncs(memory, recovery);
     replication.replicas().freeMemory(memory::freeBytes);
+    snapshots.setMemoryShortage(memory::checkShortage);
+    memory.connectSnapshots(snapshots::memoryBytes, replication.replicas()::abortTransfer);
 
     // The cluster subsystems that need the command path.
     if (membership != null) {

@@ -103,7 +103,8 @@ public final class ServingState implements CopyState, Subsystem {
             | (diskHoldsCommands() ? 2 : 0)
             | (awaitsSuccessor() ? 4 : 0)
             | (cuts.pausesWrites() ? 8 : 0)
-            | (replication.replicas().throttlesWrites() ? 16 : 0);
+            | (replication.replicas().throttlesWrites() ? 16 : 0)
+            | (memory.holdsWrites() ? 32 : 0);
     boolean hasEnded = (holds & ~now) != 0;
     holds = now;
     if (hasEnded) {
@@ -229,9 +230,15 @@ public final class ServingState implements CopyState, Subsystem {
   }
 
   @Override
+  public boolean lacksMemoryForClientState() {
+    return memory.isFullOfClientState();
+  }
+
+  @Override
   public boolean holdsWrites() {
     return diskHoldsWrites()
         || replication.replicas().throttlesWrites()
+        || memory.holdsWrites()
         || cuts.pausesWrites()
         || shutdown.holdsWrites()
         || replication.failover().pausesWrites()

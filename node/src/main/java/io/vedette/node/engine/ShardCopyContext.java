@@ -4,6 +4,7 @@ import io.vedette.auth.login.Authenticator;
 import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.engine.admission.CrossProtocolWarning;
 import io.vedette.node.engine.client.ClientPolicy;
+import io.vedette.node.engine.client.ClientStateMemory;
 import io.vedette.node.engine.client.Clients;
 import io.vedette.node.engine.reply.HeldReplies;
 import io.vedette.node.engine.reply.PushMessages;
@@ -39,6 +40,7 @@ public final class ShardCopyContext {
   private final KeyspaceEvents events = KeyspaceEvents.disabled();
   private final ClientPolicy policy = new ClientPolicy();
   private final MessageRouter messages = new MessageRouter();
+  private final ClientStateMemory clientState = new ClientStateMemory();
   private final BackgroundScheduler background;
   private final ActiveExpiry activeExpiry;
   private final Clients clients;
@@ -170,6 +172,11 @@ public final class ShardCopyContext {
   /** Returns the connected clients. */
   public Clients clients() {
     return clients;
+  }
+
+  /** Returns the registry of the structures that clients can make grow. */
+  public ClientStateMemory clientState() {
+    return clientState;
   }
 
   /** Returns the sender of push messages, which clients receive without a request. */

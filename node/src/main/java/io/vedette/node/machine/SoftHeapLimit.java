@@ -4,11 +4,13 @@ import com.sun.management.GarbageCollectionNotificationInfo;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
 import io.vedette.offheap.OffHeapUsageNotifier;
+import io.vedette.offheap.PageMemory;
 import io.vedette.runtime.process.PeriodicTask;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import javax.management.Notification;
@@ -37,8 +39,8 @@ public final class SoftHeapLimit {
   private static final long MIN_BYTES = 64L << 20;
 
   /**
-   * Smaller heaps get no target size, because monitoring the collector costs 50 ms of CPU time at
-   * startup.
+   * The collector is monitored once the heap has this size, or half of its maximum, because that
+   * costs 50 ms of CPU time.
    */
   private static final long FROM_BYTES = 192L << 20;
 
@@ -55,9 +57,13 @@ public final class SoftHeapLimit {
   private static final String COLLECTIONS = "Cycles";
 
   private static final String FULL_COLLECTIONS = "Major";
+  private static final String OLD_GENERATION = "ZGC Old Generation";
 
   private final IdleGcPolicy garbage = new IdleGcPolicy();
   private final AtomicLong dataBytes = new AtomicLong();
+  private final LiveMemoryEstimate estimate = new LiveMemoryEstimate();
+  private final Thread thread =
+      Thread.ofPlatform().daemon().name("vedette-heap").unstarted(this::pollForever);
   private volatile boolean isCollectionRequested;
   private boolean follows;
 
@@ -77,7 +83,7 @@ public final class SoftHeapLimit {
   /** CPU use in cores, smoothed like {@link #rateBytes}. */
   private double cpuShare;
 
-  private long pageBytes;
+  private volatile long pageBytes;
   private long goalBytes = Runtime.getRuntime().maxMemory();
 
   private SoftHeapLimit() {}
@@ -85,7 +91,7 @@ public final class SoftHeapLimit {
   /** Starts managing the heap size of this process. */
   public static SoftHeapLimit begin() {
     SoftHeapLimit goal = new SoftHeapLimit();
-    Thread.ofPlatform().daemon().name("vedette-heap").start(goal::pollForever);
+    goal.thread.start();
     OffHeapUsageNotifier.setListener(goal::outside);
     return goal;
   }
@@ -95,18 +101,33 @@ public final class SoftHeapLimit {
     dataBytes.addAndGet(moreBytes);
   }
 
-  /** Requests a garbage collection within a second, regardless of the load. Thread-safe. */
+  /** Returns the estimate that this class compares with the result of each collection. */
+  public LiveMemoryEstimate estimate() {
+    return estimate;
+  }
+
+  long offHeapBytes() {
+    return pageBytes;
+  }
+
+  /** Requests a garbage collection, regardless of the load. Thread-safe. */
   void requestCollection() {
     isCollectionRequested = true;
+    LockSupport.unpark(thread);
   }
 
   private void pollForever() {
-    LockSupport.parkNanos(this, LOOK_EVERY_NS);
-    ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
-    for (; ; LockSupport.parkNanos(this, LOOK_EVERY_NS)) {
+    long lookAtNs = System.nanoTime() + LOOK_EVERY_NS;
+    while (true) {
+      LockSupport.parkNanos(this, lookAtNs - System.nanoTime());
       try {
-        sampleCpu(threads.getThreadCpuTime(threads.getAllThreadIds()));
-        look(threads.getTotalThreadAllocatedBytes());
+        if (System.nanoTime() - lookAtNs >= 0) {
+          lookAtNs = System.nanoTime() + LOOK_EVERY_NS;
+          look();
+        }
+        if (isCollectionRequested) {
+          collect();
+        }
       } catch (RuntimeException | Error _) {
         // Keep monitoring after an error, which may mean that the heap is full.
         garbage.collected(usedBytes(), dataBytes.get());
@@ -124,22 +145,36 @@ public final class SoftHeapLimit {
     cpuNs = allNs;
   }
 
-  private void look(long allAllocatedBytes) {
+  private void look() {
+    ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+    sampleCpu(threads.getThreadCpuTime(threads.getAllThreadIds()));
+    long allAllocatedBytes = threads.getTotalThreadAllocatedBytes();
     rateBytes = Math.max(rateBytes / 2, allAllocatedBytes - allocatedBytes);
     allocatedBytes = allAllocatedBytes;
-    if (!follows && Runtime.getRuntime().totalMemory() >= FROM_BYTES) {
+    Runtime heap = Runtime.getRuntime();
+    if (!follows && heap.totalMemory() + pageBytes >= Math.min(FROM_BYTES, heap.maxMemory() / 2)) {
       follows = true;
       follow();
     }
-    long data = dataBytes.get();
-    if (garbage.isDue(cpuShare, rateBytes, usedBytes(), data) || isCollectionRequested) {
-      isCollectionRequested = false;
-      if (isConcurrentCollector()) {
-        System.gc();
-      }
-      // Data deleted during the collection may still have counted as live.
-      garbage.collected(usedBytes(), Math.max(data, dataBytes.get()));
+    if (garbage.isDue(cpuShare, rateBytes, usedBytes(), dataBytes.get())
+        || estimate.isMeasurementDue(monotonicMs())) {
+      collect();
     }
+  }
+
+  private void collect() {
+    long data = dataBytes.get();
+    if (isConcurrentCollector()) {
+      System.gc();
+    }
+    // This collection also answers the requests that were made while it ran.
+    isCollectionRequested = false;
+    // Data deleted during the collection may still have counted as live.
+    garbage.collected(usedBytes(), Math.max(data, dataBytes.get()));
+  }
+
+  private static long monotonicMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
   /** Whether the collector is ZGC. Any other would pause all clients. */
@@ -171,15 +206,23 @@ public final class SoftHeapLimit {
   private void collected(Notification notification) {
     if (notification.getUserData() instanceof CompositeData data) {
       GarbageCollectionNotificationInfo info = GarbageCollectionNotificationInfo.from(data);
-      if (info.getGcName().contains(FULL_COLLECTIONS)) {
-        setFullGcMs(info.getGcInfo().getDuration());
-      }
       Map<String, MemoryUsage> pools = info.getGcInfo().getMemoryUsageAfterGc();
-      aim(
+      long heapBytes =
           pools.entrySet().stream()
               .filter(pool -> pool.getKey().startsWith(ZGC))
               .mapToLong(pool -> pool.getValue().getUsed())
-              .sum());
+              .sum();
+      long offHeapBytes = pageBytes == 0 ? 0 : PageMemory.usedBytes();
+      if (info.getGcName().contains(FULL_COLLECTIONS)) {
+        long durationMs = info.getGcInfo().getDuration();
+        setFullGcMs(durationMs);
+        // The young generation holds the garbage that was allocated while the collection ran.
+        long liveBytes = pools.get(OLD_GENERATION).getUsed() + offHeapBytes;
+        estimate.onFullCollection(liveBytes, durationMs, monotonicMs());
+      } else {
+        estimate.onCollection(heapBytes + offHeapBytes);
+      }
+      aim(heapBytes);
     }
   }
 

@@ -26,6 +26,8 @@ final class MetricNames {
           uptime_in_seconds redis_uptime_in_seconds 1 Time since the process started
           used_memory_rss redis_memory_used_rss_bytes 1 Resident set size of the process
           maxmemory redis_memory_max_bytes 1 maxmemory for all shard copies together; 0 if unlimited
+          mem_uncounted vedette_mem_uncounted_bytes 1 Live memory that no shard copy counts
+          mem_capacity vedette_mem_capacity_bytes 1 Data and backlog that the process can hold now
           total_system_memory redis_total_system_memory_bytes 1 Total memory of the machine
           used_cpu_sys redis_cpu_sys_seconds_total 1 System CPU time
           used_cpu_user redis_cpu_user_seconds_total 1 User CPU time

@@ -1,5 +1,6 @@
 package io.vedette.node.process;
 
+import io.vedette.node.machine.HeapBudget;
 import io.vedette.node.machine.ProcessMemoryLimit;
 import io.vedette.node.subsystem.memory.HeapCapacity;
 import io.vedette.runtime.config.CommandLine;
@@ -60,6 +61,7 @@ public final class HeapOptions {
     options.add(option("-Xmx", heapBytes));
     options.add(option("-XX:MaxDirectMemorySize=", dataBytes / 4 + 32 * MIB));
     options.add("-XX:ZUncommitDelay=1");
+    options.add("-D" + HeapBudget.PROPERTY + "=true");
     return options;
   }
 

@@ -14,6 +14,7 @@ public final class SetCopyState implements CopyState {
   public boolean holdsReplies;
   public boolean mayAcknowledge = true;
   public BooleanSupplier lacksMemory = () -> false;
+  public BooleanSupplier lacksMemoryForClientState = () -> false;
   public String readRefusal;
   public String fencedReadRefusal;
   public boolean awaitsSuccessor;
@@ -105,5 +106,10 @@ public final class SetCopyState implements CopyState {
   @Override
   public String publishRefusal() {
     return publishRefusal;
+  }
+
+  @Override
+  public boolean lacksMemoryForClientState() {
+    return lacksMemoryForClientState.getAsBoolean();
   }
 }

@@ -40,6 +40,7 @@ import io.vedette.node.subsystem.diagnostics.DiagnosticsSettings;
 import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
 import io.vedette.node.subsystem.keyspace.KeyspaceSubsystem;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
+import io.vedette.node.subsystem.memory.MemoryShare;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.once.ExactlyOnceSubsystem;
 import io.vedette.node.subsystem.pubsub.PubSub;
@@ -143,8 +144,17 @@ public final class ShardRig {
     this(debugAccess, null, null);
   }
 
+  /** A single server in a process with this memory. */
+  public ShardRig(MemoryShare share) {
+    this(DebugAccess.NO, null, null, share);
+  }
+
   /** A master of the named shard that reaches other masters through the connector. */
   public ShardRig(DebugAccess debugAccess, String shard, PeerConnector peers) {
+    this(debugAccess, shard, peers, MemorySubsystem.ofEmbeddedServer());
+  }
+
+  private ShardRig(DebugAccess debugAccess, String shard, PeerConnector peers, MemoryShare share) {
     config.put(DebugAccess.ENABLE_DEBUG_COMMAND, debugAccess);
     config.put(LoginDirectives.MAXCLIENTS, 3);
     copy =
@@ -181,12 +191,7 @@ public final class ShardRig {
     log = replication.log();
     memoryPart =
         new MemorySubsystem(
-            copy,
-            MemorySubsystem.ofEmbeddedServer(),
-            process(),
-            replication,
-            Durability.NONE,
-            this::isScriptPaused);
+            copy, share, process(), replication, Durability.NONE, this::isScriptPaused);
     memory = memoryPart.limit();
     pubSubSubsystem = new PubSubSubsystem(copy);
     pubSub = pubSubSubsystem.pubSub();
@@ -201,6 +206,7 @@ public final class ShardRig {
     ScriptSubsystem script =
         new ScriptSubsystem(copy, replication, access, calls, isolation, hasty);
     state.lacksMemory = memory::isFull;
+    state.lacksMemoryForClientState = memory::isFullOfClientState;
     log.keepBacklog();
     turn = new ScriptScheduler(script.scripts(), calls, hasty, copy);
     core = new ShardCore(copy, serving, replication, observation, pause, memory, turn);

@@ -54,6 +54,11 @@ public final class PageMemory {
     growthCheck = check;
   }
 
+  /** Returns the size of the pages that belong to values. */
+  public static long usedBytes() {
+    return ofProcess().pool.usedBytes();
+  }
+
   static PageMemory ofProcess() {
     return Process.MEMORY;
   }

@@ -136,6 +136,13 @@ public final class CommandBatch {
     return rawEnd[command];
   }
 
+  /** Returns about how many bytes of this batch a command takes, also if it is inline. */
+  public int commandBytes(int command) {
+    int bytes = rawEnd[command] - rawStart[command];
+    int last = argumentCount(command) - 1;
+    return bytes > 0 ? bytes : offset(command, last) + length(command, last) - offset(command, 0);
+  }
+
   /** Makes room for {@code more} bytes and returns the array into which the caller copies them. */
   public byte[] reserve(int more) {
     if (bytes.length - limit < more) {

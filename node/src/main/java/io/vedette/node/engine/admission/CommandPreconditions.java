@@ -149,7 +149,9 @@ public final class CommandPreconditions {
     // EXEC is checked against the commands that it will execute.
     Transaction executed =
         transaction != null && spec.name().equals(Transaction.EXEC) ? transaction : null;
-    if (copy.lacksMemory() && needsMemory(spec, transaction, executed)) {
+    if (copy.lacksMemory()
+        && (needsMemory(spec, transaction, executed)
+            || addsClientState(spec) && copy.lacksMemoryForClientState())) {
       return OOM;
     }
     boolean writes = spec.isWrite() || executed != null && executed.writes();
@@ -217,6 +219,15 @@ public final class CommandPreconditions {
     return spec.has(CommandFlag.DENYOOM)
         || executed != null && executed.anyHas(CommandFlag.DENYOOM)
         || transaction != null && !TransactionCommands.runsAtOnce(spec);
+  }
+
+  /** Whether the command may leave something in memory that is not data. */
+  private static boolean addsClientState(CommandSpec spec) {
+    return switch (spec.name()) {
+      case "subscribe", "psubscribe", "ssubscribe", "watch", "client|tracking" -> true;
+      case "script|load", "eval", "eval_ro" -> true;
+      default -> spec.has(CommandFlag.BLOCKING);
+    };
   }
 
   private static String unknownSubcommand(CommandSpec container, CommandBatch batch, int command) {

@@ -66,6 +66,14 @@ public interface CopyState {
     return false;
   }
 
+  /**
+   * Whether subscriptions, watched keys, blocked clients or scripts have filled the memory, so that
+   * no more may be added. Implies {@link #lacksMemory}.
+   */
+  default boolean lacksMemoryForClientState() {
+    return false;
+  }
+
   /** Whether all commands are temporarily postponed. */
   default boolean holdsCommands() {
     return false;

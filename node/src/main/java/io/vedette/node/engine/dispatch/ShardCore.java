@@ -435,7 +435,7 @@ public final class ShardCore {
       evictor.evictBeforeRead();
     } else {
       evictor.evictIfNeeded();
-      evictor.ensureHeapFor(batch.rawEnd(command) - batch.rawStart(command));
+      evictor.ensureHeapFor(batch.commandBytes(command));
     }
     // The client learns of evicted keys before it gets a reply that depends on their absence.
     pushes.appendOwn(execContext.reply());

@@ -8,6 +8,7 @@ import io.vedette.node.engine.client.ClientInputQueue;
 import io.vedette.node.engine.client.Clients;
 import io.vedette.node.engine.execution.BlockedClientHandler;
 import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.propagation.WriteStream.HoldReason;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.node.engine.runtime.SubsystemMessage;
@@ -74,13 +75,13 @@ public final class ShardMessageHandler {
     try {
       if (waitsForScript(message)) {
         deferredMessages.add(message);
-        stream.holdStream(deferredMessages.isFull());
+        stream.holdStream(HoldReason.PAUSED_SCRIPT, deferredMessages.isFull());
       } else {
         handle(message);
       }
       while (!deferredMessages.isEmpty() && !scriptScheduler.isPaused()) {
         ShardMessage next = deferredMessages.remove();
-        stream.holdStream(deferredMessages.isFull());
+        stream.holdStream(HoldReason.PAUSED_SCRIPT, deferredMessages.isFull());
         handle(next);
       }
     } catch (RuntimeException | Error e) {

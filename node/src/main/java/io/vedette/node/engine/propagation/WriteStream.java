@@ -39,10 +39,17 @@ public interface WriteStream {
    */
   boolean hasEverHadReplicas();
 
+  /** Why a replica does not read its master's stream. */
+  enum HoldReason {
+    PAUSED_SCRIPT,
+    MEMORY
+  }
+
   /**
-   * Pauses or resumes reading the master's stream. While paused, it stays in the socket buffers.
+   * Adds or removes a reason to stop reading the master's stream, which then stays in the socket
+   * buffers.
    */
-  void holdStream(boolean now);
+  void holdStream(HoldReason reason, boolean isHeld);
 
   /**
    * Whether this replica has freed its data for a full resync that has not completed. It then

@@ -3,12 +3,14 @@ package io.vedette.node.subsystem.memory;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.engine.admission.EvictionHook;
+import io.vedette.node.engine.client.ClientStateMemory;
 import io.vedette.node.engine.client.Clients;
 import io.vedette.node.engine.propagation.PartialWriteError;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
@@ -20,6 +22,7 @@ import io.vedette.store.keyspace.EvictionPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.function.LongSupplier;
 
 /**
  * Keeps a shard copy within its share of {@code maxmemory}. It reclaims expired data first. Then it
@@ -40,8 +43,10 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   private static final int LONG_COMMAND_BYTES = 64 * 1024;
 
-  /** The process's memory is measured after writes of this total size. */
-  private static final int CHECK_EVERY_BYTES = 1024 * 1024;
+  /** The part of a copy's share that its tracking table may take, and a lower bound of that. */
+  private static final int TRACKING_SHARE_DIVISOR = 8;
+
+  private static final long MIN_TRACKING_BYTES = 1024 * 1024;
 
   /**
    * Up to this tenacity, each step adds 50 microseconds to the eviction time limit. Above it, each
@@ -56,6 +61,9 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   private final MemorySettings settings;
   private final MemoryShare share;
+  private final CopyMemoryAccount account;
+  private final MemoryBackpressure backpressure;
+  private final ClientStateMemory clientState;
   private final Keyspace keyspace;
   private final WriteStream stream;
   private final KeyspaceEvents events;
@@ -75,17 +83,17 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private long clientBytes;
   private int ticksUnmeasured;
 
-  private long reportedDataBytes;
-  private long reportedLogBytes;
   private long snapshotBytes;
 
   private long peakBytes;
   private boolean full;
 
+  /** Whether eviction makes up for a loss of capacity, so that it is no reason to refuse writes. */
+  private boolean evictsToFit;
+
   /** Whether eviction is deferred because the memory over the limit holds keys being imported. */
   private boolean isDeferred;
 
-  private long uncheckedBytes;
   private long reclaimAtNs;
   private long overSinceMs;
   private long totalOverMs;
@@ -94,6 +102,9 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
       MemorySettings settings, MemoryShare share, ShardCopyContext copy, WriteStream stream) {
     this.settings = settings;
     this.share = share;
+    this.account = new CopyMemoryAccount(share, copy, stream);
+    this.backpressure = new MemoryBackpressure(share, copy, stream, this::updateShare);
+    this.clientState = copy.clientState();
     this.keyspace = copy.keyspace();
     this.stream = stream;
     this.events = copy.events();
@@ -107,6 +118,17 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   public Eviction eviction() {
     return eviction;
+  }
+
+  /**
+   * Connects the snapshots that this copy writes.
+   *
+   * @param bytes the memory that only the running snapshot needs
+   * @param abortTransfer aborts the snapshot if a replica receives it
+   */
+  public void connectSnapshots(LongSupplier bytes, Runnable abortTransfer) {
+    account.setSnapshotBytes(bytes);
+    backpressure.setTransferAbort(abortTransfer);
   }
 
   /** Applies changed settings. */
@@ -138,11 +160,9 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
    */
   @Override
   public void ensureHeapFor(int commandBytes) {
-    uncheckedBytes += commandBytes;
-    if (uncheckedBytes + Math.abs(dataBytes() - reportedDataBytes) >= CHECK_EVERY_BYTES) {
-      uncheckedBytes = 0;
+    if (account.addCommand(commandBytes)) {
       updateShare();
-      share.processLimit().checkHeap();
+      share.process().limit().checkHeap();
     }
     if (commandBytes < LONG_COMMAND_BYTES) {
       return;
@@ -158,7 +178,8 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   @Override
   public Room reserve(long bytes) {
     updateShare();
-    Room room = share.reserve(snapshotBytes, bytes, reportedDataBytes + reportedLogBytes);
+    CopyMemory own = account.reported();
+    Room room = share.reserve(snapshotBytes, bytes, own.dataBytes() + own.logBytes());
     snapshotBytes = bytes;
     return room;
   }
@@ -174,14 +195,37 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     share.release(bytes);
   }
 
-  /** Returns the memory that the data and logs of the whole process leave free. */
+  /** Counts the memory again, and returns whether the process has none left for snapshots. */
+  public boolean checkShortage() {
+    updateShare();
+    return share.freeBytes() < 0;
+  }
+
+  /** Returns whether writes must wait until memory has been freed. */
+  public boolean holdsWrites() {
+    return backpressure.isHolding();
+  }
+
+  /** Returns whether the process is full, and the state of this copy's clients is a large part. */
+  public boolean isFullOfClientState() {
+    return share.isExhausted() && account.clientStateBytes() > share.largeClientStateBytes();
+  }
+
+  /** Counts the memory again if the last message has written much. */
+  void afterMessage() {
+    if (account.isBehindStream()) {
+      updateShare();
+    }
+  }
+
+  /** Returns the memory that the data, logs and snapshots of the whole process leave free. */
   public long freeBytes() {
     return share.freeBytes();
   }
 
   /** Returns whether commands that need memory must be refused. */
   public boolean isFull() {
-    return full || share.isExhausted();
+    return full || (evictsToFit ? share.isExhaustedByCount() : share.isExhausted());
   }
 
   boolean isWithinLimit() {
@@ -196,23 +240,23 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     }
     updateShare();
     peakBytes = Math.max(peakBytes, usedBytes());
-    share.processLimit().tick();
+    share.tick();
     evictIfNeeded();
   }
 
   /** Reports this copy's memory to the process, and recomputes its limit. */
   private void updateShare() {
-    ReplicationLog log = stream.log();
-    long dataBytes = dataBytes();
-    long logBytes = log.memoryBytes();
-    share.changed(dataBytes - reportedDataBytes, logBytes - reportedLogBytes);
-    reportedDataBytes = dataBytes;
-    reportedLogBytes = logBytes;
+    account.update();
+    backpressure.update(account.reported().snapshotBytes());
     limitBytes = share.of(settings.maxBytes);
+    clientState.setMaxCacheBytes(Math.max(MIN_TRACKING_BYTES, limitBytes / TRACKING_SHARE_DIVISOR));
+    evictsToFit = false;
     if (evicts()) {
       // Count only the backlog, so that a lagging replica does not cause evictions.
-      long backlogBytes = log.keepsBacklog() ? Math.min(logBytes, log.backlogBytes()) : 0;
+      ReplicationLog log = stream.log();
+      long backlogBytes = log.keepsBacklog() ? Math.min(log.memoryBytes(), log.backlogBytes()) : 0;
       limitBytes = Math.min(limitBytes, withOverhead(share.evictionThresholdBytes(backlogBytes)));
+      evictsToFit = log.memoryBytes() - backlogBytes <= MemoryShare.REPLICA_LAG_BYTES;
     }
   }
 
@@ -272,18 +316,12 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   }
 
   private long countedBytes() {
-    return withOverhead(dataBytes()) + clientBytes;
+    return withOverhead(account.dataBytes()) + clientBytes;
   }
 
   /** Adds an eighth for the garbage collector's tables. */
   private static long withOverhead(long dataBytes) {
     return dataBytes + (dataBytes >> 3);
-  }
-
-  private long dataBytes() {
-    return keyspace.memoryBytes()
-        + keyspace.locks().memoryBytes()
-        + keyspace.commitRecords().memoryBytes();
   }
 
   private long budgetNs() {
@@ -333,9 +371,19 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return isOrdinary(session) && session.isEvictable();
   }
 
-  /** Bytes that count towards the limit: keys, values, their tables, scripts, clients' buffers. */
+  /** Returns the bytes that count toward the limit: data, and the state and buffers of clients. */
   public long usedBytes() {
-    return countedBytes() + keyspace.scripts().sourceBytes();
+    account.update();
+    return countedBytes();
+  }
+
+  /** Reports the fields of INFO memory that compare the count with the process's real memory. */
+  void reportAccounting(StatsSink out) {
+    out.count("mem_client_state", account.clientStateBytes())
+        .count("mem_snapshot", account.reported().snapshotBytes())
+        .count("mem_uncounted", share.process().estimate().uncountedBytes())
+        .count("mem_capacity", share.maxLiveBytes())
+        .count("mem_throttled_ms", backpressure.heldMs());
   }
 
   /** Returns the highest observed memory use. */

@@ -25,6 +25,11 @@ public final class MemoryInfo {
       mem_clients_normal redis_mem_clients_normal 1 Memory used by client buffers
       mem_clients_slaves redis_mem_clients_slaves 1 Memory used by replica buffers
       mem_aof_buffer redis_mem_aof_buffer_bytes 1 Bytes not yet written to the append-only file
+      mem_client_state vedette_mem_client_state_bytes 1 \
+      Memory used by tracked and watched keys, subscriptions and scripts
+      mem_snapshot vedette_mem_snapshot_bytes 1 Memory that only the running snapshot needs
+      mem_throttled_ms vedette_mem_throttled_seconds_total 1e-3 \
+      Time for which writes have waited for memory
       expired_keys redis_expired_keys_total 1 Keys deleted because they expired
       expired_stale_perc redis_expired_stale_percentage 1 \
       Percentage of checked keys that had expired
@@ -95,6 +100,7 @@ public final class MemoryInfo {
         .count("active_defrag_running", 0)
         .count("lazyfree_pending_objects", 0)
         .count("lazyfreed_objects", 0);
+    memory.reportAccounting(out);
   }
 
   /** Reports expirations, evictions, hits and misses for INFO stats. */

@@ -3,10 +3,9 @@ package io.vedette.node.subsystem.memory;
 import io.vedette.node.engine.SnapshotMemory.Room;
 import io.vedette.node.log.BacklogBudget;
 import io.vedette.node.log.ReplicationLog;
-import io.vedette.node.machine.ProcessMemoryLimit;
+import io.vedette.node.machine.ProcessMemory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongConsumer;
 
 /**
  * Divides a process's memory equally among its shard copies. A master must not use memory that
@@ -15,49 +14,70 @@ import java.util.function.LongConsumer;
  */
 public final class MemoryShare {
   /** The memory that an evicting copy leaves free for writes that its replicas have not read. */
-  private static final long REPLICA_LAG_BYTES = 16L << 20;
+  static final long REPLICA_LAG_BYTES = 16L << 20;
 
   private final long capacityBytes;
-  private final long maxLiveBytes;
-  private final ProcessMemoryLimit processLimit;
-  private final LongConsumer dataChanges;
+  private final long heapLiveBytes;
+  private final ProcessMemory process;
   private final AtomicInteger copies = new AtomicInteger();
   private final AtomicLong liveBytes = new AtomicLong();
+  private final AtomicLong internalBytes = new AtomicLong();
+  private final AtomicLong outgoingSnapshotBytes = new AtomicLong();
   private final AtomicLong reservedBytes = new AtomicLong();
   private final BacklogBudget backlogs =
       new BacklogBudget(
           ReplicationLog.DEFAULT_BACKLOG_BYTES, liveBytes::get, new AtomicLong()::addAndGet);
   private long snapshotBytes;
 
-  /**
-   * Creates the shares of one process.
-   *
-   * @param dataChanges receives each change in the bytes of data that a copy holds
-   */
-  MemoryShare(HeapCapacity heap, ProcessMemoryLimit processLimit, LongConsumer dataChanges) {
+  /** Creates the shares of one process. */
+  MemoryShare(HeapCapacity heap, ProcessMemory process) {
     this.capacityBytes = heap.dataBytes();
-    this.maxLiveBytes = heap.liveBytes();
-    this.processLimit = processLimit;
-    this.dataChanges = dataChanges;
+    this.heapLiveBytes = heap.liveBytes();
+    this.process = process;
   }
 
   public BacklogBudget backlogs() {
     return backlogs;
   }
 
-  ProcessMemoryLimit processLimit() {
-    return processLimit;
+  ProcessMemory process() {
+    return process;
   }
 
-  /** Records by how much a copy's data and replication log have grown or shrunk. */
-  void changed(long dataBytes, long logBytes) {
-    dataChanges.accept(dataBytes);
-    liveBytes.addAndGet(dataBytes + logBytes);
+  /** Records a change in the memory of a copy. */
+  void changed(CopyMemory before, CopyMemory after) {
+    process.dataChanges().accept(after.dataBytes() - before.dataBytes());
+    process.estimate().onCounted(after.totalBytes() - before.totalBytes());
+    liveBytes.addAndGet(
+        after.dataBytes() + after.logBytes() - before.dataBytes() - before.logBytes());
+    internalBytes.addAndGet(after.internalBytes() - before.internalBytes());
+    outgoingSnapshotBytes.addAndGet(after.snapshotBytes() - before.snapshotBytes());
+  }
+
+  /**
+   * Returns how much data and log the process can hold. Every limit derives from this one, so
+   * memory that the copies fail to count costs capacity instead of filling the heap.
+   */
+  long maxLiveBytes() {
+    return Math.max(0, heapLiveBytes - internalBytes.get() - process.estimate().excessBytes());
   }
 
   /** Returns whether the process has no memory for further writes, regardless of the shares. */
   boolean isExhausted() {
-    return liveBytes.get() > maxLiveBytes || processLimit.isNear();
+    return liveBytes.get() > maxLiveBytes() || process.limit().isNear();
+  }
+
+  /** Like {@link #isExhausted}, but ignores the capacity that the process has lost. */
+  boolean isExhaustedByCount() {
+    return liveBytes.get() > heapLiveBytes || process.limit().isNear();
+  }
+
+  /** Measures again what makes the process refuse writes, so that they resume when it is gone. */
+  void tick() {
+    process.limit().tick();
+    if (process.estimate().excessBytes() > 0 && isExhausted()) {
+      process.estimate().requestMeasurement();
+    }
   }
 
   /**
@@ -67,21 +87,22 @@ public final class MemoryShare {
    * @param ownBytes the copy's data and log
    */
   synchronized Room reserve(long previousBytes, long bytes, long ownBytes) {
-    changed(bytes - previousBytes, 0);
+    changed(new CopyMemory(previousBytes, 0, 0, 0), new CopyMemory(bytes, 0, 0, 0));
     snapshotBytes += bytes - previousBytes;
+    long maxLiveBytes = maxLiveBytes();
     long freeBytes = maxLiveBytes - liveBytes.get() + bytes;
     return new Room(
-        freeBytes, ownBytes, maxLiveBytes / 9, snapshotBytes - bytes, processLimit.isNear());
+        freeBytes, ownBytes, maxLiveBytes / 9, snapshotBytes - bytes, process.limit().isNear());
   }
 
-  /** Returns the memory that data and logs leave free. */
+  /** Returns the memory that data, logs and snapshots leave free. */
   long freeBytes() {
-    return maxLiveBytes - liveBytes.get();
+    return maxLiveBytes() - liveBytes.get() - outgoingSnapshotBytes.get();
   }
 
   /** Reserves free memory for short-lived buffers. It does not count as data. */
   boolean tryReserve(long bytes) {
-    if (reservedBytes.addAndGet(bytes) <= freeBytes() && !processLimit.isNear()) {
+    if (reservedBytes.addAndGet(bytes) <= freeBytes() && !process.limit().isNear()) {
       return true;
     }
     release(bytes);
@@ -113,9 +134,14 @@ public final class MemoryShare {
    * before the process {@linkplain #isExhausted is exhausted}, or a cache would refuse writes.
    */
   long evictionThresholdBytes(long backlogBytes) {
-    long share = maxLiveBytes / copyCount();
+    long share = maxLiveBytes() / copyCount();
     long lagBytes = backlogBytes == 0 ? 0 : REPLICA_LAG_BYTES / copyCount();
     return Math.max(share / 4, share - share / 32 - backlogBytes - lagBytes);
+  }
+
+  /** Returns the size from which the state of a copy's clients is to blame for a full process. */
+  long largeClientStateBytes() {
+    return heapLiveBytes / 16 / copyCount();
   }
 
   private int copyCount() {

@@ -7,12 +7,10 @@ import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.engine.runtime.TickPacer;
-import io.vedette.node.machine.ProcessMemoryLimit;
-import io.vedette.node.machine.SoftHeapLimit;
+import io.vedette.node.machine.ProcessMemory;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.stats.StatsSink;
-import io.vedette.offheap.PageMemory;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.runtime.config.Directive;
 import io.vedette.store.keyspace.AccessClock;
@@ -67,15 +65,12 @@ public final class MemorySubsystem implements Subsystem {
 
   /** Starts managing the memory of this process, and returns the share of its copies. */
   public static MemoryShare ofThisProcess() {
-    SoftHeapLimit heap = SoftHeapLimit.begin();
-    ProcessMemoryLimit limit = ProcessMemoryLimit.ofThisProcess(heap);
-    PageMemory.setGrowthCheck(limit::checkOffHeap);
-    return new MemoryShare(HeapCapacity.OF_THIS_PROCESS, limit, heap::dataChanged);
+    return new MemoryShare(HeapCapacity.OF_THIS_PROCESS, ProcessMemory.start());
   }
 
   /** Returns the memory share for an embedded server, whose application manages the heap. */
   public static MemoryShare ofEmbeddedServer() {
-    return new MemoryShare(HeapCapacity.OF_THIS_PROCESS, ProcessMemoryLimit.none(), _ -> {});
+    return new MemoryShare(HeapCapacity.OF_THIS_PROCESS, ProcessMemory.unmeasured());
   }
 
   private final ShardCopyContext copy;
@@ -157,6 +152,11 @@ public final class MemorySubsystem implements Subsystem {
     if (!scriptPaused.getAsBoolean()) {
       limit.tick();
     }
+  }
+
+  @Override
+  public Runnable afterMessageHook() {
+    return limit::afterMessage;
   }
 
   @Override

@@ -29,6 +29,7 @@ public final class PubSubSubsystem implements Subsystem {
     copy.commands()
         .registerLazily(CommandCategory.PUBSUB, all -> PubSubCommands.register(all, pubSub));
     copy.clients().onLeave(pubSub::unsubscribeAll);
+    copy.clientState().register(pubSub.index()::memoryBytes);
     copy.events().publisher(pubSub);
   }
 

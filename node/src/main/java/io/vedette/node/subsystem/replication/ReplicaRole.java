@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.SnapshotMemory;
+import io.vedette.node.engine.propagation.WriteStream.HoldReason;
 import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
@@ -11,6 +12,8 @@ import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotIdentity;
+import java.util.EnumSet;
+import java.util.Set;
 
 /**
  * State machine for a shard copy that is a replica: manages the link to the master, reconnects, and
@@ -68,7 +71,7 @@ final class ReplicaRole {
   private boolean isPaused;
 
   /** Whether the shard has asked to stop reading, regardless of disk and memory. */
-  private boolean isHeld;
+  private final Set<HoldReason> holds = EnumSet.noneOf(HoldReason.class);
 
   private boolean hasHistory;
 
@@ -227,9 +230,8 @@ final class ReplicaRole {
     };
   }
 
-  void hold(boolean now) {
-    if (isHeld != now) {
-      isHeld = now;
+  void hold(HoldReason reason, boolean isHeld) {
+    if (isHeld ? holds.add(reason) : holds.remove(reason)) {
       updateReading();
     }
   }
@@ -240,7 +242,7 @@ final class ReplicaRole {
    */
   private void updateReading() {
     boolean mustPause =
-        isHeld || memory.isStalled() || replication.waitAofTracker().disk().holdsWrites();
+        !holds.isEmpty() || memory.isStalled() || replication.waitAofTracker().disk().holdsWrites();
     if (master != null && isPaused != mustPause) {
       isPaused = mustPause;
       replication.port().readFromMaster(!isPaused);

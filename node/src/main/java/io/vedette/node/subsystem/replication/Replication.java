@@ -371,8 +371,8 @@ public final class Replication implements WriteStream {
   }
 
   @Override
-  public void holdStream(boolean now) {
-    replicaRole.hold(now);
+  public void holdStream(HoldReason reason, boolean isHeld) {
+    replicaRole.hold(reason, isHeld);
   }
 
   @Override

@@ -51,6 +51,7 @@ public final class FileSnapshots {
   private final LongSupplier nanoTime;
   private final ArrayDeque<RdbDraft> free = new ArrayDeque<>();
   private BooleanSupplier isHeld = () -> false;
+  private BooleanSupplier isMemoryShort = () -> false;
   private Running running;
   private long lastNumber;
   private long peakUnwrittenBytes;
@@ -72,6 +73,11 @@ public final class FileSnapshots {
   /** Sets the condition under which the current files must stay, so that no snapshot starts. */
   public void holdWhile(BooleanSupplier condition) {
     isHeld = condition;
+  }
+
+  /** Sets the condition under which the scan keeps only two buffers ahead of the disk. */
+  public void setMemoryShortage(BooleanSupplier condition) {
+    isMemoryShort = condition;
   }
 
   /**
@@ -126,7 +132,9 @@ public final class FileSnapshots {
   private void walk(Running now) {
     long untilNs = nanoTime.getAsLong() + BackgroundScheduler.SLICE_NS;
     do {
-      if (now.failure != null || now.unwrittenBytes >= MAX_WALKED_BYTES) {
+      if (now.failure != null
+          || now.unwrittenBytes >= MAX_WALKED_BYTES
+          || now.unwrittenBytes >= 2 * DRAFT_BYTES && isMemoryShort.getAsBoolean()) {
         // The scan resumes when the disk has written some buffers.
         return;
       }
@@ -214,6 +222,11 @@ public final class FileSnapshots {
   /** Returns the number of snapshot bytes buffered in memory. */
   public long unwrittenBytes() {
     return running == null ? 0 : running.unwrittenBytes + running.walk.waitingBytes();
+  }
+
+  /** Returns the memory that only the running snapshot needs, whether for a file or a replica. */
+  public long memoryBytes() {
+    return keyspace.retainedBytes() + (running == null ? 0 : running.unwrittenBytes);
   }
 
   /** Returns the peak buffer size of the latest snapshot. */

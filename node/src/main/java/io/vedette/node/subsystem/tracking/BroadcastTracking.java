@@ -15,6 +15,9 @@ import java.util.function.BiConsumer;
  * and the keys changed since the last invalidation message.
  */
 final class BroadcastTracking {
+  /** The heap that one client's prefix takes beside its bytes. */
+  private static final int PREFIX_BYTES = 480;
+
   private static final class Group {
     final Set<Tracker> hearers = new LinkedHashSet<>();
 
@@ -27,21 +30,32 @@ final class BroadcastTracking {
   /** The distinct prefix lengths, in ascending order. */
   private int[] lengths = {};
 
+  private long memoryBytes;
+
+  long memoryBytes() {
+    return memoryBytes;
+  }
+
   int size() {
     return groups.size();
   }
 
   void join(Tracker hearer, HashedBytes prefix) {
-    groups.computeIfAbsent(prefix, key -> new Group()).hearers.add(hearer);
-    measure();
+    if (groups.computeIfAbsent(prefix, key -> new Group()).hearers.add(hearer)) {
+      memoryBytes += PREFIX_BYTES + prefix.length();
+      measure();
+    }
   }
 
   /** Unsubscribes a client from all its prefixes. */
   void leave(Tracker hearer) {
     for (HashedBytes prefix : hearer.prefixes) {
       Group group = groups.get(prefix);
-      if (group != null && group.hearers.remove(hearer) && group.hearers.isEmpty()) {
-        groups.remove(prefix);
+      if (group != null && group.hearers.remove(hearer)) {
+        memoryBytes -= PREFIX_BYTES + prefix.length();
+        if (group.hearers.isEmpty()) {
+          groups.remove(prefix);
+        }
       }
     }
     measure();

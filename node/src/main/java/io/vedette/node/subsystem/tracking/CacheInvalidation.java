@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.tracking;
 
+import io.vedette.node.engine.client.ClientStateMemory;
 import io.vedette.node.engine.runtime.ShardInbox;
 import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.stats.StatsSink;
@@ -17,12 +18,11 @@ import io.vedette.store.command.TrackingMode.Mode;
 import io.vedette.store.keyspace.ChangeListener;
 import io.vedette.store.keyspace.HashedBytes;
 import io.vedette.store.keyspace.Keyspace;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Implements client-side cache invalidation: records the keys that clients read and notifies them
@@ -38,14 +38,15 @@ public final class CacheInvalidation implements ChangeListener {
   enum Message implements SubsystemMessage {
     /** Sends the collected invalidations to clients in broadcast mode. */
     BROADCAST,
-    /** Continues to evict keys from a table that exceeds {@code tracking-table-max-keys}. */
+    /** Continues to evict keys from a table that has too many keys or bytes. */
     TRIM_TABLE
   }
 
   private final Keyspace keyspace;
   private final ServerContext server;
   private final ShardInbox inbox;
-  private final Set<Tracker> trackers = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final ClientStateMemory memory;
+  private final Map<Integer, Tracker> trackers = new LinkedHashMap<>();
   private final TrackedKeys keys;
   private final BroadcastTracking broadcasts = new BroadcastTracking();
   private final ReplyBuffer frame = new ReplyBuffer();
@@ -54,14 +55,18 @@ public final class CacheInvalidation implements ChangeListener {
   private final Map<Session, Map<Long, Tracker>> proxied = new IdentityHashMap<>();
 
   private long maxKeys;
+  private int lastTrackerId;
   private boolean broadcasting;
   private boolean forgetting;
 
-  CacheInvalidation(Keyspace keyspace, ServerContext server, ShardInbox inbox) {
+  CacheInvalidation(
+      Keyspace keyspace, ServerContext server, ShardInbox inbox, ClientStateMemory memory) {
     this.keyspace = keyspace;
     this.server = server;
     this.inbox = inbox;
-    this.keys = new TrackedKeys(keyspace.random());
+    this.memory = memory;
+    this.keys = new TrackedKeys(keyspace.random(), trackers::containsKey);
+    memory.register(() -> keys.memoryBytes() + broadcasts.memoryBytes());
   }
 
   void on(Message message) {
@@ -82,17 +87,20 @@ public final class CacheInvalidation implements ChangeListener {
 
   /** Returns the client's tracker, or a new inactive one. */
   Tracker of(Session session) {
-    return session.tracker() != null ? session.tracker() : new Tracker(session, this::executed);
+    return session.tracker() != null
+        ? session.tracker()
+        : new Tracker(++lastTrackerId, session, this::executed);
   }
 
   /** Returns the tracker of a proxy's client, creating it if necessary. */
   Tracker of(Session proxy, long client) {
     Map<Long, Tracker> all = proxied.computeIfAbsent(proxy, key -> new HashMap<>());
-    return all.computeIfAbsent(client, id -> new Tracker(proxy, id, this::executed));
+    return all.computeIfAbsent(
+        client, id -> new Tracker(++lastTrackerId, proxy, id, this::executed));
   }
 
   void startTracking(Tracker tracker) {
-    if (trackers.add(tracker) && trackers.size() == 1) {
+    if (trackers.put(tracker.id(), tracker) == null && trackers.size() == 1) {
       keyspace.addChangeListener(this);
     }
     if (!tracker.isProxied()) {
@@ -123,7 +131,7 @@ public final class CacheInvalidation implements ChangeListener {
   }
 
   private void stopTracking(Tracker tracker) {
-    trackers.remove(tracker);
+    trackers.remove(tracker.id());
     broadcasts.leave(tracker);
     if (trackers.isEmpty()) {
       keys.clear();
@@ -138,7 +146,7 @@ public final class CacheInvalidation implements ChangeListener {
         && !spec.has(CommandFlag.PUBSUB)
         && !spec.runsScript()) {
       for (int key : spec.keysIn(x.batch(), x.commandIndex(), 0)) {
-        keys.add(x.bytes(), x.offset(key), x.length(key), tracker);
+        keys.add(x.bytes(), x.offset(key), x.length(key), tracker.id());
       }
       evictExcessKeys();
     }
@@ -169,8 +177,8 @@ public final class CacheInvalidation implements ChangeListener {
   public void onChange(int database, byte[] bytes, int offset, int length) {
     Session writer = server.running();
     Tracker by = writer == null ? null : writer.tracker();
-    for (Tracker reader : keys.remove(bytes, offset, length)) {
-      if (!(reader.noLoop && reader == by)) {
+    for (int reader : keys.remove(bytes, offset, length)) {
+      if (by == null || !by.noLoop || by.id() != reader) {
         sendKeyInvalidation(reader, bytes, offset, length);
       }
     }
@@ -197,7 +205,7 @@ public final class CacheInvalidation implements ChangeListener {
   @Override
   public void onExchange() {
     keys.clear();
-    for (Tracker tracker : List.copyOf(trackers)) {
+    for (Tracker tracker : List.copyOf(trackers.values())) {
       sendFlushInvalidation(tracker);
     }
   }
@@ -216,7 +224,7 @@ public final class CacheInvalidation implements ChangeListener {
 
   /** Evicts random keys from an oversized table, and invalidates them for their readers. */
   private void evictExcessKeys() {
-    for (int i = 0; maxKeys > 0 && keys.size() > maxKeys; i++) {
+    for (int i = 0; isOversized(); i++) {
       if (i == MAX_EVICTIONS_PER_STEP) {
         if (!forgetting) {
           forgetting = true;
@@ -224,16 +232,21 @@ public final class CacheInvalidation implements ChangeListener {
         }
         return;
       }
-      HashedBytes key = keys.any();
-      for (Tracker reader : keys.remove(key.bytes(), key.offset(), key.length())) {
-        sendKeyInvalidation(reader, key.bytes(), key.offset(), key.length());
+      byte[] key = keys.any();
+      for (int reader : keys.remove(key, 0, key.length)) {
+        sendKeyInvalidation(reader, key, 0, key.length);
       }
     }
   }
 
-  private void sendKeyInvalidation(Tracker reader, byte[] bytes, int offset, int length) {
+  private boolean isOversized() {
+    return maxKeys > 0 && keys.size() > maxKeys || keys.memoryBytes() > memory.maxCacheBytes();
+  }
+
+  private void sendKeyInvalidation(int readerId, byte[] bytes, int offset, int length) {
+    Tracker reader = trackers.get(readerId);
     // A client that has switched to BCAST gets invalidations only for its prefixes.
-    if (trackers.contains(reader) && reader.mode != Mode.BCAST && opens(reader)) {
+    if (reader != null && reader.mode != Mode.BCAST && opens(reader)) {
       frame.array(1);
       frame.bulk(bytes, offset, length);
       send(reader);

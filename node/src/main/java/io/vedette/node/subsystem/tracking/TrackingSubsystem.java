@@ -21,7 +21,9 @@ public final class TrackingSubsystem implements Subsystem {
   private final CacheInvalidation tracking;
 
   public TrackingSubsystem(ShardCopyContext copy, CopyDescriptor place) {
-    this.tracking = new CacheInvalidation(copy.keyspace(), copy.server(), copy.ports().inbox());
+    this.tracking =
+        new CacheInvalidation(
+            copy.keyspace(), copy.server(), copy.ports().inbox(), copy.clientState());
     copy.messages().register(CacheInvalidation.Message.class, tracking::on);
     copy.commands()
         .registerLazily(

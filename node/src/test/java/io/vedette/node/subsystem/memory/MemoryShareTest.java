@@ -2,14 +2,14 @@ package io.vedette.node.subsystem.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.machine.ProcessMemoryLimit;
+import io.vedette.node.machine.ProcessMemory;
 import org.junit.jupiter.api.Test;
 
 class MemoryShareTest {
   private static final long MIB = 1 << 20;
 
   private final MemoryShare share =
-      new MemoryShare(new HeapCapacity(364 * MIB), ProcessMemoryLimit.none(), _ -> {});
+      new MemoryShare(new HeapCapacity(364 * MIB), ProcessMemory.unmeasured());
 
   @Test
   void copiesShareTheLimitEqually() {
@@ -24,19 +24,19 @@ class MemoryShareTest {
 
   @Test
   void theDataAndLogsOfAllCopiesTogetherExhaustTheProcess() {
-    share.changed(130 * MIB, 16 * MIB);
-    share.changed(130 * MIB, 16 * MIB);
+    add(130 * MIB, 16 * MIB);
+    add(130 * MIB, 16 * MIB);
     assertThat(share.isExhausted()).isFalse();
-    share.changed(0, 30 * MIB);
+    add(0, 30 * MIB);
     assertThat(share.isExhausted()).isTrue();
-    share.changed(0, -30 * MIB);
+    add(0, -30 * MIB);
     assertThat(share.isExhausted()).isFalse();
   }
 
   @Test
   void aCopyCanTellOtherSnapshotsFromData() {
     long freeBytes = share.reserve(0, 0, 0).freeBytes();
-    share.changed(100, 0);
+    add(100, 0);
     share.reserve(0, 30, 0);
     assertThat(share.reserve(0, 5, 0).freeBytes()).isEqualTo(freeBytes - 130);
     assertThat(share.reserve(5, 7, 0).withoutOtherSnapshots().freeBytes())
@@ -51,7 +51,11 @@ class MemoryShareTest {
     share.joined();
     share.joined();
     long backlogBytes = 16 * MIB;
-    share.changed(3 * share.evictionThresholdBytes(backlogBytes), 3 * backlogBytes + 16 * MIB);
+    add(3 * share.evictionThresholdBytes(backlogBytes), 3 * backlogBytes + 16 * MIB);
     assertThat(share.isExhausted()).isFalse();
+  }
+
+  private void add(long dataBytes, long logBytes) {
+    share.changed(CopyMemory.NONE, new CopyMemory(dataBytes, logBytes, 0, 0));
   }
 }

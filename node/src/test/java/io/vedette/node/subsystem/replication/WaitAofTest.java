@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.node.engine.propagation.WriteStream.HoldReason;
 import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
 import io.vedette.protocol.psync.MasterEpoch;
@@ -198,11 +199,11 @@ class WaitAofTest {
   @Test
   void aHeldStreamIsReadAgainWhenTheDiskKeepsUpToo() {
     rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
-    rig.replication.holdStream(true);
-    rig.replication.holdStream(true);
+    rig.replication.holdStream(HoldReason.PAUSED_SCRIPT, true);
+    rig.replication.holdStream(HoldReason.PAUSED_SCRIPT, true);
     disk.held = true;
     rig.replication.tick(rig.nowMs);
-    rig.replication.holdStream(false);
+    rig.replication.holdStream(HoldReason.PAUSED_SCRIPT, false);
     assertThat(rig.asked).contains("readFromMaster[false]").doesNotContain("readFromMaster[true]");
     disk.held = false;
     rig.replication.tick(rig.nowMs);

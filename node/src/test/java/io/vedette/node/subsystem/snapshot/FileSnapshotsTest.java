@@ -140,6 +140,19 @@ class FileSnapshotsTest {
   }
 
   @Test
+  void buffersLittleWhileMemoryIsShort() {
+    fill(200, 60_000);
+    snapshots.setMemoryShortage(() -> true);
+    begin();
+    while (disk.sliceRequested) {
+      disk.slice();
+    }
+    assertThat(snapshots.memoryBytes()).isBetween(1L, 4L * FileSnapshots.DRAFT_BYTES);
+    disk.work(Integer.MAX_VALUE);
+    assertThat(disk.sliceRequested).isTrue();
+  }
+
+  @Test
   void pausesWithinASegmentWhenItsValuesAreLarge() throws Exception {
     fill(100, 1_000_000);
     byte[] then = keyspace.digest(Types::value);

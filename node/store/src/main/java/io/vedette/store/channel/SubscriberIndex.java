@@ -31,8 +31,12 @@ public final class SubscriberIndex<S> {
     int deliver(S subscriber, ChannelKind kind, ChannelName pattern);
   }
 
+  /** The heap that one subscription takes beside its name, here and in the subscriber. */
+  private static final int SUBSCRIPTION_BYTES = 400;
+
   private final Map<ChannelKind, Map<ChannelName, Set<S>>> byKind =
       new EnumMap<>(ChannelKind.class);
+  private long memoryBytes;
 
   public SubscriberIndex() {
     byKind.put(ChannelKind.CHANNEL, new HashMap<>());
@@ -50,18 +54,27 @@ public final class SubscriberIndex<S> {
       subscribers = LinkedHashSet.newLinkedHashSet(2);
       names.put(name, subscribers);
     }
-    subscribers.add(subscriber);
+    memoryBytes += subscribers.add(subscriber) ? SUBSCRIPTION_BYTES + name.bytes().length : 0;
     return first;
   }
 
   /** Removes a subscriber; returns whether it was the name's last one. */
   public boolean remove(ChannelKind kind, ChannelName name, S subscriber) {
     Set<S> subscribers = byKind.get(kind).get(name);
-    if (subscribers == null || !subscribers.remove(subscriber) || !subscribers.isEmpty()) {
+    if (subscribers == null || !subscribers.remove(subscriber)) {
+      return false;
+    }
+    memoryBytes -= SUBSCRIPTION_BYTES + name.bytes().length;
+    if (!subscribers.isEmpty()) {
       return false;
     }
     byKind.get(kind).remove(name);
     return true;
+  }
+
+  /** Estimates the heap that the subscriptions take. */
+  public long memoryBytes() {
+    return memoryBytes;
   }
 
   /** Visits the subscribers of a name. The visitor must not change any subscription. */

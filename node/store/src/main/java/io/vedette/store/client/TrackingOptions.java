@@ -1,5 +1,6 @@
 package io.vedette.store.client;
 
+import io.vedette.store.keyspace.Bytes;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.TrackingMode;
@@ -111,16 +112,15 @@ public final class TrackingOptions {
   }
 
   private static void refuseOverlap(HashedBytes one, HashedBytes other, String which) {
-    String first = text(one);
-    String second = text(other);
-    if (first.startsWith(second) || second.startsWith(first)) {
+    int length = Math.min(one.length(), other.length());
+    if (Bytes.equal(one.bytes(), one.offset(), other.bytes(), other.offset(), length)) {
       throw new CommandError(
           "ERR Prefix '"
-              + first
+              + text(one)
               + "' overlaps with "
               + which
               + " prefix '"
-              + second
+              + text(other)
               + "'. Prefixes for a single client must not overlap.");
     }
   }

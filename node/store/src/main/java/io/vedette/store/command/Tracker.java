@@ -11,22 +11,29 @@ public final class Tracker extends TrackingMode {
 
   private final Session session;
   private final long proxied;
+  private final int id;
   private final BiConsumer<Tracker, Execution> reads;
 
   /**
    * Creates the tracker of a directly connected client.
    *
+   * @param id identifies the tracker in the tracking table
    * @param reads called after each of the client's commands
    */
-  public Tracker(Session session, BiConsumer<Tracker, Execution> reads) {
-    this(session, DIRECT, reads);
+  public Tracker(int id, Session session, BiConsumer<Tracker, Execution> reads) {
+    this(id, session, DIRECT, reads);
   }
 
   /** Creates the tracker of a proxy's client, identified by its ID on that proxy. */
-  public Tracker(Session proxy, long client, BiConsumer<Tracker, Execution> reads) {
+  public Tracker(int id, Session proxy, long client, BiConsumer<Tracker, Execution> reads) {
+    this.id = id;
     this.session = proxy;
     this.proxied = client;
     this.reads = reads;
+  }
+
+  public int id() {
+    return id;
   }
 
   /** Returns the connection of the client, or of its proxy. */

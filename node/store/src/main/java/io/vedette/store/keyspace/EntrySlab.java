@@ -13,6 +13,8 @@ final class EntrySlab {
   /** Small chunks limit the unused space of a table with entries of many sizes. */
   static final int MAX_CHUNK_BYTES = 16 * 1024;
 
+  private static final int OBJECT_BYTES = 256;
+
   /** Updates the only reference to a cell that has moved. */
   @FunctionalInterface
   interface MoveListener {
@@ -52,6 +54,11 @@ final class EntrySlab {
 
   long capacityBytes() {
     return capacity * cellBytes;
+  }
+
+  /** Returns the size of the cells that hold no entry, and of the slab's own objects. */
+  long spareBytes() {
+    return OBJECT_BYTES + (capacity - end + holeCount) * cellBytes;
   }
 
   /** Returns the index of an unused cell. If memory runs out, the slab is unchanged. */

@@ -58,6 +58,8 @@ final class EntryTable {
   /** Whether the table has ever held an off-heap string. */
   private boolean hadPages;
 
+  private boolean isReleased;
+
   /** The snapshot that still reads this table; null if none. */
   private SnapshotCursor snapshot;
 
@@ -233,6 +235,7 @@ final class EntryTable {
     entryBytes -= oldBytes;
     account(entry);
     if (old instanceof ObjectEntry before && !before.sharesValue(entry)) {
+      reportChange(before, oldBytes, 0);
       Entry.end(old);
     }
   }
@@ -304,10 +307,19 @@ final class EntryTable {
     onExpiryChange(segment, segment.expiresAtMs(slot), Database.NO_EXPIRY);
     updateFieldExpiryCounts(segment, object, null);
     entryBytes -= segment.accountedBytes(slot);
+    if (object instanceof ObjectEntry removed) {
+      reportChange(removed, removed.accountedBytes, 0);
+    }
     segment.removeAt(slot);
     size--;
     mergeIfSparse(segment);
     return object;
+  }
+
+  private void reportChange(ObjectEntry entry, long oldBytes, long newBytes) {
+    if (snapshot != null) {
+      snapshot.onValueChanged(entry.value(), oldBytes, newBytes);
+    }
   }
 
   private void account(Object entry) {
@@ -325,8 +337,10 @@ final class EntryTable {
    */
   void writeBack(Object entry) {
     if (entry instanceof ObjectEntry object) {
-      entryBytes -= object.accountedBytes;
+      long oldBytes = object.accountedBytes;
+      entryBytes -= oldBytes;
       account(object);
+      reportChange(object, oldBytes, object.accountedBytes);
       if (partlyExpiring > 0 && object.value() instanceof PartlyExpiring value) {
         segmentOf(Entry.hash(seed, object)).noteExpiry(value.earliestExpiryMs());
       }
@@ -435,11 +449,18 @@ final class EntryTable {
     return 64 - shift - segment.depth;
   }
 
-  /** Frees the off-heap values of a discarded table, unless a snapshot still reads it. */
+  /** Frees the off-heap values of a discarded table, once no snapshot reads it. */
   void release() {
-    if (hadPages && snapshot == null) {
+    isReleased = true;
+    if (snapshot != null) {
+      snapshot.onFlushed(this);
+    } else if (hadPages) {
       PageMemory.releaseLater(this::endObjects);
     }
+  }
+
+  boolean isReleased() {
+    return isReleased;
   }
 
   private void endObjects() {
@@ -460,5 +481,8 @@ final class EntryTable {
   /** Ends the snapshot, so that writes no longer pass entries to it. */
   void thaw() {
     snapshot = null;
+    if (isReleased) {
+      release();
+    }
   }
 }

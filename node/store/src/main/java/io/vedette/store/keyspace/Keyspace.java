@@ -48,7 +48,7 @@ public final class Keyspace {
   private long nowMs;
 
   /** One more than the highest database number that was ever used. */
-  private int usedDatabases;
+  int usedDatabases;
 
   private long exchanges;
   private Consumer<int[]> replacementListener = _ -> {};

@@ -18,6 +18,12 @@ public final class ScriptCache {
   public static final int MAX_EVALUATED = 500;
   private static final int SHA_LENGTH = 40;
 
+  /** The memory of a compiled script beside its code: its class, class loader and map entries. */
+  private static final int SCRIPT_BYTES = 4096;
+
+  /** The size of a script's source and compiled code, relative to the source. */
+  private static final int COMPILED_FACTOR = 4;
+
   private final Map<HashedBytes, CachedScript> bySha = new HashMap<>();
   private final Map<HashedBytes, CachedScript> bySource = new HashMap<>();
 
@@ -168,6 +174,11 @@ public final class ScriptCache {
 
   public long sourceBytes() {
     return sourceBytes;
+  }
+
+  /** Estimates the memory of the scripts once they are compiled. */
+  long memoryBytes() {
+    return (long) SCRIPT_BYTES * size() + COMPILED_FACTOR * sourceBytes;
   }
 
   /** Returns the number of evicted scripts. */

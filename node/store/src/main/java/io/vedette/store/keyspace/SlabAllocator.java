@@ -22,6 +22,7 @@ final class SlabAllocator {
   private final EntrySlab[] slabs = new EntrySlab[sizeClass(MAX_ENTRY_BYTES) + 1];
   private final byte[][] buffers = new byte[MAX_ENTRY_BYTES + 1][];
   private final EntrySlab.MoveListener listener;
+  private long bufferBytes = (long) Long.BYTES * buffers.length;
 
   SlabAllocator(EntrySlab.MoveListener listener) {
     this.listener = listener;
@@ -99,6 +100,7 @@ final class SlabAllocator {
     }
     if (buffers[length] == null) {
       buffers[length] = new byte[length];
+      bufferBytes += PackedEntry.arrayBytes(length);
     }
     return buffers[length];
   }
@@ -108,6 +110,15 @@ final class SlabAllocator {
     long bytes = 0;
     for (EntrySlab slab : slabs) {
       bytes += slab == null ? 0 : slab.capacityBytes();
+    }
+    return bytes;
+  }
+
+  /** Returns the size of the unused cells and the buffers. */
+  long spareBytes() {
+    long bytes = bufferBytes;
+    for (EntrySlab slab : slabs) {
+      bytes += slab == null ? 0 : slab.spareBytes();
     }
     return bytes;
   }

@@ -11,4 +11,13 @@ public interface SnapshotConsumer {
    * @param entry see {@link Entry}
    */
   void entry(int database, Object entry);
+
+  /**
+   * Reports that a value object has changed or was removed. A consumer that has yet to write its
+   * frozen view now keeps the replaced parts in memory.
+   *
+   * @param oldBytes the value's size before the change
+   * @param newBytes its size now; 0 if it was removed
+   */
+  default void onValueChanged(Value value, long oldBytes, long newBytes) {}
 }

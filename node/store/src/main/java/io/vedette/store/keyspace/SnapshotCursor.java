@@ -23,6 +23,9 @@ public final class SnapshotCursor {
   private boolean closed;
   private long handedOver;
 
+  /** The size of the flushed tables that only this snapshot still reads. */
+  private long flushedBytes;
+
   /** The remaining byte budget of the current {@link #walk}. */
   private long bytesLeft;
 
@@ -76,8 +79,9 @@ public final class SnapshotCursor {
       }
       Segment next = table.after(segment);
       if (next == null) {
+        flushedBytes -= table.isReleased() ? table.memoryBytes() : 0;
         table.thaw();
-        sourceIndex++;
+        sources.set(sourceIndex++, null);
         nextPrefix = 0;
       } else {
         nextPrefix = next.prefix;
@@ -90,16 +94,31 @@ public final class SnapshotCursor {
   public void close() {
     if (!closed) {
       closed = true;
-      for (Source source : sources) {
+      for (Source source : sources.subList(sourceIndex, sources.size())) {
         source.table().thaw();
       }
       sources.clear();
+      flushedBytes = 0;
       keyspace.onSnapshotClosed(this);
     }
   }
 
   public boolean isClosed() {
     return closed;
+  }
+
+  /** Returns the size of the flushed tables that stay in memory until the cursor has read them. */
+  public long flushedBytes() {
+    return flushedBytes;
+  }
+
+  void onFlushed(EntryTable table) {
+    flushedBytes += table.memoryBytes();
+  }
+
+  /** See {@link SnapshotConsumer#onValueChanged}. */
+  void onValueChanged(Value value, long oldBytes, long newBytes) {
+    consumer.onValueChanged(value, oldBytes, newBytes);
   }
 
   /** Passes an entry to the consumer before it is modified. */

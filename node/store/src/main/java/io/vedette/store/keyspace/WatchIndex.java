@@ -13,6 +13,9 @@ import java.util.Map;
  * deletion does not count as a change. A key that expires while it is watched counts as changed.
  */
 public final class WatchIndex {
+  /** The heap that one watch takes beside its key, here and in the watcher. */
+  private static final int WATCH_BYTES = 320;
+
   private final Database database;
 
   /** For each key, its watchers and whether the key had expired when they began. */
@@ -20,6 +23,7 @@ public final class WatchIndex {
       new HashMap<>();
 
   private ChangeListener listener;
+  private long memoryBytes;
 
   /** True if there are no watchers and no listener, so that a write needs only one check. */
   private boolean deaf = true;
@@ -47,17 +51,29 @@ public final class WatchIndex {
    */
   public boolean watch(WatchListener watcher, byte[] key) {
     deaf = false;
-    return watchers
-            .computeIfAbsent(new HashedBytes(key), k -> new IdentityHashMap<>())
-            .putIfAbsent(watcher, isExpired(key))
-        == null;
+    boolean isNew =
+        watchers
+                .computeIfAbsent(new HashedBytes(key), k -> new IdentityHashMap<>(1))
+                .putIfAbsent(watcher, isExpired(key))
+            == null;
+    memoryBytes += isNew ? WATCH_BYTES + key.length : 0;
+    return isNew;
+  }
+
+  /** Estimates the heap that the watches of WATCH and of blocked clients take. */
+  long memoryBytes() {
+    return memoryBytes;
   }
 
   /** Ends a {@link #watch}. Must not be called from the watcher's callback. */
   public void unwatch(WatchListener watcher, byte[] key) {
     HashedBytes wrapped = new HashedBytes(key);
     IdentityHashMap<WatchListener, Boolean> ofKey = watchers.get(wrapped);
-    if (ofKey != null && ofKey.remove(watcher) != null && ofKey.isEmpty()) {
+    if (ofKey == null || ofKey.remove(watcher) == null) {
+      return;
+    }
+    memoryBytes -= WATCH_BYTES + key.length;
+    if (ofKey.isEmpty()) {
       watchers.remove(wrapped);
       deaf = listener == null && watchers.isEmpty();
     }

@@ -10,6 +10,7 @@ import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.SnapshotConsumer;
 import io.vedette.store.keyspace.SnapshotCursor;
+import io.vedette.store.keyspace.Value;
 import io.vedette.store.reply.ReplyRecords;
 import io.vedette.store.transaction.TransactionRecords;
 import java.io.ByteArrayOutputStream;
@@ -28,6 +29,10 @@ public final class KeyspaceSnapshots implements SnapshotSource {
   private final BooleanSupplier compress;
   private final LongSupplier wallMs;
   private BooleanSupplier held = () -> false;
+
+  /** The snapshot that has entries left to write; null if there is none. */
+  private RdbWalk running;
+
   private Supplier<Optional<ShardOrigin>> shardOrigin = Optional::empty;
 
   /**
@@ -119,7 +124,20 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       cursor.get().close();
       throw e;
     }
+    running = walk;
     return Optional.of(walk);
+  }
+
+  /**
+   * Returns the memory that only the running snapshot needs: the old contents of the values and
+   * databases that have changed before it could write them.
+   */
+  public long retainedBytes() {
+    return running == null
+        ? 0
+        : running.entries.waitingBytes()
+            + running.entries.retainedBytes()
+            + running.cursor.flushedBytes();
   }
 
   private enum Use {
@@ -229,6 +247,11 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       }
     }
 
+    @Override
+    public void onValueChanged(Value value, long oldBytes, long newBytes) {
+      entries.onValueChanged(value, oldBytes, newBytes);
+    }
+
     private static int slotOf(Object entry) {
       return Slots.slotOf(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
     }
@@ -243,6 +266,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       requireWhole();
       boolean more = !cursor.isClosed() || entries.hasWaiting();
       if (!more) {
+        close();
         out.finish();
       } else if (use == Use.RESYNC) {
         out.flush();
@@ -276,6 +300,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
     @Override
     public void close() {
       cursor.close();
+      running = running == this ? null : running;
     }
   }
 }

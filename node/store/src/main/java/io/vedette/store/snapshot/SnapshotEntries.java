@@ -15,6 +15,8 @@ import io.vedette.store.keyspace.Value;
 import io.vedette.store.type.Types;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.IdentityHashMap;
+import java.util.Map;
 
 /**
  * Writes the entries of a snapshot as RDB. A large value is frozen when it is received and written
@@ -34,16 +36,40 @@ final class SnapshotEntries implements SnapshotConsumer {
   /** The size of the pieces in which a large value is written. */
   private static final int PART_BYTES = 64 * 1024;
 
-  private record Waiting(
-      int database, byte[] key, long expiresAtMs, FrozenValue value, long bytes) {}
+  /** An entry in the queue. */
+  private static final class Waiting {
+    final int database;
+    final byte[] key;
+    final long expiresAtMs;
+    final FrozenValue value;
+
+    /** The large value that shares memory with {@link #value}; null for a copy of a small one. */
+    Value live;
+
+    /** The size when it was queued. */
+    long bytes;
+
+    /** The part of a large value's size that writes have replaced or removed since. */
+    long retainedBytes;
+
+    Waiting(int database, Object entry, FrozenValue value) {
+      this.database = database;
+      this.key = Entry.copyKey(entry);
+      this.expiresAtMs = Entry.expiresAtMs(entry);
+      this.value = value;
+      this.bytes = Entry.memoryBytes(entry);
+    }
+  }
 
   private final Keyspace keyspace;
   private final RdbWriter out;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+  private final Map<Value, Waiting> largeValues = new IdentityHashMap<>();
   private long waitingBytes;
+  private long retainedBytes;
 
   /** The value that is being written in pieces; null between entries. */
-  private FrozenValue current;
+  private Waiting current;
 
   private int database = -1;
 
@@ -55,17 +81,20 @@ final class SnapshotEntries implements SnapshotConsumer {
   @Override
   public void entry(int inDatabase, Object entry) {
     if (isLarge(entry)) {
-      FrozenValue value = ((ObjectEntry) entry).value().freeze();
-      waiting.add(waiting(inDatabase, entry, value, 0));
+      Value live = ((ObjectEntry) entry).value();
+      Waiting large = new Waiting(inDatabase, entry, live.freeze());
+      large.live = live;
+      largeValues.put(live, large);
+      waiting.add(large);
       return;
     }
     if (current == null) {
       write(inDatabase, entry);
       return;
     }
-    long bytes = Entry.memoryBytes(entry);
-    waitingBytes += bytes;
-    waiting.addFirst(waiting(inDatabase, entry, preserved(entry), bytes));
+    Waiting copy = new Waiting(inDatabase, entry, preserved(entry));
+    waitingBytes += copy.bytes;
+    waiting.addFirst(copy);
     if (waitingBytes > MAX_WAITING_BYTES) {
       while (waitingBytes > 0) {
         writeWaiting(Integer.MAX_VALUE);
@@ -79,9 +108,22 @@ final class SnapshotEntries implements SnapshotConsumer {
         && object.value().memoryBytes() > MAX_WHOLE_BYTES;
   }
 
-  private static Waiting waiting(int database, Object entry, FrozenValue value, long bytes) {
-    byte[] key = Entry.copyKey(entry);
-    return new Waiting(database, key, Entry.expiresAtMs(entry), value, bytes);
+  /**
+   * Counts what a queued value has lost, and one average element for an overwrite. A shared string
+   * is copied as a whole when it changes.
+   */
+  @Override
+  public void onValueChanged(Value value, long oldBytes, long newBytes) {
+    Waiting large = largeValues.isEmpty() ? null : largeValues.get(value);
+    if (large != null) {
+      long replacedBytes =
+          newBytes == 0 || value instanceof StringValue
+              ? oldBytes
+              : Math.max(0, oldBytes - newBytes) + newBytes / Math.max(1, value.elements());
+      long moreBytes = Math.min(replacedBytes, large.bytes - large.retainedBytes);
+      large.retainedBytes += moreBytes;
+      retainedBytes += moreBytes;
+    }
   }
 
   /** Returns a copy of a small entry's value that later writes do not affect. */
@@ -112,17 +154,24 @@ final class SnapshotEntries implements SnapshotConsumer {
     return waitingBytes;
   }
 
+  /** Returns the memory of the queued large values that the keyspace no longer shares. */
+  long retainedBytes() {
+    return retainedBytes;
+  }
+
   /** Writes about {@code maxBytes} of the queued data. */
   void writeWaiting(long maxBytes) {
     int budget = Math.clamp(maxBytes, 1, PART_BYTES);
     if (current == null) {
-      Waiting next = waiting.poll();
-      waitingBytes -= next.bytes();
-      current = next.value();
-      select(next.database());
-      out.beginEntry(current.rdbType(), next.key(), 0, next.key().length, rdb(next.expiresAtMs()));
+      current = waiting.poll();
+      waitingBytes -= current.live == null ? current.bytes : 0;
+      select(current.database);
+      out.beginEntry(
+          current.value.rdbType(), current.key, 0, current.key.length, rdb(current.expiresAtMs));
     }
-    if (!current.writeSome(out, budget)) {
+    if (!current.value.writeSome(out, budget)) {
+      largeValues.remove(current.live);
+      retainedBytes -= current.retainedBytes;
       current = null;
     }
   }

@@ -15,6 +15,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotEntriesTest {
   private final long seed = Seeds.one();
@@ -74,14 +76,8 @@ class SnapshotEntriesTest {
         redis.run("HSET large" + round + " f" + i + " value" + i);
       }
       byte[] then = keyspace.digest(Types::value);
-      SnapshotSource.Walk walk =
-          snapshots
-              .begin(
-                  new SnapshotIdentity("a".repeat(40), 0, 0, 0),
-                  out::write,
-                  SlotSet.NONE,
-                  RdbDialect.REDIS)
-              .orElseThrow();
+      SnapshotSource.Walk walk = begin();
+
       int slices = 1;
       while (walk.walk(1, 1 + random.nextInt(4_000))) {
         slices++;
@@ -129,5 +125,51 @@ class SnapshotEntriesTest {
     }
     assertThat(walk.waitingBytes()).isZero();
     assertThat(loaded()).isEqualTo(then);
+  }
+
+  private SnapshotSource.Walk begin() {
+    return snapshots
+        .begin(
+            new SnapshotIdentity("a".repeat(40), 0, 0, 0),
+            out::write,
+            SlotSet.NONE,
+            RdbDialect.REDIS)
+        .orElseThrow();
+  }
+
+  private static void finish(SnapshotSource.Walk walk) {
+    boolean more = true;
+    while (more) {
+      more = walk.walk(100, 1 << 20);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"DEL page%d", "HSET page%d data short", "SET page%d v", "FLUSHALL"})
+  void countsTheLargeValuesThatOnlyItStillNeeds(String write) throws Exception {
+    for (int i = 0; i < 20; i++) {
+      redis.run("HSET page" + i + " data " + "v".repeat(100_000));
+    }
+    byte[] then = keyspace.digest(Types::value);
+    SnapshotSource.Walk walk = begin();
+    for (int i = 0; i < 20; i++) {
+      redis.run(write.formatted(i));
+    }
+    assertThat(snapshots.retainedBytes()).isBetween(1_990_000L, 2_100_000L);
+    finish(walk);
+    assertThat(snapshots.retainedBytes()).isZero();
+    assertThat(loaded()).isEqualTo(then);
+  }
+
+  @Test
+  void aSmallChangeOfALargeValueRetainsLittle() {
+    for (int i = 0; i < 20_000; i++) {
+      redis.run("HSET large f" + i + " value" + i);
+    }
+    SnapshotSource.Walk walk = begin();
+    redis.run("HSET large f1 changed");
+    assertThat(snapshots.retainedBytes()).isBetween(1L, 1_000L);
+    walk.close();
+    assertThat(snapshots.retainedBytes()).isZero();
   }
 }

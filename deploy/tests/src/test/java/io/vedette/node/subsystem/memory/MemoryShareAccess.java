@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.memory;
 
-import io.vedette.node.machine.ProcessMemoryLimit;
+import io.vedette.node.machine.ProcessMemory;
 
 /** Gives the simulation access to the package-private members of {@link MemoryShare}. */
 public final class MemoryShareAccess {
@@ -8,11 +8,11 @@ public final class MemoryShareAccess {
 
   /** Returns the share of a process with a heap of this size. */
   public static MemoryShare ofHeap(long heapBytes) {
-    return new MemoryShare(new HeapCapacity(heapBytes), ProcessMemoryLimit.none(), _ -> {});
+    return new MemoryShare(new HeapCapacity(heapBytes), ProcessMemory.unmeasured());
   }
 
   /** Simulates a change in the data of another shard copy. */
   public static void addData(MemoryShare share, long bytes) {
-    share.changed(bytes, 0);
+    share.changed(CopyMemory.NONE, new CopyMemory(bytes, 0, 0, 0));
   }
 }

@@ -66,6 +66,8 @@ public final class InfoMerge {
           "allocator_frag_bytes",
           "rss_overhead_bytes",
           "mem_fragmentation_bytes",
+          "mem_uncounted",
+          "mem_capacity",
           "used_cpu_sys",
           "used_cpu_user",
           "used_cpu_sys_main_thread",

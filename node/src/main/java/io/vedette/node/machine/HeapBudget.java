@@ -1,0 +1,89 @@
+package io.vedette.node.machine;
+
+import java.util.function.Supplier;
+
+/**
+ * Keeps the heap and the off-heap values together within the maximum heap size. Either may take
+ * most of it, but gives unused memory back only after a second or two. Writes must wait for that
+ * when the data shifts from one to the other. Thread-safe.
+ */
+public final class HeapBudget {
+  /** The system property with which the launcher says that it has sized the heap. */
+  public static final String PROPERTY = "vedette.memory.budget";
+
+  /** The unused heap that may exceed the budget, because a hold for its release takes long. */
+  static final long SLACK_BYTES = 32L << 20;
+
+  /** After this wait, the memory is not going to shrink, and its size is tolerated. */
+  static final long MAX_HOLD_MS = 3_000;
+
+  private static final long NEVER = Long.MIN_VALUE;
+
+  /**
+   * A measurement of the process's memory.
+   *
+   * @param heapUsedBytes the part of the heap that holds objects, including garbage
+   */
+  public record Usage(long heapBytes, long heapUsedBytes, long offHeapBytes) {
+    /** The usage of a process whose off-heap values are too few to matter. */
+    static final Usage NEGLIGIBLE = new Usage(0, 0, 0);
+  }
+
+  private final long budgetBytes;
+  private final Supplier<Usage> meter;
+  private final Runnable collectGarbage;
+  private long exceededSinceMs = NEVER;
+  private long toleratedBytes;
+
+  public HeapBudget(long budgetBytes, Supplier<Usage> meter, Runnable collectGarbage) {
+    this.budgetBytes = budgetBytes;
+    this.meter = meter;
+    this.collectGarbage = collectGarbage;
+  }
+
+  /** Returns a budget that is never exceeded. */
+  public static HeapBudget none() {
+    return new HeapBudget(0, () -> Usage.NEGLIGIBLE, () -> {});
+  }
+
+  /** Returns the budget of this process; none unless the operator has limited its memory. */
+  public static HeapBudget ofThisProcess(SoftHeapLimit heap) {
+    return Boolean.getBoolean(PROPERTY)
+        ? new HeapBudget(
+            Runtime.getRuntime().maxMemory(),
+            () -> measure(heap.offHeapBytes()),
+            heap::requestCollection)
+        : none();
+  }
+
+  private static Usage measure(long offHeapBytes) {
+    if (offHeapBytes < SLACK_BYTES) {
+      return Usage.NEGLIGIBLE;
+    }
+    long heapBytes = Runtime.getRuntime().totalMemory();
+    return new Usage(heapBytes, heapBytes - Runtime.getRuntime().freeMemory(), offHeapBytes);
+  }
+
+  /** Measures, and returns whether writes must wait. */
+  public synchronized boolean check(long nowMs) {
+    Usage usage = meter.get();
+    long usedExcessBytes = usage.heapUsedBytes + usage.offHeapBytes - budgetBytes;
+    long excessBytes =
+        Math.max(usedExcessBytes, usage.heapBytes + usage.offHeapBytes - budgetBytes - SLACK_BYTES);
+    if (exceededSinceMs != NEVER && nowMs - exceededSinceMs >= MAX_HOLD_MS) {
+      toleratedBytes = excessBytes + SLACK_BYTES;
+    }
+    if (excessBytes <= 0) {
+      toleratedBytes = 0;
+    }
+    if (excessBytes <= toleratedBytes) {
+      exceededSinceMs = NEVER;
+      return false;
+    }
+    if (exceededSinceMs == NEVER || usedExcessBytes > toleratedBytes) {
+      collectGarbage.run();
+    }
+    exceededSinceMs = exceededSinceMs == NEVER ? nowMs : exceededSinceMs;
+    return true;
+  }
+}

@@ -1,0 +1,30 @@
+package io.vedette.node.machine;
+
+import io.vedette.offheap.PageMemory;
+import java.util.function.LongConsumer;
+
+/**
+ * The measurements of a process's real memory that its shard copies obey.
+ *
+ * @param dataChanges receives each change in the bytes of data that a copy holds
+ */
+public record ProcessMemory(
+    LiveMemoryEstimate estimate,
+    HeapBudget budget,
+    ProcessMemoryLimit limit,
+    LongConsumer dataChanges) {
+  /** Starts to measure this process and to manage its heap. */
+  public static ProcessMemory start() {
+    SoftHeapLimit heap = SoftHeapLimit.begin();
+    ProcessMemoryLimit limit = ProcessMemoryLimit.ofThisProcess(heap);
+    PageMemory.setGrowthCheck(limit::checkOffHeap);
+    return new ProcessMemory(
+        heap.estimate(), HeapBudget.ofThisProcess(heap), limit, heap::dataChanged);
+  }
+
+  /** Measures nothing. For an embedded server, whose application shares and manages the heap. */
+  public static ProcessMemory unmeasured() {
+    return new ProcessMemory(
+        new LiveMemoryEstimate(), HeapBudget.none(), ProcessMemoryLimit.none(), _ -> {});
+  }
+}

@@ -1,0 +1,80 @@
+package io.vedette.node.subsystem.memory;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.client.ClientStateMemory;
+import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.KeyspaceOverhead;
+import java.util.function.LongSupplier;
+
+/**
+ * Counts the memory of one shard copy and reports it to the process. Confined to the shard's
+ * thread.
+ */
+final class CopyMemoryAccount {
+  /** The memory is counted again after writes of this total size. */
+  private static final int UPDATE_EVERY_BYTES = 1024 * 1024;
+
+  private final MemoryShare share;
+  private final Keyspace keyspace;
+  private final ClientStateMemory clientState;
+  private final WriteStream stream;
+  private LongSupplier snapshotBytes = () -> 0;
+  private CopyMemory reported = CopyMemory.NONE;
+  private long reportedOffset;
+  private long clientStateBytes;
+  private long uncountedCommandBytes;
+
+  CopyMemoryAccount(MemoryShare share, ShardCopyContext copy, WriteStream stream) {
+    this.share = share;
+    this.keyspace = copy.keyspace();
+    this.clientState = copy.clientState();
+    this.stream = stream;
+  }
+
+  void setSnapshotBytes(LongSupplier bytes) {
+    snapshotBytes = bytes;
+  }
+
+  /** Returns the current size of the data, plus that of the clients' state at the last update. */
+  long dataBytes() {
+    return keyspace.memoryBytes()
+        + keyspace.locks().memoryBytes()
+        + keyspace.commitRecords().memoryBytes()
+        + clientStateBytes;
+  }
+
+  long clientStateBytes() {
+    return clientStateBytes;
+  }
+
+  CopyMemory reported() {
+    return reported;
+  }
+
+  /** Records a command that is about to run, and returns whether an update is due. */
+  boolean addCommand(int commandBytes) {
+    uncountedCommandBytes += commandBytes;
+    return uncountedCommandBytes + Math.abs(dataBytes() - reported.dataBytes())
+        >= UPDATE_EVERY_BYTES;
+  }
+
+  /** Whether an update is due for the writes of a master's stream or of a script. */
+  boolean isBehindStream() {
+    return stream.log().offset() - reportedOffset >= UPDATE_EVERY_BYTES;
+  }
+
+  void update() {
+    clientStateBytes = clientState.bytes() + KeyspaceOverhead.clientStateBytes(keyspace);
+    CopyMemory current =
+        new CopyMemory(
+            dataBytes(),
+            stream.log().memoryBytes(),
+            KeyspaceOverhead.internalBytes(keyspace),
+            snapshotBytes.getAsLong());
+    share.changed(reported, current);
+    reported = current;
+    reportedOffset = stream.log().offset();
+    uncountedCommandBytes = 0;
+  }
+}

@@ -1,0 +1,44 @@
+package io.vedette.node.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.machine.HeapBudget.Usage;
+import org.junit.jupiter.api.Test;
+
+class HeapBudgetTest {
+  private static final long MIB = 1 << 20;
+
+  private Usage usage;
+  private int collections;
+  private final HeapBudget budget = new HeapBudget(400 * MIB, () -> usage, () -> collections++);
+
+  private boolean holdsAt(long heapMib, long heapUsedMib, long offHeapMib, long nowMs) {
+    usage = new Usage(heapMib * MIB, heapUsedMib * MIB, offHeapMib * MIB);
+    return budget.check(nowMs);
+  }
+
+  @Test
+  void largeValuesWaitUntilTheHeapHasShrunk() {
+    assertThat(holdsAt(390, 300, 40, 0)).isFalse();
+    assertThat(holdsAt(390, 300, 50, 1)).isTrue();
+    assertThat(holdsAt(390, 200, 50, 900)).isTrue();
+    assertThat(collections).isOne();
+    assertThat(holdsAt(210, 200, 50, 1_900)).isFalse();
+  }
+
+  @Test
+  void garbageIsCollectedBeforeItGrowsTheHeap() {
+    assertThat(holdsAt(160, 155, 250, 0)).isTrue();
+    assertThat(collections).isOne();
+    assertThat(holdsAt(160, 30, 250, 20)).isFalse();
+  }
+
+  @Test
+  void aHeapThatDoesNotShrinkHoldsWritesOnlyOnce() {
+    assertThat(holdsAt(390, 100, 100, 0)).isTrue();
+    assertThat(holdsAt(390, 100, 100, HeapBudget.MAX_HOLD_MS)).isFalse();
+    assertThat(holdsAt(390, 100, 120, 60_000)).isFalse();
+    assertThat(holdsAt(200, 100, 120, 61_000)).isFalse();
+    assertThat(holdsAt(390, 100, 100, 62_000)).isTrue();
+  }
+}

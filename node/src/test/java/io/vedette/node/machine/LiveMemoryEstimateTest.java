@@ -1,0 +1,42 @@
+package io.vedette.node.machine;
+
+import static io.vedette.node.machine.LiveMemoryEstimate.PROGRAM_BYTES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class LiveMemoryEstimateTest {
+  private final LiveMemoryEstimate estimate = new LiveMemoryEstimate();
+
+  @Test
+  void onlyAFullCollectionRaisesTheUncountedMemory() {
+    estimate.onCounted(1_000);
+    estimate.onCollection(PROGRAM_BYTES + 9_000);
+    assertThat(estimate.uncountedBytes()).isZero();
+    estimate.onFullCollection(PROGRAM_BYTES + 1_500, 1, 0);
+    assertThat(estimate.excessBytes()).isEqualTo(500);
+    estimate.onCollection(PROGRAM_BYTES + 1_200);
+    assertThat(estimate.excessBytes()).isEqualTo(200);
+    estimate.onCollection(0);
+    assertThat(estimate.uncountedBytes()).isZero();
+  }
+
+  @Test
+  void dataThatWasDeletedDuringACollectionIsNotUncounted() {
+    estimate.onCounted(1_000);
+    estimate.onCounted(-1_000);
+    estimate.onFullCollection(1_000, 1, 0);
+    assertThat(estimate.uncountedBytes()).isZero();
+    estimate.onFullCollection(1_000, 1, 0);
+    assertThat(estimate.uncountedBytes()).isEqualTo(1_000);
+  }
+
+  @Test
+  void measurementsTakeATenthOfTheTimeAtMost() {
+    estimate.onFullCollection(0, 700, 1_000);
+    assertThat(estimate.isMeasurementDue(60_000)).isFalse();
+    estimate.requestMeasurement();
+    assertThat(estimate.isMeasurementDue(7_999)).isFalse();
+    assertThat(estimate.isMeasurementDue(8_000)).isTrue();
+  }
+}

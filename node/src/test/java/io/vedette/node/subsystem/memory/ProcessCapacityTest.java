@@ -1,0 +1,165 @@
+package io.vedette.node.subsystem.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.engine.ShardRig;
+import io.vedette.node.machine.LiveMemoryEstimate;
+import io.vedette.node.machine.ProcessMemory;
+import io.vedette.runtime.config.InvalidValueException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how a copy reacts to the memory that is not data, in a heap that holds 20 MB. */
+class ProcessCapacityTest {
+  private static final long MIB = 1 << 20;
+  private static final long PROGRAM_BYTES = 24 * MIB;
+  private static final String VALUE = "v".repeat(10_000);
+
+  private final ProcessMemory process = ProcessMemory.unmeasured();
+  private final LiveMemoryEstimate estimate = process.estimate();
+  private final MemoryShare share = new MemoryShare(new HeapCapacity(64 * MIB), process);
+  private final ShardRig rig = new ShardRig(share);
+  private final ShardRig.Connection client = rig.connect();
+  private long snapshotBytes;
+  private int abortedTransfers;
+
+  ProcessCapacityTest() throws InvalidValueException {
+    rig.config.change(List.of("repl-backlog-size", "16kb"), false);
+    rig.memory.connectSnapshots(() -> snapshotBytes, () -> abortedTransfers++);
+  }
+
+  private void fill(int keys) {
+    for (int i = 0; i < keys; i++) {
+      assertThat(client.send("SET k" + i + " " + VALUE)).isEqualTo("+OK");
+    }
+    rig.tick();
+  }
+
+  private void measure(long uncountedBytes) {
+    long countedBytes = rig.keyspace.memoryBytes() + rig.log.memoryBytes();
+    estimate.onFullCollection(PROGRAM_BYTES + countedBytes + uncountedBytes, 1, 0);
+  }
+
+  private void passMs(long durationMs) {
+    rig.nowMs += durationMs;
+    rig.fireTimers();
+  }
+
+  @Test
+  void uncountedMemoryRefusesWritesUntilItIsFreed() {
+    fill(600);
+    measure(16 * MIB);
+    assertThat(client.send("SET k v")).startsWith("-OOM");
+    assertThat(client.send("DEL k0")).isEqualTo(":1");
+    measure(0);
+    assertThat(client.send("SET k v")).isEqualTo("+OK");
+  }
+
+  @Test
+  void uncountedMemoryMakesACacheEvictWithoutRefusingAWrite() throws InvalidValueException {
+    rig.config.change(List.of("maxmemory-policy", "allkeys-lru"), false);
+    fill(400);
+    assertThat(rig.keyspace.size()).isEqualTo(400);
+    measure(17 * MIB);
+    fill(400);
+    assertThat(rig.keyspace.memoryBytes()).isBetween(MIB / 2, 3 * MIB);
+  }
+
+  @Test
+  void spareSlabsReduceTheCapacity() {
+    long beforeBytes = share.maxLiveBytes();
+    for (int length = 1; length < 1_200; length++) {
+      client.send("SET k " + "v".repeat(length));
+    }
+    rig.tick();
+    assertThat(beforeBytes - share.maxLiveBytes()).isBetween(700_000L, 3 * MIB);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SUBSCRIBE %s",
+        "PSUBSCRIBE %s",
+        "WATCH %s",
+        "SCRIPT LOAD \"return '%s'\"",
+        "EVAL \"return #'%s'\" 0",
+        "CLIENT TRACKING ON BCAST PREFIX %s"
+      })
+  void theStateOfAClientIsCountedAndBounded(String command) {
+    String name = "n".repeat(50_000);
+    int accepted = 0;
+    while (accepted < 1_000
+        && !client.send(command.formatted(accepted + name)).startsWith("-OOM")) {
+      accepted++;
+    }
+    assertThat(accepted).isBetween(80, 450);
+    assertThat(rig.memory.usedBytes()).isGreaterThan(19 * MIB);
+    assertThat(rig.connect().send("GET k")).isEqualTo("$-1");
+  }
+
+  @Test
+  void theStateOfAClosedClientIsFreed() {
+    long beforeBytes = rig.memory.usedBytes();
+    client.send("HELLO 3");
+    for (String line :
+        List.of("WATCH w", "SUBSCRIBE c", "CLIENT TRACKING ON", "GET k", "BLPOP l 0")) {
+      long bytes = rig.memory.usedBytes();
+      client.send(line);
+      assertThat(rig.memory.usedBytes()).as(line).isGreaterThanOrEqualTo(bytes);
+    }
+    long emptyDatabaseBytes = rig.keyspace.memoryBytes() * 9 / 8;
+    assertThat(rig.memory.usedBytes()).isGreaterThan(beforeBytes + emptyDatabaseBytes + 1_000);
+    client.close();
+    assertThat(rig.memory.usedBytes()).isEqualTo(emptyDatabaseBytes);
+  }
+
+  @Test
+  void aProcessThatIsFullOfDataStillServesSubscribersAndConsumers() {
+    client.send("RPUSH jobs a");
+    fill(600);
+    measure(16 * MIB);
+    assertThat(client.send("SET k v")).startsWith("-OOM");
+    assertThat(client.send("BLPOP jobs 1")).endsWith("$1 a");
+    assertThat(client.send("SUBSCRIBE c")).endsWith(":1");
+  }
+
+  @Test
+  void theTrackingTableTakesAnEighthOfTheShareAtMost() {
+    client.send("HELLO 3");
+    client.send("CLIENT TRACKING ON");
+    int invalidations = 0;
+    for (int i = 0; i < 1_000; i++) {
+      invalidations += client.send("GET " + i + VALUE).contains("invalidate") ? 1 : 0;
+    }
+    assertThat(rig.memory.usedBytes()).isBetween(MIB, 2 * MIB);
+    assertThat(invalidations).isBetween(850, 900);
+  }
+
+  @Test
+  void aSnapshotHoldsWritesOnlyWhileMemoryIsShort() {
+    fill(600);
+    snapshotBytes = 10 * MIB;
+    rig.tick();
+    assertThat(rig.memory.holdsWrites()).isFalse();
+    snapshotBytes = 16 * MIB;
+    rig.tick();
+    assertThat(rig.memory.holdsWrites()).isTrue();
+    assertThat(rig.memory.isFull()).isFalse();
+    snapshotBytes = 0;
+    passMs(5);
+    assertThat(rig.memory.holdsWrites()).isFalse();
+    assertThat(abortedTransfers).isZero();
+  }
+
+  @Test
+  void aReplicaThatDoesNotReadItsSnapshotCannotStopTheWrites() {
+    snapshotBytes = 30 * MIB;
+    rig.tick();
+    passMs(MemoryBackpressure.MAX_TRANSFER_HOLD_MS - 5);
+    assertThat(abortedTransfers).isZero();
+    passMs(5);
+    assertThat(abortedTransfers).isOne();
+  }
+}
