@@ -1,5 +1,6 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.type.packed.ExpiringListpack;
 import java.util.Arrays;
 
 /**
@@ -21,13 +22,10 @@ public final class PackedEntry {
   private static final int IS_INTEGER = 2;
   private static final int FORM_SHIFT = 2;
   private static final int FORM_MASK = 7 << FORM_SHIFT;
+  private static final int EXPIRING_HASH = PackedForm.EXPIRING_HASH.ordinal() << FORM_SHIFT;
   private static final int HEADER_BYTES = 4;
   private static final int EXPIRY_BYTES = 8;
   private static final int ARRAY_HEADER_BYTES = 12;
-  private static final long HEAP_PAGE_BYTES = 2L << 20;
-
-  /** Arrays up to this size share a JVM heap page. Larger ones occupy whole pages. */
-  private static final long SHARED_PAGE_BYTES = HEAP_PAGE_BYTES / 8;
 
   private PackedEntry() {}
 
@@ -220,6 +218,13 @@ public final class PackedEntry {
         : Bytes.getLong(bytes, start + HEADER_BYTES);
   }
 
+  /** Returns the earliest expiry of a hash field, or {@link Database#NO_EXPIRY}. */
+  static long earliestFieldExpiryMs(byte[] bytes, int start) {
+    return (bytes[start] & FORM_MASK) == EXPIRING_HASH
+        ? ExpiringListpack.earliestMs(bytes, keyOffset(bytes, start) + keyLength(bytes, start))
+        : Database.NO_EXPIRY;
+  }
+
   /** Overwrites the expiry in place if the entry has room for it. */
   static boolean overwriteExpiry(byte[] entry, long expiresAtMs) {
     if ((entry[0] & HAS_EXPIRY) == 0 || expiresAtMs < 0) {
@@ -279,11 +284,13 @@ public final class PackedEntry {
   }
 
   /**
-   * Returns the heap size of a byte array with compact object headers. In a small heap, a large
-   * array gets heap pages of its own, and the unused remainder is wasted.
+   * Returns the heap size of a byte array with compact object headers, including the unused
+   * remainder of pages that a large array does not share.
    */
   public static long arrayBytes(int length) {
-    long bytes = ARRAY_HEADER_BYTES + length + 7L & ~7L;
-    return bytes <= SHARED_PAGE_BYTES ? bytes : bytes + HEAP_PAGE_BYTES - 1 & -HEAP_PAGE_BYTES;
+    long bytes = ARRAY_HEADER_BYTES + 7L + length & ~7L;
+    return bytes <= HeapLayout.ALWAYS_SHARED_BYTES
+        ? bytes
+        : HeapLayout.ofThisProcess().occupiedBytes(bytes);
   }
 }

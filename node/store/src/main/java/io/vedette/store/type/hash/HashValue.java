@@ -8,6 +8,7 @@ import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.PackedForm;
 import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.keyspace.ValueKind;
 import io.vedette.store.keyspace.ValueType;
 import io.vedette.store.type.packed.PackedList;
@@ -20,14 +21,15 @@ import java.util.random.RandomGenerator;
 
 /**
  * A hash value. While packed, it is a listpack of alternating fields and values in insertion order.
- * When large, it is a hash table.
+ * When large, it is a hash table, in which a large value is the attachment of its entry.
  */
 public sealed class HashValue extends PackableValue permits ExpiringHash {
   public static final ValueKind<HashValue> KIND =
       new ValueKind<>(
           ValueType.HASH,
           HashValue.class,
-          (form, entry, from) -> new HashValue(entry, from),
+          (form, entry, from) ->
+              form == PackedForm.HASH ? new HashValue(entry, from) : new ExpiringHash(entry, from),
           HashValue::new);
 
   private static final int OBJECT_BYTES = 32;
@@ -39,6 +41,11 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
   @FunctionalInterface
   interface PairVisitor {
     void pair(byte[] field, int offset, int length, byte[] value, int valueOffset, int valueLength);
+
+    /** Receives a field whose value is large. By default, the value is copied to one array. */
+    default void largePair(byte[] field, int offset, int length, SplitBytes value) {
+      pair(field, offset, length, value.toByteArray(), 0, value.length());
+    }
   }
 
   HashValue() {
@@ -62,9 +69,18 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
 
   // ---- fields
 
-  private int findPacked(byte[] field, int offset, int length) {
+  /** Returns the number of listpack elements for each field of a packed hash. */
+  int elementsPerField() {
+    return 2;
+  }
+
+  /** Completes a field whose name and value were appended to the listpack. */
+  void onPairAppended() {}
+
+  /** Returns the position of a field in the packed hash, or {@link PackedList#NONE}. */
+  final int findPacked(byte[] field, int offset, int length) {
     int first = PackedList.first(bytes(), from());
-    return PackedList.find(bytes(), first, 1, field, offset, length);
+    return PackedList.find(bytes(), first, elementsPerField() - 1, field, offset, length);
   }
 
   /** Position of a field's value in the packed hash, or {@link PackedList#NONE}. */
@@ -86,8 +102,12 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
       return at == PackedList.NONE ? null : PackedList.text(bytes(), at);
     }
     byte[] entry = table.get(field, offset, length);
-    return entry == null
-        ? null
+    if (entry == null) {
+      return null;
+    }
+    SplitBytes large = table.attachment(entry);
+    return large != null
+        ? large.toByteArray()
         : Arrays.copyOfRange(entry, MemberLayout.valueOffset(entry), entry.length);
   }
 
@@ -105,7 +125,11 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
       return at == PackedList.NONE ? 0 : PackedList.textLength(bytes(), at);
     }
     byte[] entry = table.get(field, offset, length);
-    return entry == null ? 0 : entry.length - MemberLayout.valueOffset(entry);
+    if (entry == null) {
+      return 0;
+    }
+    SplitBytes large = table.attachment(entry);
+    return large != null ? large.length() : entry.length - MemberLayout.valueOffset(entry);
   }
 
   /** Replies with a field's value, or null. */
@@ -120,8 +144,11 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
       return;
     }
     byte[] entry = table.get(field, offset, length);
+    SplitBytes large = entry == null ? null : table.attachment(entry);
     if (entry == null) {
       reply.nullBulk();
+    } else if (large != null) {
+      large.reply(reply);
     } else {
       int at = MemberLayout.valueOffset(entry);
       reply.bulk(entry, at, entry.length - at);
@@ -163,8 +190,11 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     }
     if (!isPacked()) {
       byte[] old = table.locate(field, offset, length);
+      boolean isLarge = SplitBytes.isLarge(valueLength);
       table.putLocated(
-          MemberLayout.beforeValue(field, offset, length, value, valueOffset, valueLength));
+          MemberLayout.beforeValue(
+              field, offset, length, value, valueOffset, isLarge ? 0 : valueLength),
+          isLarge ? SplitBytes.copyOf(value, valueOffset, valueLength) : null);
       return old == null;
     }
     int at = valuePlace(field, offset, length);
@@ -174,6 +204,9 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
             ? PackedList.append(
                 bytes(), from(), field, offset, length, value, valueOffset, valueLength)
             : PackedList.replace(bytes(), from(), at, value, valueOffset, valueLength));
+    if (isNew) {
+      onPairAppended();
+    }
     // The limit may have become lower since the hash was packed.
     if (elements() > limits.hashMaxListpackEntries) {
       unpack();
@@ -213,7 +246,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     if (at == PackedList.NONE) {
       return false;
     }
-    edited(PackedList.delete(bytes(), from(), at, 2));
+    edited(PackedList.delete(bytes(), from(), at, elementsPerField()));
     return true;
   }
 
@@ -225,7 +258,10 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
       for (int at = PackedList.first(bytes(), from()); at != PackedList.NONE; ) {
         int valueAt = PackedList.next(bytes(), at);
         visit(visitor, field.of(bytes(), at), value.of(bytes(), valueAt));
-        at = PackedList.next(bytes(), valueAt);
+        at = valueAt;
+        for (int i = 1; i < elementsPerField(); i++) {
+          at = PackedList.next(bytes(), at);
+        }
       }
       return;
     }
@@ -245,10 +281,15 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
         value.length());
   }
 
-  private static void visit(PairVisitor visitor, byte[] entry) {
+  private void visit(PairVisitor visitor, byte[] entry) {
     int at = MemberLayout.BEFORE_VALUE.memberOffset(entry);
     int valueAt = MemberLayout.valueOffset(entry);
-    visitor.pair(entry, at, valueAt - at, entry, valueAt, entry.length - valueAt);
+    SplitBytes large = table.attachment(entry);
+    if (large != null) {
+      visitor.largePair(entry, at, valueAt - at, large);
+    } else {
+      visitor.pair(entry, at, valueAt - at, entry, valueAt, entry.length - valueAt);
+    }
   }
 
   /** Visits random fields, with repetition. The hash must not be empty. */
@@ -263,7 +304,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     PackedText value = new PackedText();
     int count = (int) elements();
     for (long i = 0; i < times; i++) {
-      int at = PackedList.at(bytes(), from(), 2L * random.nextInt(count));
+      int at = PackedList.at(bytes(), from(), (long) elementsPerField() * random.nextInt(count));
       int valueAt = PackedList.next(bytes(), at);
       visit(visitor, field.of(bytes(), at), value.of(bytes(), valueAt));
     }
@@ -292,7 +333,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
 
   @Override
   public long elements() {
-    return isPacked() ? PackedList.count(bytes(), from()) / 2 : table.size();
+    return isPacked() ? PackedList.count(bytes(), from()) / elementsPerField() : table.size();
   }
 
   @Override
