@@ -109,7 +109,7 @@ public final class TransactionCommands {
       throw new CommandError("ERR WATCH inside MULTI is not allowed");
     }
     // Once a watched key has changed, EXEC fails whatever else is watched.
-    if (!x.session().watches().isBroken()) {
+    if (!x.session().watches().isChanged()) {
       for (int i = 1; i < x.argumentCount(); i++) {
         x.session().watches().add(x.db(), x.copy(i));
       }

@@ -1,10 +1,10 @@
 package io.vedette.store.client;
 
-import io.vedette.store.keyspace.Bytes;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.TrackingMode;
 import io.vedette.store.command.TrackingMode.Mode;
+import io.vedette.store.keyspace.Bytes;
 import io.vedette.store.keyspace.HashedBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -29,6 +29,11 @@ public final class WatchedKeys implements WatchListener {
     return keys.size();
   }
 
+  /** Whether a watched key has been written. Unlike {@link #isBroken}, it visits no key. */
+  public boolean isChanged() {
+    return changed;
+  }
+
   /** Whether EXEC must fail because a watched key has changed or expired. */
   public boolean isBroken() {
     return changed
