@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +45,7 @@ final class PressureRun implements AutoCloseable {
   private final Map<String, Long> problems = new ConcurrentSkipListMap<>();
   private final Map<String, Long> peakPssBytes = new ConcurrentSkipListMap<>();
   private final Set<String> clientsWithoutRound = ConcurrentHashMap.newKeySet();
+  private final Set<String> stepsWithOom = ConcurrentHashMap.newKeySet();
   private volatile boolean isStopped;
   private volatile String step = "start";
 
@@ -147,6 +149,9 @@ final class PressureRun implements AutoCloseable {
       boolean isOom =
           message.startsWith("OOM ") || message.matches("EXECABORT .*because of: OOM .*");
       if (evicts || !isOom) {
+        if (isOom && stepsWithOom.add(step)) {
+          reportMemory();
+        }
         // The reason for -OOM does not depend on the command or script.
         addProblem(
             isOom
@@ -160,6 +165,18 @@ final class PressureRun implements AutoCloseable {
       isAccepted &= check(command, item);
     }
     return isAccepted;
+  }
+
+  /** Prints the memory statistics of the first master, which explain an unexpected -OOM. */
+  private void reportMemory() {
+    attempt(
+        "INFO",
+        () -> {
+          Map<String, String> memory =
+              new TreeMap<>(Servers.info(target.masters().getFirst(), "memory"));
+          memory.keySet().removeIf(name -> !name.matches("used_memory|maxmemory_share|mem_.*"));
+          report("-OOM with " + memory);
+        });
   }
 
   void addProblem(String problem) {

@@ -33,7 +33,7 @@ record PressureTarget(
     implements AutoCloseable {
   private static final Pattern FAILURE =
       Pattern.compile(
-          "OutOfMemoryError|fatal error|Error trying to save|AOF rewrite failed|Could not create a snapshot"
+          "OutOfMemoryError|fatal error|Protocol error|Error trying to save|AOF rewrite failed|Could not create a snapshot"
               + "|Failed to load the snapshot|Full resync from .* failed");
 
   /** A process. Only those that hold data are subject to {@code maxmemory}. */
@@ -139,7 +139,7 @@ record PressureTarget(
     return members.stream().map(member -> member.log().getParent()).distinct().toList();
   }
 
-  /** Returns the first lines of each log that report a lack of memory or a failed snapshot. */
+  /** Returns the first lines of each log that report a failure. */
   List<String> problemsInLogs() throws IOException {
     List<String> problems = new ArrayList<>();
     for (Member member : members) {
