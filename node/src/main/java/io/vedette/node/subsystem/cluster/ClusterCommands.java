@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.cluster;
 
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.node.subsystem.slots.SlotMigrationState;
@@ -37,13 +38,14 @@ final class ClusterCommands {
       CopyMembership membership,
       SlotMigrationState slots,
       CopyRoleController control,
-      ClusterContext surroundings) {
+      ClusterContext surroundings,
+      WriteStream stream) {
     this.copy = copy;
     this.control = control;
     this.membership = membership;
     this.slots = slots;
     this.surroundings = surroundings;
-    this.keys = new SlotKeyQueries(copy);
+    this.keys = new SlotKeyQueries(copy, stream, copy.clock()::monotonicNs);
   }
 
   /** Returns the handlers by command name. */

@@ -24,7 +24,7 @@ public final class ClusterSubsystem implements Subsystem {
     ClusterContext surroundings =
         new ClusterContext(copy, membership, replication, control.control(), control.downReports());
     ClusterCommands commands =
-        new ClusterCommands(copy, membership, slots, control.control(), surroundings);
+        new ClusterCommands(copy, membership, slots, control.control(), surroundings, replication);
     ClusterPubSub broadcasts = new ClusterPubSub(membership, replication, slots, pubSub, control);
     CopyMaintenanceNotifier notifier = new CopyMaintenanceNotifier(copy, membership.shard(), slots);
     HandoverReports reports = new HandoverReports(copy, replication, control.control());
