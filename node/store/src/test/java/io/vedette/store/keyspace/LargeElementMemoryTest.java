@@ -51,6 +51,17 @@ class LargeElementMemoryTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {100, 200, 400, 800, 3_000})
+  void aListHasLittleSpareCapacity(int elements) {
+    CommandRunner redis = new CommandRunner(Types::register);
+    for (int i = 0; i < elements; i++) {
+      redis.run("RPUSH k " + "x".repeat(20));
+    }
+    long encodedBytes = 22L * elements;
+    assertThat(valueOfK(redis).memoryBytes()).isLessThan(encodedBytes * 11 / 10 + 250);
+  }
+
   private static Value valueOfK(CommandRunner redis) {
     return Types.value(redis.keyspace().database(0).peek(new byte[] {'k'}, 0, 1));
   }

@@ -16,7 +16,7 @@ sealed class ListChunk permits LargeElementChunk {
   static final int LISTPACK_BYTES = 7;
 
   private static final int OBJECT_BYTES = 32;
-  private static final int MIN_ROOM = 64;
+  static final int MIN_ROOM = 64;
 
   /** The list's copy-on-write generation when the chunk was created; see {@link ListChunks}. */
   final int epoch;

@@ -21,6 +21,9 @@ final class ListChunks {
   /** A chunk that shrinks to the size limit divided by this is merged with a neighbour. */
   private static final int MERGE_DIVISOR = 4;
 
+  /** A growing chunk reserves at most the list's size divided by this. */
+  private static final int SPARE_DIVISOR = 16;
+
   private ListChunk[] ring = new ListChunk[4];
   private int head;
   private int size;
@@ -151,8 +154,14 @@ final class ListChunks {
     }
     ListChunk chunk = own(index);
     int place = at == ListEnd.HEAD ? chunk.start : chunk.end;
-    chunk.insert(place, source, offset, length, limit.bytes());
+    chunk.insert(place, source, offset, length, roomFor(chunk, length, limit));
     changed(chunk);
+  }
+
+  /** Returns the largest array for a chunk from {@link #own} that grows by this many bytes. */
+  private long roomFor(ListChunk chunk, int more, ListLimit limit) {
+    long spare = Math.max(ListChunk.MIN_ROOM, (bytes + chunk.listpackBytes()) / SPARE_DIVISOR);
+    return Math.min(limit.bytes(), chunk.listpackBytes() + more + spare);
   }
 
   private static boolean fits(
@@ -173,7 +182,7 @@ final class ListChunks {
     ListChunk chunk = get(index);
     if (fits(chunk, limit, source, offset, length)) {
       ListChunk own = own(index);
-      own.insert(place, source, offset, length, limit.bytes());
+      own.insert(place, source, offset, length, roomFor(own, length, limit));
       changed(own);
       return;
     }
@@ -204,7 +213,7 @@ final class ListChunks {
     long old = PackedElement.bytesAt(own.bytes, place);
     long size = PackedElement.bytesFor(source, offset, length);
     if (own.count == 1 || own.listpackBytes() - old + size <= limit.bytes()) {
-      own.replace(place, source, offset, length, limit.bytes());
+      own.replace(place, source, offset, length, roomFor(own, length, limit));
       changed(own);
       return;
     }
