@@ -62,6 +62,17 @@ class LargeElementMemoryTest {
     assertThat(valueOfK(redis).memoryBytes()).isLessThan(encodedBytes * 11 / 10 + 250);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {45, 200, 1_000})
+  void aNewBitmapCostsNoMoreThanAStringOfItsLength(int length) {
+    CommandRunner bitmap = new CommandRunner(Types::register);
+    CommandRunner string = new CommandRunner(Types::register);
+    bitmap.run("SETBIT k " + (8 * length - 1) + " 1");
+    string.run("SET k " + "x".repeat(length));
+    assertThat(bitmap.keyspace().memoryBytes()).isEqualTo(string.keyspace().memoryBytes());
+    assertThat(bitmap.run("BITPOS k 1")).isEqualTo(":" + (8 * length - 1));
+  }
+
   private static Value valueOfK(CommandRunner redis) {
     return Types.value(redis.keyspace().database(0).peek(new byte[] {'k'}, 0, 1));
   }

@@ -136,7 +136,7 @@ final class BitFieldCommand {
       changes += execute(x, string, step) ? 1 : 0;
     }
     if (changes > 0 || string.grown()) {
-      string.changed(x, Math.max(1, changes));
+      string.changed(x, KEY, Math.max(1, changes));
       x.notify(EventClass.STRING, "setbit", KEY);
     }
   }

@@ -24,7 +24,7 @@ final class SingleBitCommands {
     boolean was = (old & mask) != 0;
     if (string.grown() || was != on) {
       string.set(at, (byte) (on ? old | mask : old & ~mask));
-      string.changed(x, 1);
+      string.changed(x, KEY, 1);
       x.notify(EventClass.STRING, "setbit", KEY);
     }
     x.reply().integer(was ? 1 : 0);

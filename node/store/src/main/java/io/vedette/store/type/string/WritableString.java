@@ -14,9 +14,14 @@ public final class WritableString extends StringPieces {
   /** Strings up to this length are unpacked, so that OBJECT ENCODING reports {@code raw}. */
   private static final int EMBEDDED_BYTES = 44;
 
+  /** The longest new string that is packed. For a longer one, a value object adds little. */
+  private static final int MAX_NEW_PACKED_BYTES = 2048;
+
   private static final byte[] NOTHING = {};
 
   private final boolean grown;
+
+  /** Null for a new string that {@link #changed} stores. */
   private final Object entry;
 
   private WritableString(
@@ -35,6 +40,9 @@ public final class WritableString extends StringPieces {
   public static WritableString open(Execution x, int key, int minimumBytes) {
     Object entry = x.db().findForWrite(x.bytes(), x.offset(key), x.length(key));
     StringEntry.requireString(entry);
+    if (entry == null && minimumBytes > EMBEDDED_BYTES && minimumBytes <= MAX_NEW_PACKED_BYTES) {
+      return new WritableString(new byte[minimumBytes], 0, minimumBytes, null, true, null);
+    }
     int length = StringEntry.length(entry);
     if (length >= minimumBytes && entry instanceof byte[] packed && length > EMBEDDED_BYTES) {
       return new WritableString(
@@ -72,10 +80,16 @@ public final class WritableString extends StringPieces {
   /**
    * Updates watchers, memory accounting and replication after the string grew or changed.
    *
+   * @param key the key argument that was opened
    * @param changes the number of changes to count toward the save points
    */
-  public void changed(Execution x, int changes) {
-    x.db().changed(entry);
+  public void changed(Execution x, int key, int changes) {
+    if (entry == null) {
+      int at = x.offset(key);
+      x.db().putString(x.bytes(), at, x.length(key), array, 0, length(), Database.NO_EXPIRY);
+    } else {
+      x.db().changed(entry);
+    }
     x.markChanged(changes);
   }
 }
