@@ -104,7 +104,7 @@ final class SnapshotEntries implements SnapshotConsumer {
 
   private static boolean isLarge(Object entry) {
     return entry instanceof ObjectEntry object
-        && !(object.value() instanceof StringValue string && string.pages() == null)
+        && !(object.value() instanceof StringValue string && !string.isLarge())
         && object.value().memoryBytes() > MAX_WHOLE_BYTES;
   }
 
