@@ -252,7 +252,9 @@ public final class CopyAssembly {
     replication.limitFullResyncs(memory, recovery);
     replication.replicas().freeMemory(memory::freeBytes);
     snapshots.setMemoryShortage(memory::checkShortage);
-    memory.connectSnapshots(snapshots::memoryBytes, replication.replicas()::abortTransfer);
+    memory.connectSnapshots(
+        () -> snapshots.memoryBytes() + replication.replicas().unsentSnapshotBytes(),
+        replication.replicas()::abortTransfer);
 
     // The cluster subsystems that need the command path.
     if (membership != null) {

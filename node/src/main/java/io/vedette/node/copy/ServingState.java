@@ -103,8 +103,7 @@ public final class ServingState implements CopyState, Subsystem {
             | (diskHoldsCommands() ? 2 : 0)
             | (awaitsSuccessor() ? 4 : 0)
             | (cuts.pausesWrites() ? 8 : 0)
-            | (replication.replicas().throttlesWrites() ? 16 : 0)
-            | (memory.holdsWrites() ? 32 : 0);
+            | (replication.replicas().throttlesWrites() ? 16 : 0);
     boolean hasEnded = (holds & ~now) != 0;
     holds = now;
     if (hasEnded) {

@@ -25,11 +25,20 @@ public final class LiveMemoryEstimate {
 
   private volatile long uncountedBytes;
   private volatile boolean isMeasurementWanted;
+  private int loadingCopies;
   private long nextMeasurementMs = Long.MIN_VALUE;
 
   /** Records a positive or negative change of the memory that the copies count. */
   public void onCounted(long moreBytes) {
     peakCountedBytes.accumulateAndGet(countedBytes.addAndGet(moreBytes), Math::max);
+  }
+
+  /**
+   * Records that a copy begins or ends to load its files. It counts that data only at the end, so
+   * no measurement is valid meanwhile.
+   */
+  public synchronized void onLoading(boolean isLoading) {
+    loadingCopies += isLoading ? 1 : -1;
   }
 
   /** Records the memory in use after any collection. It includes garbage, so it is only a bound. */
@@ -39,7 +48,10 @@ public final class LiveMemoryEstimate {
 
   /** Records the memory that has survived a full collection. */
   public synchronized void onFullCollection(long liveBytes, long durationMs, long nowMs) {
-    uncountedBytes = Math.max(0, liveBytes - peakCountedBytes.getAndSet(countedBytes.get()));
+    long peakBytes = peakCountedBytes.getAndSet(countedBytes.get());
+    if (loadingCopies == 0) {
+      uncountedBytes = Math.max(0, liveBytes - peakBytes);
+    }
     nextMeasurementMs = nowMs + Math.max(MIN_INTERVAL_MS, INTERVAL_PER_GC_MS * durationMs);
     isMeasurementWanted = false;
   }

@@ -54,6 +54,7 @@ public final class GracefulShutdown implements ShutdownCoordinator {
   private boolean inProgress;
   private boolean maySave;
   private boolean leaving;
+  private boolean isRetiring;
 
   /** The number of the latest shutdown, which identifies late replies to a canceled one. */
   private int attempt;
@@ -72,8 +73,8 @@ public final class GracefulShutdown implements ShutdownCoordinator {
     copies.add(shard);
     if (attempt > 0 && !inProgress) {
       shard.tell(new ShutdownMessage.Cancel(attempt));
-    } else if (leaving) {
-      // The other copies may have retired already. This one must not start to serve.
+    } else if (isRetiring) {
+      // The process is about to exit, so this copy must not start to serve.
       shard.tell(ShardMessage.Retire.INSTANCE);
     }
   }
@@ -214,10 +215,16 @@ public final class GracefulShutdown implements ShutdownCoordinator {
     copies.forEach(copy -> copy.tell(message));
   }
 
-  /** Has all copies give up their leases and close their ports, and waits briefly for that. */
-  public void retireAll() {
-    int count = copies.size();
+  /** Tells all copies to give up their leases and close their ports; returns their number. */
+  public synchronized int beginRetirement() {
+    isRetiring = true;
     tellCopies(ShardMessage.Retire.INSTANCE);
+    return copies.size();
+  }
+
+  /** Calls {@link #beginRetirement}, and waits briefly until the copies have retired. */
+  public void retireAll() {
+    int count = beginRetirement();
     try {
       retired.tryAcquire(count, RETIRE_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {

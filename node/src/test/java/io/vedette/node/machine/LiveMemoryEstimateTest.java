@@ -32,6 +32,17 @@ class LiveMemoryEstimateTest {
   }
 
   @Test
+  void dataThatIsBeingLoadedIsNotUncounted() {
+    estimate.onLoading(true);
+    estimate.onFullCollection(1_000, 1, 0);
+    estimate.onCounted(2_000);
+    estimate.onLoading(false);
+    assertThat(estimate.uncountedBytes()).isZero();
+    estimate.onFullCollection(2_500, 1, 0);
+    assertThat(estimate.uncountedBytes()).isEqualTo(500);
+  }
+
+  @Test
   void measurementsTakeATenthOfTheTimeAtMost() {
     estimate.onFullCollection(0, 700, 1_000);
     assertThat(estimate.isMeasurementDue(60_000)).isFalse();

@@ -17,6 +17,7 @@ import java.util.List;
  * returns the value, and {@link #offset} is the position where it would have started.
  */
 public final class CommandBatch {
+  private static final int MAX_WAITING_SPARE_BYTES = 64 * 1024;
   private static final int INITIAL_BYTES = 1024;
   private static final int INITIAL_ARGUMENTS = 16;
   private static final int INITIAL_COMMANDS = 4;
@@ -405,6 +406,13 @@ public final class CommandBatch {
       bytes = new byte[INITIAL_BYTES];
       offsets = new int[INITIAL_ARGUMENTS];
       lengths = new int[INITIAL_ARGUMENTS];
+    }
+  }
+
+  /** Frees most unused capacity. For a pooled batch that has to wait with little input. */
+  public void trim() {
+    if (bytes.length - limit > Math.max(limit, MAX_WAITING_SPARE_BYTES)) {
+      bytes = Arrays.copyOf(bytes, Math.max(limit, INITIAL_BYTES));
     }
   }
 

@@ -98,7 +98,7 @@ final class GrayFailures {
                 it ->
                     it.progress().isSyncedWith(shard)
                         || !it.progress().intact()
-                        || monitor.replicas().hasFailedFor(shard, it.node(), NEVER_FOLLOWED_MS))
+                        || monitor.replicas().hasBeenIdleFor(shard, it.node(), NEVER_FOLLOWED_MS))
             .toList();
 
     long minOffset = master.progress().appliedOffset() - MAX_LOST_BYTES;

@@ -54,6 +54,7 @@ public final class ReplicaFailureDetector {
 
   private final HealthMonitor monitor;
   private Map<Link, Long> failedMs = Map.of();
+  private Map<Link, Long> idleMs = Map.of();
   private long evaluatedMs;
 
   ReplicaFailureDetector(HealthMonitor monitor) {
@@ -65,26 +66,34 @@ public final class ReplicaFailureDetector {
     long stepMs = Math.clamp(nowMs - evaluatedMs, 0, MAX_STEP_MS);
     evaluatedMs = nowMs;
     Map<Link, Long> lasting = new HashMap<>();
+    Map<Link, Long> idle = new HashMap<>();
     for (Shard shard : topology.shards()) {
       long masterStepMs = isBusy(shard, shard.master()) ? 0 : stepMs;
       for (CopyLocation replica : shard.replicas()) {
         if (failure(shard, replica.node(), nowMs) != Failure.NONE) {
-          extend(
-              link(shard, replica.node()),
-              isBusy(shard, replica.node()) ? 0 : masterStepMs,
-              lasting);
+          Link link = link(shard, replica.node());
+          long replicaStepMs = isBusy(shard, replica.node()) ? 0 : masterStepMs;
+          lasting.put(link, extended(failedMs, link, replicaStepMs));
+          if (monitor
+              .liveReport(shard, replica.node())
+              .filter(ReplicaFailureDetector::isIdle)
+              .isPresent()) {
+            idle.put(link, extended(idleMs, link, replicaStepMs));
+          }
         }
       }
+
       if (monitor.servingMaster(shard).isPresent()
           && !proxiesWithoutMaster(shard, nowMs).isEmpty()) {
-        extend(link(shard, ""), masterStepMs, lasting);
+        lasting.put(link(shard, ""), extended(failedMs, link(shard, ""), masterStepMs));
       }
     }
     failedMs = lasting;
+    idleMs = idle;
   }
 
-  private void extend(Link link, long stepMs, Map<Link, Long> lasting) {
-    lasting.put(link, failedMs.containsKey(link) ? failedMs.get(link) + stepMs : 0);
+  private static long extended(Map<Link, Long> durationsMs, Link link, long stepMs) {
+    return durationsMs.containsKey(link) ? durationsMs.get(link) + stepMs : 0;
   }
 
   private static Link link(Shard shard, String node) {
@@ -144,6 +153,11 @@ public final class ReplicaFailureDetector {
   /** Returns whether the replica has had a {@link Failure} for this long. */
   public boolean hasFailedFor(Shard shard, String node, long durationMs) {
     return failedMs.getOrDefault(link(shard, node), -1L) >= durationMs;
+  }
+
+  /** Like {@link #hasFailedFor}, but the replica has also received nothing in that time. */
+  public boolean hasBeenIdleFor(Shard shard, String node, long durationMs) {
+    return idleMs.getOrDefault(link(shard, node), -1L) >= durationMs;
   }
 
   /** Returns the reports of the running voters that may be promoted, without the master's. */

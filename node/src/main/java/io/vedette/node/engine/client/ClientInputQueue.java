@@ -38,6 +38,10 @@ public final class ClientInputQueue {
 
   /** Queues the commands of one socket read. */
   public void offer(CommandBatch batch) {
+    if (!batches.isEmpty()) {
+      // Backpressure limits only the received bytes of a waiting client.
+      batch.trim();
+    }
     batches.add(batch);
     session.inputBytes(session.inputBytes() + batch.receivedBytes());
   }

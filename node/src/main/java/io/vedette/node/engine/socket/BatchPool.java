@@ -14,8 +14,9 @@ final class BatchPool {
   /** Batches up to this size do not count toward {@link #MAX_LARGE_BYTES}. */
   private static final int SMALL_BYTES = 64 * 1024;
 
-  /** The limit for the total size of larger pooled batches. */
-  static final int MAX_LARGE_BYTES = 16 * 1024 * 1024;
+  /** The limit for the total size of larger pooled batches, which a small heap must spare. */
+  static final int MAX_LARGE_BYTES =
+      (int) Math.min(16 * 1024 * 1024, Runtime.getRuntime().maxMemory() / 64);
 
   private final ArrayDeque<CommandBatch> free = new ArrayDeque<>();
   private int largeBytes;

@@ -5,6 +5,7 @@ import io.vedette.node.engine.client.ClientStateMemory;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.KeyspaceOverhead;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -19,8 +20,10 @@ final class CopyMemoryAccount {
   private final Keyspace keyspace;
   private final ClientStateMemory clientState;
   private final WriteStream stream;
+  private final BooleanSupplier loading;
   private LongSupplier snapshotBytes = () -> 0;
   private CopyMemory reported = CopyMemory.NONE;
+  private boolean isLoading;
   private long reportedOffset;
   private long clientStateBytes;
   private long uncountedCommandBytes;
@@ -30,6 +33,7 @@ final class CopyMemoryAccount {
     this.keyspace = copy.keyspace();
     this.clientState = copy.clientState();
     this.stream = stream;
+    this.loading = () -> copy.state() != null && copy.state().isLoading();
   }
 
   void setSnapshotBytes(LongSupplier bytes) {
@@ -42,10 +46,6 @@ final class CopyMemoryAccount {
         + keyspace.locks().memoryBytes()
         + keyspace.commitRecords().memoryBytes()
         + clientStateBytes;
-  }
-
-  long clientStateBytes() {
-    return clientStateBytes;
   }
 
   CopyMemory reported() {
@@ -69,11 +69,16 @@ final class CopyMemoryAccount {
     CopyMemory current =
         new CopyMemory(
             dataBytes(),
+            clientStateBytes,
             stream.log().memoryBytes(),
             KeyspaceOverhead.internalBytes(keyspace),
             snapshotBytes.getAsLong());
     share.changed(reported, current);
     reported = current;
+    if (isLoading != loading.getAsBoolean()) {
+      isLoading = !isLoading;
+      share.process().estimate().onLoading(isLoading);
+    }
     reportedOffset = stream.log().offset();
     uncountedCommandBytes = 0;
   }

@@ -56,6 +56,9 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   private static final int ENDLESS_TENACITY = 100;
 
+  /** The time limit of eviction before a write that could otherwise exhaust the heap. */
+  private static final long URGENT_BUDGET_NS = 20_000 * MICROS_NS;
+
   /** The pause after a search for expired data that found little. */
   private static final long RECLAIM_PAUSE_NS = 10 * BackgroundScheduler.SLICE_NS;
 
@@ -80,6 +83,10 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private byte[] probe;
 
   private long limitBytes = Long.MAX_VALUE;
+
+  /** The data size from which a cache must evict for the sake of the heap. */
+  private long heapThresholdBytes = Long.MAX_VALUE;
+
   private long clientBytes;
   private int ticksUnmeasured;
 
@@ -87,6 +94,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   private long peakBytes;
   private boolean full;
+  private boolean hasNothingToEvict;
 
   /** Whether eviction makes up for a loss of capacity, so that it is no reason to refuse writes. */
   private boolean evictsToFit;
@@ -149,7 +157,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   /** A read does not repeat a search that found nothing to evict; the next tick does. */
   @Override
   public void evictBeforeRead() {
-    if (!full && !isDeferred) {
+    if (!hasNothingToEvict && !isDeferred) {
       evictIfNeeded();
     }
   }
@@ -206,9 +214,9 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return backpressure.isHolding();
   }
 
-  /** Returns whether the process is full, and the state of this copy's clients is a large part. */
+  /** Returns whether the process is full, and the state of its clients is a large part of that. */
   public boolean isFullOfClientState() {
-    return share.isExhausted() && account.clientStateBytes() > share.largeClientStateBytes();
+    return share.isExhausted() && share.hasLargeClientState();
   }
 
   /** Counts the memory again if the last message has written much. */
@@ -225,7 +233,8 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   /** Returns whether commands that need memory must be refused. */
   public boolean isFull() {
-    return full || (evictsToFit ? share.isExhaustedByCount() : share.isExhausted());
+    return full
+        || (evictsToFit && !hasNothingToEvict ? share.isExhaustedByCount() : share.isExhausted());
   }
 
   boolean isWithinLimit() {
@@ -251,11 +260,13 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     limitBytes = share.of(settings.maxBytes);
     clientState.setMaxCacheBytes(Math.max(MIN_TRACKING_BYTES, limitBytes / TRACKING_SHARE_DIVISOR));
     evictsToFit = false;
+    heapThresholdBytes = Long.MAX_VALUE;
     if (evicts()) {
       // Count only the backlog, so that a lagging replica does not cause evictions.
       ReplicationLog log = stream.log();
       long backlogBytes = log.keepsBacklog() ? Math.min(log.memoryBytes(), log.backlogBytes()) : 0;
-      limitBytes = Math.min(limitBytes, withOverhead(share.evictionThresholdBytes(backlogBytes)));
+      heapThresholdBytes = share.evictionThresholdBytes(backlogBytes);
+      limitBytes = Math.min(limitBytes, withOverhead(heapThresholdBytes));
       evictsToFit = log.memoryBytes() - backlogBytes <= MemoryShare.REPLICA_LAG_BYTES;
     }
   }
@@ -270,23 +281,27 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     if (overSinceMs == 0) {
       overSinceMs = clock.monotonicMs();
     }
-    if (reclaimExpired()) {
+    if (reclaimExpired() && !isNearHeapLimit()) {
       job.request();
       return;
     }
-    isDeferred = false;
-    switch (eviction.run(this::countedBytes, limitBytes, clock::monotonicNs, budgetNs())) {
-      case ROOM -> relieved();
-      case FULL -> full = true;
-      case DEFERRED -> {
-        full = false;
-        isDeferred = true;
-      }
-      case UNDERWAY -> {
-        full = false;
-        job.request();
-      }
+    long budgetNs = isNearHeapLimit() ? Math.max(URGENT_BUDGET_NS, budgetNs()) : budgetNs();
+    Eviction.Outcome outcome =
+        eviction.run(this::countedBytes, limitBytes, clock::monotonicNs, budgetNs);
+    isDeferred = outcome == Eviction.Outcome.DEFERRED;
+    hasNothingToEvict = outcome == Eviction.Outcome.FULL;
+    // Below its share, only the state of the whole process decides whether the copy is full.
+    full = hasNothingToEvict && countedBytes() > share.of(settings.maxBytes);
+    if (outcome == Eviction.Outcome.ROOM) {
+      relieved();
+    } else if (outcome == Eviction.Outcome.UNDERWAY) {
+      job.request();
     }
+  }
+
+  /** Whether eviction has fallen so far behind the writes that they must wait for it. */
+  private boolean isNearHeapLimit() {
+    return account.dataBytes() > heapThresholdBytes;
   }
 
   /**
@@ -310,6 +325,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   private void relieved() {
     full = false;
+    hasNothingToEvict = false;
     isDeferred = false;
     totalOverMs += overLimitMs();
     overSinceMs = 0;
@@ -379,7 +395,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   /** Reports the fields of INFO memory that compare the count with the process's real memory. */
   void reportAccounting(StatsSink out) {
-    out.count("mem_client_state", account.clientStateBytes())
+    out.count("mem_client_state", account.reported().clientStateBytes())
         .count("mem_snapshot", account.reported().snapshotBytes())
         .count("mem_uncounted", share.process().estimate().uncountedBytes())
         .count("mem_capacity", share.maxLiveBytes())

@@ -77,6 +77,10 @@ final class MemoryBackpressure {
   /** Acts on the last update. It runs between commands, because it may close connections. */
   private void apply() {
     stream.holdStream(HoldReason.MEMORY, isHolding());
+    if (!isHolding()) {
+      // A hold can begin and end within one message, so only this class knows that there was one.
+      copy.ports().resumeAll().run();
+    }
     if (snapshotHoldSinceMs != NEVER && holdSinceMs - snapshotHoldSinceMs >= MAX_TRANSFER_HOLD_MS) {
       abortTransfer.run();
     }

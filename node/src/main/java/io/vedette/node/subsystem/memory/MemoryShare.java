@@ -21,6 +21,7 @@ public final class MemoryShare {
   private final ProcessMemory process;
   private final AtomicInteger copies = new AtomicInteger();
   private final AtomicLong liveBytes = new AtomicLong();
+  private final AtomicLong clientStateBytes = new AtomicLong();
   private final AtomicLong internalBytes = new AtomicLong();
   private final AtomicLong outgoingSnapshotBytes = new AtomicLong();
   private final AtomicLong reservedBytes = new AtomicLong();
@@ -50,6 +51,7 @@ public final class MemoryShare {
     process.estimate().onCounted(after.totalBytes() - before.totalBytes());
     liveBytes.addAndGet(
         after.dataBytes() + after.logBytes() - before.dataBytes() - before.logBytes());
+    clientStateBytes.addAndGet(after.clientStateBytes() - before.clientStateBytes());
     internalBytes.addAndGet(after.internalBytes() - before.internalBytes());
     outgoingSnapshotBytes.addAndGet(after.snapshotBytes() - before.snapshotBytes());
   }
@@ -87,7 +89,7 @@ public final class MemoryShare {
    * @param ownBytes the copy's data and log
    */
   synchronized Room reserve(long previousBytes, long bytes, long ownBytes) {
-    changed(new CopyMemory(previousBytes, 0, 0, 0), new CopyMemory(bytes, 0, 0, 0));
+    changed(CopyMemory.of(previousBytes, 0), CopyMemory.of(bytes, 0));
     snapshotBytes += bytes - previousBytes;
     long maxLiveBytes = maxLiveBytes();
     long freeBytes = maxLiveBytes - liveBytes.get() + bytes;
@@ -139,9 +141,9 @@ public final class MemoryShare {
     return Math.max(share / 4, share - share / 32 - backlogBytes - lagBytes);
   }
 
-  /** Returns the size from which the state of a copy's clients is to blame for a full process. */
-  long largeClientStateBytes() {
-    return heapLiveBytes / 16 / copyCount();
+  /** Returns whether the state of clients takes more than an eighth of the heap. */
+  boolean hasLargeClientState() {
+    return clientStateBytes.get() > heapLiveBytes / 8;
   }
 
   private int copyCount() {

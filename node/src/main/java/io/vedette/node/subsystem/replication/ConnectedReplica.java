@@ -137,6 +137,11 @@ final class ConnectedReplica {
         : progress.lastAckMs() + Math.min(maxSilenceMs, ACK_OVERDUE_MS);
   }
 
+  /** Returns the size of the snapshot payload that waits to be sent. */
+  long unsentBytes() {
+    return unsentBytes;
+  }
+
   /** Whether the link takes more payload. */
   boolean hasCapacity() {
     return unsentBytes < MAX_UNSENT_BYTES;

@@ -343,6 +343,15 @@ public final class ConnectedReplicas {
         || throttle.takesTooMuchMemory(cursor);
   }
 
+  /** Returns the memory of the snapshot payload that waits for the slowest replica. */
+  public long unsentSnapshotBytes() {
+    long bytes = 0;
+    for (ConnectedReplica member : members.values()) {
+      bytes = Math.max(bytes, member.unsentBytes());
+    }
+    return bytes;
+  }
+
   /** Aborts the snapshot transfer, if any. Its replicas reconnect and retry. */
   public void abortTransfer() {
     fullResyncs.abort();

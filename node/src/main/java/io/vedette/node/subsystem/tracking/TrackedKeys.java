@@ -48,41 +48,56 @@ final class TrackedKeys {
   /** Records that a client has read a key. */
   void add(byte[] bytes, int offset, int length, int reader) {
     byte[] old = table.locate(bytes, offset, length);
-    if (old != null && hasReader(old, reader)) {
+    if (old != null && search(old, reader) > 0) {
       return;
     }
-    int[] readers = readers(old);
-    items -= readers.length;
+    int count = old == null ? 0 : readerCount(old);
     // Checking only at powers of two keeps a key with thousands of readers cheap.
-    if (Integer.bitCount(readers.length) == 1) {
-      readers = Arrays.stream(readers).filter(isActive).toArray();
+    byte[] kept = Integer.bitCount(count) == 1 ? withoutClosedReaders(old) : old;
+    if (kept == null) {
+      kept = MemberLayout.beforeValue(bytes, offset, length, bytes, 0, 0);
     }
-    int place = -Arrays.binarySearch(readers, reader) - 1;
-    byte[] ids = new byte[(readers.length + 1) * Integer.BYTES];
-    for (int i = 0; i < readers.length; i++) {
-      ID.set(ids, (i < place ? i : i + 1) * Integer.BYTES, readers[i]);
-    }
-    ID.set(ids, place * Integer.BYTES, reader);
-    table.putLocated(MemberLayout.beforeValue(bytes, offset, length, ids, 0, ids.length));
-    items += readers.length + 1;
+    int at = -search(kept, reader);
+    byte[] entry = Arrays.copyOf(kept, kept.length + Integer.BYTES);
+    System.arraycopy(entry, at, entry, at + Integer.BYTES, kept.length - at);
+    ID.set(entry, at, reader);
+    table.putLocated(entry);
+    items += readerCount(entry) - count;
   }
 
-  private static boolean hasReader(byte[] entry, int reader) {
+  private byte[] withoutClosedReaders(byte[] entry) {
+    byte[] kept = entry.clone();
+    int end = MemberLayout.valueOffset(entry);
+    for (int reader : readers(entry)) {
+      if (isActive.test(reader)) {
+        ID.set(kept, end, reader);
+        end += Integer.BYTES;
+      }
+    }
+    return Arrays.copyOf(kept, end);
+  }
+
+  /** Returns the position of a reader's ID; if it is absent, the negated position for it. */
+  private static int search(byte[] entry, int reader) {
     int start = MemberLayout.valueOffset(entry);
     int low = 0;
-    int high = (entry.length - start) / Integer.BYTES - 1;
+    int high = readerCount(entry) - 1;
     while (low <= high) {
       int middle = low + high >>> 1;
       int id = (int) ID.get(entry, start + middle * Integer.BYTES);
       if (id == reader) {
-        return true;
+        return start + middle * Integer.BYTES;
       } else if (id < reader) {
         low = middle + 1;
       } else {
         high = middle - 1;
       }
     }
-    return false;
+    return -(start + low * Integer.BYTES);
+  }
+
+  private static int readerCount(byte[] entry) {
+    return (entry.length - MemberLayout.valueOffset(entry)) / Integer.BYTES;
   }
 
   private static int[] readers(byte[] entry) {
@@ -90,7 +105,7 @@ final class TrackedKeys {
       return NO_READERS;
     }
     int start = MemberLayout.valueOffset(entry);
-    int[] readers = new int[(entry.length - start) / Integer.BYTES];
+    int[] readers = new int[readerCount(entry)];
     for (int i = 0; i < readers.length; i++) {
       readers[i] = (int) ID.get(entry, start + i * Integer.BYTES);
     }

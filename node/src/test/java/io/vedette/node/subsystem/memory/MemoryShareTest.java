@@ -56,6 +56,6 @@ class MemoryShareTest {
   }
 
   private void add(long dataBytes, long logBytes) {
-    share.changed(CopyMemory.NONE, new CopyMemory(dataBytes, logBytes, 0, 0));
+    share.changed(CopyMemory.NONE, CopyMemory.of(dataBytes, logBytes));
   }
 }

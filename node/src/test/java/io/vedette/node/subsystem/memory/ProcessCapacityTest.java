@@ -162,4 +162,17 @@ class ProcessCapacityTest {
     passMs(5);
     assertThat(abortedTransfers).isOne();
   }
+
+  @Test
+  void clientsResumeAfterAHoldThatEndsAtOnce() {
+    snapshotBytes = 30 * MIB;
+    rig.tick();
+    rig.state.holdsWrites = true;
+    assertThat(client.send("SET k v")).isEmpty();
+    snapshotBytes = 0;
+    rig.state.holdsWrites = false;
+    rig.memory.checkShortage();
+    passMs(0);
+    assertThat(client.take()).isEqualTo("+OK");
+  }
 }

@@ -235,7 +235,13 @@ final class EntryTable {
     entryBytes -= oldBytes;
     account(entry);
     if (old instanceof ObjectEntry before && !before.sharesValue(entry)) {
-      reportChange(before, oldBytes, 0);
+      // A hash that gains or loses its field expiry times keeps its fields.
+      boolean keepsFields =
+          entry instanceof ObjectEntry after
+              && after.value().type() == before.value().type()
+              && after.value() instanceof PartlyExpiring
+                  != before.value() instanceof PartlyExpiring;
+      reportChange(before, oldBytes, keepsFields ? oldBytes : 0);
       Entry.end(old);
     }
   }
@@ -324,6 +330,7 @@ final class EntryTable {
   private void account(Object entry) {
     long bytes = Entry.memoryBytes(entry);
     if (entry instanceof ObjectEntry object) {
+      reportChange(object, object.accountedBytes, bytes);
       object.accountedBytes = bytes;
       hadPages |= object.value() instanceof StringValue string && string.pages() != null;
     }
@@ -336,10 +343,8 @@ final class EntryTable {
    */
   void writeBack(Object entry) {
     if (entry instanceof ObjectEntry object) {
-      long oldBytes = object.accountedBytes;
-      entryBytes -= oldBytes;
+      entryBytes -= object.accountedBytes;
       account(object);
-      reportChange(object, oldBytes, object.accountedBytes);
       if (partlyExpiring > 0 && object.value() instanceof PartlyExpiring value) {
         segmentOf(Entry.hash(seed, object)).noteExpiry(value.earliestExpiryMs());
       }

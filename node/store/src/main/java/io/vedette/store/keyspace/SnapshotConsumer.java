@@ -16,8 +16,13 @@ public interface SnapshotConsumer {
    * Reports that a value object has changed or was removed. A consumer that has yet to write its
    * frozen view now keeps the replaced parts in memory.
    *
-   * @param oldBytes the value's size before the change
+   * @param oldBytes the value's size before the change; 0 if it was stored, perhaps under a new key
    * @param newBytes its size now; 0 if it was removed
    */
   default void onValueChanged(Value value, long oldBytes, long newBytes) {}
+
+  /** Whether the consumer has yet to write some of the entries that it has received. */
+  default boolean hasWaiting() {
+    return false;
+  }
 }

@@ -78,7 +78,10 @@ public final class SnapshotCursor {
         break;
       }
       Segment next = table.after(segment);
-      if (next == null) {
+      if (next == null && consumer.hasWaiting()) {
+        // The table must report changes of its last values until they are written.
+        break;
+      } else if (next == null) {
         flushedBytes -= table.isReleased() ? table.memoryBytes() : 0;
         table.thaw();
         sources.set(sourceIndex++, null);

@@ -252,6 +252,11 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       entries.onValueChanged(value, oldBytes, newBytes);
     }
 
+    @Override
+    public boolean hasWaiting() {
+      return entries.hasWaiting();
+    }
+
     private static int slotOf(Object entry) {
       return Slots.slotOf(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
     }

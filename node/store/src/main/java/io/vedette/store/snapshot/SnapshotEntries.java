@@ -10,6 +10,7 @@ import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.ObjectEntry;
 import io.vedette.store.keyspace.PackedEntry;
 import io.vedette.store.keyspace.SnapshotConsumer;
+import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.keyspace.StringValue;
 import io.vedette.store.keyspace.Value;
 import io.vedette.store.type.Types;
@@ -49,8 +50,11 @@ final class SnapshotEntries implements SnapshotConsumer {
     /** The size when it was queued. */
     long bytes;
 
-    /** The part of a large value's size that writes have replaced or removed since. */
-    long retainedBytes;
+    /** What writes have replaced in a large value since then. */
+    long replacedBytes;
+
+    boolean isRemoved;
+    boolean isOffHeap;
 
     Waiting(int database, Object entry, FrozenValue value) {
       this.database = database;
@@ -58,6 +62,10 @@ final class SnapshotEntries implements SnapshotConsumer {
       this.expiresAtMs = Entry.expiresAtMs(entry);
       this.value = value;
       this.bytes = Entry.memoryBytes(entry);
+    }
+
+    long retainedBytes() {
+      return isRemoved ? bytes : Math.min(bytes, replacedBytes);
     }
   }
 
@@ -84,6 +92,7 @@ final class SnapshotEntries implements SnapshotConsumer {
       Value live = ((ObjectEntry) entry).value();
       Waiting large = new Waiting(inDatabase, entry, live.freeze());
       large.live = live;
+      large.isOffHeap = live instanceof StringValue string && string.pages() != null;
       largeValues.put(live, large);
       waiting.add(large);
       return;
@@ -108,22 +117,26 @@ final class SnapshotEntries implements SnapshotConsumer {
         && object.value().memoryBytes() > MAX_WHOLE_BYTES;
   }
 
-  /**
-   * Counts what a queued value has lost, and one average element for an overwrite. A shared string
-   * is copied as a whole when it changes.
-   */
   @Override
   public void onValueChanged(Value value, long oldBytes, long newBytes) {
     Waiting large = largeValues.isEmpty() ? null : largeValues.get(value);
-    if (large != null) {
-      long replacedBytes =
-          newBytes == 0 || value instanceof StringValue
-              ? oldBytes
-              : Math.max(0, oldBytes - newBytes) + newBytes / Math.max(1, value.elements());
-      long moreBytes = Math.min(replacedBytes, large.bytes - large.retainedBytes);
-      large.retainedBytes += moreBytes;
-      retainedBytes += moreBytes;
+    if (large == null) {
+      return;
     }
+    retainedBytes -= large.retainedBytes();
+    large.isRemoved = newBytes == 0;
+    if (oldBytes > 0 && newBytes > 0) {
+      large.replacedBytes += Math.max(0, oldBytes - newBytes) + overwrittenBytes(large, newBytes);
+    }
+    retainedBytes += large.retainedBytes();
+  }
+
+  /** Estimates what one write replaces: an average element, or what a shared string copies. */
+  private static long overwrittenBytes(Waiting large, long valueBytes) {
+    if (large.live instanceof StringValue) {
+      return large.isOffHeap ? large.bytes : SplitBytes.PIECE_BYTES;
+    }
+    return valueBytes / Math.max(1, large.live.elements());
   }
 
   /** Returns a copy of a small entry's value that later writes do not affect. */
@@ -144,8 +157,8 @@ final class SnapshotEntries implements SnapshotConsumer {
     return Long.toString(number).getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Whether large values, or entries behind them, are still to be written. */
-  boolean hasWaiting() {
+  @Override
+  public boolean hasWaiting() {
     return current != null || !waiting.isEmpty();
   }
 
@@ -171,7 +184,7 @@ final class SnapshotEntries implements SnapshotConsumer {
     }
     if (!current.value.writeSome(out, budget)) {
       largeValues.remove(current.live);
-      retainedBytes -= current.retainedBytes;
+      retainedBytes -= current.retainedBytes();
       current = null;
     }
   }

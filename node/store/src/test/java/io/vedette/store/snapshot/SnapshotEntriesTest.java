@@ -161,15 +161,34 @@ class SnapshotEntriesTest {
     assertThat(loaded()).isEqualTo(then);
   }
 
-  @Test
-  void aSmallChangeOfALargeValueRetainsLittle() {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "HSET large f1 changed",
+        "RENAME large moved",
+        "HEXPIRE large 99 FIELDS 1 f1",
+        "SETBIT bits 7 1"
+      })
+  void aSmallChangeOfALargeValueRetainsLittle(String write) {
+    redis.run("SETBIT bits 8000000 1");
     for (int i = 0; i < 20_000; i++) {
       redis.run("HSET large f" + i + " value" + i);
     }
     SnapshotSource.Walk walk = begin();
-    redis.run("HSET large f1 changed");
-    assertThat(snapshots.retainedBytes()).isBetween(1L, 1_000L);
+    redis.run(write);
+    assertThat(snapshots.retainedBytes()).isLessThan(20_000L);
     walk.close();
+    assertThat(snapshots.retainedBytes()).isZero();
+  }
+
+  @Test
+  void theLastValueOfADatabaseIsCountedUntilItIsWritten() {
+    redis.run("HSET page data " + "v".repeat(300_000));
+    SnapshotSource.Walk walk = begin();
+    walk.walk(100, 1 << 20);
+    redis.run("DEL page");
+    assertThat(snapshots.retainedBytes()).isGreaterThan(300_000L);
+    finish(walk);
     assertThat(snapshots.retainedBytes()).isZero();
   }
 }

@@ -13,6 +13,6 @@ public final class MemoryShareAccess {
 
   /** Simulates a change in the data of another shard copy. */
   public static void addData(MemoryShare share, long bytes) {
-    share.changed(CopyMemory.NONE, new CopyMemory(bytes, 0, 0, 0));
+    share.changed(CopyMemory.NONE, CopyMemory.of(bytes, 0));
   }
 }

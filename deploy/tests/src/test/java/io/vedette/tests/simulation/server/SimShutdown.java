@@ -1,12 +1,10 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.node.process.GracefulShutdown;
 import io.vedette.node.process.ShutdownHandoverAccess;
 import io.vedette.node.subsystem.shutdown.ShutdownCoordinator;
 import io.vedette.node.subsystem.shutdown.ShutdownDirectives;
 import io.vedette.protocol.topology.Endpoint;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,7 +19,6 @@ final class SimShutdown implements GracefulShutdown.Exit {
   private final SimNode node;
   private final List<Endpoint> sentinels;
   private final GracefulShutdown shutdown;
-  private final List<SimCopy> copies = new ArrayList<>();
 
   SimShutdown(SimNode node, List<Endpoint> sentinels) {
     this.node = node;
@@ -35,7 +32,7 @@ final class SimShutdown implements GracefulShutdown.Exit {
   }
 
   void addCopy(SimCopy copy) {
-    copies.add(copy);
+
     shutdown.addCopy(copy::tell);
   }
 
@@ -69,7 +66,7 @@ final class SimShutdown implements GracefulShutdown.Exit {
   /** Replaces {@link GracefulShutdown#retireAll}, which would block the simulation's thread. */
   @Override
   public void proceedToExit() {
-    copies.forEach(copy -> copy.tell(ShardMessage.Retire.INSTANCE));
+    shutdown.beginRetirement();
     node.schedule(EXIT_US, node::kill);
   }
 

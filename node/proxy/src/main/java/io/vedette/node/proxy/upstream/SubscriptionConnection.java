@@ -24,6 +24,9 @@ import java.util.Set;
  * from errors.
  */
 public final class SubscriptionConnection extends ShardConnection {
+  /** A full shard refuses a subscription. It is retried, and the existing ones stay. */
+  private static final byte[] OUT_OF_MEMORY = ReplyBytes.ascii("-OOM ");
+
   static final long REPEATED_HANDSHAKE_TIMEOUT_MS = 30_000;
 
   private record Key(ChannelKind kind, ChannelName name) {}
@@ -422,7 +425,8 @@ public final class SubscriptionConnection extends ShardConnection {
       }
       return true;
     }
-    if (ShardError.of(bytes, from, to) == ShardError.REFUSED) {
+    if (ShardError.of(bytes, from, to) == ShardError.REFUSED
+        || ReplyBytes.startsWith(OUT_OF_MEMORY, bytes, from, to)) {
       refused++;
       if (state() == UpstreamState.READY) {
         transitionTo(UpstreamState.REFUSED);
