@@ -30,9 +30,10 @@ public final class ReplyBuffer {
 
   /**
    * The capacity that a limited buffer keeps when cleared. It can be large, because such buffers
-   * are few and are reused.
+   * are reused, and each shard copy has only a few.
    */
-  private static final int KEEP_LIMITED_BYTES = 4 * 1024 * 1024;
+  private static final int KEEP_LIMITED_BYTES =
+      Math.clamp(Runtime.getRuntime().maxMemory() / 256, KEEP_BYTES, 4 * 1024 * 1024);
 
   private static final byte[] OK = ascii("+OK\r\n");
   private static final byte[] PONG = ascii("+PONG\r\n");
