@@ -233,8 +233,10 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   /** Returns whether commands that need memory must be refused. */
   public boolean isFull() {
-    return full
-        || (evictsToFit && !hasNothingToEvict ? share.isExhaustedByCount() : share.isExhausted());
+    boolean isExhausted =
+        evictsToFit && !hasNothingToEvict ? share.isExhaustedByCount() : share.isExhausted();
+    // The write that starts a hold still runs, so that a short lag causes no error.
+    return full || isExhausted && (!backpressure.isHolding() || share.hasLargeClientState());
   }
 
   boolean isWithinLimit() {
@@ -256,18 +258,19 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   /** Reports this copy's memory to the process, and recomputes its limit. */
   private void updateShare() {
     account.update();
-    backpressure.update(account.reported().snapshotBytes());
+    ReplicationLog log = stream.log();
+    long backlogBytes = log.keepsBacklog() ? Math.min(log.memoryBytes(), log.backlogBytes()) : 0;
+    long lagBytes = log.memoryBytes() - backlogBytes;
+    backpressure.update(account.reported().snapshotBytes(), lagBytes);
     limitBytes = share.of(settings.maxBytes);
     clientState.setMaxCacheBytes(Math.max(MIN_TRACKING_BYTES, limitBytes / TRACKING_SHARE_DIVISOR));
     evictsToFit = false;
     heapThresholdBytes = Long.MAX_VALUE;
     if (evicts()) {
       // Count only the backlog, so that a lagging replica does not cause evictions.
-      ReplicationLog log = stream.log();
-      long backlogBytes = log.keepsBacklog() ? Math.min(log.memoryBytes(), log.backlogBytes()) : 0;
       heapThresholdBytes = share.evictionThresholdBytes(backlogBytes);
       limitBytes = Math.min(limitBytes, withOverhead(heapThresholdBytes));
-      evictsToFit = log.memoryBytes() - backlogBytes <= MemoryShare.REPLICA_LAG_BYTES;
+      evictsToFit = lagBytes <= MemoryShare.REPLICA_LAG_BYTES;
     }
   }
 

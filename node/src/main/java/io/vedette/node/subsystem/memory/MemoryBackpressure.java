@@ -7,15 +7,16 @@ import io.vedette.node.engine.runtime.SubsystemMessage;
 
 /**
  * Holds a copy's writes while the process lacks memory that will soon be free: the old values that
- * a snapshot has yet to write, or a heap that is shrinking. Evicting keys or refusing writes would
- * not free that memory any sooner. Confined to the shard's thread.
+ * a snapshot has yet to write, writes that a replica or the disk has yet to take, or a heap that is
+ * shrinking. Evicting keys or refusing writes would not free that memory any sooner. Confined to
+ * the shard's thread.
  */
 final class MemoryBackpressure {
-  /** A smaller snapshot holds no writes, because its end would free too little. */
-  static final long MIN_SNAPSHOT_BYTES = 1L << 20;
+  /** A smaller snapshot or lag holds no writes, because its end would free too little. */
+  static final long MIN_TRANSIENT_BYTES = 1L << 20;
 
-  /** The longest time for which a replica's snapshot may stop its master's writes. */
-  static final long MAX_TRANSFER_HOLD_MS = 3_000;
+  /** The longest time for which a replica may stop its master's writes. */
+  static final long MAX_REPLICA_HOLD_MS = 3_000;
 
   private static final long RECHECK_MS = 5;
   private static final long NEVER = Long.MIN_VALUE;
@@ -29,6 +30,7 @@ final class MemoryBackpressure {
   private final WriteStream stream;
   private Runnable abortTransfer = () -> {};
   private long snapshotHoldSinceMs = NEVER;
+  private long lagSinceMs = NEVER;
   private long holdSinceMs = NEVER;
   private long heldMs;
   private boolean isRecheckScheduled;
@@ -56,22 +58,35 @@ final class MemoryBackpressure {
     abortTransfer = action;
   }
 
-  void update(long snapshotBytes) {
+  /**
+   * @param lagBytes the size of the log beyond its backlog
+   */
+  void update(long snapshotBytes, long lagBytes) {
     long nowMs = copy.clock().monotonicMs();
-    boolean isSnapshotTooLarge = snapshotBytes >= MIN_SNAPSHOT_BYTES && share.freeBytes() < 0;
-    boolean mustHold = share.process().budget().check(nowMs) || isSnapshotTooLarge;
+    snapshotHoldSinceMs = shortSinceMs(snapshotBytes, snapshotHoldSinceMs, nowMs);
+    lagSinceMs = shortSinceMs(lagBytes, lagSinceMs, nowMs);
+    boolean mustHold =
+        share.process().budget().check(nowMs)
+            || snapshotHoldSinceMs != NEVER
+            || lagSinceMs != NEVER && nowMs - lagSinceMs < MAX_REPLICA_HOLD_MS;
     boolean wasHolding = isHolding();
     heldMs += wasHolding ? nowMs - holdSinceMs : 0;
     holdSinceMs = mustHold ? nowMs : NEVER;
-    if (!isSnapshotTooLarge) {
-      snapshotHoldSinceMs = NEVER;
-    } else if (snapshotHoldSinceMs == NEVER) {
-      snapshotHoldSinceMs = nowMs;
-    }
+
     if ((mustHold || wasHolding) && !isRecheckScheduled) {
       isRecheckScheduled = true;
       copy.ports().schedule(wasHolding ? RECHECK_MS : 0, Recheck.INSTANCE);
     }
+  }
+
+  /**
+   * Returns since when the process has lacked memory because of these bytes; NEVER if it does not.
+   */
+  private long shortSinceMs(long transientBytes, long previousMs, long nowMs) {
+    if (transientBytes < MIN_TRANSIENT_BYTES || share.freeBytes() >= 0) {
+      return NEVER;
+    }
+    return previousMs == NEVER ? nowMs : previousMs;
   }
 
   /** Acts on the last update. It runs between commands, because it may close connections. */
@@ -81,7 +96,7 @@ final class MemoryBackpressure {
       // A hold can begin and end within one message, so only this class knows that there was one.
       copy.ports().resumeAll().run();
     }
-    if (snapshotHoldSinceMs != NEVER && holdSinceMs - snapshotHoldSinceMs >= MAX_TRANSFER_HOLD_MS) {
+    if (snapshotHoldSinceMs != NEVER && holdSinceMs - snapshotHoldSinceMs >= MAX_REPLICA_HOLD_MS) {
       abortTransfer.run();
     }
   }

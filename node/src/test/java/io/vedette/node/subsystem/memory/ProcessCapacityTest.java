@@ -157,7 +157,7 @@ class ProcessCapacityTest {
   void aReplicaThatDoesNotReadItsSnapshotCannotStopTheWrites() {
     snapshotBytes = 30 * MIB;
     rig.tick();
-    passMs(MemoryBackpressure.MAX_TRANSFER_HOLD_MS - 5);
+    passMs(MemoryBackpressure.MAX_REPLICA_HOLD_MS - 5);
     assertThat(abortedTransfers).isZero();
     passMs(5);
     assertThat(abortedTransfers).isOne();
@@ -174,5 +174,19 @@ class ProcessCapacityTest {
     rig.memory.checkShortage();
     passMs(0);
     assertThat(client.take()).isEqualTo("+OK");
+  }
+
+  @Test
+  void aLaggingReplicaDelaysWritesBeforeTheyAreRefused() {
+    String history = rig.replication.history().id();
+    rig.replication.requests().psync(99, "127.0.0.1", ShardRig.unread(), history, 1, rig.nowMs);
+    for (int i = 0; i < 3_000 && !rig.memory.holdsWrites(); i++) {
+      assertThat(client.send("SET k " + VALUE)).isEqualTo("+OK");
+    }
+    passMs(MemoryBackpressure.MAX_REPLICA_HOLD_MS - 5);
+    assertThat(rig.memory.holdsWrites()).isTrue();
+    passMs(5);
+    assertThat(rig.memory.holdsWrites()).isFalse();
+    assertThat(client.send("SET k v")).startsWith("-OOM");
   }
 }

@@ -1,5 +1,6 @@
 package io.vedette.control.lease;
 
+import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
@@ -24,6 +25,12 @@ public final class HeartbeatResponder {
 
   /** A copy that has not published for this long hangs, and its checks stay unanswered. */
   public static final int MAX_BUSY_MS = 10_000;
+
+  /**
+   * A replica hangs only after this time. Its master has completed each of its commands, so a long
+   * one will end here too, although it can take several times as long.
+   */
+  public static final int MAX_REPLICA_BUSY_MS = 60_000;
 
   /** The newest grant of each sentinel that the copy may not have seen yet. */
   private final Map<Endpoint, HealthCheck> grants = new HashMap<>();
@@ -71,7 +78,9 @@ public final class HeartbeatResponder {
       grants.put(check.from(), check);
       lastGrantMs = nowMs;
     }
-    if (state == null || nowMs - publishedMs >= MAX_BUSY_MS) {
+    if (state == null
+        || nowMs - publishedMs
+            >= (state.role() == CopyRole.REPLICA ? MAX_REPLICA_BUSY_MS : MAX_BUSY_MS)) {
       return Optional.empty();
     }
     HealthReport report = nowMs - publishedMs >= BUSY_MS ? busyReport() : published;

@@ -24,6 +24,10 @@ class HeartbeatResponderTest {
   }
 
   private static HealthReport report(long seq, long clockMs) {
+    return report(seq, clockMs, CopyRole.MASTER);
+  }
+
+  private static HealthReport report(long seq, long clockMs, CopyRole role) {
     return new HealthReport(
         ANY,
         "shard-0",
@@ -32,7 +36,7 @@ class HeartbeatResponderTest {
         "r".repeat(40),
         seq,
         clockMs,
-        CopyRole.MASTER,
+        role,
         1,
         TopologyVersion.NONE,
         ReplicationProgress.EMPTY,
@@ -67,6 +71,13 @@ class HeartbeatResponderTest {
     responder.publish(report(0, 11_000));
     assertThat(responder.onCheck(check(6), 11_100)).isEmpty();
     assertThat(heartbeat(7, revision, 11_100)).isPresent();
+  }
+
+  @Test
+  void aReplicaMayRepeatACommandMoreSlowlyThanItsMaster() {
+    responder.publish(report(1, 0, CopyRole.REPLICA));
+    assertThat(responder.onCheck(check(2), 3L * HeartbeatResponder.MAX_BUSY_MS)).isPresent();
+    assertThat(responder.onCheck(check(3), HeartbeatResponder.MAX_REPLICA_BUSY_MS)).isEmpty();
   }
 
   @Test
