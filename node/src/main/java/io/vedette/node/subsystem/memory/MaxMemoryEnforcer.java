@@ -96,8 +96,11 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private boolean full;
   private boolean hasNothingToEvict;
 
-  /** Whether eviction makes up for a loss of capacity, so that it is no reason to refuse writes. */
-  private boolean evictsToFit;
+  /**
+   * Whether the last update found the process exhausted, with no remedy. A new measurement takes
+   * effect only at an update, which can start eviction or a hold instead.
+   */
+  private boolean refusesWrites;
 
   /** Whether eviction is deferred because the memory over the limit holds keys being imported. */
   private boolean isDeferred;
@@ -233,10 +236,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   /** Returns whether commands that need memory must be refused. */
   public boolean isFull() {
-    boolean isExhausted =
-        evictsToFit && !hasNothingToEvict ? share.isExhaustedByCount() : share.isExhausted();
-    // The write that starts a hold still runs, so that a short lag causes no error.
-    return full || isExhausted && (!backpressure.isHolding() || share.hasLargeClientState());
+    return full || refusesWrites && share.isExhausted();
   }
 
   boolean isWithinLimit() {
@@ -264,14 +264,18 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     backpressure.update(account.reported().snapshotBytes(), lagBytes);
     limitBytes = share.of(settings.maxBytes);
     clientState.setMaxCacheBytes(Math.max(MIN_TRACKING_BYTES, limitBytes / TRACKING_SHARE_DIVISOR));
-    evictsToFit = false;
     heapThresholdBytes = Long.MAX_VALUE;
     if (evicts()) {
       // Count only the backlog, so that a lagging replica does not cause evictions.
       heapThresholdBytes = share.evictionThresholdBytes(backlogBytes);
       limitBytes = Math.min(limitBytes, withOverhead(heapThresholdBytes));
-      evictsToFit = lagBytes <= MemoryShare.REPLICA_LAG_BYTES;
     }
+    boolean evictsToFit =
+        evicts() && !hasNothingToEvict && lagBytes <= MemoryShare.REPLICA_LAG_BYTES;
+    // The write that starts a hold still runs, so that a short lag causes no error.
+    refusesWrites =
+        (evictsToFit ? share.isExhaustedByCount() : share.isExhausted())
+            && (!backpressure.isHolding() || share.hasLargeClientState());
   }
 
   private void evict() {

@@ -40,6 +40,7 @@ class ProcessCapacityTest {
   private void measure(long uncountedBytes) {
     long countedBytes = rig.keyspace.memoryBytes() + rig.log.memoryBytes();
     estimate.onFullCollection(PROGRAM_BYTES + countedBytes + uncountedBytes, 1, 0);
+    rig.tick();
   }
 
   private void passMs(long durationMs) {
