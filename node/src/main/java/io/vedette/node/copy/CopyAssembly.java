@@ -254,7 +254,7 @@ public final class CopyAssembly {
     snapshots.setMemoryShortage(memory::checkShortage);
     memory.connectSnapshots(
         () -> snapshots.memoryBytes() + replication.replicas().unsentSnapshotBytes(),
-        replication.replicas()::abortTransfer);
+        replication.replicas()::abortTransferForMemory);
 
     // The cluster subsystems that need the command path.
     if (membership != null) {

@@ -1,5 +1,6 @@
 package io.vedette.node.log;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
@@ -14,16 +15,28 @@ public final class BacklogBudget {
   private final long minBytes;
   private final LongSupplier dataBytes;
   private final LongUnaryOperator addWrittenBytes;
+  private final BooleanSupplier areLogsTooLarge;
 
   /**
    * @param minBytes the budget of a node with little data
    * @param dataBytes the memory that the node's copies use
    * @param addWrittenBytes adds to a counter that all of the node's threads share, and returns it
+   * @param areLogsTooLarge whether the logs take memory that the node needs for its data
    */
-  public BacklogBudget(long minBytes, LongSupplier dataBytes, LongUnaryOperator addWrittenBytes) {
+  public BacklogBudget(
+      long minBytes,
+      LongSupplier dataBytes,
+      LongUnaryOperator addWrittenBytes,
+      BooleanSupplier areLogsTooLarge) {
+    this.areLogsTooLarge = areLogsTooLarge;
     this.minBytes = minBytes;
     this.dataBytes = dataBytes;
     this.addWrittenBytes = addWrittenBytes;
+  }
+
+  /** Whether a log may exceed the budget for a follower that might return. */
+  public boolean allowsExceptions() {
+    return !areLogsTooLarge.getAsBoolean();
   }
 
   /** Counts bytes that a log has received, and returns their end position among all logs. */

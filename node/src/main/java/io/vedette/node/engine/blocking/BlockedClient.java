@@ -5,6 +5,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.KeyWait;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.PackedEntry;
 import java.util.List;
 
 /** A client that is blocked on keys, and the command to execute when one becomes ready. */
@@ -22,6 +23,11 @@ public final class BlockedClient {
 
   /** The sequence number, in arrival order. */
   final long number;
+
+  /**
+   * The size of the command here, and in the connection's input buffer, which grows by doubling.
+   */
+  final long memoryBytes;
 
   /** The distinct keys that the client is blocked on. */
   List<AwaitedKey> keys = List.of();
@@ -43,6 +49,7 @@ public final class BlockedClient {
     this.sinceMs = sinceMs;
     this.deadlineMs = deadlineMs;
     this.number = number;
+    this.memoryBytes = PackedEntry.arrayBytes(command.heldBytes()) + 2L * command.bufferedBytes();
   }
 
   public Session session() {

@@ -48,6 +48,7 @@ public final class BlockedClients {
               .thenComparingLong(client -> client.number));
   private final ElementOffers offers = new ElementOffers(this);
   private long lastNumber;
+  private long memoryBytes;
 
   public BlockedClients(Keyspace keyspace) {
     this.keyspace = keyspace;
@@ -81,6 +82,7 @@ public final class BlockedClients {
     }
     client.keys = keys;
     bySession.put(session, client);
+    memoryBytes += client.memoryBytes;
     if (wait.isPolled()) {
       polled.add(client);
     }
@@ -174,7 +176,7 @@ public final class BlockedClients {
   }
 
   private void forget(BlockedClient client) {
-    bySession.remove(client.session());
+    memoryBytes -= bySession.remove(client.session()) == null ? 0 : client.memoryBytes;
     deadlines.remove(client);
     polled.remove(client);
     for (AwaitedKey key : client.keys) {
@@ -210,6 +212,11 @@ public final class BlockedClients {
 
   public int size() {
     return bySession.size();
+  }
+
+  /** Estimates the memory of the blocked commands. Their keys count as watched keys. */
+  public long memoryBytes() {
+    return memoryBytes;
   }
 
   /** Returns the number of clients that are blocked through proxies. */

@@ -97,6 +97,7 @@ public final class BlockedClientHandler {
     this.runtime = copy.ports();
     this.locks = locks;
     this.blocked = new BlockedClients(keyspace);
+    copy.clientState().register(blocked::memoryBytes);
     this.execution = new Execution(keyspace, server, reply, transaction -> {});
     this.execution.events(copy.events());
     clients.onLeave(blocked::remove);

@@ -21,13 +21,17 @@ public final class MemoryShare {
   private final ProcessMemory process;
   private final AtomicInteger copies = new AtomicInteger();
   private final AtomicLong liveBytes = new AtomicLong();
+  private final AtomicLong logBytes = new AtomicLong();
   private final AtomicLong clientStateBytes = new AtomicLong();
   private final AtomicLong internalBytes = new AtomicLong();
   private final AtomicLong outgoingSnapshotBytes = new AtomicLong();
   private final AtomicLong reservedBytes = new AtomicLong();
   private final BacklogBudget backlogs =
       new BacklogBudget(
-          ReplicationLog.DEFAULT_BACKLOG_BYTES, liveBytes::get, new AtomicLong()::addAndGet);
+          ReplicationLog.DEFAULT_BACKLOG_BYTES,
+          liveBytes::get,
+          new AtomicLong()::addAndGet,
+          () -> logBytes.get() > maxLiveBytes() / 4);
   private long snapshotBytes;
 
   /** Creates the shares of one process. */
@@ -51,6 +55,7 @@ public final class MemoryShare {
     process.estimate().onCounted(after.totalBytes() - before.totalBytes());
     liveBytes.addAndGet(
         after.dataBytes() + after.logBytes() - before.dataBytes() - before.logBytes());
+    logBytes.addAndGet(after.logBytes() - before.logBytes());
     clientStateBytes.addAndGet(after.clientStateBytes() - before.clientStateBytes());
     internalBytes.addAndGet(after.internalBytes() - before.internalBytes());
     outgoingSnapshotBytes.addAndGet(after.snapshotBytes() - before.snapshotBytes());

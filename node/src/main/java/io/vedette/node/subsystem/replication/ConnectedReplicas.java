@@ -352,6 +352,16 @@ public final class ConnectedReplicas {
     return bytes;
   }
 
+  /** Like {@link #abortTransfer}, because the snapshot keeps too much in memory. */
+  public void abortTransferForMemory() {
+    if (fullResyncs.isTransferring()) {
+      port.logWarning(
+          "Aborting a full resync: the replica reads too slowly, and the old values that it needs"
+              + " no longer fit in memory");
+      abortTransfer();
+    }
+  }
+
   /** Aborts the snapshot transfer, if any. Its replicas reconnect and retry. */
   public void abortTransfer() {
     fullResyncs.abort();

@@ -266,6 +266,10 @@ final class FullResyncs {
     dueMs = 0;
   }
 
+  boolean isTransferring() {
+    return transfer != null;
+  }
+
   /** Aborts the snapshot transfer, if any. Its replicas reconnect and retry. */
   void abort() {
     if (transfer != null) {

@@ -26,6 +26,7 @@ public final class SharedBacklog implements Subsystem {
   private final ShardCopyContext copy;
   private final Replication replication;
   private final ReplicationLog log;
+  private final BacklogBudget budget;
   private final IntSupplier replicaCount;
   private long reconnectUntilMs = Long.MIN_VALUE;
 
@@ -57,6 +58,7 @@ public final class SharedBacklog implements Subsystem {
     this.copy = copy;
     this.replication = replication;
     this.log = replication.log();
+    this.budget = budget;
     this.replicaCount = replicaCount;
     log.share(budget, this::neededOffset);
   }
@@ -91,7 +93,7 @@ public final class SharedBacklog implements Subsystem {
     // A log shrinks only while it grows, if only by pings. When the master fails, its replicas thus
     // keep their backlogs for each other, however much the node's other copies write meanwhile.
     long nowMs = copy.clock().monotonicMs();
-    if (log.offset() != tickedOffset && nowMs >= shrinkAtMs) {
+    if (log.offset() != tickedOffset && (nowMs >= shrinkAtMs || !budget.allowsExceptions())) {
       shrinkAtMs = nowMs + SHRINK_EVERY_MS;
       log.shrink();
     }
@@ -101,8 +103,13 @@ public final class SharedBacklog implements Subsystem {
   /** Returns the offset from which the budget must not drop any bytes. */
   private long neededOffset() {
     if (!copy.settings().config().get(ReplicationDirectives.REPL_BACKLOG_SHARED)
-        || copy.settings().config().isGiven(ReplicationDirectives.REPL_BACKLOG_SIZE)
-        || log.offset() <= externalUntilOffset) {
+        || copy.settings().config().isGiven(ReplicationDirectives.REPL_BACKLOG_SIZE)) {
+      return KEEP_ALL;
+    }
+    if (!budget.allowsExceptions()) {
+      return replication.isReplica() ? log.offset() : replicatedOffset;
+    }
+    if (log.offset() <= externalUntilOffset) {
       return KEEP_ALL;
     }
     if (replication.isReplica()) {

@@ -58,4 +58,12 @@ class MemoryShareTest {
   private void add(long dataBytes, long logBytes) {
     share.changed(CopyMemory.NONE, CopyMemory.of(dataBytes, logBytes));
   }
+
+  @Test
+  void largeLogsKeepNothingForFollowersThatMightReturn() {
+    add(0, 70 * MIB);
+    assertThat(share.backlogs().allowsExceptions()).isTrue();
+    add(0, 10 * MIB);
+    assertThat(share.backlogs().allowsExceptions()).isFalse();
+  }
 }

@@ -190,4 +190,10 @@ class ProcessCapacityTest {
     assertThat(rig.memory.holdsWrites()).isFalse();
     assertThat(client.send("SET k v")).startsWith("-OOM");
   }
+
+  @Test
+  void aBlockedCommandCountsWithAllItsCopies() {
+    client.send("BLPOP " + "k".repeat(50_000) + " 0");
+    assertThat(rig.memory.usedBytes()).isBetween(200_000L, 400_000L);
+  }
 }

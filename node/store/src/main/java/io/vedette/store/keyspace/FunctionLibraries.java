@@ -65,6 +65,10 @@ public final class FunctionLibraries {
   }
 
   public long sourceBytes() {
-    return sources.values().stream().mapToLong(source -> source.length).sum();
+    long bytes = 0;
+    for (byte[] source : sources.values()) {
+      bytes += source.length;
+    }
+    return bytes;
   }
 }

@@ -1,6 +1,5 @@
 package io.vedette.control.lease;
 
-import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
@@ -23,14 +22,14 @@ public final class HeartbeatResponder {
   /** A copy that has not published for this long is busy. */
   public static final int BUSY_MS = 200;
 
-  /** A copy that has not published for this long hangs, and its checks stay unanswered. */
+  /** A copy hangs if it has not published for this long and its thread waits or sleeps. */
   public static final int MAX_BUSY_MS = 10_000;
 
   /**
-   * A replica hangs only after this time. Its master has completed each of its commands, so a long
-   * one will end here too, although it can take several times as long.
+   * The limit while its thread runs. That is a long command or a shortage of CPU time, which a
+   * failover would only repeat on the next master.
    */
-  public static final int MAX_REPLICA_BUSY_MS = 60_000;
+  public static final int MAX_RUNNING_MS = 60_000;
 
   /** The newest grant of each sentinel that the copy may not have seen yet. */
   private final Map<Endpoint, HealthCheck> grants = new HashMap<>();
@@ -44,11 +43,13 @@ public final class HeartbeatResponder {
   /** That report while the copy is busy; null until it is needed. */
   private HealthReport busy;
 
+  private Thread publisher;
   private long publishedMs;
   private long lastGrantMs = Long.MIN_VALUE;
 
   /** Records the copy's current report and returns its revision. */
   public synchronized long publish(HealthReport report) {
+    publisher = Thread.currentThread();
     publishedMs = report.clockMs();
     HealthReport current = report.state();
     if (!current.equals(state)) {
@@ -78,13 +79,17 @@ public final class HeartbeatResponder {
       grants.put(check.from(), check);
       lastGrantMs = nowMs;
     }
-    if (state == null
-        || nowMs - publishedMs
-            >= (state.role() == CopyRole.REPLICA ? MAX_REPLICA_BUSY_MS : MAX_BUSY_MS)) {
+    if (state == null || isHung(nowMs)) {
       return Optional.empty();
     }
     HealthReport report = nowMs - publishedMs >= BUSY_MS ? busyReport() : published;
     return Optional.of(report.at(check.seq(), nowMs));
+  }
+
+  private boolean isHung(long nowMs) {
+    long silentMs = nowMs - publishedMs;
+    return silentMs >= MAX_RUNNING_MS
+        || silentMs >= MAX_BUSY_MS && publisher.getState() != Thread.State.RUNNABLE;
   }
 
   private HealthReport busyReport() {

@@ -24,10 +24,6 @@ class HeartbeatResponderTest {
   }
 
   private static HealthReport report(long seq, long clockMs) {
-    return report(seq, clockMs, CopyRole.MASTER);
-  }
-
-  private static HealthReport report(long seq, long clockMs, CopyRole role) {
     return new HealthReport(
         ANY,
         "shard-0",
@@ -36,7 +32,7 @@ class HeartbeatResponderTest {
         "r".repeat(40),
         seq,
         clockMs,
-        role,
+        CopyRole.MASTER,
         1,
         TopologyVersion.NONE,
         ReplicationProgress.EMPTY,
@@ -66,18 +62,19 @@ class HeartbeatResponderTest {
     assertThat(responder.onCheck(check(2), HeartbeatResponder.BUSY_MS - 1)).isEmpty();
     assertThat(responder.onCheck(check(3), HeartbeatResponder.BUSY_MS))
         .contains(report(3, HeartbeatResponder.BUSY_MS).withRevision(revision));
-    assertThat(responder.onCheck(check(4), HeartbeatResponder.MAX_BUSY_MS)).isEmpty();
-    assertThat(heartbeat(5, revision, HeartbeatResponder.MAX_BUSY_MS)).isEmpty();
-    responder.publish(report(0, 11_000));
-    assertThat(responder.onCheck(check(6), 11_100)).isEmpty();
-    assertThat(heartbeat(7, revision, 11_100)).isPresent();
+    assertThat(responder.onCheck(check(4), HeartbeatResponder.MAX_RUNNING_MS - 1)).isPresent();
+    assertThat(responder.onCheck(check(4), HeartbeatResponder.MAX_RUNNING_MS)).isEmpty();
+    assertThat(heartbeat(5, revision, HeartbeatResponder.MAX_RUNNING_MS)).isEmpty();
+    responder.publish(report(0, 61_000));
+    assertThat(responder.onCheck(check(6), 61_100)).isEmpty();
+    assertThat(heartbeat(7, revision, 61_100)).isPresent();
   }
 
   @Test
-  void aReplicaMayRepeatACommandMoreSlowlyThanItsMaster() {
-    responder.publish(report(1, 0, CopyRole.REPLICA));
-    assertThat(responder.onCheck(check(2), 3L * HeartbeatResponder.MAX_BUSY_MS)).isPresent();
-    assertThat(responder.onCheck(check(3), HeartbeatResponder.MAX_REPLICA_BUSY_MS)).isEmpty();
+  void aThreadThatDoesNotRunHangsSooner() throws InterruptedException {
+    Thread.ofPlatform().start(() -> responder.publish(report(1, 0))).join();
+    assertThat(responder.onCheck(check(2), HeartbeatResponder.MAX_BUSY_MS - 1)).isPresent();
+    assertThat(responder.onCheck(check(3), HeartbeatResponder.MAX_BUSY_MS)).isEmpty();
   }
 
   @Test
