@@ -252,7 +252,8 @@ public final class ProxyCore implements UpstreamContext {
     nowMs = monotonicNs / NS_PER_MS;
   }
 
-  long nowNs() {
+  @Override
+  public long nowNs() {
     return nowNs;
   }
 

@@ -10,6 +10,9 @@ public interface UpstreamContext {
   /** Monotonic milliseconds, as of the loop's last input. */
   long nowMs();
 
+  /** The time of {@link #nowMs} in nanoseconds. */
+  long nowNs();
+
   Topology topology();
 
   PendingCommand.Pool pool();

@@ -13,6 +13,7 @@ import java.util.List;
  */
 final class UpstreamPipeline {
   private final UpstreamContext core;
+  private final UpstreamWindow window = new UpstreamWindow();
   private final UpstreamConnection upstream;
   private final ShardState shard;
   private final ResendBuffer resendBuffer;
@@ -160,7 +161,7 @@ final class UpstreamPipeline {
   void sendIfDue() {
     if (inDoubt.needsResume(queue, sentCount)) {
       sendResumeIfDue();
-    } else if ((hasUrgentRequest || UpstreamBatching.maySend(sentCount, unsentCount()))
+    } else if ((hasUrgentRequest || window.maySend(sentCount, unsentCount()))
         && !numbering.awaitsRead(queue, sentCount)) {
       sendBatch();
     }
@@ -181,6 +182,7 @@ final class UpstreamPipeline {
     }
     db = UpstreamWriter.write(queue, sentCount, end, db, upstream.socket(), shard);
     queue.get(sentCount).skip += numbers == null ? 0 : 1;
+    window.onSent(end - sentCount, sentCount, core.nowNs());
     sentCount = end;
     hasUrgentRequest &= end < queue.size();
     upstream.socket().flush();
@@ -215,6 +217,7 @@ final class UpstreamPipeline {
 
   /** Handles the reply to the oldest sent command, which must exist. */
   void onReply(byte[] bytes, int from, int to) {
+    window.onReply(core.nowNs());
     ShardError error = ShardError.of(bytes, from, to);
     boolean isUnconfirmed = numbering.takeUnconfirmedMark();
     PendingCommand pending = queue.get(0);
@@ -250,6 +253,7 @@ final class UpstreamPipeline {
     if (pending == null || !pending.isPlain()) {
       return false;
     }
+    window.onReply(core.nowNs());
     queue.removeFirst();
     sentCount--;
     numbering.acknowledge(pending);
@@ -312,6 +316,7 @@ final class UpstreamPipeline {
     inDoubt.onSocketLost(queue);
     queue = takeOutMisrouted(queue);
     sentCount = 0;
+    window.onDisconnected();
     if (wasEstablished) {
       waits.onConnectionLost();
       if (hasTrackedKeys) {

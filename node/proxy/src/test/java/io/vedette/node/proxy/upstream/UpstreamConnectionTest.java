@@ -136,7 +136,7 @@ class UpstreamConnectionTest {
     client.send("GET a");
     proxy.accept();
     proxy.link(0).received();
-    String[] many = new String[UpstreamBatching.FULL_BATCH - 1];
+    String[] many = new String[UpstreamWindow.FULL_BATCH - 1];
     Arrays.fill(many, "GET c");
     ProxyHarness.FakeClient other = proxy.client();
     other.send(many);
@@ -424,5 +424,39 @@ class UpstreamConnectionTest {
     proxy.link(0).reply("$1|C");
     assertThat(client.replies()).isEmpty();
     assertThat(other.replies()).isEqualTo("$1|C");
+  }
+
+  @Test
+  void aDistantMasterGetsSeveralBatchesAtOnce() {
+    client.send("GET a");
+    proxy.accept();
+    proxy.advance(5);
+    proxy.link(0).reply("$1|A");
+    proxy.link(0).received();
+    int window = (int) (5_000_000 / UpstreamWindow.BATCH_INTERVAL_NS);
+    for (int i = 0; i < window; i++) {
+      client.send("GET k" + i);
+      assertThat(proxy.link(0).received()).isEqualTo("GET k" + i);
+    }
+    client.send("GET x");
+    client.send("GET y");
+    assertThat(proxy.link(0).received()).isEmpty();
+    proxy.advance(5);
+    proxy.link(0).reply("$1|A");
+    assertThat(proxy.link(0).received()).isEqualTo("GET x, GET y");
+  }
+
+  @Test
+  void aSlowReplyOfANearbyMasterDoesNotWidenTheWindow() {
+    client.send("GET a");
+    proxy.accept();
+    proxy.link(0).reply("$1|A");
+    client.send("GET b");
+    proxy.advance(20);
+    proxy.link(0).reply("$1|B");
+    proxy.link(0).received();
+    client.send("GET c");
+    client.send("GET d");
+    assertThat(proxy.link(0).received()).isEqualTo("GET c");
   }
 }
