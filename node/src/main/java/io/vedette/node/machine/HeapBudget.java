@@ -52,7 +52,7 @@ public final class HeapBudget {
         ? new HeapBudget(
             Runtime.getRuntime().maxMemory(),
             () -> measure(heap.offHeapBytes()),
-            heap::requestCollection)
+            heap::requestUrgentCollection)
         : none();
   }
 

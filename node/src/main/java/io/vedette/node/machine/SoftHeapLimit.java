@@ -110,9 +110,14 @@ public final class SoftHeapLimit {
     return pageBytes;
   }
 
-  /** Requests a garbage collection, regardless of the load. Thread-safe. */
+  /** Requests a garbage collection within a second, regardless of the load. Thread-safe. */
   void requestCollection() {
     isCollectionRequested = true;
+  }
+
+  /** Like {@link #requestCollection}, but the collection starts at once. */
+  void requestUrgentCollection() {
+    requestCollection();
     LockSupport.unpark(thread);
   }
 
