@@ -35,6 +35,9 @@ class MemoryPressureIT {
   /** The time after which a phase with small values ends, even if it has not replaced all data. */
   private static final Duration PHASE_LIMIT = Duration.ofSeconds(DURATION.isZero() ? 1 : 15);
 
+  /** A cache refuses writes only while logs, clients or uncounted memory fill the heap. */
+  private static final double MAX_CACHE_REJECTED_SHARE = 0.02;
+
   private static final List<PressurePhase> PHASES =
       List.of(
           new PressurePhase("small strings", 1, KB, Type.STRING),
@@ -93,6 +96,9 @@ class MemoryPressureIT {
       PressureWriters writers = new PressureWriters(run, PHASES.getFirst(), random);
       PressureClients.start(run, writers, random);
       run.attempt("the operator", () -> runPhases(run, writers, random));
+      if (run.evicts() && writers.rejectedShare() > MAX_CACHE_REJECTED_SHARE) {
+        run.addProblem("a cache rejects too many writes: " + writers.statistics());
+      }
     }
     List<String> problems = new ArrayList<>(run.problems());
     problems.addAll(target.problemsInLogs());

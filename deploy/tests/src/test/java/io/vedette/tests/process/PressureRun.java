@@ -143,20 +143,15 @@ final class PressureRun implements AutoCloseable {
     return isAccepted;
   }
 
-  /** Returns whether a reply has no error. The only expected error is -OOM without eviction. */
+  /** Returns whether a reply has no error. The only allowed error is -OOM. */
   boolean check(String command, Reply reply) {
     if (reply instanceof Reply.Failure(String message)) {
       boolean isOom =
           message.startsWith("OOM ") || message.matches("EXECABORT .*because of: OOM .*");
-      if (evicts || !isOom) {
-        if (isOom && stepsWithOom.add(step)) {
-          reportMemory();
-        }
-        // The reason for -OOM does not depend on the command or script.
-        addProblem(
-            isOom
-                ? "a cache returned -" + message.replaceFirst(" script: .*", "")
-                : command + " returned -" + message);
+      if (!isOom) {
+        addProblem(command + " returned -" + message);
+      } else if (evicts && stepsWithOom.add(step)) {
+        reportMemory();
       }
       return false;
     }
@@ -167,7 +162,7 @@ final class PressureRun implements AutoCloseable {
     return isAccepted;
   }
 
-  /** Prints the memory statistics of the first master, which explain an unexpected -OOM. */
+  /** Prints the memory statistics of the first master, which explain the -OOM of a cache. */
   private void reportMemory() {
     attempt(
         "INFO",

@@ -106,6 +106,10 @@ final class PressureWriters {
     run.awaitThat("writes make progress", () -> acceptedBytes.get() >= wanted);
   }
 
+  double rejectedShare() {
+    return (double) rejectedBatches.get() / Math.max(1, batches.get());
+  }
+
   String statistics() {
     return "%d MB stored, %d batches rejected"
         .formatted(acceptedBytes.get() >> 20, rejectedBatches.get());
