@@ -63,6 +63,18 @@ class OrdinaryTroubleSimTest {
   }
 
   @Test
+  void aMasterThatComputesIsReplacedOnlyAfterAMinute() {
+    Cluster cluster = ready(1);
+    Topology before = cluster.topology();
+    SimNode master = cluster.masterNode("shard-0");
+    master.isComputing = true;
+    master.beBusy(1_000_000);
+    cluster.world.runFor(59_000);
+    assertThat(cluster.topology()).isEqualTo(before);
+    awaitNewMaster(cluster, "shard-0", 1, 3_000);
+  }
+
+  @Test
   void aCopyThatIsStuckForGoodIsReplaced() {
     Cluster cluster = ready(1);
     cluster.masterNode("shard-0").beBusy(1_000_000);

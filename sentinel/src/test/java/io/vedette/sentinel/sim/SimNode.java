@@ -71,6 +71,10 @@ final class SimNode extends Process {
 
   private final SuspendAwareClock leaseClock = new SuspendAwareClock(this::clockMs, world::nowMs);
   private final Map<String, HeartbeatResponder> responders = new HashMap<>();
+
+  /** Whether the node's thread runs while it is busy. Otherwise it is blocked. */
+  boolean isComputing;
+
   private final Deque<Runnable> queue = new ArrayDeque<>();
   private final SentinelDirectory sentinels;
   private boolean busy;
@@ -130,7 +134,7 @@ final class SimNode extends Process {
   }
 
   HeartbeatResponder responder(String shard) {
-    return responders.computeIfAbsent(shard, name -> new HeartbeatResponder());
+    return responders.computeIfAbsent(shard, name -> new HeartbeatResponder(_ -> isComputing));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Answers a sentinel's checks of one shard copy without the copy's thread. The copy publishes its
@@ -43,9 +44,19 @@ public final class HeartbeatResponder {
   /** That report while the copy is busy; null until it is needed. */
   private HealthReport busy;
 
+  private final Predicate<Thread> isRunning;
   private Thread publisher;
   private long publishedMs;
   private long lastGrantMs = Long.MIN_VALUE;
+
+  public HeartbeatResponder() {
+    this(thread -> thread.getState() == Thread.State.RUNNABLE);
+  }
+
+  /** For a simulation, which decides whether the copy's thread runs or is blocked. */
+  public HeartbeatResponder(Predicate<Thread> isRunning) {
+    this.isRunning = isRunning;
+  }
 
   /** Records the copy's current report and returns its revision. */
   public synchronized long publish(HealthReport report) {
@@ -88,8 +99,7 @@ public final class HeartbeatResponder {
 
   private boolean isHung(long nowMs) {
     long silentMs = nowMs - publishedMs;
-    return silentMs >= MAX_RUNNING_MS
-        || silentMs >= MAX_BUSY_MS && publisher.getState() != Thread.State.RUNNABLE;
+    return silentMs >= MAX_RUNNING_MS || silentMs >= MAX_BUSY_MS && !isRunning.test(publisher);
   }
 
   private HealthReport busyReport() {
