@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -107,8 +108,12 @@ class MemoryPressureIT {
         .forEach(
             (name, bytes) -> {
               String text =
-                  "%s: peak PSS %d MB, planned %d MB"
-                      .formatted(name, bytes / MB, plannedBytes / MB);
+                  String.format(
+                      Locale.ROOT,
+                      "%s: peak PSS %d MB, planned %d MB",
+                      name,
+                      bytes / MB,
+                      plannedBytes / MB);
               System.out.println(text);
               if (bytes > plannedBytes) {
                 problems.add(text);

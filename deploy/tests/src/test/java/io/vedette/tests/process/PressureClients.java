@@ -8,6 +8,7 @@ import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 
@@ -152,8 +153,11 @@ final class PressureClients {
     try (RespClient client = run.connect()) {
       for (int i = 0; i < 20; i++) {
         String script =
-            "return redis.call('SET', KEYS[1], string.rep('s', %d) .. '%d')"
-                .formatted(size(random, 1, MB / 8), random.nextLong());
+            String.format(
+                Locale.ROOT,
+                "return redis.call('SET', KEYS[1], string.rep('s', %d) .. '%d')",
+                size(random, 1, MB / 8),
+                random.nextLong());
         send(client, "EVAL", script, "1", "script:" + random.nextInt(8));
       }
       writers.awaitWrites(4 * MB);

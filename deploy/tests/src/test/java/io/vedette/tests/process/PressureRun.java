@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -193,7 +194,8 @@ final class PressureRun implements AutoCloseable {
         .append(step)
         .append(": ")
         .append(text);
-    peakPssBytes.forEach((name, bytes) -> line.append(", %s %d MB".formatted(name, bytes >> 20)));
+    peakPssBytes.forEach(
+        (name, bytes) -> line.append(String.format(Locale.ROOT, ", %s %d MB", name, bytes >> 20)));
     System.out.println(line);
   }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -111,7 +112,10 @@ final class PressureWriters {
   }
 
   String statistics() {
-    return "%d MB stored, %d batches rejected"
-        .formatted(acceptedBytes.get() >> 20, rejectedBatches.get());
+    return String.format(
+        Locale.ROOT,
+        "%d MB stored, %d batches rejected",
+        acceptedBytes.get() >> 20,
+        rejectedBatches.get());
   }
 }

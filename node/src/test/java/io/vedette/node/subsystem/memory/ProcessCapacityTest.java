@@ -7,6 +7,7 @@ import io.vedette.node.machine.LiveMemoryEstimate;
 import io.vedette.node.machine.ProcessMemory;
 import io.vedette.runtime.config.InvalidValueException;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,7 +93,7 @@ class ProcessCapacityTest {
     String name = "n".repeat(50_000);
     int accepted = 0;
     while (accepted < 1_000
-        && !client.send(command.formatted(accepted + name)).startsWith("-OOM")) {
+        && !client.send(String.format(Locale.ROOT, command, accepted + name)).startsWith("-OOM")) {
       accepted++;
     }
     assertThat(accepted).isBetween(80, 450);

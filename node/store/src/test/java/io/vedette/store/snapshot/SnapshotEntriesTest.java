@@ -13,6 +13,7 @@ import io.vedette.store.type.Types;
 import io.vedette.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -153,7 +154,7 @@ class SnapshotEntriesTest {
     byte[] then = keyspace.digest(Types::value);
     SnapshotSource.Walk walk = begin();
     for (int i = 0; i < 20; i++) {
-      redis.run(write.formatted(i));
+      redis.run(String.format(Locale.ROOT, write, i));
     }
     assertThat(snapshots.retainedBytes()).isBetween(1_990_000L, 2_100_000L);
     finish(walk);

@@ -21,6 +21,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +50,9 @@ class PackedExpiringFieldsTest {
   void threeFieldsWithATtlNeedAtMost200Bytes() {
     String value = "v".repeat(20);
     for (int i = 0; i < 5_000; i++) {
-      redis.run("HSETEX session:%d EX 9000 FIELDS 3 a %s b %2$s c %2$s".formatted(i, value));
+      redis.run(
+          String.format(
+              Locale.ROOT, "HSETEX session:%d EX 9000 FIELDS 3 a %s b %2$s c %2$s", i, value));
     }
 
     assertThat(redis.keyspace().memoryBytes() / 5_000).isLessThanOrEqualTo(200);
@@ -160,7 +163,7 @@ class PackedExpiringFieldsTest {
     int packedSteps = 0;
     for (int step = 0; step < 3_000; step++) {
       String command = command(random);
-      String where = "seed %d, step %d: %s".formatted(seed, step, command);
+      String where = String.format(Locale.ROOT, "seed %d, step %d: %s", seed, step, command);
       assertThat(words(packed.run(command), command))
           .as(where)
           .isEqualTo(words(tables.run(command), command));
