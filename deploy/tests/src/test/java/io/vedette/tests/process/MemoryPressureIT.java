@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,6 +29,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  * until the case has run for that long.
  */
 @Timeout(value = 24, unit = TimeUnit.HOURS)
+@EnabledIfSystemProperty(
+    named = "memory.seconds",
+    matches = "\\d+",
+    disabledReason = "needs a machine of its own; run it with -Dmemory.seconds=N")
 class MemoryPressureIT {
   private static final int KB = 1024;
   private static final int MB = 1024 * KB;
