@@ -67,19 +67,24 @@ final class PressureOperations {
     awaitReplicas();
   }
 
-  /** Requests all snapshots at once and reads them in turn, so most masters have a slow replica. */
+  /**
+   * Requests all snapshots at once and reads them in turn, so most masters have a slow replica. A
+   * master may abort the resync of a replica that does not read. The retry is read at once, and
+   * must succeed.
+   */
   private void receiveSnapshots() throws IOException {
     List<RespClient> links = new ArrayList<>();
     try {
       for (Address master : masters) {
-        links.add(run.connect(master));
-        links.getLast().require("REPLCONF", "capa", "eof");
-        links.getLast().send("PSYNC", "?", "-1");
-        links.getLast().flush();
+        links.add(requestSnapshot(master));
       }
-      for (RespClient link : links) {
-        skipSnapshot(link.input());
-        link.close();
+      for (int i = 0; i < masters.size(); i++) {
+        if (!trySkipSnapshot(links.get(i).input())) {
+          run.report(masters.get(i) + " has aborted the resync of a slow replica");
+          links.set(i, requestSnapshot(masters.get(i))).close();
+          assertThat(trySkipSnapshot(links.get(i).input())).as("the retry succeeds").isTrue();
+        }
+        links.get(i).close();
       }
     } finally {
       for (RespClient link : links) {
@@ -88,7 +93,16 @@ final class PressureOperations {
     }
   }
 
-  private static void skipSnapshot(InputStream in) throws IOException {
+  private RespClient requestSnapshot(Address master) throws IOException {
+    RespClient link = run.connect(master);
+    link.require("REPLCONF", "capa", "eof");
+    link.send("PSYNC", "?", "-1");
+    link.flush();
+    return link;
+  }
+
+  /** Returns false if the master closes the connection in the middle of the snapshot. */
+  private static boolean trySkipSnapshot(InputStream in) throws IOException {
     assertThat(readLine(in)).startsWith("+FULLRESYNC");
     String header = readLine(in);
     assertThat(header).startsWith(END_MARK_PREFIX);
@@ -97,11 +111,14 @@ final class PressureOperations {
     String text = "";
     while (!text.contains(endMark)) {
       int length = in.read(buffer);
-      assertThat(length).as("the master sends the whole snapshot").isPositive();
+      if (length < 0) {
+        return false;
+      }
       text =
           text.substring(Math.max(0, text.length() - endMark.length()))
               + new String(buffer, 0, length, StandardCharsets.ISO_8859_1);
     }
+    return true;
   }
 
   /** Reads a line, and skips the empty lines that a master sends as heartbeats. */
