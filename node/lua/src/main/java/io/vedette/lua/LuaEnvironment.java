@@ -72,6 +72,14 @@ public final class LuaEnvironment {
   }
 
   /**
+   * Sets the running script aside, so that other scripts can run in this environment while the host
+   * has paused it. The host must run the returned action before the script continues.
+   */
+  public Runnable suspend() {
+    return meter.suspend();
+  }
+
+  /**
    * Sandboxes the environment as Redis does: all tables reachable from the globals become read-only
    * for scripts, and accessing an undefined global is an error. The host can still modify them.
    */

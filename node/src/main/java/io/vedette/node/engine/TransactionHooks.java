@@ -45,10 +45,7 @@ public record TransactionHooks(Admission admission, Guard guard, Rollback rollba
     void exit();
   }
 
-  /**
-   * Rolls back a script or transaction that needs a locked key or a key of another shard. A shipped
-   * key is a key of another shard whose value was copied here for a cross-shard transaction.
-   */
+  /** Rolls back a script or transaction that needs a locked key or a key of another shard. */
   public interface Rollback {
     /**
      * Begins a client's script or transaction. The replication log must have an open transaction.
@@ -58,26 +55,8 @@ public record TransactionHooks(Admission admission, Guard guard, Rollback rollba
     /** Whether the current script or transaction is certain to be rolled back. */
     boolean isDoomed();
 
-    /**
-     * Returns whether to execute one more command although a rollback is certain, in order to
-     * discover more missing keys. The number of such commands is limited.
-     */
-    boolean tryContinue(CommandSpec spec);
-
     /** Ends a client's script or transaction. Returns the client's error, or null on success. */
     CommandError end(Session client);
-
-    /**
-     * Forwards a command's effect to the owners of the shipped keys that it accessed. Returns true
-     * if the effect must not be appended to this shard's replication stream.
-     */
-    boolean tryForward(Execution executed);
-
-    /**
-     * Forwards the deletion of an expired key to its owner, if the key was shipped from another
-     * shard. Returns whether it was.
-     */
-    boolean tryForwardExpiry(int database, byte[] key, byte[][] command);
 
     /**
      * Records that a key or some of its fields expired. The two callbacks run again after a

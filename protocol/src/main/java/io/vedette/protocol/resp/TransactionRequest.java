@@ -11,7 +11,9 @@ import java.util.List;
  * @param watchedKeys keys that must not have changed since WATCH
  * @param watchToken names the connections that watch those keys
  * @param watchConnections the number of those connections, one for each shard
- * @param mayRedirect whether the coordinator may name another shard that holds more of the data
+ * @param mayRedirect whether a coordinator of release 0.5 may name another shard that holds more of
+ *     the data
+ * @param mayAnswerEarly whether the result may precede the commit on the participants
  */
 public record TransactionRequest(
     byte[] commands,
@@ -20,13 +22,14 @@ public record TransactionRequest(
     List<String> watchedKeys,
     String watchToken,
     int watchConnections,
-    boolean mayRedirect) {
+    boolean mayRedirect,
+    boolean mayAnswerEarly) {
 
   public byte[] encode() {
     RespArrayBuilder words =
         new RespArrayBuilder().add(commands).add(isMulti).addList(undeclaredKeys);
     words.addList(watchedKeys).add(watchToken).add(watchConnections);
-    return words.add(mayRedirect).toBytes();
+    return words.add(mayRedirect).add(mayAnswerEarly).toBytes();
   }
 
   /** Throws {@link IllegalArgumentException} if the bytes are malformed. */
@@ -39,6 +42,7 @@ public record TransactionRequest(
         words.list(),
         words.text(),
         words.integer(),
-        words.flag());
+        words.flag(),
+        words.hasWord() && words.flag());
   }
 }

@@ -81,8 +81,10 @@ final class PressureClients {
     try (RespClient reader = run.connect();
         RespClient invalidations = run.connect()) {
       String id = invalidations.require("CLIENT", "ID").text();
-      invalidations.require("SUBSCRIBE", "__redis__:invalidate");
-      reader.require("CLIENT", "TRACKING", "ON", "REDIRECT", id);
+      if (!run.send(invalidations, List.of(List.of("SUBSCRIBE", "__redis__:invalidate")))) {
+        return;
+      }
+      run.send(reader, List.of(List.of("CLIENT", "TRACKING", "ON", "REDIRECT", id)));
       for (int i = size(random, 10, TRACKED_BATCHES); i > 0; i--) {
         // Missing keys are tracked too, and no eviction invalidates them.
         run.send(

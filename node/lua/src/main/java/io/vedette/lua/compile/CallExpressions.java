@@ -24,6 +24,18 @@ final class CallExpressions {
 
   /** Pushes all results of a call. */
   void call(Call call, boolean isTail) {
+    call(call, isTail, "function");
+  }
+
+  /** Like {@link #call(Call, boolean)}, for results that the caller discards. */
+  void statement(Call call) {
+    call(call, false, "statementFunction");
+  }
+
+  /**
+   * @param lookup the method of {@link io.vedette.lua.runtime.Calls} that returns the function
+   */
+  private void call(Call call, boolean isTail, String lookup) {
     String name = ExpressionNames.of(call.function(), out.body);
     if (call.function() instanceof Variable(Local local)
         && local.function != null
@@ -35,7 +47,7 @@ final class CallExpressions {
       return;
     }
     expressions.value(call.function());
-    out.call(Jvm.CALLS, "function", Jvm.OBJECT_TO_FUNCTION);
+    out.call(Jvm.CALLS, lookup, Jvm.OBJECT_TO_FUNCTION);
     finish(call.arguments(), 0, new Site(call.line(), new String[] {name}, isTail));
   }
 

@@ -104,16 +104,27 @@ final class ExpressionInterpreter {
     return value;
   }
 
+  /** Evaluates a call that is a statement. */
+  void discard(Expression expression) {
+    if (expression instanceof Expression.Call call) {
+      call(Calls.statementFunction(value(call.function())), call, false);
+    } else {
+      results(expression, false);
+    }
+  }
+
+  private Object call(LuaFunction function, Expression.Call call, boolean isReturned) {
+    Object[] arguments = list(call.arguments());
+    at(call.line(), call.function());
+    isTailCall = isReturned;
+    return function.call(arguments);
+  }
+
   /** Returns all values of an expression: one value as is, or any other number as an array. */
   Object results(Expression expression, boolean isReturned) {
     return switch (expression) {
-      case Expression.Call call -> {
-        LuaFunction function = Calls.function(value(call.function()));
-        Object[] arguments = list(call.arguments());
-        at(call.line(), call.function());
-        isTailCall = isReturned;
-        yield function.call(arguments);
-      }
+      case Expression.Call call -> call(Calls.function(value(call.function())), call, isReturned);
+
       case Expression.MethodCall call -> {
         Object object = operand(call.object(), call.line());
         LuaFunction function = Access.method(object, call.name());

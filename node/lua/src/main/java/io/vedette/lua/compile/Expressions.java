@@ -304,4 +304,14 @@ final class Expressions {
       default -> value(expression);
     }
   }
+
+  /** Evaluates a call that is a statement, and pushes nothing. */
+  void discarded(Expression expression) {
+    if (expression instanceof Call call) {
+      calls.statement(call);
+    } else {
+      multiple(expression);
+    }
+    out.code.pop();
+  }
 }

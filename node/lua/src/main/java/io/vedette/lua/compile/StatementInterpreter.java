@@ -72,7 +72,7 @@ final class StatementInterpreter {
       }
       case Statement.Assignment assignment -> assign(assignment);
       case Statement.CallStatement call -> {
-        expressions.results(call.call(), false);
+        expressions.discard(call.call());
         yield Flow.NEXT;
       }
       case Statement.Block block -> block(block);

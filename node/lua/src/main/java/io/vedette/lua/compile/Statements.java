@@ -69,8 +69,7 @@ final class Statements {
       }
       case Assignment assignment -> assign(assignment);
       case CallStatement(Expression call) -> {
-        expressions.multiple(call);
-        out.code.pop();
+        expressions.discarded(call);
       }
       case Block block -> block(block);
       case If branches -> choose(branches);

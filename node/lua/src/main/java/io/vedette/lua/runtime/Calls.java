@@ -35,6 +35,11 @@ public final class Calls {
     return value instanceof LuaFunction function ? function : new CalledValue(value);
   }
 
+  /** Like {@link #function}, for a call that is a statement. */
+  public static LuaFunction statementFunction(Object value) {
+    return function(value).withUnusedResults();
+  }
+
   /**
    * Calls a function from an operator or Java function and returns its first result. Such calls
    * have a lower nesting limit.

@@ -76,7 +76,7 @@ public final class Fiber {
 
     public void pause() {
       if (PAUSE == null) {
-        ThreadFiber.pause();
+        ThreadFiber.pause(this);
         return;
       }
       try {
@@ -93,7 +93,7 @@ public final class Fiber {
   private final ThreadFiber strand;
 
   public Fiber(Scope scope, Runnable body) {
-    strand = PAUSE == null ? new ThreadFiber(body) : null;
+    strand = PAUSE == null ? new ThreadFiber(scope, body) : null;
     if (strand != null) {
       continuation = null;
       return;

@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 
 /**
  * The stack frame of a chunk that is being interpreted. Such a chunk defines no functions and is
- * called only by the host, so an environment has at most one.
+ * called only by the host, so a script has at most one.
  */
 public final class InterpretedFrame {
   private final String source;

@@ -12,9 +12,22 @@ public final class JavaFunction extends LuaFunction {
   }
 
   private final Body body;
+  private final LuaFunction unusedResults;
 
   public JavaFunction(Body body) {
     this.body = body;
+    this.unusedResults = this;
+  }
+
+  /** Creates a function that has another implementation for calls that are statements. */
+  public JavaFunction(Body body, Body withUnusedResults) {
+    this.body = body;
+    this.unusedResults = new JavaFunction(withUnusedResults);
+  }
+
+  @Override
+  public LuaFunction withUnusedResults() {
+    return unusedResults;
   }
 
   @Override

@@ -32,6 +32,11 @@ public abstract class LuaFunction {
     return call(new Object[] {a, b, c});
   }
 
+  /** Returns the function to call in place of this one if the results are discarded. */
+  public LuaFunction withUnusedResults() {
+    return this;
+  }
+
   /** The first of a call's results, nil if there is none. */
   public static Object first(Object results) {
     if (results instanceof Object[] many) {

@@ -21,8 +21,9 @@ public final class ResourceMeter {
 
   private final LuaHost host;
   private final int stackLimitBytes;
-  private final ScriptMemoryLimit memory;
+
   private final LuaTable stringMetatable;
+  private ScriptMemoryLimit memory;
   private int steps = INTERVAL_STEPS;
   private int stackBytes;
   private int nestedCalls;
@@ -32,7 +33,7 @@ public final class ResourceMeter {
   InterpretedFrame interpreted;
 
   /** Suspended fibers that must be aborted when the script ends. */
-  private final Set<Fiber> left = new HashSet<>();
+  private Set<Fiber> left = new HashSet<>();
 
   public ResourceMeter(LuaHost host, LuaTable stringMetatable) {
     this.host = host;
@@ -67,6 +68,31 @@ public final class ResourceMeter {
         left.clear();
       }
     }
+  }
+
+  /** Sets the running script aside, and returns the action that makes it the running one again. */
+  public Runnable suspend() {
+    int savedStackBytes = stackBytes;
+    int savedNestedCalls = nestedCalls;
+    Coroutine savedCoroutine = coroutine;
+    InterpretedFrame savedFrame = interpreted;
+    Set<Fiber> savedLeft = left;
+    ScriptMemoryLimit savedMemory = memory;
+    Runnable resumeMemory = memory.suspend();
+    memory = memory.withSameLimit();
+    left = new HashSet<>();
+    interpreted = null;
+    RUNNING.set(null);
+    return () -> {
+      stackBytes = savedStackBytes;
+      nestedCalls = savedNestedCalls;
+      coroutine = savedCoroutine;
+      interpreted = savedFrame;
+      left = savedLeft;
+      memory = savedMemory;
+      resumeMemory.run();
+      RUNNING.set(this);
+    };
   }
 
   /** Binds the meter to the calling thread, for a coroutine with its own thread. */

@@ -58,6 +58,20 @@ public final class ScriptMemoryLimit {
     allowance = limitBytes;
   }
 
+  ScriptMemoryLimit withSameLimit() {
+    return new ScriptMemoryLimit(limitBytes);
+  }
+
+  /** Stops counting the thread's allocations until the returned action runs. */
+  Runnable suspend() {
+    if (allocatedAtCheck < 0) {
+      return () -> {};
+    }
+    long allocated = THREADS.getCurrentThreadAllocatedBytes() - allocatedAtCheck;
+    return () ->
+        allocatedAtCheck = Math.max(0, THREADS.getCurrentThreadAllocatedBytes() - allocated);
+  }
+
   /** Counts an allocation, and checks the limit once enough bytes have accumulated. */
   private void add(long bytes) {
     unchecked += bytes;

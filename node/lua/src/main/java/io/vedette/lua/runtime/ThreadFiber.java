@@ -19,14 +19,23 @@ final class ThreadFiber {
     }
   }
 
+  private final Fiber.Scope scope;
   private final Runnable body;
   private final Thread thread = Thread.ofPlatform().daemon().name("lua").unstarted(this::work);
   private volatile Thread runner;
+
+  /** The fiber that runs this one; null if there is none. */
+  private volatile ThreadFiber parent;
+
+  /** The thread that continues when this fiber runs: its own, or that of a nested fiber. */
+  private volatile Thread paused;
+
   private volatile boolean works;
   private volatile boolean done;
   private volatile boolean ended;
 
-  ThreadFiber(Runnable body) {
+  ThreadFiber(Fiber.Scope scope, Runnable body) {
+    this.scope = scope;
     this.body = body;
   }
 
@@ -37,11 +46,12 @@ final class ThreadFiber {
   /** Runs the fiber until it pauses or ends. */
   void run() {
     runner = Thread.currentThread();
+    parent = CURRENT.get();
     works = true;
     if (thread.getState() == Thread.State.NEW) {
       thread.start();
     } else {
-      LockSupport.unpark(thread);
+      LockSupport.unpark(paused);
     }
     while (works) {
       LockSupport.park(this);
@@ -63,9 +73,14 @@ final class ThreadFiber {
     LockSupport.unpark(runner);
   }
 
-  /** Suspends the calling thread's fiber until it is run again. */
-  static void pause() {
+  /** Suspends the innermost running fiber of a scope until it is run again. */
+  static void pause(Fiber.Scope scope) {
     ThreadFiber current = CURRENT.get();
+    while (current.scope != scope) {
+      current = current.parent;
+    }
+    current.paused = Thread.currentThread();
+
     current.giveBack();
     while (!current.works) {
       if (current.ended) {

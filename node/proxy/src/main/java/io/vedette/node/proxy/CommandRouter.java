@@ -123,6 +123,10 @@ final class CommandRouter implements CommandDispatch {
       session.transaction.refuse(refusal);
       return true;
     }
+    if (session.crossShard.isActive()
+        && !mayFollowTransaction(session, batch, command, spec, route)) {
+      return false;
+    }
     if (session.reads() != null && !replicaReads.tryBegin(session, batch, command, spec, route)) {
       return false;
     }
@@ -165,6 +169,7 @@ final class CommandRouter implements CommandDispatch {
         } else if (route == Route.SCAN) {
           scatter.scan(session, batch, command);
         } else if (route == Route.WAIT) {
+          session.crossShard.requireAppliedCommits();
           scatter.await(session, batch, command, spec);
         } else if (spec.isWrite() && isResharding()) {
           // While slots move, run the write as one cross-shard transaction. Separate requests could
@@ -191,6 +196,29 @@ final class CommandRouter implements CommandDispatch {
     return true;
   }
 
+  /** Whether a command may start although the client's cross-shard transactions have not ended. */
+  private boolean mayFollowTransaction(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec, Route route) {
+    if (!session.crossShard.hasOpenGroup()) {
+      boolean needsAppliedWrites = route == Route.WAIT || session.reads() != null;
+      if (needsAppliedWrites) {
+        scatter.awaitAppliedCommits(session);
+      }
+      return !needsAppliedWrites;
+    }
+    if (session.transaction.isOpen()) {
+      return spec.name().equals("exec")
+          || route != Route.ALWAYS_LOCAL && route != Route.TRANSACTION && route != Route.WAIT;
+    }
+    return switch (route) {
+      case TRANSACTION -> spec.name().equals("multi");
+      case ONE_SHARD -> spec.runsScript() || shardOf(batch, command, spec) == SlotRouting.CROSS;
+      case MANY_KEYS ->
+          local.config().isAtomic() && shardOf(batch, command, spec) == SlotRouting.CROSS;
+      default -> false;
+    };
+  }
+
   private boolean isResharding() {
     Topology topology = core.routing().topology();
     return !topology.moves().isEmpty()
@@ -215,7 +243,7 @@ final class CommandRouter implements CommandDispatch {
       send(session, batch, command, spec, shard);
       return true;
     }
-    if (core.crossShardScripts().has(batch, command)) {
+    if (session.crossShard.hasOpenGroup() || core.crossShardScripts().has(batch, command)) {
       return across(session, batch, command, spec);
     }
     sendWithAclRules(session, batch, command, spec, shard);
@@ -234,7 +262,13 @@ final class CommandRouter implements CommandDispatch {
     boolean writes = RouteTable.kindOf(spec) == Kind.WRITE || spec.mayReplicate();
     CrossShardCommands joint =
         new CrossShardCommands(
-            request.toByteArray(), false, writes, spec.runsScript(), List.of(), null);
+            request.toByteArray(),
+            false,
+            writes,
+            spec.runsScript(),
+            List.of(),
+            null,
+            spec.keySpecs().isEmpty() ? 0 : 1);
     boolean isBegun = core.across().start(session, joint);
     if (isBegun && spec.runsScript()) {
       scripts.broadcastIfNeeded(batch, command, spec, SlotRouting.CROSS, session);
@@ -257,14 +291,12 @@ final class CommandRouter implements CommandDispatch {
   }
 
   private boolean sort(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
-    String refusal = SortPatterns.refusal(core.routing(), batch, command);
     int shard = shardOf(batch, command, spec);
-    if (refusal == null && shard == SlotRouting.CROSS) {
+    if (shard == SlotRouting.CROSS || SortPatterns.mayCrossShards(core.routing(), batch, command)) {
       return across(session, batch, command, spec);
     }
-    if (refusal != null) {
-      session.error(refusal);
-    } else if (SortPatterns.readsExternalKeys(batch, command)) {
+    if (SortPatterns.readsExternalKeys(batch, command)) {
+
       sendWithAclRules(session, batch, command, spec, shard);
     } else {
       send(session, batch, command, spec, shard);

@@ -100,7 +100,7 @@ final class KeyShardResolver implements ShardResolver {
       return spec != null && spec.runsScript() ? shardOf(carried(batch, command), 0) : ANY;
     }
     if (routes.of(spec) == Route.SORT
-        && SortPatterns.refusal(core.routing(), batch, command) != null) {
+        && SortPatterns.mayCrossShards(core.routing(), batch, command)) {
       return SlotRouting.CROSS;
     }
     int shard = ANY;
@@ -171,7 +171,7 @@ final class KeyShardResolver implements ShardResolver {
 
   /**
    * Extracts a single command, or a transaction without MULTI and EXEC. Returns null if the request
-   * is neither, or cannot run across shards.
+   * is neither.
    */
   private CrossShardCommands joint(CommandBatch request, List<byte[]> lacked) {
     // Skip the client ID that may precede the commands. It was meant for the original shard.
@@ -187,15 +187,11 @@ final class KeyShardResolver implements ShardResolver {
     boolean callsScripts = false;
     for (int i = from; i < to; i++) {
       CommandSpec spec = specOf(request, i);
-      if (routes.of(spec) == Route.SORT
-          && SortPatterns.refusal(core.routing(), request, i) != null) {
-        return null;
-      }
       callsScripts |= spec.runsScript();
       ProxyCore.append(commands, request, i);
     }
     List<byte[]> found = lacked == null ? List.of() : lacked;
     return new CrossShardCommands(
-        commands.toByteArray(), isTransaction, true, callsScripts, found, null);
+        commands.toByteArray(), isTransaction, true, callsScripts, found, null, 0);
   }
 }

@@ -5,9 +5,9 @@ import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.protocol.resp.CommandBatch;
 
 /**
- * Checks that the BY and GET patterns of a SORT can only refer to keys on the shard of the sorted
- * key. The key names depend on the data, so this is certain only if there is a single shard or the
- * pattern has a hash tag for that shard before its {@code *}.
+ * Checks whether the BY and GET patterns of a SORT can refer to keys on other shards than the
+ * sorted key's. The key names depend on the data, so they can unless there is a single shard or
+ * each pattern has a hash tag for that shard before its {@code *}.
  */
 final class SortPatterns {
   private static final int KEY = 1;
@@ -15,19 +15,14 @@ final class SortPatterns {
 
   private SortPatterns() {}
 
-  /** Returns why a SORT cannot be routed, or null. Syntax errors are left to the shard. */
-  static String refusal(SlotRouting routing, CommandBatch batch, int command) {
+  /** Whether a SORT needs a cross-shard transaction. Syntax errors are left to the shard. */
+  static boolean mayCrossShards(SlotRouting routing, CommandBatch batch, int command) {
     int count = batch.argumentCount(command);
-    if (routing.shards() <= 1) {
-      return null;
-    }
-    for (int i = FIRST_OPTION; i < count; i++) {
+    for (int i = FIRST_OPTION; i < count && routing.shards() > 1; i++) {
       String word = CommandErrors.text(batch, command, i, 6);
-      boolean by = word.equalsIgnoreCase("BY");
-      if (by || word.equalsIgnoreCase("GET")) {
-        i++;
-        if (i < count && !isHere(routing, batch, command, i)) {
-          return "ERR " + (by ? "BY" : "GET") + " option of SORT denied in Cluster mode.";
+      if (word.equalsIgnoreCase("BY") || word.equalsIgnoreCase("GET")) {
+        if (++i < count && !isHere(routing, batch, command, i)) {
+          return true;
         }
       } else if (word.equalsIgnoreCase("LIMIT")) {
         i += 2;
@@ -35,7 +30,7 @@ final class SortPatterns {
         i++;
       }
     }
-    return null;
+    return false;
   }
 
   /** Whether the SORT reads other keys through BY or GET patterns. */

@@ -130,18 +130,15 @@ final class TransactionRouter {
       ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     ProxyTransaction transaction = session.transaction;
     Route route = routes.of(spec);
-    String error =
-        route == Route.SORT ? SortPatterns.refusal(core.routing(), batch, command) : null;
-    if (error != null) {
-      transaction.refuse(error);
-      return;
-    }
     boolean hasKeys =
         !spec.keySpecs().isEmpty()
             && (!spec.has(CommandFlag.NO_MANDATORY_KEYS)
                 || spec.keysIn(batch, command, 0).length > 0);
     int shard =
         hasKeys ? CommandShard.of(core.routing(), batch, command, spec) : SlotRouting.ANY_SHARD;
+    if (route == Route.SORT && SortPatterns.mayCrossShards(core.routing(), batch, command)) {
+      shard = SlotRouting.CROSS;
+    }
     boolean needsShardAclCheck =
         spec.runsScript() || route == Route.SORT && SortPatterns.readsExternalKeys(batch, command);
     CommandBatch judged =
@@ -161,6 +158,9 @@ final class TransactionRouter {
   }
 
   private void defer(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    if (routes.of(spec) == Route.WAIT) {
+      session.crossShard.requireAppliedCommits();
+    }
     // The batch is reused for the client's next read, so the command is copied.
     byte[] request = core.request(batch, command).toByteArray();
     session.transaction.defer(

@@ -4,11 +4,9 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.admission.ClientPause;
 import io.vedette.node.engine.admission.CommandPreconditions;
 import io.vedette.node.engine.admission.CopyState;
-import io.vedette.node.engine.client.ClientInputQueue;
 import io.vedette.node.engine.client.NullSocket;
 import io.vedette.node.engine.execution.BlockedClientHandler;
 import io.vedette.node.engine.execution.CommandInvoker;
-import io.vedette.node.engine.execution.CommandObserver;
 import io.vedette.node.engine.execution.CommandPipeline;
 import io.vedette.node.engine.execution.ReplicationStreamExecutor;
 import io.vedette.node.engine.execution.ReplyRecorder;
@@ -22,7 +20,6 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.store.command.CommandError;
-import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.event.KeyspaceEvents;
@@ -39,8 +36,7 @@ public final class InternalCommands {
   private final WriteStream stream;
   private final ShardClock clock;
   private final CommandInvoker invoker;
-  private final CommandObserver observer;
-  private final Commands table;
+
   private final CommandPreconditions preconditions;
   private final ClientPause pause;
   private final ScriptScheduler scriptScheduler;
@@ -64,8 +60,7 @@ public final class InternalCommands {
     this.stream = stream;
     this.clock = copy.clock();
     this.invoker = pipeline.invoker();
-    this.observer = invoker.observer();
-    this.table = copy.commands();
+
     this.preconditions = pipeline.preconditions();
     this.pause = pause;
     this.scriptScheduler = scriptScheduler;
@@ -136,51 +131,23 @@ public final class InternalCommands {
   /**
    * Runs {@code commands} as one transaction in the replication stream, runs {@code done}, and then
    * serves the blocked clients whose keys became ready.
-   *
-   * @param runsScript whether the commands may pause, in which case this method returns before they
-   *     have finished
    */
-  public void run(Session session, boolean runsScript, Runnable commands, Runnable done) {
+  public void run(Session session, Runnable commands, Runnable done) {
     keyspace.advanceTo(clock.wallMs());
     core.enter(session);
-    Runnable all =
-        () -> {
-          try {
-            stream.beginTransaction();
-            execution.mayBlock(false);
-            commands.run();
-            stream.endTransaction();
-          } catch (RuntimeException | VirtualMachineError e) {
-            // Command handlers turn their failures into error replies, so this failure comes from
-            // the replication log and has left it incomplete.
-            throw PartialWriteError.of("a cross-shard transaction", e);
-          }
-          core.leave();
-          done.run();
-          serveBlocked();
-        };
-    if (runsScript) {
-      scriptScheduler.begin(new ClientInputQueue(session, _ -> {}), all);
-    } else {
-      all.run();
+    try {
+      stream.beginTransaction();
+      execution.mayBlock(false);
+      commands.run();
+      stream.endTransaction();
+    } catch (RuntimeException | VirtualMachineError e) {
+      // Command handlers turn their failures into error replies, so this failure comes from the
+      // replication log and has left it incomplete.
+      throw PartialWriteError.of("a cross-shard transaction", e);
     }
-  }
-
-  /**
-   * Starts to time a cross-shard transaction, including the handling of values from other shards.
-   * The returned action records the total time for the first command in the slow log, unless an
-   * entry has been added in the meantime.
-   */
-  public Runnable startTiming(Session session, CommandBatch commands) {
-    long startedNs = clock.monotonicNs();
-    long loggedBefore = observer.slowCommandCount();
-    return () -> {
-      if (commands.size() > 0 && observer.slowCommandCount() == loggedBefore) {
-        CommandSpec spec = table.resolveNamed(commands, 0);
-        observer.recordDuration(
-            spec, session, commands, 0, clock.wallMs(), clock.monotonicNs() - startedNs);
-      }
-    };
+    core.leave();
+    done.run();
+    serveBlocked();
   }
 
   /** Serves the blocked clients that a released lock has kept waiting. */
@@ -189,26 +156,40 @@ public final class InternalCommands {
     core.serveWoken();
   }
 
-  /** Executes a client's command inside {@link #run} and returns its reply. */
+  /** Executes a command inside {@link #run} and returns its reply. */
   public byte[] call(Session session, CommandBatch batch, int command, CommandSpec spec) {
-    reply.clear();
-    reply.protocol(session.protocol());
-    String refusal = preconditions.refusalAtExec(spec, session, batch, command);
-    if (refusal == null) {
-      invoker.call(execution, session, batch, command, spec, keyspace.nowMs(), true);
-    }
-    if (refusal != null || reply.isOverfull()) {
-      reply.clear();
-      reply.error(refusal != null ? refusal : CommandInvoker.TOO_LARGE);
-    }
-    byte[] bytes = reply.toByteArray();
-    reply.clear();
-    return bytes;
+    return call(execution, session, batch, command, spec, keyspace.nowMs());
   }
 
-  /** Applies an effect as a replica would: nothing expires and no event is published. */
-  public void apply(int database, CommandBatch batch, int command) {
-    apply(database, batch, command, false);
+  /** Executes a command in a context of the caller, and returns its reply. */
+  public byte[] call(
+      Execution x, Session session, CommandBatch batch, int command, CommandSpec spec, long nowMs) {
+    x.reply().clear();
+    x.reply().protocol(session.protocol());
+    invoker.call(x, session, batch, command, spec, nowMs, true);
+    return takeReply(x.reply());
+  }
+
+  /** See {@link CommandInvoker#callPrivately}. */
+  public void callPrivately(
+      Execution x, Session session, CommandBatch batch, CommandSpec spec, long nowMs) {
+    invoker.callPrivately(x, session, batch, spec, nowMs);
+  }
+
+  /** Returns the error for a queued command that its user may not run; null if there is none. */
+  public String aclRefusal(Session session, CommandBatch batch, int command, CommandSpec spec) {
+    return preconditions.refusalAtExec(spec, session, batch, command);
+  }
+
+  /** Returns the only reply in a buffer, or an error if it is too large. Clears the buffer. */
+  public static byte[] takeReply(ReplyBuffer buffer) {
+    if (buffer.isOverfull()) {
+      buffer.clear();
+      buffer.error(CommandInvoker.TOO_LARGE);
+    }
+    byte[] bytes = buffer.toByteArray();
+    buffer.clear();
+    return bytes;
   }
 
   private void apply(int database, CommandBatch batch, int command, boolean publishesEvents) {

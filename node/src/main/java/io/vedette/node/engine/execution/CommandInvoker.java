@@ -50,7 +50,6 @@ public final class CommandInvoker {
   private final WritePropagation propagation;
   private final ReplicaExpiry replicaExpiry;
   private final TransactionHooks.Guard guard;
-  private final TransactionHooks.Rollback speculation;
 
   /** Whether the running command is a write. */
   private boolean writing;
@@ -77,7 +76,6 @@ public final class CommandInvoker {
     this.propagation = new WritePropagation(stream, commands, leaving);
     this.replicaExpiry = new ReplicaExpiry(keyspace);
     this.guard = transactions.guard();
-    this.speculation = transactions.rollback();
   }
 
   /** Sets the slots that another shard's master is importing from the stream; empty for none. */
@@ -132,10 +130,32 @@ public final class CommandInvoker {
       CommandSpec spec,
       long nowMs,
       boolean replicates) {
+    callObserved(x, session, batch, command, spec, nowMs, guard.isNeeded(spec));
+    if (replicates) {
+      propagateChanges(x);
+    } else {
+      count(x);
+    }
+  }
+
+  /** Like {@link #call}, for a transaction that holds the locks and collects the effects itself. */
+  public void callPrivately(
+      Execution x, Session session, CommandBatch batch, CommandSpec spec, long nowMs) {
+    callObserved(x, session, batch, 0, spec, nowMs, false);
+  }
+
+  private void callObserved(
+      Execution x,
+      Session session,
+      CommandBatch batch,
+      int command,
+      CommandSpec spec,
+      long nowMs,
+      boolean isGuarded) {
     boolean timed = observer.shouldTime(spec);
     long startedNs = timed ? clock.monotonicNs() : 0;
     long repliedBytes = timed ? x.reply().totalBytes() : 0;
-    execute(x, session, batch, command, spec, nowMs);
+    execute(x, session, batch, command, spec, nowMs, isGuarded);
     Tracker tracker = session.client().tracker();
     if (tracker != null) {
       tracker.onExecuted(x);
@@ -160,11 +180,6 @@ public final class CommandInvoker {
         observer.recordSample(spec, batch, command);
       }
     }
-    if (replicates) {
-      propagateChanges(x);
-    } else if (count(x)) {
-      speculation.tryForward(x);
-    }
   }
 
   /** Records the completion of a blocked command. Its duration counts from the client's request. */
@@ -185,10 +200,21 @@ public final class CommandInvoker {
   /** Runs a command's handler and appends its reply, which may be an error. */
   void execute(
       Execution x, Session session, CommandBatch batch, int command, CommandSpec spec, long nowMs) {
+    execute(x, session, batch, command, spec, nowMs, guard.isNeeded(spec));
+  }
+
+  private void execute(
+      Execution x,
+      Session session,
+      CommandBatch batch,
+      int command,
+      CommandSpec spec,
+      long nowMs,
+      boolean isGuarded) {
     x.begin(batch, command, spec, session, nowMs);
     int before = x.reply().size();
     writing = spec.isWrite();
-    boolean isGuarded = guard.isNeeded(spec);
+
     if (isGuarded) {
       guard.enter(x);
     }
@@ -254,7 +280,7 @@ public final class CommandInvoker {
    */
   boolean propagateChanges(Execution x) {
     boolean changed = count(x);
-    if (changed ? !speculation.tryForward(x) : x.isReplicated() && stream.hasEverHadReplicas()) {
+    if (changed || x.isReplicated() && stream.hasEverHadReplicas()) {
       propagation.append(x);
     }
     return changed;

@@ -19,9 +19,6 @@ public interface CommandObserver {
   /** Attributes the time and the reply of a timed command to its keys, if HOTKEYS is active. */
   void recordKeys(Execution x, long tookNs, long replyBytes);
 
-  /** Returns how many commands have entered the slow log. */
-  long slowCommandCount();
-
   /** Records the duration of an active expiry cycle. */
   void recordExpiryCycle(long atMs, long tookNs);
 

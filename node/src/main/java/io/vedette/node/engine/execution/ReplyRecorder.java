@@ -189,20 +189,6 @@ public final class ReplyRecorder {
     }
   }
 
-  /**
-   * Records a reply in a write sequence that has only one generation. Creates the sequence if it
-   * does not exist.
-   */
-  public void record(long id, long acknowledged, RecordedReply reply) {
-    if (table.get(id) == null) {
-      append(ReplyRecords.resumed(id, 1, 0));
-      table.resume(id, 1, 0);
-    }
-    append(ReplyRecords.executed(id, acknowledged, List.of(reply)));
-    table.acknowledge(id, acknowledged);
-    table.add(id, reply);
-  }
-
   private void log(NumberedCommands commands) {
     batchRecord.drain(commands, table, encoded);
     append(encoded.bytes(), encoded.size());

@@ -68,7 +68,7 @@ public final class TransactionExecutor {
       }
       for (int i = 0; i < queued.size(); i++) {
         String refusal = preconditions.refusalAtExec(transaction.spec(i), session, queued, i);
-        if (speculation.isDoomed() && !speculation.tryContinue(transaction.spec(i))) {
+        if (speculation.isDoomed()) {
           break;
         }
         if (refusal == null) {

@@ -49,15 +49,9 @@ public final class ExpiryPropagation implements ExpiryListener {
     speculation.onExpired(database, key, toReplicas, toSubscribers);
   }
 
-  private void append(int database, byte[] key, byte[]... command) {
-    if (!speculation.tryForwardExpiry(database, key, command)) {
-      stream.appendCommand(database, command);
-    }
-  }
-
   private void delete(int database, byte[] key) {
     try {
-      append(database, key, keyspace.lazyFree().expired ? UNLINK : DELETE, key);
+      stream.appendCommand(database, keyspace.lazyFree().expired ? UNLINK : DELETE, key);
     } catch (RuntimeException | VirtualMachineError e) {
       // This is fatal even if a read command triggered the expiry.
       throw PartialWriteError.of("the deletion of an expired key", e);
@@ -86,7 +80,7 @@ public final class ExpiryPropagation implements ExpiryListener {
     try {
       List<byte[]> words = new ArrayList<>(List.of(DELETE_FIELDS, key));
       words.addAll(fields);
-      append(database, key, words.toArray(byte[][]::new));
+      stream.appendCommand(database, words.toArray(byte[][]::new));
     } catch (RuntimeException | VirtualMachineError e) {
       throw PartialWriteError.of("the deletion of expired fields", e);
     }

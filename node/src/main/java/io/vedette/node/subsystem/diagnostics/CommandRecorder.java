@@ -155,11 +155,6 @@ public final class CommandRecorder implements CommandObserver {
         && !(by.kind() == ClientKind.MASTER && spec.name().equals("restore"));
   }
 
-  @Override
-  public long slowCommandCount() {
-    return slowLog.addedCount();
-  }
-
   /** Sets the session that sees every command; null for none. */
   void trackKeys(HotKeySession session) {
     hotKeys = session;

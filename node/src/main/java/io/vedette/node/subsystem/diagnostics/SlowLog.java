@@ -76,10 +76,6 @@ public final class SlowLog {
     return latestFirst.iterator();
   }
 
-  long addedCount() {
-    return nextId;
-  }
-
   /** Id of the latest entry; 0 if there is none. */
   long lastId() {
     return latestFirst.isEmpty() ? 0 : latestFirst.getFirst().id();

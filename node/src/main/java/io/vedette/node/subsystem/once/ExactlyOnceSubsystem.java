@@ -7,7 +7,7 @@ import io.vedette.node.engine.dispatch.InternalCommands;
 import io.vedette.node.engine.execution.ReplyRecorder;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
-import io.vedette.node.subsystem.transaction.PartialResult;
+import io.vedette.node.subsystem.transaction.legacy.LegacyPeers;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
@@ -82,9 +82,10 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     long id = x.integer(2);
     long generation = x.integer(3);
     long previous = x.integer(4);
-    boolean mayWait = x.argumentCount() == 5;
-    if (!mayWait
+    boolean hasOption = x.argumentCount() > 5;
+    if (hasOption
         && (x.argumentCount() > 6 || !x.text(5).equalsIgnoreCase(NumberedCommands.NOWAIT))) {
+
       throw new CommandError("ERR syntax error");
     }
     WriteSequence known = table.get(id);
@@ -96,21 +97,12 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     }
     Use use = uses.computeIfAbsent(id, _ -> new Use());
     fence(use, x.session());
-    if (mayWait && known != null && known.unsent().stream().anyMatch(this::awaitsParticipants)) {
-      throw new CommandError(ProxyCommands.AGAIN + " a cross-shard transaction is committing");
-    }
     release(x.session());
     use.commands = new NumberedCommands(id);
     use.connection = x.session();
     use.idleMs = 0;
     proxy.numberedCommands(use.commands);
     describe(recorder.resume(id, generation, previous), x.reply());
-  }
-
-  private boolean awaitsParticipants(RecordedReply reply) {
-    return PartialResult.in(reply.reply())
-        .filter(result -> copy.keyspace().commitRecords().get(result.transactionId()) != null)
-        .isPresent();
   }
 
   private static void fence(Use use, Session successor) {
@@ -133,7 +125,7 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     out.bulkLong(sequence.evictedNumber());
     for (RecordedReply reply : replies) {
       out.bulkLong(reply.number());
-      boolean isPartial = PartialResult.in(reply.reply()).isPresent();
+      boolean isPartial = LegacyPeers.isPartialResult(reply.reply());
       out.bulk(isPartial ? RecordedReply.NO_REPLY : reply.reply());
     }
   }

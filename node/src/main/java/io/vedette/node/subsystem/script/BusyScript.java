@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.script;
 
+import io.vedette.node.subsystem.transaction.TransactionScripts;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -18,8 +19,14 @@ final class BusyScript {
   private final ScriptRun run;
   private final ScriptWatchdog watch;
   private final FunctionRegistry functions;
+  private final TransactionScripts transactions;
 
-  BusyScript(ScriptRun run, ScriptWatchdog watch, FunctionRegistry functions) {
+  BusyScript(
+      ScriptRun run,
+      ScriptWatchdog watch,
+      FunctionRegistry functions,
+      TransactionScripts transactions) {
+    this.transactions = transactions;
     this.run = run;
     this.watch = watch;
     this.functions = functions;
@@ -58,6 +65,10 @@ final class BusyScript {
   }
 
   private void kill(Execution x, boolean eval) {
+    if (!run.isRunning() && transactions.tryKill(eval)) {
+      x.reply().ok();
+      return;
+    }
     if (!run.isRunning()) {
       throw new CommandError("NOTBUSY No scripts in execution right now.");
     }

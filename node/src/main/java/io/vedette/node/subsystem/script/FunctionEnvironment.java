@@ -22,9 +22,9 @@ final class FunctionEnvironment {
 
   private final LuaEnvironment world;
 
-  FunctionEnvironment(RedisLibrary redis, LuaHost host) {
+  FunctionEnvironment(LuaTable redis, LuaHost host) {
     world = new LuaEnvironment(host);
-    RedisLibrary.complete(world, redis.ofFunctions());
+    RedisLibrary.complete(world, redis);
   }
 
   LuaEnvironment world() {

@@ -16,8 +16,10 @@ record FunctionLibrary(String name, byte[] source, Map<String, Function> functio
    * A function that FCALL finds.
    *
    * @param description null if it has none
+   * @param source the source of its library
    */
-  record Function(String name, byte[] description, Set<ScriptFlag> flags, LuaFunction body)
+  record Function(
+      String name, byte[] description, Set<ScriptFlag> flags, LuaFunction body, byte[] source)
       implements ScriptRunner.Callee {
     @Override
     public boolean isEval() {

@@ -48,7 +48,7 @@ final class FunctionRegistration {
     return RedisLibrary.raised("ERR " + text);
   }
 
-  private static FunctionLibrary.Function positional(Object name, Object body) {
+  private FunctionLibrary.Function positional(Object name, Object body) {
     String text = text(name);
     if (text == null) {
       throw error("first argument to " + OF + " must be a string");
@@ -56,10 +56,10 @@ final class FunctionRegistration {
     if (!(body instanceof LuaFunction function)) {
       throw error("second argument to " + OF + " must be a function");
     }
-    return new FunctionLibrary.Function(text, null, ScriptFlag.none(), function);
+    return new FunctionLibrary.Function(text, null, ScriptFlag.none(), function, library.source());
   }
 
-  private static FunctionLibrary.Function named(Object argument) {
+  private FunctionLibrary.Function named(Object argument) {
     if (!(argument instanceof LuaTable table)) {
       throw error(
           "calling "
@@ -104,7 +104,7 @@ final class FunctionRegistration {
     if (body == null) {
       throw error(OF + " must get a callback argument");
     }
-    return new FunctionLibrary.Function(name, description, flags, body);
+    return new FunctionLibrary.Function(name, description, flags, body, library.source());
   }
 
   private static String required(Object value, String argument) {

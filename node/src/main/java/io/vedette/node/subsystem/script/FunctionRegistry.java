@@ -112,7 +112,7 @@ final class FunctionRegistry {
       throw new CommandError("ERR Engine '" + header.engine() + "' not found");
     }
     if (world == null) {
-      world = new FunctionEnvironment(redis, watch);
+      world = new FunctionEnvironment(redis.ofFunctions(), watch);
     }
     watch.onLoadStarted();
     try {

@@ -56,8 +56,16 @@ final class RedisLibrary {
   /** Returns the API table for function calls. */
   LuaTable ofFunctions() {
     LuaTable redis = ofLoading();
-    put(redis, "call", arguments -> calls.call(arguments, true));
-    put(redis, "pcall", arguments -> calls.call(arguments, false));
+    redis.set(
+        "call",
+        new JavaFunction(
+            arguments -> calls.call(arguments, true, true),
+            arguments -> calls.call(arguments, true, false)));
+    redis.set(
+        "pcall",
+        new JavaFunction(
+            arguments -> calls.call(arguments, false, true),
+            arguments -> calls.call(arguments, false, false)));
     put(redis, "error_reply", RedisLibrary::errorReply);
     put(redis, "status_reply", RedisLibrary::statusReply);
     put(redis, "sha1hex", RedisLibrary::sha1hex);

@@ -3,7 +3,6 @@ package io.vedette.node.subsystem.script;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
 import io.vedette.protocol.resp.Decimal;
-import io.vedette.protocol.resp.ReplyBuffer;
 
 /** Turns the reply to a script's command into the values that Lua gets. */
 final class ReplyToLua {
@@ -25,9 +24,9 @@ final class ReplyToLua {
   private byte[] bytes;
   private int at;
 
-  /** Converts the single reply in a buffer. */
-  Object read(ReplyBuffer reply) {
-    bytes = reply.bytes();
+  /** Converts the reply at the start of an array. */
+  Object read(byte[] reply) {
+    bytes = reply;
     at = 0;
     Object value = next();
     bytes = null;

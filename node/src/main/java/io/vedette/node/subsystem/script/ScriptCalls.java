@@ -9,12 +9,17 @@ import io.vedette.lua.runtime.LuaTable;
 import io.vedette.node.engine.admission.CommandPreconditions;
 import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.engine.client.NullSocket;
+import io.vedette.node.subsystem.transaction.KeyPatterns;
+import io.vedette.node.subsystem.transaction.ScriptHost;
+import io.vedette.node.subsystem.transaction.ScriptHost.ReplyUse;
 import io.vedette.node.subsystem.transaction.SpeculativeExecution;
+import io.vedette.node.subsystem.transaction.TransactionCommand;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -33,7 +38,7 @@ final class ScriptCalls {
   private final AccessGuard access;
   private final ScriptPort port;
   private final SpeculativeExecution speculation;
-  private final AllKeysRule allKeys;
+
   private final ScriptRun run;
   private final Execution execution;
   private final ReplyBuffer reply;
@@ -43,6 +48,8 @@ final class ScriptCalls {
 
   /** The error that ended the script because it asked for another shard's key; null if none did. */
   private LuaTable foreign;
+
+  private ScriptHost.Predictor predictor;
 
   ScriptCalls(
       Commands commands,
@@ -57,7 +64,7 @@ final class ScriptCalls {
     this.access = access;
     this.port = port;
     this.speculation = speculation;
-    this.allKeys = new AllKeysRule(copy, speculation);
+
     this.run = run;
     this.execution = execution;
     this.reply = execution.reply();
@@ -70,13 +77,32 @@ final class ScriptCalls {
     session.select(caller.db());
     session.actsFor(caller);
     execution.beginScript();
-    allKeys.onScriptStarted();
+
     foreign = null;
   }
 
-  /** Executes a command and returns its reply. An error is thrown if {@code raises} is set. */
-  Object call(Object[] arguments, boolean raises) {
+  /** Returns the action that restores the state of the running script after others have run. */
+  Runnable suspend() {
+    int database = session.db();
+    Session caller = session.client();
+    Runnable restoreTime = execution.saveTime();
+    return () -> {
+      session.select(database);
+      session.actsFor(caller);
+      restoreTime.run();
+      foreign = null;
+    };
+  }
+
+  /**
+   * Executes a command and returns its reply. An error is thrown if {@code raises} is set.
+   *
+   * @param isUsed false if the script discards the reply
+   */
+  Object call(Object[] arguments, boolean raises, boolean isUsed) {
+
     if (!take(arguments)) {
+      logReply(CallLog.REFUSED);
       return fail(
           arguments.length == 0
               ? "ERR Please specify at least one argument for this redis lib call"
@@ -87,18 +113,24 @@ final class ScriptCalls {
     String refusal = refusal(spec);
     if (refusal != null) {
       port.rejected(spec, refusal);
+      logReply(CallLog.REFUSED);
       LuaTable error = error(refusal);
       error.set((Object) ReplyToLua.COUNTED, true);
       foreign = refusal.equals(FOREIGN_KEY) ? error : foreign;
       return raised(error, raises);
     }
-    allKeys.check(spec, words, session.db());
-    if (spec.mayReplicate()) {
-      speculation.beforeScriptWrite();
+    if (spec.isForAllKeys() && run.host == null) {
+      // SCAN always runs in a transaction, so that its cursors are always those of the proxy.
+      boolean isKeys = spec.name().equals("keys");
+      speculation.beforeAllKeysCommand(
+          isKeys
+              ? KeyPatterns.onlySlot(RespArrayBuilder.text(words.copy(0, 1, Integer.MAX_VALUE)))
+              : KeyPatterns.ANY_SLOT);
     }
-    if (speculation.isDoomed() && !speculation.tryContinue(spec)) {
+    if (speculation.isDoomed()) {
       throw new ScriptKilled(FOREIGN_KEY);
     }
+
     if (spec.isWrite()) {
       run.hasWritten = true;
     }
@@ -106,6 +138,10 @@ final class ScriptCalls {
     if (run.timeMoved) {
       run.timeMoved = false;
       execution.advanceTime();
+    }
+    if (run.host != null && ScriptHost.handles(spec)) {
+      return callInTransaction(
+          spec, isUsed ? ReplyUse.USED : raises ? ReplyUse.ONLY_ERROR : ReplyUse.UNUSED, raises);
     }
     reply.clear();
     reply.protocol(run.protocol);
@@ -116,16 +152,65 @@ final class ScriptCalls {
         spec,
         run.caller().nowMs(),
         (run.replicationFlags & ScriptRun.REPL_REPLICA) != 0);
+    if (speculation.isDoomed()) {
+      throw new ScriptKilled(FOREIGN_KEY);
+    }
     if (reply.isOverfull()) {
       reply.clear();
+      logReply(CallLog.REFUSED);
       return fail("ERR the reply of '" + spec.name() + "' is too large", raises);
     }
-    boolean isError = reply.bytes()[0] == '-';
-    Object value = values.read(reply);
-    if (isError && raises) {
+    if (run.host != null) {
+      logReply(reply.toByteArray());
+    }
+    return toLua(reply.bytes(), raises);
+  }
+
+  private Object callInTransaction(CommandSpec spec, ReplyUse use, boolean raises) {
+    ScriptHost host = run.host;
+    byte[] bytes =
+        host.call(
+            TransactionCommand.of(session.db(), run.protocol, true, spec, words, 0),
+            use,
+            predictor);
+    if (host.isAborted()) {
+      throw new ScriptKilled(ScriptKilled.ABORTED);
+    }
+    run.log.add(use == ReplyUse.USED ? bytes : null, spec);
+    return bytes == null ? null : toLua(bytes, raises);
+  }
+
+  private void logReply(byte[] bytes) {
+    if (run.host != null) {
+      run.log.add(bytes, null);
+    }
+  }
+
+  private Object toLua(byte[] bytes, boolean raises) {
+    Object value = values.read(bytes);
+    if (bytes[0] == '-' && raises) {
       throw new LuaError(value);
     }
-    return allKeys.complete(spec, session.db(), value);
+    return value;
+  }
+
+  /** Sets the predictor of the scripts that run in cross-shard transactions. */
+  void setPredictor(ScriptHost.Predictor now) {
+    predictor = now;
+  }
+
+  /** Returns the command that the script could issue with these arguments; null if it may not. */
+  TransactionCommand toCommand(Object[] arguments, int database, int protocol) {
+    CommandSpec spec = take(arguments) ? commands.resolveNamed(words, 0) : null;
+    boolean isPermitted =
+        spec != null
+            && ScriptHost.handles(spec)
+            && spec.accepts(words.argumentCount(0))
+            && commands.handler(spec) != null
+            && !spec.has(CommandFlag.NOSCRIPT)
+            && !(run.isReadOnly() && spec.mayReplicate())
+            && access.denial(session.client(), spec, words, 0) == null;
+    return isPermitted ? TransactionCommand.of(database, protocol, true, spec, words, 0) : null;
   }
 
   /** Whether the caller's user may run the command; null if the command is unknown. */
@@ -190,7 +275,7 @@ final class ScriptCalls {
     if (run.isReadOnly() && spec.mayReplicate()) {
       return "ERR Write commands are not allowed from read-only scripts.";
     }
-    if (!speculation.isRetryable() && !port.hasKeysOf(spec, words)) {
+    if (run.host == null && !speculation.isRetryable() && !port.hasKeysOf(spec, words)) {
       return FOREIGN_KEY;
     }
     // A script that has already written is never stopped halfway.
@@ -207,6 +292,10 @@ final class ScriptCalls {
   private String refusalByCopy(CommandSpec spec) {
     if (copy.lacksMemory() && spec.has(CommandFlag.DENYOOM) && !run.mayExceedMemory()) {
       return CommandPreconditions.OOM;
+    }
+    if (run.host != null) {
+      // The transaction checks the shards that it has written when it commits.
+      return null;
     }
     if (spec.isWrite()) {
       String refusal = ScriptRun.writeRefusal(copy, run.caller());

@@ -4,7 +4,6 @@ import io.vedette.lua.LuaEnvironment;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaHost;
-import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
@@ -22,16 +21,14 @@ final class ScriptCommands {
   private static final int DIGEST_LENGTH = 40;
   private static final CommandError NO_SCRIPT =
       new CommandError("NOSCRIPT No matching script. Please use EVAL.");
-  private static final String CHUNK = "@user_script";
-  private static final LuaString KEYS = LuaString.of("KEYS");
-  private static final LuaString ARGV = LuaString.of("ARGV");
+  static final String CHUNK = "@user_script";
 
   /**
    * A compiled script.
    *
    * @param flags the flags in its shebang line; null without one
    */
-  private record Compiled(String name, Set<ScriptFlag> flags, LuaFunction body)
+  private record Compiled(String name, Set<ScriptFlag> flags, LuaFunction body, byte[] source)
       implements ScriptRunner.Callee {
     @Override
     public boolean isEval() {
@@ -52,9 +49,9 @@ final class ScriptCommands {
    * The {@code KEYS} table. It is reused, because no script can keep a reference to it after it
    * ends.
    */
-  private final LuaTable keys = new LuaTable();
+  private final LuaTable reusedKeys = new LuaTable();
 
-  private final LuaTable arguments = new LuaTable();
+  private final LuaTable reusedArguments = new LuaTable();
 
   ScriptCommands(
       ScriptRunner runner, RedisLibrary redis, LuaHost host, ScriptCache cache, ScriptPort port) {
@@ -101,6 +98,11 @@ final class ScriptCommands {
 
   private void call(Execution x, CachedScript script, int keysEnd, boolean readOnly) {
     Compiled compiled = compile(script);
+    // Other scripts run while that of a cross-shard transaction is suspended.
+    LuaTable keys = runner.isInTransaction() ? new LuaTable() : reusedKeys;
+    LuaTable arguments = runner.isInTransaction() ? new LuaTable() : reusedArguments;
+    world.globals().set((Object) ScriptRunner.KEYS, keys);
+    world.globals().set((Object) ScriptRunner.ARGV, arguments);
     keys.become(ScriptRunner.keys(x, keysEnd));
     arguments.become(ScriptRunner.arguments(x, keysEnd));
     try {
@@ -120,12 +122,11 @@ final class ScriptCommands {
     if (world == null) {
       world = new LuaEnvironment(host);
       RedisLibrary.complete(world, redis.ofScripts());
-      world.globals().set((Object) KEYS, keys);
-      world.globals().set((Object) ARGV, arguments);
     }
     try {
       Compiled compiled =
-          new Compiled(script.sha(), header.flags(), world.load(header.code(), CHUNK));
+          new Compiled(
+              script.sha(), header.flags(), world.load(header.code(), CHUNK), script.source());
       script.compiled(compiled);
       return compiled;
     } catch (LuaError e) {

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.script;
 import io.vedette.auth.login.AccessGuard;
 import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.engine.dispatch.RunningScripts;
+import io.vedette.node.subsystem.transaction.KeyIsolation;
 import io.vedette.node.subsystem.transaction.SpeculativeExecution;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandSpec;
@@ -49,14 +50,18 @@ public final class ScriptEngine implements RunningScripts {
       CopyState copy,
       AccessGuard access,
       ScriptPort port,
-      SpeculativeExecution speculation,
+      KeyIsolation isolation,
       Execution execution,
       LongSupplier monotonicMs) {
+    SpeculativeExecution speculation = isolation.speculation();
     ScriptRun run = new ScriptRun();
     ScriptWatchdog watch = new ScriptWatchdog(run, speculation, monotonicMs);
     ScriptCalls calls = new ScriptCalls(commands, copy, access, port, speculation, run, execution);
-    ScriptRunner runner = new ScriptRunner(copy, port, speculation, run, calls, watch);
+    ScriptRunner runner =
+        new ScriptRunner(copy, port, speculation, isolation.scripts(), run, calls, watch);
     RedisLibrary redis = new RedisLibrary(calls, run);
+    calls.setPredictor(new CommandPredictor(run, calls, redis));
+    isolation.scripts().setSuspender(runner::suspend);
     ScriptCache cache = execution.keyspace().scripts();
     FunctionRegistry functions = new FunctionRegistry(redis, watch, execution.keyspace());
     commands.registerLazily(
@@ -64,7 +69,7 @@ public final class ScriptEngine implements RunningScripts {
         all -> {
           new ScriptCommands(runner, redis, watch, cache, port).register(all);
           new FunctionCommands(runner, functions, port).register(all);
-          new BusyScript(run, watch, functions).register(all);
+          new BusyScript(run, watch, functions, isolation.scripts()).register(all);
         });
     return new ScriptEngine(run, watch, cache, functions);
   }

@@ -6,6 +6,9 @@ import io.vedette.lua.runtime.LuaError;
 final class ScriptKilled extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  /** Ends a script whose transaction has been aborted. No client gets this error. */
+  static final String ABORTED = "ERR the transaction was aborted";
+
   /** The corresponding Lua error, with the script's position. */
   private final transient LuaError error;
 

@@ -1,6 +1,8 @@
 package io.vedette.node.subsystem.script;
 
+import io.vedette.lua.LuaEnvironment;
 import io.vedette.node.engine.admission.CopyState;
+import io.vedette.node.subsystem.transaction.ScriptHost;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.script.ScriptFlag;
@@ -43,8 +45,20 @@ final class ScriptRun {
   /** Whether the script has been asked to stop. */
   boolean killed;
 
+  /** The cross-shard transaction in which the script runs; null if there is none. */
+  ScriptHost host;
+
+  /** Null unless there is a {@link #host}. */
+  CallLog log;
+
+  /** The environment in which the script runs. */
+  LuaEnvironment world;
+
   /** Resets the state for a new call. */
-  void begin(Execution by, ScriptRunner.Callee called, boolean cannotWrite) {
+  void begin(
+      Execution by, ScriptRunner.Callee called, boolean cannotWrite, ScriptHost transaction) {
+    host = transaction;
+    log = transaction == null ? null : new CallLog(by.session().db());
     Set<ScriptFlag> flags = called.flags();
     caller = by;
     callee = called;
@@ -61,6 +75,37 @@ final class ScriptRun {
 
   void end() {
     caller = null;
+    host = null;
+    log = null;
+  }
+
+  /** Ends the call for now, and returns the action that continues it. */
+  Runnable suspend() {
+    ScriptRun saved = new ScriptRun();
+    saved.copy(this);
+    end();
+    return () -> copy(saved);
+  }
+
+  private void copy(ScriptRun from) {
+    caller = from.caller;
+    callee = from.callee;
+    readOnly = from.readOnly;
+    exceedsMemory = from.exceedsMemory;
+    protocol = from.protocol;
+    replicationFlags = from.replicationFlags;
+    hasWritten = from.hasWritten;
+    hasPublished = from.hasPublished;
+    refusal = from.refusal;
+    timeMoved = from.timeMoved;
+    killed = from.killed;
+    host = from.host;
+    log = from.log;
+    world = from.world;
+  }
+
+  ScriptRunner.Callee callee() {
+    return callee;
   }
 
   boolean isRunning() {

@@ -4,9 +4,12 @@ import io.vedette.lua.LuaEnvironment;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaString;
+import io.vedette.lua.runtime.LuaTable;
 import io.vedette.node.engine.admission.CommandPreconditions;
 import io.vedette.node.engine.admission.CopyState;
+import io.vedette.node.subsystem.transaction.ScriptHost;
 import io.vedette.node.subsystem.transaction.SpeculativeExecution;
+import io.vedette.node.subsystem.transaction.TransactionScripts;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
@@ -17,15 +20,19 @@ import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.Session;
 import io.vedette.store.script.ScriptFlag;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 
 /** Runs a script or function for a client and writes the reply. Confined to the shard's thread. */
 final class ScriptRunner {
+  static final LuaString KEYS = LuaString.of("KEYS");
+  static final LuaString ARGV = LuaString.of("ARGV");
   private static final int FIRST_KEY = 3;
 
   private final CopyState copy;
   private final ScriptPort port;
   private final SpeculativeExecution speculation;
+  private final TransactionScripts transactions;
   private final ScriptRun run;
   private final ScriptCalls calls;
   private final ScriptWatchdog watch;
@@ -35,12 +42,14 @@ final class ScriptRunner {
       CopyState copy,
       ScriptPort port,
       SpeculativeExecution speculation,
+      TransactionScripts transactions,
       ScriptRun run,
       ScriptCalls calls,
       ScriptWatchdog watch) {
     this.copy = copy;
     this.speculation = speculation;
     this.port = port;
+    this.transactions = transactions;
     this.run = run;
     this.calls = calls;
     this.watch = watch;
@@ -90,6 +99,31 @@ final class ScriptRunner {
     Set<ScriptFlag> flags();
 
     LuaFunction body();
+
+    /** Returns the source of the script, or of the function's library. */
+    byte[] source();
+  }
+
+  /** Whether the next script runs in a cross-shard transaction, which may suspend it. */
+  boolean isInTransaction() {
+    return transactions.host() != null;
+  }
+
+  /** Sets the running script aside, so that others can run. Returns the action that resumes it. */
+  Runnable suspend() {
+    if (!run.isRunning()) {
+      return () -> {};
+    }
+    LuaTable globals = run.world.globals();
+    Object keys = globals.get(KEYS);
+    Object arguments = globals.get(ARGV);
+    List<Runnable> resumers =
+        List.of(run.world.suspend(), calls.suspend(), watch.suspend(), run.suspend());
+    return () -> {
+      globals.set((Object) KEYS, keys);
+      globals.set((Object) ARGV, arguments);
+      resumers.forEach(Runnable::run);
+    };
   }
 
   /** Why a script or function may not run now; null if it may. */
@@ -133,10 +167,14 @@ final class ScriptRunner {
       }
       throw new CommandError(refusal);
     }
-    run.begin(x, callee, readOnly);
+    ScriptHost host = transactions.host();
+    run.begin(x, callee, readOnly, host);
+    run.world = world;
     watch.onCallStarted();
     calls.begin(x.session());
-    port.begin(x);
+    if (host == null) {
+      port.begin(x);
+    }
     int before = x.reply().size();
     CommandError failedAttempts;
     try {
@@ -154,7 +192,7 @@ final class ScriptRunner {
       if (proxy != null) {
         maskRefusal(proxy, x.reply(), before);
       }
-      failedAttempts = port.end(x);
+      failedAttempts = host == null ? port.end(x) : null;
       run.end();
     }
     if (failedAttempts != null) {
@@ -186,7 +224,7 @@ final class ScriptRunner {
   }
 
   private void fail(Execution x, LuaError error) {
-    if (speculation.isDoomed()) {
+    if (speculation.isDoomed() || run.host != null && run.host.isAborted()) {
       return;
     }
     if (calls.isForeign(error)) {

@@ -47,7 +47,7 @@ public final class ScriptSubsystem implements Subsystem {
             access,
             new ScriptTransaction(
                 copy, stream, invoker, isolation.speculation(), isolation.guard()),
-            isolation.speculation(),
+            isolation,
             execution,
             clock::monotonicMs);
     copy.settings().subscribe(BUSY_REPLY_THRESHOLD, scripts::busyAfterMs);

@@ -46,6 +46,16 @@ final class ScriptWatchdog implements LuaHost {
     warned = false;
   }
 
+  /** Returns the action that restores the state of the running script after others have run. */
+  Runnable suspend() {
+    long savedStartedMs = startedMs;
+    boolean savedWarned = warned;
+    return () -> {
+      startedMs = savedStartedMs;
+      warned = savedWarned;
+    };
+  }
+
   /** Starts the time limit for a library load. */
   void onLoadStarted() {
     loadingEndsMs = monotonicMs.getAsLong() + LOADING_MS;
@@ -68,7 +78,14 @@ final class ScriptWatchdog implements LuaHost {
       throw new ScriptKilled("ERR " + ProxyCommands.FOREIGN_KEY);
     }
     startedMs = Math.min(startedMs, now);
-    onInterval.run();
+    if (run.host == null) {
+      onInterval.run();
+    } else {
+      run.host.yieldThread();
+      if (run.host.isAborted()) {
+        throw new ScriptKilled(ScriptKilled.ABORTED);
+      }
+    }
     // Let TIME advance, or a script that polls it would never end.
     run.timeMoved = isBusy();
     if (run.killed) {

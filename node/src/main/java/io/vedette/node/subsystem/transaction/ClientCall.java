@@ -19,9 +19,4 @@ record ClientCall(
     int database,
     int protocol,
     ConfirmPolicy policy,
-    TransactionRequest request) {
-
-  ClientCall withPolicy(ConfirmPolicy other) {
-    return new ClientCall(proxy, waitId, number, database, protocol, other, request);
-  }
-}
+    TransactionRequest request) {}

@@ -1,20 +1,16 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.subsystem.transaction.PeerMessage.Abort;
-import io.vedette.node.subsystem.transaction.PeerMessage.Commit;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Abort;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Commit;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.store.reply.RecordedReply;
-import io.vedette.store.reply.ReplyTable;
 import io.vedette.store.transaction.CommitRecord;
 import io.vedette.store.transaction.CommitRecords;
 import io.vedette.store.transaction.Operation;
 import io.vedette.store.transaction.TransactionRecords;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Delivers each commit record to its participants until all have durably acknowledged it, and then
@@ -39,12 +35,6 @@ final class CommitDelivery {
 
     private final long resendAfterMs;
 
-    /** See {@link Commit#finished}. */
-    private long finished;
-
-    /** The results that a proxy may ask for, if the record is inherited; otherwise null. */
-    private List<AwaitedResult> awaited;
-
     private boolean isDurable;
     private long resendAtMs;
 
@@ -57,8 +47,6 @@ final class CommitDelivery {
       this.resendAfterMs = RESEND_MS + record.payloadBytes() / BYTES_PER_MS;
     }
   }
-
-  private record AwaitedResult(long sequenceId, long number, PartialResult result) {}
 
   private final TransactionContext context;
   private final CommitRecords records;
@@ -79,10 +67,9 @@ final class CommitDelivery {
   }
 
   /** Sends a logged record as soon as it is durable, and then runs {@code durable}. */
-  void start(
-      CommitRecord record, int protocol, ConfirmPolicy policy, long finished, Runnable durable) {
+  void start(CommitRecord record, int protocol, ConfirmPolicy policy, Runnable durable) {
     Delivery delivery = new Delivery(record, operationsOf(record), protocol, policy);
-    delivery.finished = finished;
+
     deliveries.put(record.id(), delivery);
     context.durability.awaitMajority(
         () -> {
@@ -113,37 +100,9 @@ final class CommitDelivery {
     delivery.resendAtMs = context.nowMs() + delivery.resendAfterMs;
     delivery.pending.forEach(
         (shard, operations) ->
-            context.peers.send(
+            context.send(
                 shard,
-                new Commit(
-                    delivery.id,
-                    true,
-                    delivery.protocol,
-                    delivery.policy,
-                    operations,
-                    delivery.finished)));
-  }
-
-  /** Takes a participant's replies for a transaction that an earlier master coordinated. */
-  void onCommitted(String participant, PeerMessage.Committed message) {
-    Delivery delivery = deliveries.get(message.id());
-    if (delivery != null && delivery.awaited != null) {
-      delivery.awaited.removeIf(awaited -> tryComplete(awaited, participant, message));
-    }
-  }
-
-  private boolean tryComplete(
-      AwaitedResult awaited, String participant, PeerMessage.Committed message) {
-    Optional<byte[]> result = awaited.result.complete(participant, message.replies());
-    if (result.isPresent()) {
-
-      RecordedReply reply = new RecordedReply(awaited.number, awaited.number, result.get());
-      context
-          .commands
-          .replyRecorder()
-          .recordResult(awaited.sequenceId, reply, context.commands.mayWrite());
-    }
-    return result.isPresent();
+                new Commit(delivery.id, true, delivery.protocol, delivery.policy, operations)));
   }
 
   void onAcknowledged(String participant, String id) {
@@ -168,7 +127,7 @@ final class CommitDelivery {
     boolean isCommitted = record != null && operationsOf(record).containsKey(participant);
     if (!isCommitted && context.commands.mayWrite() && context.durability.hasMajority()) {
       context.logBarrier();
-      context.durability.awaitMajority(() -> context.peers.send(participant, new Abort(id)));
+      context.durability.awaitMajority(() -> context.send(participant, new Abort(id)));
     }
   }
 
@@ -188,8 +147,7 @@ final class CommitDelivery {
         records.all().stream().filter(record -> !deliveries.containsKey(record.id())).toList();
     if (!inherited.isEmpty() && context.commands.mayWrite()) {
       context.logBarrier();
-      Map<String, List<AwaitedResult>> awaited = awaitedResults();
-      inherited.forEach(record -> inherit(record, awaited.get(record.id())));
+      inherited.forEach(record -> start(record, RESP2, ConfirmPolicy.NO, () -> {}));
     }
     long nowMs = context.nowMs();
     for (Delivery delivery : new ArrayList<>(deliveries.values())) {
@@ -200,32 +158,6 @@ final class CommitDelivery {
       }
       dropIfDelivered(delivery);
     }
-  }
-
-  private void inherit(CommitRecord record, List<AwaitedResult> awaited) {
-    if (awaited == null) {
-      start(record, RESP2, ConfirmPolicy.NO, Commit.NO_RECORD, () -> {});
-    } else {
-      PartialResult first = awaited.getFirst().result;
-      start(record, first.protocol(), first.policy(), 0, () -> {});
-      deliveries.get(record.id()).awaited = awaited;
-    }
-  }
-
-  /** Returns the recorded results that lack the participants' replies, by transaction. */
-  private Map<String, List<AwaitedResult>> awaitedResults() {
-    Map<String, List<AwaitedResult>> all = new HashMap<>();
-    ReplyTable table = context.copy.keyspace().replies();
-    for (long id : table.ids()) {
-      for (RecordedReply reply : table.get(id).unsent()) {
-        PartialResult.in(reply.reply())
-            .ifPresent(
-                result ->
-                    all.computeIfAbsent(result.transactionId(), _ -> new ArrayList<>())
-                        .add(new AwaitedResult(id, reply.number(), result)));
-      }
-    }
-    return all;
   }
 
   /** Leaves the records to the next master. */

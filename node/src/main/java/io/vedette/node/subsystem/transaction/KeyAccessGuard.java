@@ -13,7 +13,6 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.FlushedKeys;
 import io.vedette.store.keyspace.KeyGuard;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.transaction.DatabaseKey;
@@ -23,7 +22,7 @@ import java.util.List;
 
 /**
  * Enforces the rule for every access to a key: this shard owns the key and no other transaction
- * locks it, or the key was shipped here for the running transaction.
+ * locks it.
  *
  * <p>A plain command was routed by its slots and {@linkplain LockedKeyCheck admitted} by the keys
  * it names, so only locks are checked again. A command in a {@link SpeculativeExecution} is checked
@@ -60,9 +59,6 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
   @Override
   public void enter(Execution command) {
     caller = command.session();
-    if (speculation.shipped() != null) {
-      speculation.shipped().beginCommand(command);
-    }
     keyspace.guard(this);
   }
 
@@ -109,23 +105,13 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
     if (!speculation.isOn()) {
       return;
     }
-    ShippedKeys shipped = speculation.shipped();
-    boolean isOwn = !speculation.isRetryable() || owns(key, offset, length);
-    if (isOwn && !isLocked && !isWrite && shipped == null) {
-      return;
-    }
-    DatabaseKey name = new DatabaseKey(database.index(), key, offset, length);
-    boolean isAvailable = isOwn ? !isLocked : shipped != null && shipped.isUsable(name);
-    if (!isAvailable && !speculation.addMissing(name)) {
+    if (isLocked || speculation.isRetryable() && !owns(key, offset, length)) {
+      speculation.onMissing(Arrays.copyOfRange(key, offset, offset + length));
       throw FOREIGN;
-    }
-    if (isAvailable && shipped != null) {
-      shipped.onAccess(name, isWrite);
     }
     if (isWrite) {
       keyspace.guard(null);
-      KeyUndo.Kind kind = isOwn ? KeyUndo.Kind.OWN : KeyUndo.Kind.SHIPPED;
-      speculation.undo().save(database, name, isAvailable ? kind : KeyUndo.Kind.MISSING);
+      speculation.undo().save(database, new DatabaseKey(database.index(), key, offset, length));
       keyspace.guard(this);
     }
   }
@@ -140,27 +126,10 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
   }
 
   @Override
-  public boolean beforeReplacingDatabase() {
+  public void beforeReplacingDatabase() {
     if (!locks.isEmpty() && !stream.isReplica()) {
       throw LOCKED;
     }
-    if (!speculation.hasAllShards()) {
-      speculation.undo().markIrreversible();
-    }
-    return !speculation.hasAllShards();
-  }
-
-  @Override
-  public boolean tryKeep(FlushedKeys flushed) {
-    if (speculation.hasAllShards()) {
-      speculation.undo().saveFlush(flushed);
-    }
-    return speculation.hasAllShards();
-  }
-
-  @Override
-  public boolean isShipped(byte[] key, int offset, int length) {
-    return speculation.shipped() != null
-        && speculation.shipped().contains(new DatabaseKey(caller.db(), key, offset, length));
+    speculation.undo().markIrreversible();
   }
 }

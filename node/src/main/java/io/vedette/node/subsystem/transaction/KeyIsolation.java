@@ -15,9 +15,12 @@ public final class KeyIsolation {
   private final KeyAccessGuard guard;
   private final LockQueue queue;
   private final LockedKeyCheck admission;
+  private final HeldMessages messages;
+  private final TransactionScripts scripts = new TransactionScripts();
 
   /** The copy's state must be bound. */
   public KeyIsolation(ShardCopyContext copy, WriteStream stream, HeldMessages messages) {
+    this.messages = messages;
     this.speculation = new SpeculativeExecution(copy, stream, messages);
     this.guard = new KeyAccessGuard(copy, stream, speculation);
     this.queue = new LockQueue(copy.keyspace().locks());
@@ -39,5 +42,13 @@ public final class KeyIsolation {
 
   LockQueue queue() {
     return queue;
+  }
+
+  public TransactionScripts scripts() {
+    return scripts;
+  }
+
+  HeldMessages messages() {
+    return messages;
   }
 }

@@ -3,7 +3,6 @@ package io.vedette.node.subsystem.transaction;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
-import io.vedette.store.keyspace.FlushedKeys;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.ObjectEntry;
 import io.vedette.store.keyspace.Value;
@@ -18,19 +17,8 @@ import java.util.Set;
  * rolled back. A value object is kept as a {@link Value.Savepoint}. Confined to the shard's thread.
  */
 final class KeyUndo {
-  /** The ownership of a written key. */
-  enum Kind {
-    OWN,
-    /** Another shard's key, which is removed again even if the run completes. */
-    SHIPPED,
-    /** A key that is not available, so that the run is rolled back. */
-    MISSING
-  }
-
   /** A position in the undo log. */
   record Mark(int keys, int irreversibleWrites) {}
-
-  private record Saved(DatabaseKey key, Kind kind, Before before) {}
 
   /**
    * The saved state of one key. If both value fields are null, the key did not exist.
@@ -41,12 +29,9 @@ final class KeyUndo {
   private record Before(
       Database database, byte[] key, byte[] packed, Value.Savepoint savepoint, long expiresAtMs) {}
 
-  /** A flush, and how many keys had been saved before it. */
-  private record Flush(FlushedKeys content, int keys) {}
-
   private final Keyspace keyspace;
-  private final List<Flush> flushes = new ArrayList<>();
-  private final List<Saved> saved = new ArrayList<>();
+
+  private final List<Before> saved = new ArrayList<>();
   private final Set<DatabaseKey> seen = new HashSet<>();
   private int irreversibleWrites;
 
@@ -56,13 +41,10 @@ final class KeyUndo {
 
   void clear() {
     irreversibleWrites = 0;
-    while (!flushes.isEmpty()) {
-      flushes.removeLast().content.release();
-    }
     if (!saved.isEmpty()) {
-      for (Saved each : saved) {
-        if (each.before.savepoint != null) {
-          each.before.savepoint.release();
+      for (Before each : saved) {
+        if (each.savepoint != null) {
+          each.savepoint.release();
         }
       }
       saved.clear();
@@ -77,16 +59,11 @@ final class KeyUndo {
   }
 
   /** Saves a key that is about to be written, unless it was saved since the last mark. */
-  void save(Database database, DatabaseKey key, Kind kind) {
-    if (seen.contains(key)) {
-      return;
+  void save(Database database, DatabaseKey key) {
+    if (!seen.contains(key)) {
+      saved.add(now(database, key.bytes()));
+      seen.add(key);
     }
-    if (kind == Kind.OWN) {
-      saved.add(new Saved(key, kind, now(database, key.bytes())));
-    } else {
-      withoutExpiry(() -> saved.add(new Saved(key, kind, now(database, key.bytes()))));
-    }
-    seen.add(key);
   }
 
   /** Whether a rollback to the last mark restores this key. */
@@ -107,11 +84,6 @@ final class KeyUndo {
     }
   }
 
-  /** Saves the contents of a flushed database. Allowed only if no mark was set after the start. */
-  void saveFlush(FlushedKeys content) {
-    flushes.add(new Flush(content, saved.size()));
-  }
-
   /** Notes a write to a whole database, which cannot be undone. */
   void markIrreversible() {
     irreversibleWrites++;
@@ -120,20 +92,6 @@ final class KeyUndo {
   /** Whether everything since the mark can be undone. */
   boolean canUndo(Mark mark) {
     return irreversibleWrites == mark.irreversibleWrites;
-  }
-
-  /** Returns the keys of this shard that were written. */
-  List<DatabaseKey> ownKeys() {
-    return keysOf(Kind.OWN);
-  }
-
-  /** Returns the keys of other shards that were put here. */
-  List<DatabaseKey> shippedKeys() {
-    return keysOf(Kind.SHIPPED);
-  }
-
-  private List<DatabaseKey> keysOf(Kind kind) {
-    return saved.stream().filter(each -> each.kind == kind).map(Saved::key).toList();
   }
 
   private static Before now(Database database, byte[] key) {
@@ -150,38 +108,10 @@ final class KeyUndo {
 
   /** Undoes every write since the mark. */
   void undo(Mark mark) {
-    while (!flushes.isEmpty()) {
-      Flush flush = flushes.removeLast();
-      undoFrom(flush.keys);
-      flush.content.restore();
-    }
-    undoFrom(mark.keys);
-  }
-
-  private void undoFrom(int keys) {
-    List<Saved> since = saved.subList(keys, saved.size());
-    withoutExpiry(() -> since.reversed().forEach(each -> restore(each.before)));
+    List<Before> since = saved.subList(mark.keys, saved.size());
+    withoutExpiry(() -> since.reversed().forEach(this::restore));
     since.clear();
     seen.clear();
-  }
-
-  /**
-   * Removes the shipped keys and restores any local keys that had the same names, unless their
-   * database was flushed.
-   */
-  void removeShipped() {
-    withoutExpiry(
-        () ->
-            saved.stream()
-                .filter(each -> each.kind == Kind.SHIPPED)
-                .map(Saved::before)
-                .forEach(
-                    was -> restore(isFlushed(was.database) ? absent(was.database, was.key) : was)));
-  }
-
-  private boolean isFlushed(Database database) {
-    return !flushes.isEmpty()
-        && flushes.stream().anyMatch(flush -> flush.content.database() == database);
   }
 
   private static Before absent(Database database, byte[] key) {

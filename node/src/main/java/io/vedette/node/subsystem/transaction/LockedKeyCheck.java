@@ -112,6 +112,13 @@ final class LockedKeyCheck implements TransactionHooks.Admission {
     if (spec == null || locks.isEmpty() || stream.isReplica()) {
       return null;
     }
+    if (spec.isForAllKeys()
+        && !spec.isWrite()
+        && session.proxy() != null
+        && session.transaction() == null) {
+      // A client may already have the reply of a transaction that is only prepared here.
+      return locks.hasPreparedLock() ? LockScope.wholeShard(true) : null;
+    }
     Needs needs = new Needs();
     Transaction transaction = session.transaction();
     if (transaction == null) {

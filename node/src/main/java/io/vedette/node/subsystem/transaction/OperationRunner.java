@@ -1,6 +1,8 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.engine.dispatch.InternalCommands;
+import io.vedette.node.subsystem.transaction.message.PeerMessage;
+import io.vedette.node.subsystem.transaction.workspace.CommitAnnotations;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RespArrayBuilder;
@@ -11,7 +13,7 @@ import io.vedette.store.transaction.Operation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Performs a participant's operations when their transaction commits. */
+/** Performs a shard's operations when their transaction commits. */
 final class OperationRunner {
   private static final byte[] NOT_PERFORMED =
       RespArrayBuilder.bytes(
@@ -20,14 +22,11 @@ final class OperationRunner {
   private final TransactionContext context;
   private final Commands commands;
 
-  final ParticipantReplies recorded;
   private final Session session = InternalCommands.newSession(0, "coordinator", "");
 
   OperationRunner(TransactionContext context) {
     this.context = context;
     this.commands = context.copy.commands();
-
-    this.recorded = new ParticipantReplies(context);
   }
 
   /** Evicts keys if necessary; returns whether there is still no room for so many new bytes. */
@@ -38,35 +37,38 @@ final class OperationRunner {
   }
 
   /**
-   * Releases a lock and performs the operations, as one entry of the replication stream.
-   *
-   * @param latestMs an upper limit for the Unix time at which the operations run
-   * @return the reply to each command of the client
+   * Releases a participant's lock and performs the operations, as one entry of the replication
+   * stream. Returns the reply of each operation that is a command.
    */
-  List<byte[]> commit(Lock lock, PeerMessage.Commit commit, long latestMs) {
+  List<byte[]> commit(Lock lock, PeerMessage.Commit commit) {
     List<byte[]> replies = new ArrayList<>();
-    session.protocol(commit.protocol());
     context.commands.run(
         session,
-        false,
         () -> {
           context.unlock(lock.id());
-          context.runAsOf(
-              latestMs,
-              () ->
-                  Operation.decode(commit.operations())
-                      .forEach(operation -> perform(lock, operation, latestMs, replies)));
-          recorded.record(commit, replies);
+          replies.addAll(
+              perform(Operation.decode(commit.operations()), lock.database(), commit.protocol()));
         },
         () -> {});
     return replies;
   }
 
-  private void perform(Lock lock, Operation operation, long latestMs, List<byte[]> replies) {
+  /** Performs operations, and returns the reply of each one that is a command. */
+  List<byte[]> perform(List<Operation> operations, int lockDatabase, int protocol) {
+    List<byte[]> replies = new ArrayList<>();
+    long nowMs = context.copy.keyspace().nowMs();
+    session.protocol(protocol);
+    operations.forEach(operation -> perform(operation, lockDatabase, replies));
+    context.copy.keyspace().advanceTo(nowMs);
+    return replies;
+  }
+
+  private void perform(Operation operation, int lockDatabase, List<byte[]> replies) {
+
     int database =
-        operation.database() == Operation.DATABASE_OF_LOCK ? lock.database() : operation.database();
+        operation.database() == Operation.DATABASE_OF_LOCK ? lockDatabase : operation.database();
     CommandBatch batch = InternalCommands.parse(operation.commands());
-    if (CommitAnnotations.tryPerform(operation, batch, context.copy, latestMs)) {
+    if (CommitAnnotations.tryPerform(operation, batch, context.copy)) {
       return;
     }
     for (int i = 0; i < batch.size(); i++) {

@@ -1,5 +1,7 @@
 package io.vedette.node.subsystem.transaction;
 
+import io.vedette.node.subsystem.transaction.message.PeerMessage;
+import io.vedette.node.subsystem.transaction.message.TransactionErrors;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
@@ -59,7 +61,7 @@ final class PeerInput {
         throw new CommandError("ERR the two shards have different topologies");
       }
       peers.put(x.session(), new Peer(x.text(FROM)));
-      x.reply().ok();
+      x.reply().simple("OK " + PeerLinks.VERSION);
       return;
     }
     Peer peer = peers.get(x.session());

@@ -1,5 +1,8 @@
 package io.vedette.node.subsystem.transaction;
 
+import io.vedette.node.subsystem.transaction.message.PeerMessage;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Request;
+import io.vedette.node.subsystem.transaction.message.TransactionErrors;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.Endpoint;
@@ -28,6 +31,9 @@ final class PeerLinks {
   static final String HELLO = "HELLO";
   static final String MORE = "MORE";
   static final String LAST = "LAST";
+
+  /** The reply to {@link #HELLO} ends with this version. Release 0.5 replies only {@code +OK}. */
+  static final char VERSION = '2';
 
   /** Timeouts allow for large messages to travel and to be applied at this rate. */
   static final long MIN_BYTES_PER_MS = 10_000;
@@ -92,6 +98,7 @@ final class PeerLinks {
   private Link queue(String shard, PeerMessage message) {
     Link link = links.computeIfAbsent(shard, Link::new);
     link.queued.writeBytes(message.encode());
+    link.hasQueuedRequest |= message instanceof Request;
     if (message.isReply()) {
       // Reconnect at once for a reply. Its coordinator is alive, and would hold its locks until a
       // timeout if the reply were dropped.
@@ -145,6 +152,33 @@ final class PeerLinks {
     return link != null && link.backlogBytes() > BACKLOGGED_BYTES;
   }
 
+  /** Whether a shard's master is known to run release 0.5. */
+  boolean isLegacy(String shard) {
+    Link link = links.get(shard);
+    return link != null && link.isLegacy();
+  }
+
+  boolean hasLegacyPeer() {
+    for (Link link : links.values()) {
+      if (link.isLegacy()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns the round trip to the most distant master, rounded down. Each link counts with its
+   * shortest one, because longer ones include the time in queues.
+   */
+  long maxRoundTripMs() {
+    long longest = 0;
+    for (Link link : links.values()) {
+      longest = Math.max(longest, link.minRoundTripMs == Long.MAX_VALUE ? 0 : link.minRoundTripMs);
+    }
+    return longest;
+  }
+
   /** Drops all connections and messages. */
   void close() {
     links.values().forEach(Link::disconnect);
@@ -182,6 +216,9 @@ final class PeerLinks {
     private long usedAtMs;
     private long reconnectAtMs = Long.MIN_VALUE;
     private boolean isDirty;
+    private boolean hasVersion;
+    private boolean hasQueuedRequest;
+    private long minRoundTripMs = Long.MAX_VALUE;
     private String lastError = "";
 
     Link(String shard) {
@@ -199,6 +236,10 @@ final class PeerLinks {
       } else if (isOpen) {
         write();
       }
+    }
+
+    boolean isLegacy() {
+      return isOpen && !hasVersion;
     }
 
     long backlogBytes() {
@@ -222,6 +263,7 @@ final class PeerLinks {
         queued = new ByteArrayOutputStream();
       }
       queued.reset();
+      hasQueuedRequest = false;
     }
 
     private void connect() {
@@ -250,7 +292,7 @@ final class PeerLinks {
       connection.send(command(HELLO, RespArrayBuilder.bytes(shard)));
     }
 
-    /** Handles the peer's replies, which are always {@code +OK} or an error. */
+    /** Handles the peer's replies, which are always a status or an error. */
     private void onReceived(String text) {
       int error = text.indexOf('-');
       if (error >= 0) {
@@ -263,8 +305,17 @@ final class PeerLinks {
         return;
       }
       awaitedReplies -= (int) text.chars().filter(c -> c == '\n').count();
+      hasVersion |= text.indexOf(VERSION) >= 0;
+      if (awaitedReplies == 0) {
+        minRoundTripMs = Math.min(minRoundTripMs, nowMs.getAsLong() - helloAtMs);
+      }
       if (!isOpen && awaitedReplies == 0) {
         isOpen = true;
+        if (isLegacy() && hasQueuedRequest) {
+          // The transactions retry, and their requests are then translated.
+          clearQueue();
+          failed.accept(shard);
+        }
         markDirty(this);
       }
     }
@@ -297,6 +348,8 @@ final class PeerLinks {
     void disconnect() {
       generation++;
       isOpen = false;
+      hasVersion = false;
+      minRoundTripMs = Long.MAX_VALUE;
       awaitedReplies = 0;
       bytesSinceHello = 0;
       clearQueue();

@@ -1,13 +1,16 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.engine.reply.WriteConfirmation;
-import io.vedette.node.subsystem.transaction.PeerMessage.Acknowledged;
-import io.vedette.node.subsystem.transaction.PeerMessage.Inquire;
 import io.vedette.node.subsystem.transaction.TransactionBatch.Member;
 import io.vedette.node.subsystem.transaction.TransactionEvent.CutEnded;
 import io.vedette.node.subsystem.transaction.TransactionEvent.Received;
 import io.vedette.node.subsystem.transaction.TransactionEvent.Start;
 import io.vedette.node.subsystem.transaction.TransactionEvent.Tick;
+import io.vedette.node.subsystem.transaction.message.PeerMessage;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Acknowledged;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Inquire;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Running;
+import io.vedette.node.subsystem.transaction.message.TransactionErrors;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.TransactionRequest;
 import io.vedette.store.command.CommandError;
@@ -39,7 +42,7 @@ final class RunningTransactions {
   private final ArrayDeque<String> blockedByCut = new ArrayDeque<>();
 
   /** The random part of transaction IDs, which makes them unique across shards and restarts. */
-  private final long sequenceId;
+  private final String idPrefix;
 
   private final TransactionBatcher batcher;
   private long lastId;
@@ -55,8 +58,12 @@ final class RunningTransactions {
     this.runner = runner;
     this.results = results;
     this.confirmation = confirmation;
-    this.sequenceId = context.copy.random().nextLong();
-    this.batcher = new TransactionBatcher(context.shard(), context::post, this::start);
+    this.idPrefix =
+        Long.toUnsignedString(context.copy.random().nextLong(), Character.MAX_RADIX) + '.';
+    this.batcher =
+        new TransactionBatcher(context::post, context.peers::maxRoundTripMs, this::start);
+    context.scripts.setKiller(
+        isEval -> running.values().stream().anyMatch(transaction -> transaction.tryKill(isEval)));
   }
 
   /** Handles {@code VEDETTE TRANSACT}. */
@@ -77,11 +84,11 @@ final class RunningTransactions {
     TransactionSteps steps =
         new TransactionSteps(
             request.commands(),
-            request.isMulti(),
-            proxy.db(),
+            proxy,
             x.keyspace().databases(),
             context.copy.commands(),
             context.topology());
+
     ClientCall call =
         new ClientCall(
             proxy,
@@ -109,12 +116,6 @@ final class RunningTransactions {
     context.post(() -> transaction.on(new Start()));
   }
 
-  /** Starts a refused transaction again as a read. It fails with the refusal if a script writes. */
-  void restartAsRead(ClientCall call, TransactionSteps steps, String refusal) {
-    steps.refuseScriptWrites(refusal);
-    startAlone(new Member(call.withPolicy(confirmation.readPolicy(call.proxy())), steps));
-  }
-
   private static TransactionRequest decode(Execution x) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(x.length(FIRST_CHUNK));
     for (int i = FIRST_CHUNK; i < x.argumentCount(); i++) {
@@ -129,14 +130,22 @@ final class RunningTransactions {
 
   /** Registers an attempt and returns its id. */
   String register(TransactionCoordinator transaction) {
-    String id = ParticipantReplies.transactionId(sequenceId, ++lastId);
+    String id = idPrefix + Long.toString(++lastId, Character.MAX_RADIX);
     running.put(id, transaction);
     return id;
   }
 
-  /** Returns the number up to which all attempts have finished. One must be running. */
-  long finishedNumber() {
-    return ParticipantReplies.numberOf(running.keySet().iterator().next()) - 1;
+  /** Passes an event to an attempt, unless it has ended. */
+  void deliver(String id, TransactionEvent event) {
+    TransactionCoordinator transaction = running.get(id);
+    if (transaction != null) {
+      transaction.on(event);
+    }
+  }
+
+  /** Like {@link #deliver}, in a later task. */
+  void post(String id, TransactionEvent event) {
+    context.post(() -> deliver(id, event));
   }
 
   void unregister(String id) {
@@ -151,14 +160,9 @@ final class RunningTransactions {
     return !blockedByCut.isEmpty() && !context.cuts.blocksCommits();
   }
 
-  /**
-   * Resumes one transaction that waited for a backup cut. Only one, because its script may pause.
-   */
+  /** Resumes one transaction that waited for a backup cut. */
   void resumeCommit() {
-    TransactionCoordinator transaction = running.get(blockedByCut.remove());
-    if (transaction != null) {
-      transaction.on(new CutEnded());
-    }
+    deliver(blockedByCut.remove(), new CutEnded());
   }
 
   boolean isIdle() {
@@ -171,11 +175,11 @@ final class RunningTransactions {
     if (message instanceof Acknowledged) {
       delivery.onAcknowledged(participant, message.id());
     }
-    if (transaction != null) {
-      transaction.on(new Received(participant, message));
-    } else if (message instanceof PeerMessage.Committed result) {
-      delivery.onCommitted(participant, result);
-    } else if (message instanceof Inquire) {
+    if (!(message instanceof Inquire)) {
+      deliver(message.id(), new Received(participant, message));
+    } else if (transaction != null) {
+      context.send(participant, new Running(message.id()));
+    } else {
       delivery.onInquire(participant, message.id());
     }
   }

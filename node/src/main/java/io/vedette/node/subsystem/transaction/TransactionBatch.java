@@ -1,12 +1,12 @@
 package io.vedette.node.subsystem.transaction;
 
+import io.vedette.node.subsystem.transaction.message.Failure;
+import io.vedette.node.subsystem.transaction.message.TransactionErrors;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.UndeclaredKeys;
+import io.vedette.store.reply.NumberedCommands;
 import io.vedette.store.reply.RecordedReply;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * The clients' transactions that share one two-phase commit. Their steps run one after the other,
@@ -17,11 +17,11 @@ final class TransactionBatch {
   record Member(ClientCall call, TransactionSteps steps) {}
 
   /**
-   * What a run of the batch has produced.
+   * What an attempt of the batch has produced.
    *
-   * @param replies by step; null while a participant has not replied
+   * @param replies by step
    */
-  record Outcome(byte[][] replies, List<String> writtenShards, boolean usedUndeclaredKeys) {}
+  record Outcome(byte[][] replies, List<String> writtenShards, UndeclaredKeys undeclaredKeys) {}
 
   private final TransactionContext context;
   private final ProxyResults results;
@@ -31,7 +31,7 @@ final class TransactionBatch {
   /** The index of each member's first step, followed by the number of all steps. */
   private final int[] firstSteps;
 
-  /** The latest recorded result, by member; null if none was. */
+  /** The result that was recorded with the commit, by member; null if none was. */
   private final byte[][] recorded;
 
   TransactionBatch(TransactionContext context, ProxyResults results, List<Member> members) {
@@ -66,89 +66,45 @@ final class TransactionBatch {
     return steps;
   }
 
-  boolean isRecorded() {
-    return recorded[0] != null;
-  }
-
   /** Lets a later master tell the proxy that these transactions have committed. */
-  void recordCommit(String id, Outcome outcome) {
-    Map<String, Integer> earlierReplies = new TreeMap<>();
+  void recordCommit(Outcome outcome) {
     for (int i = 0; i < members.size(); i++) {
-      recorded[i] =
-          hasAllReplies(i, outcome)
-              ? result(i, outcome)
-              : partialResult(i, id, outcome, earlierReplies).encode();
+      recorded[i] = result(i, outcome);
       context.commands.replyRecorder().recordCommit(members.get(i).call.number(), recorded[i]);
     }
   }
 
-  /**
-   * @param earlierReplies counts the replies that each participant owes to earlier members
-   */
-  private PartialResult partialResult(
-      int index, String id, Outcome outcome, Map<String, Integer> earlierReplies) {
-    Member member = members.get(index);
-    ReplyBuffer head = head(outcome);
-    member.steps.writeHead(member.call.request().isMulti(), head);
-    List<PartialResult.Step> parts = new ArrayList<>();
-    earlierReplies.forEach((shard, count) -> parts.add(PartialResult.Step.skipping(shard, count)));
-    for (int i = firstSteps[index]; i < firstSteps[index + 1]; i++) {
-      TransactionStep step = steps.all().get(i);
-      if (outcome.replies[i] == null) {
-        parts.add(new PartialResult.Step(step.command(), step.shard(), RecordedReply.NO_REPLY));
-        earlierReplies.merge(step.shard(), 1, Integer::sum);
-      } else {
-        parts.add(new PartialResult.Step(step.command(), context.shard(), outcome.replies[i]));
-      }
-    }
-    return new PartialResult(id, call().protocol(), call().policy(), head.toByteArray(), parts);
-  }
-
-  /** Replaces the records of {@link #recordCommit} with results that are not sent yet. */
-  void recordResults(Outcome outcome) {
+  /** Sends each member its result. */
+  void answer(Outcome outcome) {
     for (int i = 0; i < members.size(); i++) {
-      if (recorded[i] != null && hasAllReplies(i, outcome)) {
-        recorded[i] = result(i, outcome);
-        record(members.get(i).call, RecordedReply.UNSENT, recorded[i]);
-      }
+      send(i, recorded[i] != null ? recorded[i] : result(i, outcome));
     }
   }
 
-  /** Sends each member its result, or the error if one of its replies is missing. */
-  void answer(Outcome outcome, String error) {
+  void fail(Outcome outcome, Failure failure) {
+    ReplyBuffer out;
+    if (failure instanceof Failure.WatchBroken) {
+      out = head(outcome);
+      out.nullArray();
+    } else {
+      out = new ReplyBuffer();
+      out.error(
+          failure instanceof Failure.Rejected(String error)
+              ? error
+              : TransactionErrors.retry("a key is locked"));
+    }
     for (int i = 0; i < members.size(); i++) {
-      send(i, hasAllReplies(i, outcome) ? result(i, outcome) : failure(outcome, error));
+      send(i, out.toByteArray());
     }
-  }
-
-  void fail(Outcome outcome, String error) {
-    for (int i = 0; i < members.size(); i++) {
-      send(i, failure(outcome, error));
-    }
-  }
-
-  private boolean hasAllReplies(int index, Outcome outcome) {
-    return !Arrays.asList(outcome.replies)
-        .subList(firstSteps[index], firstSteps[index + 1])
-        .contains(null);
   }
 
   private byte[] result(int index, Outcome outcome) {
-    Member member = members.get(index);
     ReplyBuffer out = head(outcome);
-    byte[][] replies =
-        Arrays.copyOfRange(outcome.replies, firstSteps[index], firstSteps[index + 1]);
-    member.steps.merge(replies, member.call.request().isMulti(), out);
-    return out.toByteArray();
-  }
-
-  private byte[] failure(Outcome outcome, String error) {
-    boolean isNull = error.equals(TransactionErrors.WATCH_BROKEN);
-    ReplyBuffer out = isNull ? head(outcome) : new ReplyBuffer();
-    if (isNull) {
-      out.nullArray();
-    } else {
-      out.error(error);
+    if (members.get(index).call.request().isMulti()) {
+      out.array(firstSteps[index + 1] - firstSteps[index]);
+    }
+    for (int i = firstSteps[index]; i < firstSteps[index + 1]; i++) {
+      out.raw(outcome.replies[i]);
     }
     return out.toByteArray();
   }
@@ -158,9 +114,10 @@ final class TransactionBatch {
     ReplyBuffer out = new ReplyBuffer();
     out.protocol(call().protocol());
     out.array(3);
-    // The flag is 1 if undeclared keys were used, and 2 if a script may have used a key that only
-    // another transaction of the batch has declared.
-    out.integer(outcome.usedUndeclaredKeys ? 1 : isShared() && steps.hasUndeclaredKeys() ? 2 : 0);
+    boolean isUnsure =
+        outcome.undeclaredKeys == UndeclaredKeys.NONE && isShared() && steps.runsScript();
+    out.integer((isUnsure ? UndeclaredKeys.POSSIBLE : outcome.undeclaredKeys).ordinal());
+
     out.array(outcome.writtenShards.size());
     outcome.writtenShards.forEach(out::bulk);
     return out;
@@ -169,17 +126,14 @@ final class TransactionBatch {
   private void send(int index, byte[] result) {
     ClientCall call = members.get(index).call;
     if (recorded[index] != null) {
-      long position = call.number().source().deferredPosition();
-      record(call, position, result[0] == '-' ? recorded[index] : result);
+      NumberedCommands source = call.number().source();
+      RecordedReply reply =
+          new RecordedReply(call.number().number(), source.deferredPosition(), recorded[index]);
+      context
+          .commands
+          .replyRecorder()
+          .recordResult(source.sequenceId(), reply, context.commands.mayWrite());
     }
     results.send(call.proxy(), call.waitId(), result);
-  }
-
-  private void record(ClientCall call, long position, byte[] result) {
-    RecordedReply reply = new RecordedReply(call.number().number(), position, result);
-    context
-        .commands
-        .replyRecorder()
-        .recordResult(call.number().source().sequenceId(), reply, context.commands.mayWrite());
   }
 }

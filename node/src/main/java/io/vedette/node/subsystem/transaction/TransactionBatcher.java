@@ -2,11 +2,14 @@ package io.vedette.node.subsystem.transaction;
 
 import io.vedette.auth.acl.Account;
 import io.vedette.node.subsystem.transaction.TransactionBatch.Member;
+import io.vedette.node.subsystem.transaction.workspace.MemoryReservation;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.TransactionRequest;
 import io.vedette.store.command.Session;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,14 +17,22 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
- * Groups small writing transactions on the same shards into batches. While one batch acquires its
- * locks, the next one fills, so an idle shard adds no delay and a busy one commits many
- * transactions at once. Confined to the shard's thread.
+ * Groups small writing transactions on the same shards into batches. While the batches in a window
+ * acquire their locks, the next one fills, so an idle shard adds no delay and a busy one commits
+ * many transactions at once.
+ *
+ * <p>The window is one batch between nearby masters. It grows with the round trip, so that a
+ * transaction does not wait for the round trips of an unrelated one. Confined to the shard's
+ * thread.
  */
 final class TransactionBatcher {
   private static final int MAX_MEMBERS = 64;
+
+  /** The window has one more batch for each millisecond of the round trip, up to this size. */
+  private static final int MAX_WINDOW = 32;
 
   /**
    * The size limit of one batched transaction, which keeps the commands of a batch within {@link
@@ -33,6 +44,7 @@ final class TransactionBatcher {
   private record Group(
       Session proxy,
       boolean isNumbered,
+      boolean mayAnswerEarly,
       int protocol,
       ConfirmPolicy policy,
       String user,
@@ -40,28 +52,26 @@ final class TransactionBatcher {
       Set<String> shards) {}
 
   private static final class Queue {
-    private final ArrayDeque<Member> waiting = new ArrayDeque<>();
+    private List<Member> waiting = new ArrayList<>();
 
-    /**
-     * The batch that is acquiring its locks, for which the queued transactions wait; null if the
-     * next batch is about to start.
-     */
-    private List<Member> locking;
+    /** The keys of each batch that has not reached its decision. */
+    private final Map<List<Member>, Set<String>> undecided = new IdentityHashMap<>();
+
+    private boolean isPosted;
   }
 
-  private final String self;
   private final Consumer<Runnable> post;
+  private final LongSupplier roundTripMs;
   private final BiConsumer<List<Member>, Runnable> start;
   private final Map<Group, Queue> queues = new LinkedHashMap<>();
 
   /**
-   * @param self the coordinator's shard
    * @param post runs a task after the transactions that have already arrived are added
    * @param start starts a batch, and runs the callback when the batch no longer waits for locks
    */
   TransactionBatcher(
-      String self, Consumer<Runnable> post, BiConsumer<List<Member>, Runnable> start) {
-    this.self = self;
+      Consumer<Runnable> post, LongSupplier roundTripMs, BiConsumer<List<Member>, Runnable> start) {
+    this.roundTripMs = roundTripMs;
     this.post = post;
     this.start = start;
   }
@@ -73,26 +83,14 @@ final class TransactionBatcher {
     TransactionSteps steps = member.steps();
     if (!request.watchedKeys().isEmpty()
         || !request.undeclaredKeys().isEmpty()
-        || !request.mayRedirect()
         || request.commands().length > MAX_MEMBER_BYTES
         || !steps.isWrite()
-        || steps.isSplitGroupRead()) {
+        || steps.needsAllShards()) {
       return false;
     }
     Set<String> shards = new TreeSet<>();
-    for (TransactionStep step : steps.all()) {
-      // A step without keys cannot be rolled back. LMOVE or SMOVE in a batch would have to ship the
-      // value of its destination.
-      if (step.keys().isEmpty() || step.isElementMove()) {
-        return false;
-      }
-      // Do not batch a step that may return values: a participant's replies share one message and
-      // one record, whose sizes are limited.
-      if (step.shard() != null && !step.shard().equals(self) && step.mayReturnValues()) {
-        return false;
-      }
-      step.keys().forEach(key -> shards.add(steps.ownerOf(key)));
-    }
+    steps.all().forEach(step -> step.keys().forEach(key -> shards.add(steps.ownerOf(key))));
+
     if (shards.size() < 2) {
       return false;
     }
@@ -102,51 +100,76 @@ final class TransactionBatcher {
         new Group(
             call.proxy(),
             call.number() != null,
+            request.mayAnswerEarly(),
             call.protocol(),
             call.policy(),
             user,
             steps.topology().handovers(),
             shards);
-    Queue queue = queues.get(group);
-    if (queue == null) {
-      queue = new Queue();
-      queues.put(group, queue);
-      post.accept(() -> startNext(group));
-    }
+    Queue queue = queues.computeIfAbsent(group, _ -> new Queue());
     queue.waiting.add(member);
+    if (queue.undecided.size() < window()) {
+      postStart(group, queue);
+    }
     return true;
   }
 
-  private void startNext(Group group) {
-    Queue queue = queues.get(group);
-    if (queue.waiting.isEmpty()) {
-      queues.remove(group);
-    }
-    while (!queue.waiting.isEmpty()) {
-      List<Member> members = new ArrayList<>();
-      while (members.size() < MAX_MEMBERS && !queue.waiting.isEmpty()) {
-        members.add(queue.waiting.remove());
-      }
-      queue.locking = members;
-      start.accept(
-          members,
-          () -> {
-            if (queue.locking == members) {
-              release(group, queue);
-            }
-          });
+  private long window() {
+    return Math.min(MAX_WINDOW, 1 + roundTripMs.getAsLong());
+  }
+
+  private void postStart(Group group, Queue queue) {
+    if (!queue.isPosted) {
+      queue.isPosted = true;
+      post.accept(() -> startNext(group, queue));
     }
   }
 
-  private void release(Group group, Queue queue) {
-    if (queue.locking != null) {
-      queue.locking = null;
-      post.accept(() -> startNext(group));
+  private void startNext(Group group, Queue queue) {
+    queue.isPosted = false;
+    List<Member> ready = new ArrayList<>();
+    List<Member> later = new ArrayList<>();
+    // Transactions on a hot key would only wait for each other's locks. They do better in one
+    // batch.
+    queue.waiting.forEach(member -> (isIndependent(member, queue) ? ready : later).add(member));
+    queue.waiting = later;
+    for (int from = 0; from < ready.size(); from += MAX_MEMBERS) {
+      List<Member> members =
+          List.copyOf(ready.subList(from, Math.min(ready.size(), from + MAX_MEMBERS)));
+      queue.undecided.put(members, keysOf(members));
+      start.accept(
+          members,
+          () -> {
+            if (queue.undecided.remove(members) != null) {
+              postStart(group, queue);
+            }
+          });
     }
+    if (queue.waiting.isEmpty() && queue.undecided.isEmpty()) {
+      queues.remove(group, queue);
+    }
+  }
+
+  private static boolean isIndependent(Member member, Queue queue) {
+    if (queue.undecided.isEmpty()) {
+      return true;
+    }
+    Set<String> keys = keysOf(List.of(member));
+    return queue.undecided.values().stream().allMatch(other -> Collections.disjoint(other, keys));
+  }
+
+  private static Set<String> keysOf(List<Member> members) {
+    Set<String> keys = new HashSet<>();
+    members.forEach(member -> member.steps().all().forEach(step -> keys.addAll(step.keys())));
+    return keys;
   }
 
   /** Starts all waiting transactions, so that one locked key does not hold up the others. */
   void tick() {
-    queues.forEach(this::release);
+    queues.forEach(
+        (group, queue) -> {
+          queue.undecided.clear();
+          postStart(group, queue);
+        });
   }
 }

@@ -7,21 +7,31 @@ import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.confirm.ConfirmDirectives;
 import io.vedette.node.subsystem.cut.CutHolds;
+import io.vedette.node.subsystem.pubsub.HeldMessages;
 import io.vedette.node.subsystem.replication.ConnectedReplicas;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.transaction.message.PeerMessage;
+import io.vedette.node.subsystem.transaction.message.TransactionErrors;
+import io.vedette.node.subsystem.transaction.workspace.MemoryReservation;
+import io.vedette.node.subsystem.transaction.workspace.PrivateExecutor;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.LockQueue;
+import io.vedette.store.transaction.LockScope;
 import io.vedette.store.transaction.LockTable;
 import io.vedette.store.transaction.TransactionRecords;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * The state and services that the coordinator and participant roles of one shard copy share.
@@ -35,7 +45,7 @@ final class TransactionContext {
   final WriteStream stream;
   final LockTable locks;
   final LockQueue queue;
-  final SpeculativeExecution speculation;
+  final TransactionScripts scripts;
   final InternalCommands commands;
   final CutHolds cuts;
   final DurabilityWaits durability;
@@ -46,6 +56,16 @@ final class TransactionContext {
 
   private final String shard;
   private final Runnable wake;
+  private final HeldMessages messages;
+  private final BiConsumer<String, PeerMessage> sender;
+  private final Consumer<Runnable> afterIo;
+
+  /** Created on first use, because many copies never take part in a transaction. */
+  private PrivateExecutor executor;
+
+  /** The context for the next script. A paused script keeps its own. */
+  private Execution spareExecution;
+
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
 
   /** A stand-in session that carries the client's confirmation policy into the admission checks. */
@@ -61,7 +81,9 @@ final class TransactionContext {
   /**
    * Creates the context.
    *
+   * @param sender sends a message to the master of a shard
    * @param wake asks for the posted tasks to be run
+   * @param afterIo posts a task once the shard has served its sockets
    */
   TransactionContext(
       ShardCopyContext copy,
@@ -73,7 +95,11 @@ final class TransactionContext {
       CutHolds cuts,
       PeerLinks peers,
       EvictionHook memory,
-      Runnable wake) {
+      BiConsumer<String, PeerMessage> sender,
+      Runnable wake,
+      Consumer<Runnable> afterIo) {
+    this.sender = sender;
+    this.afterIo = afterIo;
     this.memory = memory;
     this.copy = copy;
     this.shard = shard;
@@ -83,7 +109,8 @@ final class TransactionContext {
     this.replicas = replication.replicas();
     this.locks = copy.keyspace().locks();
     this.queue = isolation.queue();
-    this.speculation = isolation.speculation();
+    this.scripts = isolation.scripts();
+    this.messages = isolation.messages();
     this.commands = commands;
     this.cuts = cuts;
     this.durability = new DurabilityWaits(copy, replication, disk);
@@ -114,6 +141,45 @@ final class TransactionContext {
     return nowMs() + stepTimeoutMs;
   }
 
+  long stepTimeoutMs() {
+    return stepTimeoutMs;
+  }
+
+  void send(String to, PeerMessage message) {
+    sender.accept(to, message);
+  }
+
+  PrivateExecutor executor() {
+    if (executor == null) {
+      executor =
+          new PrivateExecutor(
+              copy,
+              commands,
+              task -> {
+                messages.hold();
+                task.run();
+                messages.drop();
+              });
+    }
+    return executor;
+  }
+
+  /** Returns a context for a script or a command without keys. Pass it to {@link #giveBack}. */
+  Execution takeExecution() {
+    Execution taken = spareExecution;
+    spareExecution = null;
+    if (taken == null) {
+      taken = new Execution(copy.keyspace(), copy.server(), ReplyBuffer.limited(), _ -> {});
+      taken.events(copy.events());
+    }
+    taken.mayBlock(false);
+    return taken;
+  }
+
+  void giveBack(Execution execution) {
+    spareExecution = execution;
+  }
+
   boolean owns(String key) {
     return copy.state().owns(Slots.slotOf(RespArrayBuilder.bytes(key)));
   }
@@ -135,9 +201,8 @@ final class TransactionContext {
     wake.run();
   }
 
-  /** Schedules a flush of messages, results and inquiries that were queued outside a task. */
-  void wake() {
-    wake.run();
+  void postAfterIo(Runnable task) {
+    afterIo.accept(task);
   }
 
   boolean hasTasks() {
@@ -183,12 +248,39 @@ final class TransactionContext {
     return unsafe == null ? null : TransactionErrors.retry(shard + " " + unsafe);
   }
 
-  /** Runs commands with an earlier time for expiry. A later time has no effect. */
-  void runAsOf(long timeMs, Runnable commands) {
-    long nowMs = copy.keyspace().nowMs();
-    copy.keyspace().advanceTo(Math.min(timeMs, nowMs));
-    commands.run();
-    copy.keyspace().advanceTo(nowMs);
+  // ---- locks
+
+  /** Returns a new timestamp. Its low bits hold the shard's index, so that it is unique. */
+  long nextTimestamp() {
+    int index = topology.shard(shard).map(topology.shards()::indexOf).orElse(0);
+    queue.advanceClock((queue.clock() / Topology.MAX_SHARDS + 1) * Topology.MAX_SHARDS + index);
+    return queue.clock();
+  }
+
+  /**
+   * Takes or extends a transaction's lock, which the queue must have granted.
+   *
+   * @param timestamp 0 for a transaction that locks in shard order, and is never wounded
+   */
+  Lock lock(String id, String coordinator, LockScope scope, long timestamp, Runnable wounded) {
+    Lock lock = locks.get(id);
+    if (lock != null) {
+      locks.extend(lock, scope);
+      return lock;
+    }
+    lock = new Lock(id, coordinator, 0, scope, false);
+    if (timestamp > 0) {
+      lock.setWoundable(timestamp, wounded);
+    }
+    locks.put(lock);
+    return lock;
+  }
+
+  /** Whether a transaction has locked a key of this shard. */
+  boolean holdsLock(String id, String key) {
+    Lock lock = locks.get(id);
+    return lock != null
+        && (lock.scope().isWholeShard() ? owns(key) : lock.scope().keys().contains(key));
   }
 
   // ---- records
@@ -208,11 +300,9 @@ final class TransactionContext {
     log(TransactionRecords.forget(""));
   }
 
-  /** Reserves memory for a participant's values until the transaction is unlocked. */
-  void reserveMemory(String id, long bytes) {
-    if (bytes > MemoryReservation.FREE_BYTES) {
-      reservations.computeIfAbsent(id, _ -> new MemoryReservation(memory)).cover(bytes);
-    }
+  /** Returns a participant's reservation, which lasts until the transaction is unlocked. */
+  MemoryReservation memoryOf(String id) {
+    return reservations.computeIfAbsent(id, _ -> new MemoryReservation(memory));
   }
 
   void releaseMemory(String id) {

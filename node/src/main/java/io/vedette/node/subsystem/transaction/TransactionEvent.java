@@ -1,19 +1,24 @@
 package io.vedette.node.subsystem.transaction;
 
+import io.vedette.node.subsystem.transaction.message.PeerMessage;
+
 /** An input to the state machine. */
 sealed interface TransactionEvent {
   record Start() implements TransactionEvent {}
 
-  /** The coordinator holds its own lock for this attempt. */
-  record OwnLockGranted(String id) implements TransactionEvent {}
+  /** The coordinator's request for its own lock was granted, or has to wait. */
+  record OwnLockChanged() implements TransactionEvent {}
 
   record Received(String shard, PeerMessage message) implements TransactionEvent {}
 
   /** No backup blocks commits any longer. */
   record CutEnded() implements TransactionEvent {}
 
-  /** The local steps have run, and the commit record is logged if there is one. */
-  record Executed() implements TransactionEvent {}
+  /** The commands have yielded the thread, and may continue. */
+  record Resumed() implements TransactionEvent {}
+
+  /** SCRIPT KILL or FUNCTION KILL has chosen this script. */
+  record Killed(TransactionCommand script) implements TransactionEvent {}
 
   /** The coordinator's commit record, or the data that it has read, is now durable enough. */
   record Durable() implements TransactionEvent {}

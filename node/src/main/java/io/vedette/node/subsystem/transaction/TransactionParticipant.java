@@ -1,70 +1,98 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.subsystem.transaction.PeerMessage.Abort;
-import io.vedette.node.subsystem.transaction.PeerMessage.Acknowledged;
-import io.vedette.node.subsystem.transaction.PeerMessage.Commit;
-import io.vedette.node.subsystem.transaction.PeerMessage.Committed;
-import io.vedette.node.subsystem.transaction.PeerMessage.Inquire;
-import io.vedette.node.subsystem.transaction.PeerMessage.Locking;
-import io.vedette.node.subsystem.transaction.PeerMessage.Prepare;
-import io.vedette.node.subsystem.transaction.PeerMessage.Prepared;
-import io.vedette.node.subsystem.transaction.PeerMessage.Refused;
+import io.vedette.node.subsystem.transaction.message.Action;
+import io.vedette.node.subsystem.transaction.message.Action.Execute;
+import io.vedette.node.subsystem.transaction.message.ActionResult;
+import io.vedette.node.subsystem.transaction.message.ActionResult.None;
+import io.vedette.node.subsystem.transaction.message.Failure;
+import io.vedette.node.subsystem.transaction.message.PeerMessage;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Abort;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Acknowledged;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Blocked;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Commit;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Committed;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Inquire;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.LockRequest;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Refused;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Request;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Response;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Voted;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Wounded;
+import io.vedette.node.subsystem.transaction.message.TransactionAbort;
+import io.vedette.node.subsystem.transaction.message.TransactionErrors;
+import io.vedette.node.subsystem.transaction.workspace.Workspace;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.store.command.CommandError;
-import io.vedette.store.transaction.KeyValue;
 import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.LockQueue;
-import io.vedette.store.transaction.LockScope;
+import io.vedette.store.transaction.Operation;
 import io.vedette.store.transaction.TransactionRecords;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 
 /**
- * The participant in two-phase commit: locks this shard's keys and applies the writes of
- * transactions that other shards coordinate.
+ * The participant in two-phase commit: locks this shard's keys, executes commands on private
+ * versions of them, and applies the effects when another shard's transaction commits.
  *
  * <pre>
- * UNKNOWN --Prepare--> QUEUED --its turn--> LOCKED --Commit, Abort--> DECIDED --applied--> UNKNOWN
- * QUEUED --Abort, coordinator unreachable, admission check fails--> UNKNOWN
- * LOCKED --no decision for a while: Inquire--> LOCKED
+ * UNKNOWN --first Request--&gt; ACTIVE &lt;--lock granted, Request for a taken lock--&gt; WAITING
+ * ACTIVE, WAITING --Abort, refusal, coordinator unreachable--&gt; UNKNOWN, or IN_DOUBT if prepared
+ * UNKNOWN --lock inherited from an earlier master--&gt; IN_DOUBT
+ * ACTIVE, IN_DOUBT, UNKNOWN --Commit; Abort if prepared--&gt; DECIDED --applied--&gt; UNKNOWN
  * </pre>
  *
- * <p>A writing transaction's lock is recorded in the replication stream, so the next master also
- * finds it LOCKED. Only the coordinator can release it. A read lock exists only in memory; if it is
- * lost, the transaction retries. Confined to the shard's thread.
+ * <p>A prepared lock is in the replication stream, so the next master inherits it, and only the
+ * coordinator can release it. Private versions and other locks exist only in memory. If they are
+ * lost, the next request is refused and the transaction retries. Confined to the shard's thread.
  */
 final class TransactionParticipant {
+
   /** A lock of this age is in doubt, and the coordinator is asked at this interval. */
   private static final int INQUIRE_TICKS = 3;
 
-  private static final int MAX_READ_LOCK_TICKS = 100;
+  /** A lock that is not prepared is released if its coordinator is silent for this long. */
+  private static final int MAX_SILENT_TICKS = 100;
+
+  /** The size of a response beyond which predicted commands are skipped. */
+  private static final long MAX_PREDICTED_BYTES = 4L << 20;
 
   private enum State {
     UNKNOWN,
-    QUEUED,
-    LOCKED,
+    WAITING,
+    ACTIVE,
+    IN_DOUBT,
     DECIDED
   }
 
-  private record Queued(String coordinator, LockQueue.Request request) {}
+  /** A transaction that this master has served since its first request. */
+  private static final class Transaction {
+    private final String coordinator;
+    private final Workspace workspace;
+
+    /** The requests that are not performed yet, because the first waits for a lock. */
+    private final ArrayDeque<Request> requests = new ArrayDeque<>();
+
+    private LockQueue.Request waiting;
+    private int nextSequence;
+    private int silentTicks;
+
+    Transaction(String coordinator, Workspace workspace) {
+      this.coordinator = coordinator;
+      this.workspace = workspace;
+    }
+  }
 
   /** A {@link Commit} or {@link Abort} that waits until the stream is writable. */
   private record Decision(String coordinator, PeerMessage message) {}
 
   private final TransactionContext context;
   private final OperationRunner runner;
-  private final Map<String, Queued> queued = new LinkedHashMap<>();
+  private final Map<String, Transaction> transactions = new LinkedHashMap<>();
   private final SequencedMap<String, Decision> decisions = new LinkedHashMap<>();
-
-  /** When the watched keys of each locked transaction were found unchanged, in Unix time. */
-  private final Map<String, Long> watchCheckedAtMs = new HashMap<>();
-
   private long inquiries;
 
   TransactionParticipant(TransactionContext context, OperationRunner runner) {
@@ -72,141 +100,240 @@ final class TransactionParticipant {
     this.runner = runner;
   }
 
+  /** The state is derived, because replication adds and removes locks without this object. */
   private State stateOf(String id) {
     if (decisions.containsKey(id)) {
       return State.DECIDED;
     }
-    if (context.locks.get(id) != null) {
-      return State.LOCKED;
+    Transaction transaction = transactions.get(id);
+    if (transaction != null) {
+      return transaction.waiting == null ? State.ACTIVE : State.WAITING;
     }
-    return queued.containsKey(id) ? State.QUEUED : State.UNKNOWN;
+    return context.locks.get(id) == null ? State.UNKNOWN : State.IN_DOUBT;
   }
 
-  /** Handles a coordinator's message. */
+  /** Handles a coordinator's message. It is the one place that decides what a state accepts. */
   void on(String coordinator, PeerMessage message) {
     String id = message.id();
     State state = stateOf(id);
+    Transaction transaction = transactions.get(id);
+    if (transaction != null) {
+      transaction.silentTicks = 0;
+    }
     switch (message) {
-      case Prepare prepare
-          when state != (prepare.locking() == Locking.EXTEND ? State.LOCKED : State.UNKNOWN) ->
-          refuse(coordinator, id, lostLock());
-      case Prepare prepare when prepare.locking() == Locking.WAIT -> enqueue(coordinator, prepare);
-      case Prepare prepare -> {
-        if (context.locks.conflicts(prepare.scope(), lock -> !lock.id().equals(id))) {
-          refuse(coordinator, id, TransactionErrors.CONFLICT);
-        } else {
-          prepare(coordinator, prepare);
-        }
+      case Request request
+          when state == State.UNKNOWN && request.sequence() == 0 && request.lock() != null ->
+          accept(begin(coordinator, id), request);
+      case Request request
+          when transaction != null && request.sequence() == transaction.nextSequence ->
+          accept(transaction, request);
+      case Request _ -> refuse(coordinator, id, lostLock());
+      case Commit commit when commit.isWrite() -> {
+        // If there is no lock, the commit was already applied, and it is only acknowledged again.
+        forget(id);
+        decisions.put(id, new Decision(coordinator, commit));
       }
-      case Commit commit when !commit.isWrite() -> finishRead(coordinator, commit, state);
-      // If there is no lock, the commit was already applied, and it is only acknowledged again.
-      case Commit commit -> decisions.put(id, new Decision(coordinator, commit));
-      case Abort _ when state == State.QUEUED -> context.queue.remove(queued.remove(id).request);
-      case Abort abort when state == State.LOCKED -> {
-        if (context.locks.get(id).isPrepared()) {
-          decisions.put(id, new Decision(coordinator, abort));
-        } else {
-          release(id);
-        }
-      }
+      case Commit commit when state == State.ACTIVE -> finishRead(coordinator, commit);
+      case Commit _ -> refuse(coordinator, id, lostLock());
+      case Abort _ when state != State.DECIDED -> abort(coordinator, id);
       default -> {
-        // A repeated Abort.
+        // A repeated Abort, or Running.
       }
     }
   }
 
-  // ---- prepare
+  // ---- requests
 
-  private void enqueue(String coordinator, Prepare prepare) {
-    Runnable granted =
-        () -> {
-          queued.remove(prepare.id());
-          prepare(coordinator, prepare);
-        };
-    queued.put(
-        prepare.id(), new Queued(coordinator, context.queue.addLock(prepare.scope(), granted)));
+  private Transaction begin(String coordinator, String id) {
+    Workspace workspace =
+        new Workspace(key -> context.holdsLock(id, key.name()), context.memoryOf(id));
+    transactions.put(id, new Transaction(coordinator, workspace));
+    return transactions.get(id);
   }
 
-  private void prepare(String coordinator, Prepare prepare) {
-    String id = prepare.id();
-    boolean isWrite = prepare.scope().isExclusive();
-    List<KeyValue> values;
-    KeyListing listing;
-    // Remove this transaction's lock temporarily. It would prevent the deletion of an expired key,
-    // which must happen before the key is reported as absent.
-    Lock held = context.locks.remove(id);
-    try {
-      context.copy.keyspace().advanceTo(context.copy.clock().wallMs());
-      check(prepare);
-      context.reserveMemory(id, prepare.commitBytes());
-      values = ValueShipping.read(context, prepare);
-      listing =
-          prepare.queries().isEmpty()
-              ? null
-              : KeyListing.read(context.copy.keyspace(), prepare.queries());
-    } catch (CommandError e) {
-      if (held != null) {
-        context.locks.put(held);
-      } else {
-        context.releaseMemory(id);
+  private void accept(Transaction transaction, Request request) {
+    transaction.nextSequence++;
+    transaction.requests.add(request);
+    if (transaction.waiting == null) {
+      serve(transaction, false);
+    }
+  }
+
+  /**
+   * Performs the queued requests until one has to wait for a lock.
+   *
+   * @param isGranted whether the lock queue has just granted the first one
+   */
+  private void serve(Transaction transaction, boolean isGranted) {
+    transaction.waiting = null;
+    for (boolean mayLock = isGranted; !transaction.requests.isEmpty(); mayLock = false) {
+      Request request = transaction.requests.element();
+      if (!mayLock && request.lock() != null && enqueueIfTaken(transaction, request)) {
+        return;
       }
-      refuse(coordinator, id, e.getMessage());
+      transaction.requests.remove();
+      try {
+        perform(transaction, request);
+      } catch (TransactionAbort e) {
+        refuse(transaction.coordinator, request.id(), e.failure());
+        return;
+      }
+    }
+  }
+
+  private boolean enqueueIfTaken(Transaction transaction, Request request) {
+    String id = request.id();
+    LockRequest lock = request.lock();
+    context.queue.advanceClock(lock.timestamp());
+    if (context.queue.isFree(id, lock.timestamp(), lock.scope())) {
+      return false;
+    }
+    transaction.waiting =
+        context.queue.addLock(
+            id,
+            lock.timestamp(),
+            lock.scope(),
+            () -> serve(transaction, true),
+            () -> context.send(transaction.coordinator, new Blocked(id)));
+    return true;
+  }
+
+  private void perform(Transaction transaction, Request request) {
+    String id = request.id();
+    String coordinator = transaction.coordinator;
+    context.copy.keyspace().advanceTo(context.copy.clock().wallMs());
+    check(request);
+    if (request.lock() != null) {
+      context.lock(
+          id,
+          coordinator,
+          request.lock().scope(),
+          request.lock().timestamp(),
+          () -> context.send(coordinator, new Wounded(id)));
+    }
+    context.memoryOf(id).cover(request.commitBytes());
+    Lock lock = context.locks.get(id);
+    boolean lacksMemory = lock.scope().isExclusive() && runner.evictAndCheckFull(0);
+    List<ActionResult> results = performActions(transaction.workspace, request);
+    String writeRefusal = request.prepares() ? context.refusal(true, true, request.policy()) : null;
+    context.send(
+        coordinator,
+        new Response(
+            id,
+            request.sequence(),
+            context.queue.clock(),
+            lacksMemory,
+            writeRefusal == null ? "" : writeRefusal,
+            results));
+    if (request.prepares() && writeRefusal == null && context.locks.get(id) != null) {
+      lock.markPrepared();
+      context.log(TransactionRecords.prepare(lock));
+      Runnable vote = () -> context.send(coordinator, new Voted(id, request.sequence()));
+      context.durability.awaitMajority(
+          context.durability.afterPolicy(request.policy(), false, context.stepDeadlineMs(), vote));
+    }
+  }
+
+  private void check(Request request) {
+    LockRequest lock = request.lock();
+    // A handover waits for the transactions that have their locks, so only new locks are refused.
+    String refusal =
+        lock == null && context.commands.mayRead()
+            ? null
+            : context.refusal(false, true, request.policy());
+    if (refusal != null) {
+      throw new TransactionAbort(refusal);
+    }
+    if (lock == null) {
       return;
     }
-    if (!prepare.watchToken().isEmpty()) {
-      watchCheckedAtMs.put(id, context.copy.keyspace().nowMs());
-    }
-    Lock lock = new Lock(id, coordinator, 0, prepare.scope(), isWrite);
-    context.locks.put(lock);
-    Prepared vote = new Prepared(id, isWrite && runner.evictAndCheckFull(0), values, listing);
-    if (isWrite) {
-      context.log(TransactionRecords.prepare(lock));
-      context.durability.awaitMajority(() -> context.peers.send(coordinator, vote));
-    } else {
-      context.peers.send(coordinator, vote);
-    }
-  }
-
-  private void check(Prepare prepare) {
-    LockScope scope = prepare.scope();
-    String refusal = context.refusal(scope.isExclusive(), true, prepare.policy());
-    if (refusal != null) {
-      throw new CommandError(refusal);
-    }
     boolean hasSlots =
-        scope.isWholeShard()
-            ? prepare.handovers() == context.topology().handovers()
-            : context.ownsAll(scope.keys());
+        lock.scope().isWholeShard()
+            ? lock.handovers() == context.topology().handovers()
+            : context.ownsAll(lock.scope().keys());
     if (!hasSlots) {
-      throw new CommandError(TransactionErrors.retry("slots are moving"));
+      throw new TransactionAbort(Failure.retry("slots are moving"));
     }
-    if (!prepare.watchToken().isEmpty() && !context.watches.isIntact(prepare.watchToken())) {
-      throw new CommandError(TransactionErrors.WATCH_BROKEN);
+    if (!lock.watchToken().isEmpty() && !context.watches.isIntact(lock.watchToken())) {
+      throw new TransactionAbort(new Failure.WatchBroken());
     }
   }
 
-  private void refuse(String coordinator, String id, String error) {
-    context.peers.send(coordinator, new Refused(id, error));
+  private List<ActionResult> performActions(Workspace workspace, Request request) {
+    List<ActionResult> results = new ArrayList<>(request.actions().size());
+    long bytes = 0;
+    for (Action action : request.actions()) {
+      boolean isSkipped =
+          bytes > MAX_PREDICTED_BYTES && action instanceof Execute execute && execute.isPredicted();
+      results.add(
+          isSkipped ? new None() : context.executor().perform(workspace, action, request.timeMs()));
+      bytes += results.getLast().payloadBytes();
+      if (bytes > TransactionErrors.MAX_SHIPPED_BYTES) {
+        throw new TransactionAbort(TransactionErrors.TOO_LARGE);
+      }
+    }
+    return results;
   }
 
-  private String lostLock() {
-    return TransactionErrors.retry(context.shard() + " has lost a lock");
+  private void refuse(String coordinator, String id, Failure failure) {
+    abandon(id);
+    context.send(coordinator, new Refused(id, failure));
+  }
+
+  private Failure lostLock() {
+    return Failure.retry(context.shard() + " has lost a lock");
   }
 
   // ---- commit and abort
 
-  private void finishRead(String coordinator, Commit commit, State state) {
-    Lock lock = context.locks.get(commit.id());
-    if (state != State.LOCKED || lock.isPrepared()) {
-      refuse(coordinator, commit.id(), lostLock());
-    } else if (!context.commands.mayRead() || !context.ownsAll(lock.scope().keys())) {
-      release(commit.id());
-      refuse(coordinator, commit.id(), lostLock());
-    } else {
-      Committed result = new Committed(commit.id(), perform(lock, commit));
-      Runnable reply = () -> context.peers.send(coordinator, result);
-      context.durability.afterPolicy(commit.policy(), false, context.stepDeadlineMs(), reply).run();
+  /** Drops a transaction's private versions and queued requests. */
+  private void forget(String id) {
+    Transaction transaction = transactions.remove(id);
+    if (transaction != null) {
+      transaction.workspace.clear();
+      transaction.requests.clear();
+      if (transaction.waiting != null) {
+        context.queue.remove(transaction.waiting);
+      }
     }
+  }
+
+  /** Ends a transaction as far as that is possible without its coordinator. */
+  private void abandon(String id) {
+    forget(id);
+    Lock lock = context.locks.get(id);
+    if (lock == null || !lock.isPrepared()) {
+      release(id);
+    }
+  }
+
+  private void abort(String coordinator, String id) {
+    abandon(id);
+    if (context.locks.get(id) != null) {
+      decisions.put(id, new Decision(coordinator, new Abort(id)));
+    }
+  }
+
+  private void release(String id) {
+    context.unlock(id);
+    context.post(context.commands::serveBlocked);
+  }
+
+  private void finishRead(String coordinator, Commit commit) {
+    String id = commit.id();
+    if (!context.commands.mayRead() || !context.ownsAll(context.locks.get(id).scope().keys())) {
+      refuse(coordinator, id, lostLock());
+      return;
+    }
+    Lock lock = context.locks.get(id);
+    forget(id);
+    List<byte[]> replies =
+        lock.isPrepared()
+            ? runner.perform(Operation.decode(commit.operations()), 0, commit.protocol())
+            : runner.commit(lock, commit);
+    abort(coordinator, id);
+    Runnable reply = () -> context.send(coordinator, new Committed(id, replies));
+    context.durability.afterPolicy(commit.policy(), false, context.stepDeadlineMs(), reply).run();
   }
 
   boolean hasDecisions() {
@@ -224,50 +351,27 @@ final class TransactionParticipant {
   }
 
   private void commit(String coordinator, Commit commit) {
-    PeerLinks peers = context.peers;
     Acknowledged acknowledged = new Acknowledged(commit.id());
     Lock lock = context.locks.get(commit.id());
     if (lock == null) {
       context.logBarrier();
-      Optional<Committed> repeated =
-          runner.recorded.find(commit).map(replies -> new Committed(commit.id(), replies));
-      context.durability.awaitMajority(
-          () -> {
-            repeated.ifPresent(result -> peers.send(coordinator, result));
-            peers.send(coordinator, acknowledged);
-          });
+      context.durability.awaitMajority(() -> context.send(coordinator, acknowledged));
       return;
     }
-    Committed result = new Committed(commit.id(), perform(lock, commit));
+    Committed result = new Committed(commit.id(), runner.commit(lock, commit));
     if (commit.policy() == ConfirmPolicy.NO && !context.copy.state().holdsReplies()) {
-      peers.send(coordinator, result);
-      context.durability.awaitMajorityLazily(() -> peers.sendLazily(coordinator, acknowledged));
+      context.send(coordinator, result);
+      context.durability.awaitMajorityLazily(
+          () -> context.peers.sendLazily(coordinator, acknowledged));
     } else {
-      // Reply only when the commit is durable. Otherwise, a new master could run the commands
-      // again, and SPOP or XADD would give other results.
       Runnable reply =
           () -> {
-            peers.send(coordinator, result);
-            peers.send(coordinator, acknowledged);
+            context.send(coordinator, result);
+            context.send(coordinator, acknowledged);
           };
       context.durability.awaitMajority(
           context.durability.afterPolicy(commit.policy(), true, context.stepDeadlineMs(), reply));
     }
-  }
-
-  /**
-   * Performs a commit. Expiry uses the time at which its watched keys were checked, so that a key
-   * that was live then does not expire before the commands run.
-   */
-  private List<byte[]> perform(Lock lock, Commit commit) {
-    Long checkedAtMs = watchCheckedAtMs.remove(lock.id());
-    return runner.commit(lock, commit, checkedAtMs == null ? Long.MAX_VALUE : checkedAtMs);
-  }
-
-  private void release(String id) {
-    watchCheckedAtMs.remove(id);
-    context.unlock(id);
-    context.commands.serveBlocked();
   }
 
   // ---- recovery
@@ -275,17 +379,18 @@ final class TransactionParticipant {
   /** Asks about in-doubt transactions. */
   void tick() {
     for (Lock lock : locksOfOthers()) {
+      Transaction transaction = transactions.get(lock.id());
       if (context.topology().shard(lock.coordinator()).isEmpty()) {
         // The coordinator's shard was removed, which requires that it has no commit record left.
         // The transaction therefore did not commit.
         if (context.commands.mayWrite()) {
           on(lock.coordinator(), new Abort(lock.id()));
         }
-      } else if (!lock.isPrepared() && lock.ageTicks() >= MAX_READ_LOCK_TICKS) {
-        release(lock.id());
-      } else if (lock.ageTicks() % INQUIRE_TICKS == 0 && stateOf(lock.id()) == State.LOCKED) {
+      } else if (transaction != null && ++transaction.silentTicks >= MAX_SILENT_TICKS) {
+        abandon(lock.id());
+      } else if (lock.ageTicks() % INQUIRE_TICKS == 0 && stateOf(lock.id()) != State.DECIDED) {
         inquiries++;
-        context.peers.send(lock.coordinator(), new Inquire(lock.id()));
+        context.send(lock.coordinator(), new Inquire(lock.id()));
       }
     }
   }
@@ -296,32 +401,31 @@ final class TransactionParticipant {
         .toList();
   }
 
-  /** Drops a coordinator's transactions, except those that are prepared. */
+  /** Drops a coordinator's transactions. The locks of those that are prepared stay. */
   void onUnreachable(String coordinator) {
-    refuseQueued(
-        coordinator::equals, TransactionErrors.retry(context.shard() + " lost its connection"));
-    locksOfOthers().stream()
-        .filter(lock -> !lock.isPrepared() && lock.coordinator().equals(coordinator))
-        .forEach(lock -> release(lock.id()));
+    refuseAll(
+        transaction -> transaction.coordinator.equals(coordinator),
+        context.shard() + " lost its connection");
   }
 
-  /** Refuses the waiting transactions of the selected coordinators. */
-  void refuseQueued(Predicate<String> coordinators, String error) {
-    for (String id : new ArrayList<>(queued.keySet())) {
-      if (coordinators.test(queued.get(id).coordinator)) {
-        Queued waiting = queued.remove(id);
-        context.queue.remove(waiting.request);
-        refuse(waiting.coordinator, id, error);
+  /** Refuses the transactions that wait for a lock, because a handover waits for them. */
+  void refuseWaiting() {
+    refuseAll(transaction -> transaction.waiting != null, context.shard() + " is handing over");
+  }
+
+  private void refuseAll(Predicate<Transaction> selected, String reason) {
+    for (String id : List.copyOf(transactions.keySet())) {
+      Transaction transaction = transactions.get(id);
+      if (selected.test(transaction)) {
+        refuse(transaction.coordinator, id, Failure.retry(reason));
       }
     }
   }
 
   /** Forgets everything that is not in the replication stream: this copy is no longer master. */
   void reset() {
-    queued.values().forEach(waiting -> context.queue.remove(waiting.request));
-    queued.clear();
+    List.copyOf(transactions.keySet()).forEach(this::forget);
     decisions.clear();
-    watchCheckedAtMs.clear();
     context.releaseAllMemory();
     List.copyOf(context.locks.all()).stream()
         .filter(lock -> !lock.isPrepared())

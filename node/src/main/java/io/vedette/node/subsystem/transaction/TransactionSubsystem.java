@@ -18,6 +18,14 @@ import io.vedette.node.subsystem.replication.ReplicationDirectives;
 import io.vedette.node.subsystem.transaction.TransactionEvent.Demoted;
 import io.vedette.node.subsystem.transaction.TransactionEvent.Drain;
 import io.vedette.node.subsystem.transaction.TransactionEvent.Unreachable;
+import io.vedette.node.subsystem.transaction.legacy.LegacyPeers;
+import io.vedette.node.subsystem.transaction.message.Failure;
+import io.vedette.node.subsystem.transaction.message.PeerMessage;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Abort;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Commit;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Refused;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Request;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Running;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Endpoint;
@@ -25,6 +33,7 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.transaction.CommitRecords;
 import io.vedette.store.transaction.Lock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -61,7 +70,14 @@ public final class TransactionSubsystem implements Subsystem {
     INSTANCE
   }
 
+  /** The timer that posts the tasks which have waited for socket I/O. */
+  private enum AfterIo implements SubsystemMessage {
+    INSTANCE
+  }
+
   private final ShardCopyContext copy;
+  private final LegacyPeers legacy;
+  private final List<Runnable> afterIo = new ArrayList<>();
   private final BooleanSupplier isAppointed;
   private final ProxyResults results = new ProxyResults();
   private final TransactionContext context;
@@ -113,7 +129,10 @@ public final class TransactionSubsystem implements Subsystem {
             cuts,
             peers,
             evictor,
-            this::schedule);
+            this::send,
+            this::schedule,
+            this::postAfterIo);
+    legacy = new LegacyPeers(copy, shard, evictor, context::executor, new LegacyLink());
     OperationRunner runner = new OperationRunner(context);
     participant = new TransactionParticipant(context, runner);
     delivery = new CommitDelivery(context);
@@ -129,6 +148,13 @@ public final class TransactionSubsystem implements Subsystem {
         .register("vedette|release", reservations::release);
 
     copy.messages().register(ProcessQueue.class, _ -> process());
+    copy.messages()
+        .register(
+            AfterIo.class,
+            _ -> {
+              afterIo.forEach(context::post);
+              afterIo.clear();
+            });
     copy.clients().onLeave(input::onClosed);
     copy.clients().onLeave(context.watches::onClosed);
     copy.clients().onLeave(reservations::onClosed);
@@ -161,12 +187,31 @@ public final class TransactionSubsystem implements Subsystem {
 
   // ---- input
 
+  private void send(String shard, PeerMessage message) {
+    if (!legacy.trySend(shard, message)) {
+      context.peers.send(shard, message);
+    }
+  }
+
+  private void postAfterIo(Runnable task) {
+    if (afterIo.isEmpty()) {
+      copy.ports().schedule(0, AfterIo.INSTANCE);
+    }
+    afterIo.add(task);
+  }
+
   private void onMessage(String shard, PeerMessage message) {
+    if (!legacy.tryReceive(shard, message)) {
+      deliver(shard, message);
+    }
+  }
+
+  private void deliver(String shard, PeerMessage message) {
     String busy = context.commands.busyError();
-    if (busy != null && message instanceof PeerMessage.Prepare) {
+    if (busy != null && message instanceof Request) {
       // Refuse at once. A queued task would wait for the busy script, and the coordinator would
       // hold its locks in the meantime.
-      context.peers.send(shard, new PeerMessage.Refused(message.id(), busy));
+      send(shard, new Refused(message.id(), new Failure.Rejected(busy)));
       return;
     }
     context.post(
@@ -175,8 +220,7 @@ public final class TransactionSubsystem implements Subsystem {
             return;
           }
           switch (message) {
-            case PeerMessage.Prepare _, PeerMessage.Commit _, PeerMessage.Abort _ ->
-                participant.on(shard, message);
+            case Request _, Commit _, Abort _, Running _ -> participant.on(shard, message);
             default -> coordinator.on(shard, message);
           }
         });
@@ -187,6 +231,7 @@ public final class TransactionSubsystem implements Subsystem {
         () -> {
           coordinator.broadcast(new Unreachable(shard));
           participant.onUnreachable(shard);
+          legacy.onUnreachable(shard);
           delivery.onUnreachable(shard);
         });
   }
@@ -215,6 +260,7 @@ public final class TransactionSubsystem implements Subsystem {
   private void reset() {
     coordinator.broadcast(new Demoted());
     participant.reset();
+    legacy.reset();
     delivery.reset();
     context.durability.clear();
     context.peers.close();
@@ -290,8 +336,7 @@ public final class TransactionSubsystem implements Subsystem {
       drainSinceMs = nowMs;
       context.draining(true);
       coordinator.broadcast(new Drain());
-      participant.refuseQueued(
-          _ -> true, TransactionErrors.retry(context.shard() + " is handing over"));
+      participant.refuseWaiting();
     }
     context.durability.tick();
     schedule();
@@ -386,5 +431,27 @@ public final class TransactionSubsystem implements Subsystem {
       return context.durability.release();
     }
     return true;
+  }
+
+  private final class LegacyLink implements LegacyPeers.Link {
+    @Override
+    public boolean isLegacy(String shard) {
+      return context.peers.isLegacy(shard);
+    }
+
+    @Override
+    public void send(String shard, PeerMessage message) {
+      context.peers.send(shard, message);
+    }
+
+    @Override
+    public void deliver(String shard, PeerMessage message) {
+      TransactionSubsystem.this.deliver(shard, message);
+    }
+
+    @Override
+    public void post(Runnable task) {
+      context.post(task);
+    }
   }
 }

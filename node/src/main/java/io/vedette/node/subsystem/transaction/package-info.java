@@ -1,9 +1,11 @@
 /**
- * Cross-shard transactions: two-phase commit with presumed abort between shard masters.
+ * Cross-shard transactions: two-phase locking, and two-phase commit with presumed abort, between
+ * shard masters.
  *
- * <p>A proxy sends the commands to one master, the {@code RunningTransactions}. Every other shard
- * with keys of the transaction is a {@code TransactionParticipant}. Start with {@code PeerMessage},
- * which describes the protocol, and the state machine {@code TransactionCoordinator}.
+ * <p>A proxy sends the commands to one master, the coordinator, which runs each script once and
+ * sends each command to the shard of its keys. Start with {@code message.PeerMessage}, which
+ * describes the protocol, and the state machines {@code TransactionCoordinator} and {@code
+ * TransactionParticipant}.
  *
  * <p>{@link io.vedette.node.subsystem.transaction.KeyIsolation} keeps ordinary commands away from
  * locked keys. The engine calls it through {@link io.vedette.node.engine.TransactionHooks}.

@@ -10,18 +10,21 @@ import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.MigratingKeys;
 import io.vedette.store.keyspace.StringValue;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Limits and failures of scripts that call KEYS, SCAN, DBSIZE or FLUSHDB. Keys tagged b are on
- * shard 0, c on shard 1, and a on shard 2.
+ * Scripts that call KEYS, SCAN, DBSIZE or FLUSHDB. Keys tagged b are on shard 0, c on shard 1, and
+ * a on shard 2.
  */
 class AllKeysScriptsTest {
   private static final String DELETE_ALL =
       "local n=0 for _,k in ipairs(redis.call('keys','*')) do n=n+redis.call('del',k) end return n";
+  private static final int MANY_KEYS = 100_001;
   private static final String SUM_ALL = DELETE_ALL.replace("'del'", "'get'");
 
   private final ShardsRig rig = new ShardsRig(new Random(1), 3, 1);
@@ -51,28 +54,27 @@ class AllKeysScriptsTest {
   }
 
   @Test
-  void aScriptThatFindsOneKeyPerAttemptIsRefusedInTheEnd() {
+  void aScriptFollowsAChainOfKeys() {
     for (int i = 0; i < 200; i++) {
       rig.ask(2, "SET", "{a}" + i, "{a}" + (i + 1));
     }
     String followsLinks =
         "redis.call('dbsize') local k='{a}0' while k do k=redis.call('get',k) end return 1";
 
-    assertThat(rig.call(client, eval(followsLinks)))
-        .startsWith("-ERR This script needs the values");
+    assertThat(rig.call(client, eval(followsLinks))).isEqualTo(":1");
   }
 
   @Test
-  void theValuesOfListedKeysAreShippedTogether() {
+  void theValuesOfListedKeysAreReadTogether() {
     fill(2, "{a}", 500);
-    String failsOnAPlaceholder =
-        SUM_ALL.replace("n=n+", "n=n+1 assert('1'==").replace(",k)", ",k))");
+    String script = SUM_ALL.replace("n=n+", "n=n+1 assert('1'==").replace(",k)", ",k))");
 
-    assertThat(rig.call(client, eval(failsOnAPlaceholder))).isEqualTo(":500");
+    assertThat(rig.call(client, eval(script))).isEqualTo(":500");
+    assertThat(rig.peerRequests).isLessThan(20);
   }
 
   @Test
-  void prefetchedValuesDoNotCountTowardTheSizeLimit() {
+  void listingKeysShipsNoValues() {
     fill(2, "{a}", 1);
     Database database = rig.shards.get(2).keyspace.database(0);
     // The keys share one value of 1 MiB, which keeps the test fast.
@@ -88,48 +90,36 @@ class AllKeysScriptsTest {
   }
 
   @Test
-  void prefetchedValuesDoNotCountTowardTheKeyLimit() {
-    fill(2, "{a}", 9_990);
-    fill(1, "{c}", 20);
-    String script =
-        "redis.call('keys','{a}*') local n=redis.call('get','{a}0') assert(n=='1')"
-            + " for i=0,19 do n=n+redis.call('exists','{c}'..i) end return n";
-
-    assertThat(rig.call(client, eval(script))).isEqualTo(":21");
-  }
-
-  @Test
-  void aPatternBuiltFromAMissingValueIsNotListed() {
-    fill(2, "{a}", KeyListing.MAX_KEYS + 1);
-    rig.call(client, "MSET a c c {b}: {b}:1 x");
-    String script =
-        "local prefix=redis.call('get',redis.call('get','a') or 'b') or ''"
-            + " return redis.call('keys',prefix..'*')";
-
-    assertThat(rig.call(client, eval(script))).isEqualTo("*1|$5|{b}:1");
-  }
-
-  @Test
   void aFlushedDatabaseNeedsNoListing() {
-    fill(2, "{a}", KeyListing.MAX_KEYS + 1);
+    fill(2, "{a}", MANY_KEYS);
     String script =
-        "redis.call('flushdb') redis.call('set','a',1)"
-            + " return {redis.call('keys','*'),redis.call('scan',0,'match','a*')[2]}";
+        "redis.call('flushdb') redis.call('set','{a}',1)"
+            + " return {redis.call('keys','*'),redis.call('scan',0,'match','{a}*')[2]}";
 
-    assertThat(rig.call(client, eval(script))).isEqualTo("*2|*1|$1|a|*1|$1|a");
+    assertThat(rig.call(client, eval(script))).isEqualTo("*2|*1|$3|{a}|*1|$3|{a}");
   }
 
-  @Test
-  void aTaggedScanResumesOnlyFromACursorOfItsOwnShard() {
-    fill(2, "{a}", 100);
-    String scan = "EVAL return(redis.call('scan',ARGV[1],'match','{a}*')[1]) 1 ";
-    String own = rig.call(client, scan + "a 0").split("\\|")[1];
-    String foreign = rig.call(client, scan + "b 0").split("\\|")[1];
-
-    assertThat(own).isNotEqualTo("0");
-    assertThat(rig.call(client, scan + "a " + own)).startsWith("$");
-    assertThat(rig.call(client, scan + "a " + foreign)).contains("must start at cursor 0");
-    assertThat(rig.call(client, scan + "a x")).startsWith("-ERR invalid cursor");
+  @ParameterizedTest
+  @ValueSource(strings = {"*", "{a}*"})
+  void scriptsAndTheProxyContinueEachOthersScan(String pattern) {
+    fill(0, "{b}", 300);
+    fill(2, "{a}", 300);
+    List<String> keys = new ArrayList<>();
+    String cursor = "0";
+    int page = 0;
+    do {
+      String scan = "EVAL return(redis.call('scan',ARGV[1],'match',ARGV[2],'count',40)) 1 ";
+      String line =
+          ++page % 3 == 0
+              ? "SCAN " + cursor + " MATCH " + pattern + " COUNT 40"
+              : scan + (page % 3 == 1 ? "a " : "b ") + cursor + " " + pattern;
+      List<String> reply = List.of(rig.call(client, line).split("\\|"));
+      cursor = reply.get(2);
+      reply.stream().filter(word -> word.startsWith("{")).forEach(keys::add);
+    } while (!cursor.equals("0"));
+    assertThat(keys).doesNotHaveDuplicates().hasSize(pattern.equals("*") ? 600 : 300);
+    assertThat(rig.call(client, eval("return redis.call('scan','x')")))
+        .startsWith("-ERR invalid cursor");
   }
 
   @ParameterizedTest
@@ -144,26 +134,33 @@ class AllKeysScriptsTest {
   }
 
   @Test
-  void tooManyMatchesAreRefusedButCanBeCountedAndFlushed() {
-    fill(2, "{a}", KeyListing.MAX_KEYS + 1);
-
-    assertThat(rig.call(client, eval("redis.call('set','b',1) " + DELETE_ALL)))
-        .isEqualTo("-" + KeyListing.TOO_MANY_KEYS);
-    assertThat(rig.call(client, eval("return {redis.call('dbsize'),redis.call('flushdb')}")))
-        .isEqualTo("*2|:" + (KeyListing.MAX_KEYS + 1) + "|+OK");
+  void aScriptScansAndDeletesAnyNumberOfKeys() {
+    fill(2, "{a}", MANY_KEYS);
+    String script =
+        "local s,n={'0'},0 repeat s=redis.call('scan',s[1],'count',5000) for _,k in ipairs(s[2]) do"
+            + " n=n+redis.call('del',k) end until s[1]=='0' return n";
+    assertThat(rig.call(client, eval(script))).isEqualTo(":" + MANY_KEYS);
     assertThat(rig.call(client, "DBSIZE")).isEqualTo(":0");
   }
 
   @Test
-  void aRefusedCommandRollsBackAFlush() {
-    rig.call(client, "MSET a 1 b 2 c 3");
-    long offset = rig.shards.getFirst().log.offset();
-    String flush = "redis.call('incr','b') redis.call('flushall') redis.call('mset','a',7,'b',7) ";
+  void randomKeySeesTheScriptsOwnChanges() {
+    rig.call(client, "MSET a 1 {a}2 1 b 2 c 3");
+    String script =
+        "redis.call('del','a','b','c') local only=redis.call('randomkey') redis.call('flushall')"
+            + " local none=redis.call('randomkey') redis.call('set','c',1)"
+            + " return {only,none,redis.call('randomkey')}";
+    assertThat(rig.call(client, eval(script))).isEqualTo("*3|$4|{a}2|$-1|$1|c");
+  }
 
-    assertThat(rig.call(client, eval(flush + "redis.pcall('randomkey')")))
-        .startsWith("-ERR RANDOMKEY in a script");
-    assertThat(rig.call(client, eval(flush + "redis.pcall('scan',17)")))
-        .contains("must start at cursor 0");
+  @Test
+  void anAbortedScriptHasFlushedNothing() {
+    rig.call(client, "MSET a 1 b 2 c 3");
+    rig.awaitRest();
+    long offset = rig.shards.getFirst().log.offset();
+    rig.shards.get(2).state.lacksMemory = () -> true;
+    String flush = "redis.call('incr','b') redis.call('flushall') redis.call('mset','a',7,'b',7)";
+    assertThat(rig.call(client, eval(flush))).startsWith("-OOM");
     assertThat(rig.call(client, "MGET a b c", "DBSIZE")).isEqualTo("*3|$1|1|$1|2|$1|3|:3");
     assertThat(rig.shards.getFirst().logged(offset)).doesNotContainIgnoringCase("$8 flushall");
   }
@@ -238,15 +235,5 @@ class AllKeysScriptsTest {
 
     assertThat(rig.call(client, eval("return redis.call('flushdb')"))).startsWith("-NOREPLICAS");
     assertThat(rig.call(client, eval("return #redis.call('keys','*')"))).isEqualTo(":2");
-  }
-
-  @Test
-  void aParticipantOfAnEarlierReleaseCausesARefusal() {
-    rig.call(client, "MSET a 1 b 1");
-    rig.ignoringQueries.add(2);
-
-    assertThat(rig.call(client, eval(DELETE_ALL))).contains("shard-2 runs an earlier release");
-    rig.awaitRest();
-    assertThat(rig.call(client, "DBSIZE")).isEqualTo(":2");
   }
 }

@@ -57,6 +57,20 @@ class ContentionSimTest {
         seed, who -> who == 0 ? "EVAL return(redis.call('incr','b')) 1 {b}own" : "COPY b a");
   }
 
+  /** Each script locks three undeclared keys in another order than its neighbor. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void scriptsThatLockInAnyOrderNeitherDeadlockNorStarve(long seed) {
+    List<String> orders = List.of("a b c", "c b a", "b c a", "a c b");
+    allGetTheirShare(
+        seed,
+        who ->
+            "EVAL for\t_,k\tin\tipairs(ARGV)do\tassert(redis.call('incr',k))end\treturn(1) 1 k"
+                + who
+                + " "
+                + orders.get(who % 4));
+  }
+
   private static void allGetTheirShare(long seed, IntFunction<String> commands) {
     ShardsRig sim = new ShardsRig(new Random(seed), 3, 2);
     List<FakeClient> clients = new ArrayList<>();

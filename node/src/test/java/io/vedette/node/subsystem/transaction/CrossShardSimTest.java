@@ -93,6 +93,9 @@ class CrossShardSimTest {
   void threeShardsAnswerAsOne(long seed) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 1);
+    if (seed % 4 == 0) {
+      sim.legacy.add(1);
+    }
     ShardRig one = new ShardRig(DebugAccess.NO);
     ShardRig.Connection direct = one.connect();
     ProxyHarness.FakeClient client = sim.proxies.getFirst().client();
@@ -139,6 +142,9 @@ class CrossShardSimTest {
   void moneyIsNeitherLostNorMade(long seed) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 3);
+    if (seed % 4 == 0) {
+      sim.legacy.add(1);
+    }
     String[] keys = new String[ACCOUNTS];
     for (int i = 0; i < ACCOUNTS; i++) {
       keys[i] = "account:" + i;
@@ -319,6 +325,7 @@ class CrossShardSimTest {
                   + " call('select',1) local n=call('incr','k%') call('select',0)"
                   + " return {n,call('dbsize'),call('keys','*'),call('get','k%')}"),
           eval("if %==0 then call('flushall') end call('select',1) return call('dbsize')"),
+          eval("call('swapdb',0,1) call('incr','k%') return {call('dbsize'),call('get','k%')}"),
           eval("return {redis.pcall('flushdb','never'),#redis.pcall('keys','*')}"),
           eval("return {#call('keys','*'),redis.pcall('flushdb').err and 1}")
               .replace("EVAL", "EVAL_RO"),
@@ -344,6 +351,9 @@ class CrossShardSimTest {
   private static void compareWithOneServer(long seed, List<String> scripts) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 1);
+    if (seed % 4 == 0) {
+      sim.legacy.add(1);
+    }
     ShardRig one = new ShardRig(DebugAccess.NO);
     ShardRig.Connection direct = one.connect();
     ProxyHarness.FakeClient client = sim.proxies.getFirst().client();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
-import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.type.string.StringBytes;
 import io.vedette.store.type.string.StringPieces;
@@ -54,10 +53,7 @@ class LargeValuesTest {
         Stream.of("%1\r\n+a\r\n:1\r\n", "_\r\n", "%1\r\n+b\r\n:2\r\n")
             .map(RespArrayBuilder::bytes)
             .toList();
-    ReplyBuffer out = new ReplyBuffer();
-    out.protocol(3);
-    TransactionSteps.merge(parts, _ -> 0, out);
-    assertThat(RespArrayBuilder.text(out.toByteArray()))
+    assertThat(RespArrayBuilder.text(CommandSplitter.merge(parts)))
         .isEqualTo("%2\r\n+a\r\n:1\r\n+b\r\n:2\r\n");
   }
 
@@ -180,6 +176,7 @@ class LargeValuesTest {
     String sha = rig.ask(2, "SCRIPT", "LOAD", script).substring(4);
     rig.ask(1, "SCRIPT", "LOAD", script);
     assertThat(rig.call(client, "EVALSHA " + sha + " 2 a c")).isEqualTo(":30000");
+    rig.awaitRest();
     assertThat(rig.shards.getFirst().keyspace.size()).isZero();
   }
 

@@ -15,7 +15,6 @@ import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.ProxySocket;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,8 +35,11 @@ final class ShardsRig {
   /** The shards that receive nothing from other shards for now. */
   final Set<Integer> deaf = new HashSet<>();
 
-  /** The shards that ignore the queries of a prepare message, as earlier releases do. */
-  final Set<Integer> ignoringQueries = new HashSet<>();
+  /** The shards that answer the handshake like release 0.5, and so get its messages. */
+  final Set<Integer> legacy = new HashSet<>();
+
+  /** The requests that coordinators have sent to participants. */
+  long peerRequests;
 
   /** Bytes that shards have sent each other. */
   long peerBytes;
@@ -83,14 +85,17 @@ final class ShardsRig {
       }
       byte[] reply = end.takeBytes();
       if (reply.length > 0) {
-        from.inTurn(() -> listener.onReceived(reply));
+        String text = RespArrayBuilder.text(reply);
+        String seen = legacy.contains(to) ? text.replace("+OK " + PeerLinks.VERSION, "+OK") : text;
+        from.inTurn(() -> listener.onReceived(RespArrayBuilder.bytes(seen)));
       }
     }
 
     @Override
     public void send(byte[] bytes) {
       peerBytes += bytes.length;
-      requests.add(ignoringQueries.contains(to) ? withoutQueries(bytes) : bytes);
+      peerRequests += RespArrayBuilder.text(bytes).split("\\$7\r\nrequest\r\n", -1).length - 1;
+      requests.add(bytes);
     }
 
     @Override
@@ -103,33 +108,6 @@ final class ShardsRig {
       peerWires.remove(this);
       end.close();
     }
-  }
-
-  private static byte[] withoutQueries(byte[] commands) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    for (var words = new RespArrayBuilder.Reader(commands); words.nextArray(); ) {
-      RespArrayBuilder command = new RespArrayBuilder();
-      for (String previous = ""; words.hasWord(); ) {
-        String word = words.text();
-        command.add(previous.equals(PeerLinks.LAST) ? dropQueries(word) : word);
-        previous = word;
-      }
-      out.writeBytes(command.toBytes());
-    }
-    return out.toByteArray();
-  }
-
-  private static String dropQueries(String messages) {
-    StringBuilder out = new StringBuilder();
-    var words = new RespArrayBuilder.Reader(RespArrayBuilder.bytes(messages));
-    while (words.nextArray()) {
-      PeerMessage message = PeerMessage.decode(words);
-      if (message instanceof PeerMessage.Prepare prepare) {
-        prepare.queries().clear();
-      }
-      out.append(RespArrayBuilder.text(message.encode()));
-    }
-    return out.toString();
   }
 
   ShardsRig(Random random, int shardCount, int proxyCount) {
@@ -292,10 +270,12 @@ final class ShardsRig {
 
   /** Runs until the condition holds. */
   void runUntil(BooleanSupplier condition) {
-    for (int i = 0; i < 100_000 && !condition.getAsBoolean(); i++) {
+    boolean isMet = condition.getAsBoolean();
+    for (int i = 0; i < 100_000 && !isMet; i++) {
       step();
+      isMet = condition.getAsBoolean();
     }
-    assertThat(condition.getAsBoolean()).as("the awaited condition").isTrue();
+    assertThat(isMet).as("the awaited condition").isTrue();
   }
 
   /** Runs until no shard has a lock or a commit record. */

@@ -2,7 +2,6 @@ package io.vedette.node.subsystem.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
 import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.LockScope;
@@ -63,23 +62,14 @@ class TransactionBatchTest {
   }
 
   @Test
-  void aTransactionWithALargeRemoteReplyRunsAlone() {
-    List<FakeClient> clients = sendTogether(Collections.nCopies(10, "MULTI|INCR a|LPOP b|EXEC"));
-    assertThat(locksUntilAnswered(clients)).hasSize(10);
-  }
-
-  @Test
-  void aKilledScriptDoesNotRunAgainWhenItsBatchSplits() {
+  void aKilledScriptDoesNotRunAgainWhenItsBatchRestarts() {
     String loop = "EVAL while(true)do(function()end)()end 2 a b";
     List<FakeClient> clients =
         sendTogether(List.of(TRANSFER, loop, "EVAL return(redis.call('incr','c')) 2 a b"));
-    ShardRig coordinator = rig.shards.get(2);
+
     replyOf(clients.getFirst());
-    rig.runUntil(() -> !coordinator.connect().send("EXISTS {a}0").equals(":0"));
-    coordinator.nowMs += 6000;
-    coordinator.fireTimers();
-    assertThat(rig.ask(2, "SCRIPT", "KILL")).contains("OK");
-    coordinator.fireTimers();
+    rig.runUntil(() -> rig.ask(2, "SCRIPT", "KILL").contains("OK"));
+
     assertThat(replyOf(clients.get(1))).startsWith("-ERR Script killed");
     assertThat(replyOf(clients.get(2))).isEqualTo(":1");
   }

@@ -160,6 +160,7 @@ class TransactionFaultsTest {
 
     assertThat(worker.take()).isEmpty();
     assertThat(finish(client)).isEqualTo("+OK");
+    rig.awaitRest();
     assertThat(worker.take()).isEqualTo("$3 job");
     assertThat(rig.call(client, "LRANGE {b}dst 0 -1")).isEqualTo("*2|$1|x|$3|job");
   }
@@ -201,7 +202,7 @@ class TransactionFaultsTest {
   void anExpiredKeyThatAScriptDiscoversStartsEmpty() {
     rig.call(client, "SET b 41 PX 50");
     shardB.keyspace.activeExpiryEnabled(false);
-    shardB.nowMs += 100;
+    rig.shards.forEach(shard -> shard.nowMs += 100);
 
     assertThat(
             rig.call(
@@ -288,6 +289,7 @@ class TransactionFaultsTest {
     rig.ask(0, "SET", "b", value);
 
     assertThat(rig.call(client, "RENAME b a")).isEqualTo("+OK");
+    rig.awaitRest();
     assertThat(rig.ask(2, "GET", "a")).isEqualTo("$1500000 " + value);
   }
 
@@ -306,12 +308,20 @@ class TransactionFaultsTest {
   }
 
   @Test
-  void aFlushCannotBeCombinedWithAScript() {
+  void aFlushCanBeCombinedWithAScript() {
     rig.call(client, "SET a 1");
+    assertThat(
+            rig.call(client, "MULTI", "FLUSHDB", "EVAL return(redis.call('incr','a')) 0", "EXEC"))
+        .endsWith("*2|+OK|:1");
+  }
 
-    assertThat(rig.call(client, "MULTI", "FLUSHDB", "EVAL return(1) 0", "EXEC"))
-        .contains("-EXECABORT");
-    assertThat(rig.call(client, "DBSIZE")).isEqualTo(":1");
+  @Test
+  void functionsChangeOnAllShardsAtTheCommit() {
+    String load =
+        "FUNCTION LOAD #!lua\tname=l\nredis.register_function('f',function(k)return(redis.call('incr',k[1]))end)";
+    assertThat(rig.call(client, "MULTI", load, "FCALL f 1 a", "EXEC")).contains("-EXECABORT");
+    assertThat(rig.call(client, "MULTI", load, "INCR a", "EXEC")).endsWith("*2|$1|l|:1");
+    assertThat(rig.call(client, "FCALL f 1 a", "FCALL f 1 b", "FCALL f 1 c")).isEqualTo(":2|:1|:1");
   }
 
   @Test
@@ -339,7 +349,7 @@ class TransactionFaultsTest {
 
   @Test
   void aCommitRecordOutlastsAnyDelay() {
-    prepareOnShardB("MULTI", "INCR a", "INCR b", "EXEC");
+    prepareOnShardB("EVAL redis.call('incr','a')return(redis.call('incr','b')) 2 a b");
     rig.deaf.add(0);
     rig.deaf.remove(2);
     rig.runUntil(() -> !shardA.keyspace.commitRecords().all().isEmpty());
@@ -347,7 +357,7 @@ class TransactionFaultsTest {
     rig.settle();
 
     assertThat(shardA.keyspace.commitRecords().all()).hasSize(1);
-    assertThat(finish(client)).contains("-UNKNOWN");
+    assertThat(finish(client)).isEqualTo(":1");
     assertThat(rig.call(client, "MGET a b")).isEqualTo("*2|$1|1|$1|1");
     rig.awaitRest();
   }
@@ -381,7 +391,7 @@ class TransactionFaultsTest {
     assertThat(peer.send("VEDETTE PEER shard-2 LAST x")).startsWith("-ERR no handshake");
     assertThat(peer.send("VEDETTE PEER shard-2 HELLO shard-1"))
         .startsWith("-ERR the two shards have different topologies");
-    assertThat(peer.send("VEDETTE PEER shard-2 HELLO shard-0")).isEqualTo("+OK");
+    assertThat(peer.send("VEDETTE PEER shard-2 HELLO shard-0")).isEqualTo("+OK 2");
     assertThat(peer.send("VEDETTE PEER shard-2 LAST *9")).startsWith("-ERR malformed");
   }
 

@@ -204,6 +204,12 @@ public final class Execution {
     frozenMicros = 0;
   }
 
+  /** Returns an action that restores the frozen TIME of a script, after other scripts have run. */
+  public Runnable saveTime() {
+    long savedMicros = frozenMicros;
+    return () -> frozenMicros = savedMicros;
+  }
+
   /** Whether a script calls the command. */
   public boolean isScripted() {
     return scripted;

@@ -465,15 +465,8 @@ public final class Database {
   /** Like {@link #clear}, but the caller must notify the change listeners. */
   void empty() {
     watched.touchAll(table, null);
-    keyspace.dispose(new FlushedKeys(this, table));
-    table = keyspace.newTable();
-  }
-
-  /** Undoes {@link #empty}. */
-  void restore(EntryTable flushed) {
     table.release();
-    table = flushed;
-    keyspace.onDatabasesReplaced();
+    table = keyspace.newTable();
   }
 
   /** Exchanges the contents of two databases. */

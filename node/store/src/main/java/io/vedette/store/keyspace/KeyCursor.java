@@ -11,18 +11,15 @@ package io.vedette.store.keyspace;
  * counted  the same, then 5 bits: a counter           5 bits: 30      9 bits: home
  * </pre>
  *
- * <p>JavaScript and PHP represent integers exactly only up to 2<sup>53</sup>, and print them in
- * full only up to 15 digits. A wide cursor of more than {@value #SHORT_BITS} bits is therefore
- * returned in the compact format, which stays short enough for billions of keys, even with a shard
- * index added. Both formats are accepted, because processes that know only the wide one may take
- * part in a scan. Given a compact cursor, they resume at an earlier position: they repeat keys but
- * skip none.
+ * <p>JavaScript, PHP and Lua represent integers exactly only up to 2<sup>53</sup>, and Lua prints
+ * them in full only up to 14 digits. A wide cursor of more than {@value #SHORT_BITS} bits is
+ * therefore returned in the compact format, which stays short enough for billions of keys, even
+ * with a shard index added. Both formats are accepted, because processes that know only the wide
+ * one may take part in a scan. Given a compact cursor, they resume at an earlier position: they
+ * repeat keys but skip none.
  *
  * <p>Only proxies use the counted format. They remove the counter before they send the cursor to a
  * shard.
- *
- * <p>A script that scans the keys of all shards gets marked cursors: the wide format with one more
- * bit, which a scan ignores. They have 14 digits, which Lua still prints in full.
  */
 public final class KeyCursor {
   static final int HOME_BITS = 9;
@@ -32,7 +29,7 @@ public final class KeyCursor {
   static final int PREFIX_BITS = 30;
 
   /** Cursors of up to this many bits are returned in the wide format. */
-  static final int SHORT_BITS = 39;
+  static final int SHORT_BITS = 36;
 
   /** An impossible depth that marks the compact format. */
   private static final int COMPACT = (1 << DEPTH_BITS) - 1;
@@ -52,20 +49,7 @@ public final class KeyCursor {
 
   private static final int HOME_MASK = (1 << HOME_BITS) - 1;
 
-  /** The bit of a marked cursor, above all bits of a compact one. */
-  private static final long MARK = 1L << 1 + PREFIX_BITS + DEPTH_BITS + HOME_BITS;
-
   private KeyCursor() {}
-
-  /** Returns the marked form of a cursor. The cursor 0, which ends a scan, stays 0. */
-  public static long marked(long cursor) {
-    return cursor == 0 ? 0 : wide(cursor) | MARK;
-  }
-
-  /** Whether a cursor is in the marked form. */
-  public static boolean isMarked(long cursor) {
-    return (cursor & MARK) != 0;
-  }
 
   /** Converts a cursor in any format to the format that clients receive. */
   public static long compact(long cursor) {

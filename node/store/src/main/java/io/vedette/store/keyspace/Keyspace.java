@@ -23,10 +23,10 @@ public final class Keyspace {
   private final long hashSeed;
   private final KeyspaceMigration migration;
   private final AccessClock accessClock;
-  private final LazyFree lazyFree = new LazyFree();
+  private final LazyFree lazyFree;
   private long maxStringBytes = RespLimits.AUTHENTICATED.maxBulkBytes();
-  private final KeyspaceStats stats = new KeyspaceStats();
-  private final PackedLimits limits = new PackedLimits();
+  private final KeyspaceStats stats;
+  private final PackedLimits limits;
   private final FunctionLibraries libraries = new FunctionLibraries();
   private final ScriptCache scripts = new ScriptCache();
   private final DroppedData dropped = new DroppedData();
@@ -64,6 +64,26 @@ public final class Keyspace {
    * @param expiryListener notified of keys deleted under {@link ExpiryPolicy#DELETE}
    */
   public Keyspace(int databases, RandomGenerator random, ExpiryListener expiryListener) {
+    this(
+        databases, random, expiryListener, new LazyFree(), new KeyspaceStats(), new PackedLimits());
+  }
+
+  /** Creates an empty keyspace that shares the settings and statistics of another. */
+  Keyspace(Keyspace other, ExpiryListener expiryListener) {
+    this(
+        other.databases(), other.random, expiryListener, other.lazyFree, other.stats, other.limits);
+  }
+
+  private Keyspace(
+      int databases,
+      RandomGenerator random,
+      ExpiryListener expiryListener,
+      LazyFree lazyFree,
+      KeyspaceStats stats,
+      PackedLimits limits) {
+    this.lazyFree = lazyFree;
+    this.stats = stats;
+    this.limits = limits;
     if (databases < 1) {
       throw new IllegalArgumentException("at least one database is required, got " + databases);
     }
@@ -118,10 +138,6 @@ public final class Keyspace {
 
   public KeyspaceMigration migration() {
     return migration;
-  }
-
-  boolean isShipped(byte[] key, int offset, int length) {
-    return guard != null && guard.isShipped(key, offset, length);
   }
 
   /**
@@ -253,15 +269,9 @@ public final class Keyspace {
     }
   }
 
-  void dispose(FlushedKeys flushed) {
-    if (guard == null || !guard.tryKeep(flushed)) {
-      flushed.release();
-    }
-  }
-
   /**
    * Sets the listener that gets the indexes of the databases that a command is about to flush or
-   * swap. It may change keys. It is not called if the command may be rolled back.
+   * swap. It may change keys.
    */
   public void setReplacementListener(Consumer<int[]> listener) {
     replacementListener = listener;
@@ -269,11 +279,12 @@ public final class Keyspace {
 
   void beforeReplacing(int... indexes) {
     KeyGuard ofCommand = guard;
-    if (ofCommand == null || ofCommand.beforeReplacingDatabase()) {
-      guard = null;
-      replacementListener.accept(indexes);
-      guard = ofCommand;
+    if (ofCommand != null) {
+      ofCommand.beforeReplacingDatabase();
     }
+    guard = null;
+    replacementListener.accept(indexes);
+    guard = ofCommand;
   }
 
   /**
@@ -301,6 +312,10 @@ public final class Keyspace {
   /** Suspends the expiry of keys and fields on a master until this Unix time. */
   public void suspendExpiryUntil(long unixMs) {
     expirySuspendedUntilMs = unixMs;
+  }
+
+  long expirySuspendedUntilMs() {
+    return expirySuspendedUntilMs;
   }
 
   /** Whether keys past their expiry time are currently treated as missing. */

@@ -89,9 +89,7 @@ public final class KeyspaceMigration {
 
   /** Whether a key belongs to another shard and is therefore invisible here. */
   public boolean hides(byte[] key, int offset, int length) {
-    return hidden != null
-        && hidden.has(key, offset, length)
-        && !keyspace.isShipped(key, offset, length);
+    return hidden != null && hidden.has(key, offset, length);
   }
 
   /** Whether an entry's key belongs to another shard and is therefore invisible here. */

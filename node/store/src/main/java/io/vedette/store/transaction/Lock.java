@@ -1,13 +1,23 @@
 package io.vedette.store.transaction;
 
+import java.util.LinkedHashSet;
+
 /** The keys that one transaction holds on one shard. */
 public final class Lock {
   private final String id;
   private final String coordinator;
   private final int database;
-  private final LockScope scope;
-  private final boolean isPrepared;
+  private LockScope scope;
+  private boolean isPrepared;
   private int ageTicks;
+
+  /** Whether {@link #scope} has a key set of its own, which may grow in place. */
+  private boolean isExtended;
+
+  private long timestamp;
+
+  /** Null if the holder cannot be wounded, or has been. */
+  private Runnable wound;
 
   /**
    * Creates a lock.
@@ -45,6 +55,42 @@ public final class Lock {
 
   public boolean isPrepared() {
     return isPrepared;
+  }
+
+  /** Records that the lock is now in the replication stream. */
+  public void markPrepared() {
+    isPrepared = true;
+  }
+
+  /**
+   * Lets older transactions wound the holder; see {@link LockQueue}.
+   *
+   * @param onWounded runs at most once, and must not change any lock
+   */
+  public void setWoundable(long holderTimestamp, Runnable onWounded) {
+    timestamp = holderTimestamp;
+    wound = onWounded;
+  }
+
+  void woundUnlessOlderThan(long waiterTimestamp) {
+    if (wound != null && timestamp >= waiterTimestamp) {
+      Runnable once = wound;
+      wound = null;
+      once.run();
+    }
+  }
+
+  /** Adds a key; returns whether it is new. */
+  boolean add(String key) {
+    if (!isExtended) {
+      scope = new LockScope(new LinkedHashSet<>(scope.keys()), scope.isExclusive());
+      isExtended = true;
+    }
+    return scope.keys().add(key);
+  }
+
+  void coverWholeShard() {
+    scope = LockScope.wholeShard(scope.isExclusive());
   }
 
   /** Returns for how many ticks this copy has held the lock as master. */

@@ -1,18 +1,25 @@
 package io.vedette.store.transaction;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Orders the transactions and commands that wait for locked keys, so that none starves.
  *
- * <p>A transaction gets its lock when no holder and no earlier request conflicts with it. A plain
+ * <p>A transaction gets its lock when no holder and no older request conflicts with it. A plain
  * command takes no lock and goes ahead of waiting transactions: it gets a reservation, which keeps
- * transactions away from its keys until the command has arrived and run. Confined to the shard's
- * thread.
+ * transactions away from its keys until the command has arrived and run.
+ *
+ * <p>Transactions lock in any order, and wound-wait prevents deadlock: a request that waits for a
+ * younger holder wounds it, and a wounded transaction restarts as soon as it has to wait itself. It
+ * keeps its timestamp, so it eventually becomes the oldest. Timestamps come from a Lamport clock.
+ * Confined to the shard's thread.
  */
 public final class LockQueue {
   /**
@@ -29,16 +36,30 @@ public final class LockQueue {
 
   /** A place in the queue. */
   public static final class Request {
+    /** The transaction; null for a reservation. */
+    private final String id;
+
+    private final long timestamp;
     private final LockScope scope;
-    private final boolean isReservation;
     private final Runnable granted;
+
+    /** Null once it has run. */
+    private Runnable blocked;
+
     private boolean isGranted;
     private int grantedTicks;
 
-    private Request(LockScope scope, boolean isReservation, Runnable granted) {
+    private Request(
+        String id, long timestamp, LockScope scope, Runnable granted, Runnable blocked) {
+      this.id = id;
+      this.timestamp = timestamp;
       this.scope = scope;
-      this.isReservation = isReservation;
       this.granted = granted;
+      this.blocked = blocked;
+    }
+
+    private boolean isReservation() {
+      return id == null;
     }
 
     public boolean isGranted() {
@@ -50,6 +71,7 @@ public final class LockQueue {
   private final Set<Request> requests = new LinkedHashSet<>();
   private int reservations;
   private boolean isChanged;
+  private long clock;
 
   public LockQueue(LockTable table) {
     this.table = table;
@@ -59,15 +81,43 @@ public final class LockQueue {
     return requests.isEmpty();
   }
 
-  /** Queues a transaction. When {@code granted} runs, it must put its lock into the table. */
-  public Request addLock(LockScope scope, Runnable granted) {
-    return add(new Request(scope, false, granted));
+  /** Returns the highest timestamp that this shard has seen. */
+  public long clock() {
+    return clock;
+  }
+
+  public void advanceClock(long timestamp) {
+    clock = Math.max(clock, timestamp);
+  }
+
+  /** Whether a transaction may take or extend its lock without queuing. */
+  public boolean isFree(String id, long timestamp, LockScope scope) {
+    if (table.conflicts(scope, lock -> !lock.id().equals(id))) {
+      return false;
+    }
+    for (Request request : requests) {
+      if ((request.isGranted || request.timestamp <= timestamp) && request.scope.conflicts(scope)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Queues a transaction.
+   *
+   * @param granted must put the lock into the table, or extend it
+   * @param blocked runs once if the request has to wait, and must not change any lock
+   */
+  public Request addLock(
+      String id, long timestamp, LockScope scope, Runnable granted, Runnable blocked) {
+    return add(new Request(id, timestamp, scope, granted, blocked));
   }
 
   /** Queues a plain command. Its reservation lasts until it is {@linkplain #remove removed}. */
   public Request addReservation(LockScope scope, Runnable granted) {
     reservations++;
-    return add(new Request(scope, true, granted));
+    return add(new Request(null, clock + 1, scope, granted, null));
   }
 
   private Request add(Request request) {
@@ -79,7 +129,7 @@ public final class LockQueue {
   /** Withdraws a request or ends a reservation; does nothing if that has already happened. */
   public void remove(Request request) {
     if (requests.remove(request)) {
-      reservations -= request.isReservation ? 1 : 0;
+      reservations -= request.isReservation() ? 1 : 0;
       isChanged = true;
     }
   }
@@ -107,22 +157,43 @@ public final class LockQueue {
   /** Grants every request that can be granted now. */
   public void grant() {
     isChanged = false;
-    List<Request> waiting = List.copyOf(requests);
+    List<Request> waiting = new ArrayList<>(requests);
+    waiting.sort(Comparator.comparingLong(request -> request.timestamp));
     Claimed claimed = new Claimed();
     if (reservations > 0) {
-      waiting.stream().filter(each -> each.isReservation).forEach(each -> reserve(each, claimed));
+      waiting.stream().filter(Request::isReservation).forEach(each -> reserve(each, claimed));
     }
     for (Request request : waiting) {
       if (request.isGranted || !requests.contains(request)) {
         continue;
       }
       LockScope scope = request.scope;
-      if (!request.isReservation && !claimed.conflicts(scope) && !table.conflicts(scope)) {
+      Predicate<Lock> isOther = lock -> !lock.id().equals(request.id);
+      if (!request.isReservation()
+          && !claimed.conflicts(scope)
+          && !table.conflicts(scope, isOther)) {
         requests.remove(request);
         request.granted.run();
-      } else if (!table.conflicts(scope, lock -> lock.ageTicks() >= STALLED_LOCK_TICKS)) {
+        continue;
+      }
+      block(request);
+      if (!table.conflicts(scope, isOther.and(lock -> lock.ageTicks() >= STALLED_LOCK_TICKS))) {
         claimed.add(scope);
       }
+    }
+  }
+
+  private void block(Request request) {
+    table.forEachConflict(
+        request.scope,
+        lock -> {
+          if (!lock.id().equals(request.id)) {
+            lock.woundUnlessOlderThan(request.timestamp);
+          }
+        });
+    if (request.blocked != null) {
+      request.blocked.run();
+      request.blocked = null;
     }
   }
 

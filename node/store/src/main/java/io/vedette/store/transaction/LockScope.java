@@ -1,5 +1,6 @@
 package io.vedette.store.transaction;
 
+import java.util.Collections;
 import java.util.Set;
 
 /**
@@ -17,5 +18,18 @@ public record LockScope(Set<String> keys, boolean isExclusive) {
 
   public boolean isWholeShard() {
     return keys.isEmpty();
+  }
+
+  /** Whether the two cannot be held at the same time. */
+  boolean conflicts(LockScope other) {
+    if (!isExclusive && !other.isExclusive) {
+      return false;
+    }
+    // Collections.disjoint iterates over its second argument.
+    return isWholeShard()
+        || other.isWholeShard()
+        || !(keys.size() > other.keys.size()
+            ? Collections.disjoint(keys, other.keys)
+            : Collections.disjoint(other.keys, keys));
   }
 }

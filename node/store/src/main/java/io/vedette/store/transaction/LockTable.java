@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The locks that transactions hold on a shard. Confined to the shard's thread. */
@@ -26,6 +27,11 @@ public final class LockTable {
   /** Whether a transaction locks the whole shard. */
   public boolean hasWholeShardLock() {
     return !wholeShard.isEmpty();
+  }
+
+  /** Whether a transaction is prepared, and so may have committed on its coordinator. */
+  public boolean hasPreparedLock() {
+    return byId.values().stream().anyMatch(Lock::isPrepared);
   }
 
   /** Returns the lock of a transaction, or null. */
@@ -53,6 +59,24 @@ public final class LockTable {
       byKey.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(lock);
     }
     memoryBytes += bytesOf(lock);
+  }
+
+  /** Adds keys to a lock of this table, in a time that does not depend on the keys that it has. */
+  public void extend(Lock lock, LockScope more) {
+    if (lock.scope().isWholeShard()) {
+      return;
+    }
+    if (more.isWholeShard()) {
+      remove(lock.id());
+      lock.coverWholeShard();
+      put(lock);
+    }
+    for (String key : more.keys()) {
+      if (lock.add(key)) {
+        byKey.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(lock);
+        memoryBytes += ENTRY_BYTES + key.length();
+      }
+    }
   }
 
   /** Removes and returns the lock of a transaction; null if it holds none. */
@@ -105,6 +129,16 @@ public final class LockTable {
       }
     }
     return false;
+  }
+
+  /** Visits the locks that conflict with the scope, possibly more than once. */
+  void forEachConflict(LockScope scope, Consumer<Lock> visitor) {
+    conflicts(
+        scope,
+        lock -> {
+          visitor.accept(lock);
+          return false;
+        });
   }
 
   private static boolean anyExcludes(

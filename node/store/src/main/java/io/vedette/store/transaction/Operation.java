@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One step that a participant performs when its transaction commits.
+ * One step that a shard performs when a transaction commits.
  *
- * @param isEffect false for a client's command, whose reply the coordinator needs; true for the
- *     effect of a command that ran on the coordinator, which is applied as a replica applies it
+ * @param isEffect true for the effect of a command, which is applied as a replica applies it; false
+ *     for a command that is executed
  * @param database the database to use, or {@link #DATABASE_OF_LOCK}
  * @param commands RESP; an effect may consist of several commands
  */
@@ -18,15 +18,24 @@ public record Operation(boolean isEffect, int database, byte[] commands) {
 
   public static byte[] encode(List<Operation> operations) {
     RespArrayBuilder words = new RespArrayBuilder();
-    operations.forEach(each -> words.add(each.isEffect).add(each.database).add(each.commands));
+    operations.forEach(each -> each.addTo(words));
     return words.toBytes();
   }
 
   public static List<Operation> decode(byte[] bytes) {
     List<Operation> operations = new ArrayList<>();
     for (RespArrayBuilder.Reader words = RespArrayBuilder.Reader.of(bytes); words.hasWord(); ) {
-      operations.add(new Operation(words.flag(), words.integer(), words.word()));
+      operations.add(read(words));
     }
     return operations;
+  }
+
+  public void addTo(RespArrayBuilder words) {
+    words.add(isEffect).add(database).add(commands);
+  }
+
+  /** Reads what {@link #addTo} wrote. */
+  public static Operation read(RespArrayBuilder.Reader words) {
+    return new Operation(words.flag(), words.integer(), words.word());
   }
 }

@@ -12,14 +12,31 @@ class LockQueueTest {
   private final LockQueue queue = new LockQueue(table);
   private final List<String> granted = new ArrayList<>();
 
+  private final List<String> wounded = new ArrayList<>();
+  private final List<String> blocked = new ArrayList<>();
+  private long clock;
+
   private void lock(String id, boolean isExclusive, String... keys) {
+    lockAt(++clock, id, isExclusive, keys);
+  }
+
+  private void lockAt(long timestamp, String id, boolean isExclusive, String... keys) {
     LockScope scope = new LockScope(Set.of(keys), isExclusive);
+    queue.advanceClock(timestamp);
     queue.addLock(
+        id,
+        timestamp,
         scope,
         () -> {
           granted.add(id);
-          table.put(new Lock(id, "shard-0", 0, scope, false));
-        });
+          if (table.get(id) == null) {
+            table.put(new Lock(id, "shard-0", 0, scope, false));
+            table.get(id).setWoundable(timestamp, () -> wounded.add(id));
+          } else {
+            table.extend(table.get(id), scope);
+          }
+        },
+        () -> blocked.add(id));
     queue.grant();
   }
 
@@ -78,5 +95,34 @@ class LockQueueTest {
 
     unlock("key");
     assertThat(granted).containsExactly("key", "shard");
+  }
+
+  @Test
+  void onlyAnOlderRequestWoundsTheHolderAndItGoesFirst() {
+    lockAt(5, "holder", true, "k");
+    lockAt(9, "younger", true, "k");
+    assertThat(wounded).isEmpty();
+    lockAt(1, "older", true, "k");
+    queue.grant();
+    assertThat(wounded).containsExactly("holder");
+    assertThat(blocked).containsExactly("younger", "older");
+
+    unlock("holder");
+    assertThat(granted).containsExactly("holder", "older");
+  }
+
+  @Test
+  void aHolderExtendsItsLockAheadOfYoungerRequests() {
+    lockAt(1, "holder", true, "k");
+    lockAt(2, "both", true, "k", "other");
+    LockScope other = new LockScope(Set.of("other"), true);
+    assertThat(queue.isFree("late", 3, other)).isFalse();
+    assertThat(queue.isFree("holder", 1, other)).isTrue();
+
+    lockAt(1, "holder", true, "k", "other");
+    assertThat(table.get("holder").scope().keys()).containsExactlyInAnyOrder("k", "other");
+    unlock("holder");
+    unlock("both");
+    assertThat(table.memoryBytes()).isZero();
   }
 }

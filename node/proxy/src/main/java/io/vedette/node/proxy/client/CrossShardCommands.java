@@ -11,6 +11,8 @@ import java.util.List;
  * @param callsScripts whether one of them calls a script
  * @param found undeclared keys that the scripts are known to need
  * @param watched the keys that must not have changed since WATCH; null if there are none
+ * @param groupableCount the number of commands if they may share a request with the client's next
+ *     ones; otherwise 0
  */
 public record CrossShardCommands(
     byte[] requests,
@@ -18,10 +20,11 @@ public record CrossShardCommands(
     boolean writes,
     boolean callsScripts,
     List<byte[]> found,
-    WatchConnections watched) {
+    WatchConnections watched,
+    int groupableCount) {
 
   /** One command that names all its keys. */
   public CrossShardCommands(byte[] request, boolean writes) {
-    this(request, false, writes, false, List.of(), null);
+    this(request, false, writes, false, List.of(), null, 0);
   }
 }

@@ -66,6 +66,7 @@ public final class ProxySession implements SessionReads.Client {
   boolean hasUsedShards;
 
   public final ProxyTransaction transaction;
+  public final CrossShardState crossShard = new CrossShardState();
 
   /** The registry that still lists this client after its disconnect; otherwise null. */
   private ClientRegistry listedIn;

@@ -233,6 +233,9 @@ public final class ProxyTransaction {
       return true;
     }
     followKeys();
+    if (session.crossShard.hasOpenGroup() && !isGroupable()) {
+      return false;
+    }
     if (spoiled) {
       return abort("EXECABORT Transaction discarded because of previous errors.");
     }
@@ -288,6 +291,7 @@ public final class ProxyTransaction {
   private boolean isAcross() {
     UpstreamConnection only = watches.only();
     return shard == SlotRouting.CROSS
+        || session.crossShard.hasOpenGroup()
         || selects
         || needsAllShards && core.routing().shards() > 1
         || roams
@@ -309,6 +313,16 @@ public final class ProxyTransaction {
     return core.routing().shardOf(first, 0, first.length);
   }
 
+  /** Whether the block may share a request with the neighboring cross-shard commands. */
+  private boolean isGroupable() {
+    return count > 0
+        && deferred == null
+        && watches.isIdle()
+        && !publishes
+        && !needsAllShards
+        && (!callsScripts || lacked.isEmpty());
+  }
+
   /** Returns the queued commands without the leading MULTI. */
   private CrossShardCommands joint() {
     byte[] requests =
@@ -319,7 +333,8 @@ public final class ProxyTransaction {
         writes || changesAllShards,
         callsScripts,
         callsScripts ? lacked : List.of(),
-        watches.isEmpty() ? null : watches);
+        watches.isEmpty() ? null : watches,
+        isGroupable() ? count : 0);
   }
 
   /**

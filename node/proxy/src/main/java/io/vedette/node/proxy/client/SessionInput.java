@@ -85,6 +85,7 @@ final class SessionInput {
       nextCommand++;
       session.onCommandStarted();
     }
+    session.crossShard.submitGroup();
     if (session.reads() != null) {
       session.reads().onBatchStarted();
     }

@@ -13,12 +13,14 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.WaitArguments;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.ScanOptions;
+import io.vedette.store.keyspace.ClusterCursor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -286,24 +288,45 @@ public final class Scatter {
       session.error(e.getMessage());
       return;
     }
-    int counter = ScanCursor.migrationCounter(core.routing().topology());
-    if (ScanCursor.isOutdated(cursor, counter)) {
+    int counter = ClusterCursor.migrationCounter(core.routing().topology());
+    if (ClusterCursor.isOutdated(cursor, counter)) {
       cursor = 0;
     }
     // A made-up cursor may go to any shard, which also validates the options.
-    int shard = ScanCursor.shard(cursor) % core.routing().shards();
+    int shard = ClusterCursor.shard(cursor) % core.routing().shards();
     ReplyBuffer request = core.request();
     request.clear();
     int arguments = batch.argumentCount(command);
     request.array(arguments);
     copy(request, batch, command, 0);
-    request.bulk(Long.toUnsignedString(ScanCursor.inShard(cursor)));
+    request.bulk(Long.toUnsignedString(ClusterCursor.inShard(cursor)));
     for (int i = 2; i < arguments; i++) {
       copy(request, batch, command, i);
     }
     PendingCommand place = session.begin(Kind.READ, request.size());
-    Gather gather = new ScanCursor.Step(core, place, shard, core.routing().shards(), counter);
+    Gather gather = new ScanStep(core, place, shard, core.routing().shards(), counter);
     add(session, gather.part(0, Kind.READ, session.db()), shard, request);
+  }
+
+  /**
+   * Pauses a client until the shards have applied its cross-shard writes. A shard answers DBSIZE
+   * only when none of its transactions is prepared.
+   */
+  public void awaitAppliedCommits(ProxySession session) {
+    session.crossShard.requireAppliedCommits();
+    Set<String> names = session.crossShard.takeUnapplied();
+    List<ShardState> shards =
+        names.stream().flatMap(name -> core.shardNamed(name).stream()).toList();
+    List<ShardState> asked = shards.isEmpty() ? List.of(core.shard(0)) : shards;
+    byte[] request = CommandText.of("DBSIZE");
+    PendingCommand place = session.begin(Kind.READ, request.length);
+    place.muted = true;
+    Gather gather = new Gathers.Any(core, place, asked.size());
+    for (int i = 0; i < asked.size(); i++) {
+      session
+          .sharedUpstream(asked.get(i))
+          .add(gather.part(i, Kind.READ, 0), request, 0, request.length);
+    }
   }
 
   /**

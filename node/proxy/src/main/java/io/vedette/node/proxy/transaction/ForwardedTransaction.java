@@ -18,13 +18,14 @@ import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.resp.TransactionRequest;
+import io.vedette.protocol.resp.UndeclaredKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /**
  * A client's cross-shard commands on their way to a coordinator, which is the shard of the first
- * key unless that shard redirects them.
+ * key unless that shard runs release 0.5 and redirects them.
  *
  * <pre>
  * WAITING --earlier commands are answered--> BINDING_WATCHES --all bound--> SUBMITTED
@@ -69,6 +70,12 @@ final class ForwardedTransaction {
   /** Whether the client caches what it reads. */
   private final boolean isCached;
 
+  /**
+   * Whether the reply may precede the commit on the participants, whose keys stay locked until
+   * then.
+   */
+  private final boolean mayAnswerEarly;
+
   /** Sends what the client pipelined behind the commands; null if there is nothing. */
   private final Runnable behind;
 
@@ -98,6 +105,11 @@ final class ForwardedTransaction {
     keys.addAll(watched);
     this.isCached = core.trackers().cachesNextRead(session);
     this.behind = place.behind;
+    // WAIT, reads from replicas and invalidations do not wait for locks.
+    this.mayAnswerEarly =
+        !session.crossShard.needsAppliedCommits()
+            && session.reads() == null
+            && !session.info().isTracking();
   }
 
   private static List<String> texts(List<byte[]> keys) {
@@ -194,7 +206,8 @@ final class ForwardedTransaction {
                 watchedKeys,
                 watchToken,
                 watchConnections,
-                redirects < MAX_REDIRECTS)
+                redirects < MAX_REDIRECTS,
+                mayAnswerEarly)
             .encode();
     RespArrayBuilder words =
         new RespArrayBuilder()
@@ -246,24 +259,28 @@ final class ForwardedTransaction {
   /** Parses {@code *3 :<used undeclared keys> *<n> <written shards> <reply>}. */
   private void onResult(byte[] result, int from, int to) {
     int at = ReplyBytes.afterLine(result, from);
-    // 0 for no, 1 for yes, and 2 if the coordinator cannot tell.
-    long usedUndeclaredKeys = ReplyBytes.numberOf(result, at);
+    UndeclaredKeys undeclaredKeys = UndeclaredKeys.values()[(int) ReplyBytes.numberOf(result, at)];
+
     at = ReplyBytes.afterLine(result, at);
     long shards = ReplyBytes.numberOf(result, at);
     at = ReplyBytes.afterLine(result, at);
     for (int i = 0; i < shards; i++) {
       int length = (int) ReplyBytes.numberOf(result, at);
       at = ReplyBytes.afterLine(result, at);
-      core.shardNamed(RespArrayBuilder.text(result, at, length))
-          .ifPresent(session.written()::addSent);
+      String shard = RespArrayBuilder.text(result, at, length);
+      core.shardNamed(shard).ifPresent(session.written()::addSent);
+      if (mayAnswerEarly && !shard.equals(coordinator.name())) {
+        session.crossShard.addUnapplied(shard);
+      }
       at += length + 2;
     }
     if (commands.callsScripts()) {
-      core.crossShardScripts().recordExecution(parsed, usedUndeclaredKeys == 1);
+      core.crossShardScripts()
+          .recordExecution(parsed, undeclaredKeys == UndeclaredKeys.ON_OTHER_SHARDS);
     }
     core.answer(place, result, at, to);
     // No shard tracks undeclared keys, so the client must not cache what it has read.
-    if (isCached && usedUndeclaredKeys != 0) {
+    if (isCached && undeclaredKeys != UndeclaredKeys.NONE) {
       core.trackers().invalidateAll(session);
     } else if (isCached) {
       core.trackers().invalidateKeys(session, keys);

@@ -21,9 +21,19 @@ public final class TransactionForwarder implements CrossShardExecutor {
 
   @Override
   public boolean start(ProxySession session, CrossShardCommands commands) {
+    if (session.crossShard.hasOpenGroup()) {
+      return session.crossShard.openGroup().tryAdd(commands);
+    }
     if (session.hasUnanswered()) {
       return false;
     }
+    TransactionGroup group = new TransactionGroup(core, session);
+    // The invalidations for a client-side cache must follow each reply.
+    if (!session.info().isTracking() && session.reads() == null && group.tryAdd(commands)) {
+      session.crossShard.open(group);
+      return true;
+    }
+
     PendingCommand place =
         session.begin(commands.writes() ? Kind.WRITE : Kind.READ, commands.requests().length);
     session.pauseUntilAnswered();

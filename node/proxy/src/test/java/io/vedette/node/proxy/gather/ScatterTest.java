@@ -9,6 +9,8 @@ import io.vedette.protocol.topology.Topology;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Key {@code bar} is in the first of two shards, {@code foo} in the second. */
 class ScatterTest {
@@ -103,17 +105,18 @@ class ScatterTest {
     assertThat(proxy.link(1).received()).startsWith("VEDETTE TRANSACT").contains("RENAME");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"SORT foo BY w_* GET #", "SORT_RO foo GET {bar}*", "MULTI|SORT foo BY {*}|EXEC"})
+  void sortWithPatternsOnOtherShardsIsATransaction(String lines) {
+    client.send(lines.split("\\|"));
+    proxy.accept();
+    assertThat(proxy.link(1).received()).startsWith("VEDETTE TRANSACT");
+  }
+
   @Test
-  void sortReadsOnlyWhereThePatternsLead() {
-    client.send("SORT foo BY w_* GET #", "SORT_RO foo GET {bar}*", "SORT foo BY {*}");
-    assertThat(client.replies())
-        .isEqualTo(
-            "-ERR BY option of SORT denied in Cluster mode."
-                + "|-ERR GET option of SORT denied in Cluster mode."
-                + "|-ERR BY option of SORT denied in Cluster mode.");
-    client.send("MULTI", "SORT foo BY w_*", "DISCARD");
-    assertThat(client.replies())
-        .isEqualTo("+OK|-ERR BY option of SORT denied in Cluster mode.|+OK");
+  void sortWithPatternsOnItsOwnShardIsAPlainCommand() {
+
     String sort = "SORT foo BY {foo}w* GET # GET {foo}* LIMIT BY GET STORE {foo}2";
     client.send(sort, "SORT foo BY nosort");
     proxy.accept();

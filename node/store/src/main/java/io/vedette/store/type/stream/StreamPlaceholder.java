@@ -2,8 +2,6 @@ package io.vedette.store.type.stream;
 
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.store.command.Execution;
-import io.vedette.store.keyspace.Entry;
-import io.vedette.store.keyspace.ValueType;
 import java.util.List;
 
 /**
@@ -35,15 +33,6 @@ public final class StreamPlaceholder {
             out.writeRaw(new byte[GROUP_LENGTHS], 0, GROUP_LENGTHS);
           }
         });
-  }
-
-  /**
-   * Whether an entry is the placeholder of an earlier release, which has the ID 0-0 and no groups.
-   */
-  public static boolean omitsGroups(Object entry) {
-    return entry != null
-        && Entry.type(entry) == ValueType.STREAM
-        && StreamValue.KIND.of(entry).lastId().isZero();
   }
 
   /** Throws the error with which an XREADGROUP would fail, without executing it. */

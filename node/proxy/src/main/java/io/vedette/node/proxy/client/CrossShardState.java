@@ -1,0 +1,76 @@
+package io.vedette.node.proxy.client;
+
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What a client's cross-shard transactions mean for its next commands. */
+public final class CrossShardState {
+
+  /** Collects pipelined cross-shard commands, so that they share one request. */
+  public interface Group {
+
+    /** Adds commands and reserves the position of their reply; returns false if they do not fit. */
+    boolean tryAdd(CrossShardCommands commands);
+
+    void submit();
+  }
+
+  /** Null unless the client's input has had only commands of this group since it began. */
+  private Group openGroup;
+
+  /** The shards that may not have applied a write whose reply the client has. */
+  private Set<String> unappliedShards;
+
+  private boolean needsAppliedCommits;
+
+  /** Whether the next command needs a closer look. */
+  public boolean isActive() {
+    return openGroup != null || unappliedShards != null;
+  }
+
+  public boolean hasOpenGroup() {
+    return openGroup != null;
+  }
+
+  /** Returns the open group, or null. */
+  public Group openGroup() {
+    return openGroup;
+  }
+
+  public void open(Group group) {
+    openGroup = group;
+  }
+
+  /** Sends the open group, if there is one. */
+  void submitGroup() {
+    if (openGroup != null) {
+      Group group = openGroup;
+      openGroup = null;
+      group.submit();
+    }
+  }
+
+  /** Makes later replies wait until every shard has applied the commit, as WAIT needs. */
+  public void requireAppliedCommits() {
+    needsAppliedCommits = true;
+  }
+
+  public boolean needsAppliedCommits() {
+    return needsAppliedCommits;
+  }
+
+  /** Records that a shard may apply a write only after the client has its reply. */
+  public void addUnapplied(String shard) {
+    if (unappliedShards == null) {
+      unappliedShards = new TreeSet<>();
+    }
+    unappliedShards.add(shard);
+  }
+
+  /** Returns and forgets the shards of {@link #addUnapplied}. There must be one. */
+  public Set<String> takeUnapplied() {
+    Set<String> shards = unappliedShards;
+    unappliedShards = null;
+    return shards;
+  }
+}

@@ -1,0 +1,145 @@
+package io.vedette.node.proxy.transaction;
+
+import io.vedette.node.proxy.client.CrossShardCommands;
+import io.vedette.node.proxy.client.CrossShardState;
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.node.proxy.upstream.ReplyCollector;
+import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.ReplyScanner;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The cross-shard commands that a client has pipelined one after the other. They run as one
+ * transaction, so they share its round trips and its commit, and take effect in their order.
+ */
+final class TransactionGroup implements CrossShardState.Group {
+  private static final int MAX_MEMBERS = 256;
+  private static final int MAX_BYTES = 64 * 1024;
+
+  /**
+   * The errors of a transaction that had no effect, and that may concern only some of its commands.
+   */
+  private static final List<String> PARTIAL_REFUSALS =
+      List.of("-OOM ", "-EXECABORT ", "-ERR This command would send more");
+
+  private record Member(PendingCommand place, CrossShardCommands commands) {}
+
+  private final ProxyCore core;
+  private final ProxySession session;
+  private final List<Member> members = new ArrayList<>(1);
+  private int bytes;
+
+  TransactionGroup(ProxyCore core, ProxySession session) {
+    this.core = core;
+    this.session = session;
+  }
+
+  @Override
+  public boolean tryAdd(CrossShardCommands commands) {
+    int length = commands.requests().length;
+    // A read must not fail because a shard refuses writes.
+    if (commands.groupableCount() == 0
+        || members.size() == MAX_MEMBERS
+        || length > MAX_BYTES - bytes
+        || !members.isEmpty() && commands.writes() != writes()) {
+      return false;
+    }
+    bytes += length;
+    members.add(
+        new Member(session.begin(commands.writes() ? Kind.WRITE : Kind.READ, length), commands));
+    return true;
+  }
+
+  private boolean writes() {
+    return members.getFirst().commands.writes();
+  }
+
+  @Override
+  public void submit() {
+    session.pauseUntilAnswered();
+    if (members.size() == 1) {
+      runAlone(0);
+      return;
+    }
+    ReplyBuffer requests = new ReplyBuffer();
+    members.forEach(member -> requests.raw(member.commands.requests()));
+    boolean callsScripts = members.stream().anyMatch(member -> member.commands.callsScripts());
+    CrossShardCommands all =
+        new CrossShardCommands(
+            requests.toByteArray(), true, writes(), callsScripts, List.of(), null, 0);
+    new ForwardedTransaction(
+            core, session, part(0, (_, reply, from, to) -> onReply(reply, from, to)), all)
+        .start();
+  }
+
+  private PendingCommand part(int member, ReplyCollector collector) {
+    PendingCommand place = members.get(member).place;
+    PendingCommand part = core.pool().take(session, writes() ? Kind.WRITE : Kind.READ);
+    part.db = place.db;
+    part.whole = place;
+    part.gather = collector;
+    return part;
+  }
+
+  /** Runs the members from this one on, each after the one before. */
+  private void runAlone(int index) {
+    Member member = members.get(index);
+    PendingCommand place = member.place;
+    if (index + 1 < members.size()) {
+      place =
+          part(
+              index,
+              (_, reply, from, to) -> {
+                core.answer(member.place, reply, from, to);
+                runAlone(index + 1);
+              });
+    }
+    new ForwardedTransaction(core, session, place, member.commands).start();
+  }
+
+  private void onReply(byte[] reply, int from, int to) {
+    if (reply[from] == '*') {
+      distribute(Arrays.copyOfRange(reply, from, to));
+      return;
+    }
+    String error = RespArrayBuilder.text(reply, from, to - from);
+    if (PARTIAL_REFUSALS.stream().anyMatch(error::startsWith)) {
+      runAlone(0);
+    } else {
+      members.forEach(member -> core.answer(member.place, RespArrayBuilder.bytes(error)));
+    }
+  }
+
+  private void distribute(byte[] replies) {
+    ReplyScanner scanner = new ReplyScanner();
+    int at = ReplyBytes.afterLine(replies, 0);
+    for (Member member : members) {
+      ReplyBuffer out = new ReplyBuffer();
+      if (member.commands.isTransaction()) {
+        out.array(member.commands.groupableCount());
+      }
+      for (int i = 0; i < member.commands.groupableCount(); i++) {
+        int end = endOfReply(scanner, replies, at);
+        out.raw(replies, at, end - at);
+        at = end;
+      }
+      core.answer(member.place, out.bytes(), 0, out.size());
+    }
+  }
+
+  private static int endOfReply(ReplyScanner scanner, byte[] replies, int from) {
+    try {
+      return scanner.scan(replies, from, replies.length);
+    } catch (ProtocolException e) {
+      throw new IllegalStateException("a reply that was parsed as a whole has an invalid part", e);
+    }
+  }
+}

@@ -1,0 +1,212 @@
+package io.vedette.node.subsystem.transaction.message;
+
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.store.transaction.LockScope;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * What coordinators and participants send each other. Any message may be lost. {@link Commit},
+ * {@link Abort} and {@link Inquire} are repeated and idempotent.
+ *
+ * <pre>
+ * coordinator                      participant
+ *   Request       ------------&gt;    locks keys, and runs commands on private versions
+ *                 &lt;------------    Response with replies and effects, or Refused
+ *                 &lt;------------    Voted, once the lock is durable
+ *   makes the commit record durable, and answers the client
+ *   Commit        ------------&gt;    applies the effects, unlocks
+ *                 &lt;------------    Committed, then Acknowledged once that is durable
+ *   drops the commit record
+ * </pre>
+ */
+public sealed interface PeerMessage {
+
+  /** Returns the id of the transaction. */
+  String id();
+
+  /**
+   * The keys that a {@link Request} adds to the transaction's lock.
+   *
+   * @param timestamp the transaction's priority; see {@link io.vedette.store.transaction.LockQueue}
+   * @param watchToken names the connection whose watched keys must be unchanged; empty for none
+   * @param handovers the number of slot handovers in the coordinator's topology
+   */
+  record LockRequest(LockScope scope, long timestamp, String watchToken, int handovers) {}
+
+  /**
+   * Asks a participant to lock keys and to perform actions.
+   *
+   * @param sequence counts the transaction's requests to this participant, from 0
+   * @param timeMs the transaction's Unix time, which decides expiry; 0 until the declared keys are
+   *     locked
+   * @param lock null if the participant has locked all keys already
+   * @param prepares whether to make the lock durable, and then to vote
+   * @param commitBytes the size of the commit for which the participant must reserve memory
+   */
+  record Request(
+      String id,
+      int sequence,
+      long timeMs,
+      LockRequest lock,
+      boolean prepares,
+      ConfirmPolicy policy,
+      long commitBytes,
+      List<Action> actions)
+      implements PeerMessage {}
+
+  /**
+   * The participant holds the lock, and has performed the actions.
+   *
+   * @param clock the participant's Lamport clock
+   * @param writeRefusal why the participant does not prepare; empty if it does, or was not asked
+   */
+  record Response(
+      String id,
+      int sequence,
+      long clock,
+      boolean lacksMemory,
+      String writeRefusal,
+      List<ActionResult> results)
+      implements PeerMessage {}
+
+  /** The lock survives a failover, with all keys that it had at this request. */
+  record Voted(String id, int sequence) implements PeerMessage {}
+
+  /** The oldest unanswered request waits for a lock. */
+  record Blocked(String id) implements PeerMessage {}
+
+  /** An older transaction waits for this one's lock. */
+  record Wounded(String id) implements PeerMessage {}
+
+  /** The participant did not perform a request, or has lost a lock that was not durable. */
+  record Refused(String id, Failure failure) implements PeerMessage {}
+
+  /**
+   * The decision to commit. For a transaction that changes nothing, it checks that the lock was
+   * held throughout.
+   *
+   * @param protocol the RESP version of the replies
+   * @param operations encoded {@link Operation}s
+   */
+  record Commit(String id, boolean isWrite, int protocol, ConfirmPolicy policy, byte[] operations)
+      implements PeerMessage {}
+
+  /**
+   * The participant has performed its operations.
+   *
+   * @param replies of the operations that are commands; only a coordinator of release 0.5 uses them
+   */
+  record Committed(String id, List<byte[]> replies) implements PeerMessage {}
+
+  /** The participant's commit is durable, so it will never ask about the transaction again. */
+  record Acknowledged(String id) implements PeerMessage {}
+
+  /** Releases a lock without changing anything. */
+  record Abort(String id) implements PeerMessage {}
+
+  /** Asks the coordinator for the decision on an in-doubt transaction. */
+  record Inquire(String id) implements PeerMessage {}
+
+  /** Answers {@link Inquire} for a transaction that is not decided yet. */
+  record Running(String id) implements PeerMessage {}
+
+  /** A message that only release 0.5 sends or understands. */
+  record Legacy(String id, String type, List<byte[]> words) implements PeerMessage {}
+
+  /** Whether a coordinator waits for this message. */
+  default boolean isReply() {
+    return this instanceof Response
+        || this instanceof Voted
+        || this instanceof Refused
+        || this instanceof Committed
+        || this instanceof Legacy;
+  }
+
+  default byte[] encode() {
+    RespArrayBuilder out = new RespArrayBuilder().add(id());
+    switch (this) {
+      case Request m -> {
+        out.add("request").add(m.sequence).add(m.timeMs).add(m.lock != null);
+        if (m.lock != null) {
+          out.addList(m.lock.scope.keys()).add(m.lock.scope.isExclusive());
+          out.add(m.lock.timestamp).add(m.lock.watchToken).add(m.lock.handovers);
+        }
+        out.add(m.prepares).add(m.policy.name()).add(m.commitBytes);
+        m.actions.forEach(action -> action.addTo(out));
+      }
+      case Response m -> {
+        out.add("response").add(m.sequence).add(m.clock).add(m.lacksMemory).add(m.writeRefusal);
+        m.results.forEach(result -> result.addTo(out));
+      }
+      case Voted m -> out.add("voted").add(m.sequence);
+      case Blocked _ -> out.add("blocked");
+      case Wounded _ -> out.add("wounded");
+      case Refused m -> out.add("refused").add(m.failure.encode());
+      case Commit m ->
+          out.add("commit").add(m.isWrite).add(m.protocol).add(m.policy.name()).add(m.operations);
+      case Committed m -> m.replies.forEach(out.add("committed")::add);
+      case Acknowledged _ -> out.add("acknowledged");
+      case Abort _ -> out.add("abort");
+      case Inquire _ -> out.add("inquire");
+      case Running _ -> out.add("running");
+      case Legacy m -> m.words.forEach(out.add(m.type)::add);
+    }
+    return out.toBytes();
+  }
+
+  /** Reads one message; throws {@link IllegalArgumentException} if it is malformed. */
+  static PeerMessage decode(RespArrayBuilder.Reader in) {
+    String id = in.text();
+    String type = in.text();
+    return switch (type) {
+      case "request" ->
+          new Request(
+              id,
+              in.integer(),
+              in.number(),
+              in.flag() ? readLock(in) : null,
+              in.flag(),
+              ConfirmPolicy.valueOf(in.text()),
+              in.number(),
+              rest(in, () -> Action.read(in)));
+      case "response" ->
+          new Response(
+              id,
+              in.integer(),
+              in.number(),
+              in.flag(),
+              in.text(),
+              rest(in, () -> ActionResult.read(in)));
+      case "voted" -> new Voted(id, in.integer());
+      case "blocked" -> new Blocked(id);
+      case "wounded" -> new Wounded(id);
+      case "refused" -> new Refused(id, Failure.decode(in.text()));
+      case "commit" ->
+          new Commit(id, in.flag(), in.integer(), ConfirmPolicy.valueOf(in.text()), in.word());
+      case "committed" -> new Committed(id, rest(in, in::word));
+      case "acknowledged" -> new Acknowledged(id);
+      case "abort" -> new Abort(id);
+      case "inquire" -> new Inquire(id);
+      case "running" -> new Running(id);
+      case "prepare", "prepared", "listed" -> new Legacy(id, type, rest(in, in::word));
+      default -> throw new IllegalArgumentException("unknown message type");
+    };
+  }
+
+  private static LockRequest readLock(RespArrayBuilder.Reader in) {
+    LockScope scope = new LockScope(new LinkedHashSet<>(in.list()), in.flag());
+    return new LockRequest(scope, in.number(), in.text(), in.integer());
+  }
+
+  private static <T> List<T> rest(RespArrayBuilder.Reader in, Supplier<T> next) {
+    List<T> all = new ArrayList<>();
+    while (in.hasWord()) {
+      all.add(next.get());
+    }
+    return all;
+  }
+}

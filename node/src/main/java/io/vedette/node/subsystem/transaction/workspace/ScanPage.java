@@ -1,0 +1,27 @@
+package io.vedette.node.subsystem.transaction.workspace;
+
+import io.vedette.protocol.resp.Decimal;
+import java.util.Arrays;
+
+/**
+ * A successful reply of {@code SCAN}.
+ *
+ * @param keys a RESP array
+ */
+public record ScanPage(long cursor, byte[] keys) {
+
+  public static ScanPage of(byte[] reply) {
+    int from = afterLine(reply, afterLine(reply, 0));
+    int to = afterLine(reply, from);
+    return new ScanPage(
+        Decimal.parse(reply, from, to - from - 2), Arrays.copyOfRange(reply, to, reply.length));
+  }
+
+  private static int afterLine(byte[] bytes, int from) {
+    int at = from;
+    while (bytes[at] != '\n') {
+      at++;
+    }
+    return at + 1;
+  }
+}
