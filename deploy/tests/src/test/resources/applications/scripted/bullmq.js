@@ -44,6 +44,8 @@ async function main () {
   while ((seen.get('tick') ?? 0) < TICKS) await new Promise(resolve => setTimeout(resolve, 20))
   await worker.close()
 
+  // A test may have scheduled a backlog for the far future.
+  await (await queue.client).zremrangebyscore(queue.toKey('delayed'), '8.5e15', '+inf')
   const counts = await queue.getJobCounts('completed', 'failed', 'active', 'delayed', 'wait', 'waiting-children')
   assert.deepEqual(Object.values(counts), [PLAIN + 3 + 4 + TICKS, 0, 0, 0, 0, 0], JSON.stringify(counts))
   await queue.obliterate()

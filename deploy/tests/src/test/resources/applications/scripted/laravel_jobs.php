@@ -72,16 +72,17 @@ $manager->addConnection(['driver' => 'redis', 'queue' => QUEUE, 'retry_after' =>
 $queue = $manager->getConnection();
 
 // A worker that takes a job and is never heard of again.
+$backlog = $queue->size();
 $queue->push('Mail@send', ['to' => 'abandoned', 'fails' => 0]);
 check($queue->pop() !== null, 'the first job');
 $queue->push('Mail@send', ['to' => 'ann', 'fails' => 0]);
 $queue->push('Mail@send', ['to' => 'bob', 'fails' => 1]);
 $queue->later(1, 'Mail@send', ['to' => 'cid', 'fails' => 0]);
-check($queue->size() === 4, 'four jobs, not '.$queue->size());
+check($queue->size() === $backlog + 4, 'four jobs, not '.$queue->size());
 
 $worker = new Worker($manager->getQueueManager(), $events, new Quiet, fn () => false);
 $until = time() + PATIENCE_S;
-while ($queue->size() > 0 && time() < $until) {
+while ($queue->size() > $backlog && time() < $until) {
     $worker->runNextJob('default', QUEUE, new WorkerOptions('default', 0, 128, 60, 0, 3));
 }
 sort(Mail::$sent);

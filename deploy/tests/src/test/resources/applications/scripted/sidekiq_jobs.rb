@@ -54,7 +54,9 @@ def run
     all if all.size > LATER
   end
   await('list of workers') { Sidekiq::ProcessSet.new.first }
-  raise 'jobs are left' unless Sidekiq::ScheduledSet.new.size + Sidekiq::RetrySet.new.size == 0
+  # A test may have scheduled a backlog for the far future.
+  scheduled = Sidekiq.redis { |redis| redis.zcount('schedule', '-inf', '(4e9') }
+  raise 'jobs are left' unless scheduled + Sidekiq::RetrySet.new.size == 0
   notes.sort.join(', ')
 end
 

@@ -2,6 +2,7 @@ package io.vedette.lua;
 
 import io.vedette.lua.compile.ChunkCompiler;
 import io.vedette.lua.compile.TieredChunk;
+import io.vedette.lua.library.RandomNumbers;
 import io.vedette.lua.library.StandardLibraries;
 import io.vedette.lua.runtime.JavaFunction;
 import io.vedette.lua.runtime.LuaError;
@@ -22,12 +23,13 @@ import io.vedette.lua.runtime.ResourceMeter;
 public final class LuaEnvironment {
   private final LuaTable globals = new LuaTable();
   private final LuaTable stringMetatable = new LuaTable();
+  private final RandomNumbers random = new RandomNumbers();
   private final ResourceMeter meter;
 
   public LuaEnvironment(LuaHost host) {
     meter = new ResourceMeter(host, stringMetatable);
     globals.set("_G", globals);
-    StandardLibraries.install(globals, stringMetatable, meter, this::compile);
+    StandardLibraries.install(globals, stringMetatable, meter, random, this::compile);
   }
 
   public LuaTable globals() {
@@ -76,7 +78,12 @@ public final class LuaEnvironment {
    * has paused it. The host must run the returned action before the script continues.
    */
   public Runnable suspend() {
-    return meter.suspend();
+    Runnable resumeMeter = meter.suspend();
+    Runnable resumeRandom = random.suspend();
+    return () -> {
+      resumeMeter.run();
+      resumeRandom.run();
+    };
   }
 
   /**

@@ -109,10 +109,10 @@ package io.vedette.protocol.resp;
  * id> <generation> <previous generation> [NOWAIT]}. The master fences the earlier sockets of that
  * sequence and replies, after confirmation like a write, with an array of bulk strings: the first
  * generation of which its record is complete, the highest evicted number, and pairs of number and
- * reply. While a transaction of the sequence lacks its participants' replies, the master answers
- * {@code -TRYAGAIN}; with {@code NOWAIT} it reports an empty reply for that transaction. After
- * {@code VEDETTE RESUME}, the push frame {@code >1 $11 unconfirmed} precedes each error that
- * replaces an unconfirmed reply.
+ * reply. While a transaction of the sequence lacks its participants' replies, a master of release
+ * 0.5 answers {@code -TRYAGAIN}; with {@code NOWAIT} it reports an empty reply for that
+ * transaction. After {@code VEDETTE RESUME}, the push frame {@code >1 $11 unconfirmed} precedes
+ * each error that replaces an unconfirmed reply.
  *
  * <p>{@code VEDETTE NUMBER <acknowledged> <first> <mask>} (reply {@code +OK}) precedes a batch. The
  * mask has one digit per command; those with {@code 1} get consecutive numbers from {@code first}.

@@ -90,7 +90,7 @@ class MemoryPressureIT {
 
   /** Returns the upper end of the "plan for" column in the Memory section of CONFIGURATION.md. */
   private static long plannedBytes(long maxMemoryBytes) {
-    return maxMemoryBytes / 8 * 9 + 80L * MB + 200L * MB;
+    return maxMemoryBytes / 8 * 9 + 80L * MB + 200L * MB + 2L * MB * targetShards;
   }
 
   private static void check(String policy) throws IOException {

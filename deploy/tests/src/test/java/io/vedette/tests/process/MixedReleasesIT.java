@@ -15,6 +15,7 @@ import io.vedette.cluster.view.CopyInfo;
 import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,11 +26,13 @@ import org.junit.jupiter.api.Test;
  */
 class MixedReleasesIT {
   private static final int WRITES = 100;
+  private static final int SHARDS = 4;
 
   private final Launcher earlier = EarlierRelease.launcher();
   private final Launcher current = Launcher.ofCheckout();
   private final List<String> confirmed = new ArrayList<>();
   private TestDeployment cluster;
+  private long transfers;
 
   @Test
   void aClusterIsReplacedProcessByProcess() throws Exception {
@@ -42,11 +45,15 @@ class MixedReleasesIT {
       replace(sentinel(0));
       replace(otherNode(cluster.nodeOfMaster(0)));
       write("replica and a sentinel replaced");
+      handOverOneShard();
+      write("masters of both releases, behind the earlier proxy");
       createUser("through-the-earlier-proxy");
       failOver("the master of the earlier release was killed", earlier);
       replace(sentinel(1));
       replace(cluster.state().members(ProcessRole.PROXY).getFirst());
       write("proxy and two sentinels replaced");
+      handOverOneShard();
+      write("masters of both releases, behind the current proxy");
       createUser("through-the-current-proxy");
       failOver("the master of this release was killed", current);
       writeWithAClientPolicy();
@@ -63,7 +70,8 @@ class MixedReleasesIT {
     List<String> command = new ArrayList<>(List.of("up", "--dir", dir.toString(), "--port"));
     command.add(Integer.toString(Servers.ports(1)));
     // So many shards that a proxy of this release multiplexes its connections.
-    command.addAll(List.of("--nodes", "2", "--replicas", "1", "--shards", "4"));
+    command.addAll(
+        List.of("--nodes", "2", "--replicas", "1", "--shards", Integer.toString(SHARDS)));
     command.addAll(List.of("--set", "appendonly=yes"));
     return command;
   }
@@ -130,10 +138,60 @@ class MixedReleasesIT {
         assertThat(client.call("SET", key, key)).isEqualTo(new Reply.Text("OK"));
         confirmed.add(key);
       }
+      writeAcrossShards(client, when);
       assertThat(client.call("WAIT", "1", "60000")).as(when).isEqualTo(new Reply.Number(1));
       for (String key : confirmed) {
         assertThat(client.call("GET", key)).as(when).isEqualTo(new Reply.Text(key));
       }
+    }
+  }
+
+  /** Moves the master of the last shard away from that of the first, to the other release. */
+  private void handOverOneShard() throws IOException {
+    try (RespClient sentinel = Servers.connect(cluster.sentinels().getFirst())) {
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .pollInterval(Duration.ofMillis(500))
+          .until(
+              () -> {
+                boolean isMixed = !cluster.nodeOfMaster(SHARDS - 1).equals(cluster.nodeOfMaster(0));
+                if (!isMixed) {
+                  sentinel.call("SENTINEL", "FAILOVER", "shard-" + (SHARDS - 1));
+                }
+                return isMixed;
+              });
+    }
+    cluster.awaitReady();
+  }
+
+  /**
+   * Lets each of the first and the last shard coordinate. Key b is on the first, and a on the last.
+   */
+  private void writeAcrossShards(RespClient client, String when) throws IOException {
+    String script =
+        "redis.call('incr', KEYS[1]) redis.call('rpush', '{' .. ARGV[1] .. '}list', 1)"
+            + " return {redis.call('incr', ARGV[1]), #redis.call('keys', '{[ab]}list')}";
+    for (List<String> keys : List.of(List.of("a", "b"), List.of("b", "a"))) {
+      String first = keys.getFirst();
+      String second = keys.getLast();
+      assertThat(client.require("EVAL", script, "1", first, second).items().getFirst())
+          .as(when)
+          .isEqualTo(new Reply.Number(++transfers));
+      client.require("LMOVE", "{" + second + "}list", "{" + first + "}moved", "LEFT", "LEFT");
+      client.require("RENAME", "{" + first + "}moved", "{" + second + "}renamed");
+      List<Reply> replies =
+          client.callAll(
+              List.of(
+                  List.of("WATCH", first, second),
+                  List.of("MULTI"),
+                  List.of("INCR", first),
+                  List.of("INCR", second),
+                  List.of("LPOP", "{" + second + "}renamed"),
+                  List.of("EXEC")));
+      Reply count = new Reply.Number(++transfers);
+      assertThat(replies.getLast().items())
+          .as(when)
+          .containsExactly(count, count, new Reply.Text("1"));
     }
   }
 }

@@ -12,8 +12,7 @@ import java.util.function.DoubleUnaryOperator;
 final class MathLibrary {
   private MathLibrary() {}
 
-  static void install(LuaTable globals) {
-    RandomNumbers random = new RandomNumbers();
+  static void install(LuaTable globals, RandomNumbers random) {
     LuaTable math = new LuaTable();
     globals.set("math", math);
     math.set("pi", Math.PI);

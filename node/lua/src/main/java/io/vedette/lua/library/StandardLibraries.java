@@ -16,13 +16,14 @@ public final class StandardLibraries {
       LuaTable globals,
       LuaTable stringMetatable,
       ResourceMeter meter,
+      RandomNumbers random,
       BiFunction<byte[], String, LuaFunction> compiler) {
     BaseLibrary.install(globals);
     ErrorFunctions.install(globals, meter);
     ChunkFunctions.install(globals, compiler);
     StringLibrary.install(globals, stringMetatable);
     TableLibrary.install(globals);
-    MathLibrary.install(globals);
+    MathLibrary.install(globals, random);
     CoroutineLibrary.install(globals, meter);
     JsonLibrary.install(globals);
     MessagePackLibrary.install(globals);

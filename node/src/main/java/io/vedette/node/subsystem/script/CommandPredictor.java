@@ -87,7 +87,9 @@ final class CommandPredictor implements ScriptHost.Predictor, LuaHost {
   }
 
   private void load(ScriptRunner.Callee callee) {
-    if (callee == loaded) {
+    if (loaded != null
+        && callee.source() == loaded.source()
+        && callee.name().equals(loaded.name())) {
       return;
     }
     loaded = null;

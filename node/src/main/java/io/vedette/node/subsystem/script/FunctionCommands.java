@@ -56,12 +56,13 @@ final class FunctionCommands {
     int keysEnd = ScriptRunner.keysEnd(x);
     Object[] keys = ScriptRunner.keys(x, keysEnd);
     Object[] arguments = ScriptRunner.arguments(x, keysEnd);
-    runner.call(
-        x,
-        function,
-        readOnly,
-        functions.world(),
-        new Object[] {LuaTable.ofList(keys), LuaTable.ofList(arguments)});
+    Object[] tables = {LuaTable.ofList(keys), LuaTable.ofList(arguments)};
+    if (runner.isInTransaction()) {
+      functions.callExclusively(
+          function, own -> runner.call(x, own, readOnly, functions.world(), tables));
+    } else {
+      runner.call(x, function, readOnly, functions.world(), tables);
+    }
   }
 
   private void load(Execution x) {

@@ -8,13 +8,16 @@ import io.vedette.store.keyspace.HashedBytes;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.script.LibraryHeader;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Holds the compiled function libraries of a shard copy. Their source code is stored in the
@@ -23,6 +26,7 @@ import java.util.Map;
  */
 final class FunctionRegistry {
   private static final String ENGINE = "lua";
+  private static final int MAX_IDLE_INSTANCES = 64;
 
   private final RedisLibrary redis;
   private final ScriptWatchdog watch;
@@ -36,6 +40,9 @@ final class FunctionRegistry {
   private FunctionEnvironment world;
 
   private long version;
+
+  /** Further instances of each library, by its source, that no call is using. */
+  private Map<byte[], ArrayDeque<FunctionLibrary>> idleInstances = new IdentityHashMap<>();
 
   FunctionRegistry(RedisLibrary redis, ScriptWatchdog watch, Keyspace keyspace) {
     this.redis = redis;
@@ -52,6 +59,23 @@ final class FunctionRegistry {
     return found != null
         ? found
         : functions.get(key(new String(bytes, offset, length, StandardCharsets.ISO_8859_1)));
+  }
+
+  /**
+   * Calls a function in an instance of its library that no other call is using. A call that can be
+   * suspended needs one, because it may keep its state in the library's local variables.
+   */
+  void callExclusively(FunctionLibrary.Function function, Consumer<FunctionLibrary.Function> call) {
+    ArrayDeque<FunctionLibrary> idle =
+        idleInstances.computeIfAbsent(function.source(), _ -> new ArrayDeque<>());
+    FunctionLibrary instance = idle.isEmpty() ? compile(function.source()) : idle.pop();
+    try {
+      call.accept(instance.functions().getOrDefault(function.name(), function));
+    } finally {
+      if (idle.size() < MAX_IDLE_INSTANCES) {
+        idle.push(instance);
+      }
+    }
   }
 
   LuaEnvironment world() {
@@ -101,6 +125,7 @@ final class FunctionRegistry {
   }
 
   private void counted() {
+    idleInstances = new IdentityHashMap<>();
     version = data.version();
     data.functions(functions.size());
   }

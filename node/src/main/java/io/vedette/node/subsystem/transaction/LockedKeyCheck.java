@@ -124,6 +124,8 @@ final class LockedKeyCheck implements TransactionHooks.Admission {
     if (transaction == null) {
       needs.add(spec, batch, command);
     } else if (spec.name().equals(Transaction.EXEC)) {
+      // A client may already have the reply of a transaction that has yet to change a watched key.
+      session.watches().names().forEach(key -> needs.keys.add(RespArrayBuilder.text(key)));
       CommandBatch queued = transaction.commands();
       for (int i = 0; i < queued.size(); i++) {
         needs.add(transaction.spec(i), queued, i);

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Request;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Running;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.RespArrayBuilder;
@@ -98,7 +99,7 @@ final class PeerLinks {
   private Link queue(String shard, PeerMessage message) {
     Link link = links.computeIfAbsent(shard, Link::new);
     link.queued.writeBytes(message.encode());
-    link.hasQueuedRequest |= message instanceof Request;
+    link.hasQueuedRequest |= message instanceof Request || message instanceof Running;
     if (message.isReply()) {
       // Reconnect at once for a reply. Its coordinator is alive, and would hold its locks until a
       // timeout if the reply were dropped.

@@ -74,6 +74,8 @@ final class ReadAhead {
         predicted++;
       }
     }
-    return predicted < window && !command.spec().isForAllKeys();
+    return predicted < window
+        && !command.spec().isForAllKeys()
+        && !command.spec().hasUndeclaredKeys();
   }
 }

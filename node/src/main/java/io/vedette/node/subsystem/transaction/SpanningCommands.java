@@ -184,6 +184,10 @@ final class SpanningCommands {
       TransactionCommand command,
       Map<DatabaseKey, Branch> owners,
       Set<DatabaseKey> sources) {
+    if (shard instanceof RemoteBranch remote && command.spec().hasUndeclaredKeys()) {
+      // A pattern can read any key that is locked there, also one with predicted commands.
+      dispatcher.discardPredictions(remote);
+    }
     List<KeyValue> inputs = inputsFor(shard, owners, sources);
     Executed result;
     if (shard instanceof RemoteBranch remote) {

@@ -9,10 +9,8 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.ProxySocket;
 import io.vedette.store.reply.RecordedReply;
 import io.vedette.store.reply.ReplyTable;
-import io.vedette.store.transaction.CommitRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ExactlyOnceSubsystemTest {
@@ -130,16 +128,15 @@ class ExactlyOnceSubsystemTest {
   }
 
   @Test
-  void nowaitReportsACommittingTransactionWithoutItsReply() {
+  void aPartialResultOfTheLastReleaseIsReportedWithoutItsReply() {
     proxy.send("VEDETTE RESUME 7 1 0");
     byte[] fields = new RespArrayBuilder().add("t").add(2).add("NO").add("").toBytes();
     byte[] partial =
         ("?" + new String(fields, StandardCharsets.US_ASCII)).getBytes(StandardCharsets.US_ASCII);
     table.add(7, new RecordedReply(5, RecordedReply.UNSENT, partial));
-    rig.keyspace.commitRecords().put(new CommitRecord.Current("t", Map.of()));
 
-    assertThat(proxy.send("VEDETTE RESUME 7 2 1")).startsWith("-TRYAGAIN ");
-    assertThat(proxy.send("VEDETTE RESUME 7 3 1 NOWAIT")).startsWith("*4 $1 1 $1 0 $1 5 $0");
+    assertThat(proxy.send("VEDETTE RESUME 7 2 1")).startsWith("*4 $1 1 $1 0 $1 5 $0");
+    assertThat(proxy.send("VEDETTE RESUME 7 3 2 NOWAIT")).endsWith("$1 5 $0");
     assertThat(proxy.send("VEDETTE RESUME 7 4 3 LATER")).isEqualTo("-ERR syntax error");
   }
 

@@ -265,7 +265,7 @@ class ScriptEngineTest {
 
   /** The proxy retries the script with all keys, so this attempt must have no visible effect. */
   @Test
-  void missingScriptKeysAreReportedToTheProxy() {
+  void theFirstMissingKeyIsReportedToTheProxy() {
     rig.state.foreignSlot = Slots.slotOf("far".getBytes(StandardCharsets.US_ASCII));
     ShardRig.Connection proxy = rig.connect();
     proxy.client.session().proxy(new ProxySocket("p"));
@@ -279,7 +279,7 @@ class ScriptEngineTest {
         "redis.call('rpush', 'near', 'x') redis.call('publish', 'news', 'x')"
             + " redis.call('get', 'gone') redis.call('set', 'new', 'x')"
             + " if not redis.call('get', 'far') then redis.call('incr', '{far}2') end return 1";
-    assertThat(send(proxy, "EVAL", script, "0")).startsWith("-ELSEWHERE 666172,7b6661727d32 ");
+    assertThat(send(proxy, "EVAL", script, "0")).startsWith("-ELSEWHERE 666172 ");
     assertThat(client.send("LRANGE near 0 -1")).isEqualTo("*1 $1 1");
     assertThat(client.send("EXISTS new {far}2")).isEqualTo(":0");
     assertThat(subscriber.take()).isEmpty();

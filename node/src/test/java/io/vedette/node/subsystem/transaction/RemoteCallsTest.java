@@ -217,4 +217,44 @@ class RemoteCallsTest {
     assertThat(replyOf(other)).isEqualTo("*1|$1|c");
     assertThat(replyOf(client)).isEqualTo(":1");
   }
+
+  @Test
+  void sortDoesNotSeeAPredictedWrite() {
+    fill(2, "for i=1,2000 do redis.call('rpush','a',i) redis.call('set','{a}'..i,i) end");
+    String script =
+        "local n=0 for i=1,8 do n=n+call('get','{a}'..i) end call('sort','a','by','{a}*','limit',0,1,'store','b')"
+            + " call('set','{a}1',9999) return call('lindex','b',0)";
+    assertThat(rig.call(client, eval(script))).isEqualTo("$1|1");
+  }
+
+  @Test
+  void execSeesAnAnsweredWriteToAWatchedKey() {
+    rig.call(other, "WATCH c", "MULTI", "SET {c}other 1");
+    client.send(eval("call('set','b',1) call('set','c',1)"));
+    rig.runUntil(() -> rig.shards.get(1).keyspace.locks().hasPreparedLock());
+    rig.deaf.add(1);
+    replyOf(client);
+
+    other.send("EXEC");
+    rig.settle();
+    rig.deaf.clear();
+    assertThat(replyOf(other)).isEqualTo("*-1");
+  }
+
+  @Test
+  void otherCallsDoNotChangeTheLuaStateOfAWaitingFunction() {
+    String library =
+        "#!lua name=l\nlocal mine redis.register_function('f',function(keys,args) mine=args[1]"
+            + " math.randomseed(mine) local _=redis.call('get',args[2]) return {mine,math.random(1e6)} end)";
+    rig.ask(0, "FUNCTION", "LOAD", library);
+    String alone = rig.call(client, "FCALL f 2 b c 1 a");
+    rig.awaitRest();
+    rig.deaf.add(2);
+    client.send("FCALL f 2 b c 1 a");
+    rig.settle();
+    assertThat(rig.call(other, "FCALL f 2 {b}2 {c}2 2 {b}2", "FCALL f 1 {b}2 3 {b}2"))
+        .contains("$1|2", "$1|3");
+    rig.deaf.clear();
+    assertThat(replyOf(client)).isEqualTo(alone);
+  }
 }

@@ -25,6 +25,10 @@ public final class WatchedKeys implements WatchListener {
     changed = true;
   }
 
+  public List<byte[]> names() {
+    return keys.stream().map(WatchedKey::key).toList();
+  }
+
   public int size() {
     return keys.size();
   }

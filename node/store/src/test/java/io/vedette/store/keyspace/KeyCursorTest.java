@@ -62,7 +62,8 @@ class KeyCursorTest {
 
   @Test
   void aShortCursorIsUnchanged() {
-    for (long cursor : new long[] {0, 5, 31L << KeyCursor.HOME_BITS, (1L << 39) - 1025, -1}) {
+    for (long cursor :
+        new long[] {0, 5, 31L << KeyCursor.HOME_BITS, (1L << KeyCursor.SHORT_BITS) - 1025, -1}) {
       assertThat(KeyCursor.wide(cursor)).isEqualTo(cursor);
       assertThat(KeyCursor.compact(cursor)).isEqualTo(cursor);
     }

@@ -15,6 +15,14 @@ public final class AppendWorkload implements SimWorkload {
   private static final int KEYS = 14;
   private static final String READ = "-";
 
+  /** A list with such a value is not copied to a coordinator, so its commands run on its shard. */
+  private static final String PADDING = ".".repeat(4_200);
+
+  private static final int LARGE_VALUE_INTERVAL = 100;
+
+  /** A script with this many steps waits for so many replies that its commands are predicted. */
+  private static final int MANY_STEPS = 14;
+
   /** Takes pairs of key and value. It accesses the keys whether they are declared or not. */
   private static final String SCRIPT =
       """
@@ -85,7 +93,12 @@ public final class AppendWorkload implements SimWorkload {
       case 7 -> {
         Form form =
             listsKeys && size == 2 ? Form.SCRIPT_WITH_LISTING : Form.SCRIPT_WITH_UNDECLARED_KEYS;
-        send(connection, form, steps(size, 75), Map.of(), done);
+        send(
+            connection,
+            form,
+            steps(size == 4 && lastValue % 4 == 0 ? MANY_STEPS : size, 75),
+            Map.of(),
+            done);
       }
       default -> watch(connection, done);
     }
@@ -97,7 +110,7 @@ public final class AppendWorkload implements SimWorkload {
   }
 
   private String nextValue() {
-    return "v" + ++lastValue;
+    return "v" + ++lastValue + (lastValue % LARGE_VALUE_INTERVAL == 0 ? PADDING : "");
   }
 
   private List<Step> steps(int count, int appendPercent) {

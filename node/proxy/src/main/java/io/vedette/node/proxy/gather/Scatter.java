@@ -323,9 +323,17 @@ public final class Scatter {
     place.muted = true;
     Gather gather = new Gathers.Any(core, place, asked.size());
     for (int i = 0; i < asked.size(); i++) {
-      session
-          .sharedUpstream(asked.get(i))
-          .add(gather.part(i, Kind.READ, 0), request, 0, request.length);
+      ShardState shard = asked.get(i);
+      PendingCommand part = gather.part(i, Kind.READ, 0);
+      part.gather =
+          (index, reply, from, to) -> {
+            if (reply[from] == '-') {
+              // WAIT must not count replicas for a write that the shard may not have.
+              session.written().inherit(shard, true);
+            }
+            gather.onPart(index, reply, from, to);
+          };
+      session.sharedUpstream(shard).add(part, request, 0, request.length);
     }
   }
 

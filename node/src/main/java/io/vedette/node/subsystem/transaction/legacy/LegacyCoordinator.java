@@ -18,9 +18,12 @@ import io.vedette.node.subsystem.transaction.workspace.CommitAnnotations;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.transaction.KeyValue;
+import io.vedette.store.transaction.LockScope;
 import io.vedette.store.transaction.Operation;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Translates between one transaction of a coordinator of release 0.5 and this shard's participant.
@@ -30,6 +33,9 @@ final class LegacyCoordinator {
   private final String shard;
   private final String id;
   private int nextSequence;
+
+  /** The scope of the previous prepare; null before the first. */
+  private LockScope held;
 
   /** Null unless it awaits its answer. */
   private Prepare prepare;
@@ -55,7 +61,19 @@ final class LegacyCoordinator {
     // An extension must not be taken for a first request, because its lock may have been lost.
     int sequence = next.locking() == Prepare.Locking.EXTEND ? Math.max(1, nextSequence) : 0;
     nextSequence = sequence + 1;
-    LockRequest lock = new LockRequest(next.scope(), 0, next.watchToken(), next.handovers());
+    // An extension repeats the keys that are held, for which other transactions may be queued.
+    Set<String> keys = new LinkedHashSet<>(next.scope().keys());
+    keys.removeAll(sequence == 0 || held == null ? Set.of() : held.keys());
+    boolean isHeld =
+        sequence > 0
+            && held != null
+            && (held.isWholeShard() || keys.isEmpty() && !next.scope().isWholeShard());
+    held = next.scope();
+    LockRequest lock =
+        isHeld
+            ? null
+            : new LockRequest(
+                new LockScope(keys, held.isExclusive()), 0, next.watchToken(), next.handovers());
     return new Request(
         id,
         sequence,

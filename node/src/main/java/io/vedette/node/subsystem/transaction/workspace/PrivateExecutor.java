@@ -54,6 +54,9 @@ public final class PrivateExecutor {
   private static final int KEEP_BYTES = 64 * 1024;
   private static final int RESP2 = 2;
 
+  /** A value of this size is encoded without a reservation. */
+  private static final int UNRESERVED_VALUE_BYTES = 4096;
+
   private final ShardCopyContext copy;
   private final InternalCommands internal;
   private final Consumer<Runnable> withoutMessages;
@@ -128,9 +131,12 @@ public final class PrivateExecutor {
    */
   public Executed execute(
       Workspace workspace, Call call, List<KeyValue> inputs, boolean spansShards, long timeMs) {
+    long reservedBytes = workspace.reservedBytes();
     inputs.forEach(value -> install(workspace, value));
     Executed result = execute(workspace, call, spansShards, timeMs);
     inputs.forEach(value -> workspace.forget(value.key()));
+    // The coordinator counts the effects, and the next command can use the memory of the inputs.
+    workspace.reuseReservationFrom(reservedBytes);
     return result;
   }
 
@@ -299,7 +305,9 @@ public final class PrivateExecutor {
     // A value takes more memory than its payload, so only one far above the limit fails here.
     long bytes = Entry.memoryBytes(entry);
     long limit = TransactionErrors.MAX_SHIPPED_BYTES;
-    workspace.reserve(bytes > 4 * limit ? bytes : Math.min(bytes, limit / 2));
+    if (bytes > UNRESERVED_VALUE_BYTES) {
+      workspace.reserve(bytes > 4 * limit ? bytes : Math.min(bytes, limit / 2));
+    }
     try {
       return new KeyValue(
           key, Math.max(0, Entry.expiresAtMs(entry)), DumpCommands.payload(entry, Types::value));
@@ -326,9 +334,15 @@ public final class PrivateExecutor {
     CommandBatch commands = InternalCommands.parse(operation.commands());
     if (operation.isEffect()) {
       replay(workspace, operation.database(), commands);
-    } else {
+    } else if (hasKeys(commands)) {
+      // A command without keys, such as FUNCTION LOAD, has no private version to act on.
       execute(workspace, Call.of(operation.database(), RESP2, false, commands, 0), false, timeMs);
     }
+  }
+
+  private boolean hasKeys(CommandBatch command) {
+    CommandSpec spec = copy.commands().resolveNamed(command, 0);
+    return spec != null && !spec.keySpecs().isEmpty();
   }
 
   private void replay(Workspace workspace, int database, CommandBatch commands) {

@@ -99,6 +99,15 @@ public final class Workspace {
     memory.cover(reservedBytes);
   }
 
+  long reservedBytes() {
+    return reservedBytes;
+  }
+
+  /** Makes the memory that was reserved since {@link #reservedBytes} available to later values. */
+  void reuseReservationFrom(long bytes) {
+    reservedBytes = bytes;
+  }
+
   /** Drops all changes. */
   public void clear() {
     versions.values().forEach(ScratchKeyspace::release);
