@@ -5,6 +5,7 @@
  * node bullmq.js PORT
  */
 const { FlowProducer, Queue, QueueEvents, Worker } = require('bullmq')
+const Redis = require('ioredis')
 const assert = require('node:assert/strict')
 
 const connection = { port: Number(process.argv[2]) }
@@ -45,7 +46,9 @@ async function main () {
   await worker.close()
 
   // A test may have scheduled a backlog for the far future.
-  await (await queue.client).zremrangebyscore(queue.toKey('delayed'), '8.5e15', '+inf')
+  const redis = new Redis(connection)
+  await redis.zremrangebyscore('bull:mails:delayed', '8.5e15', '+inf')
+  redis.disconnect()
   const counts = await queue.getJobCounts('completed', 'failed', 'active', 'delayed', 'wait', 'waiting-children')
   assert.deepEqual(Object.values(counts), [PLAIN + 3 + 4 + TICKS, 0, 0, 0, 0, 0], JSON.stringify(counts))
   await queue.obliterate()

@@ -100,13 +100,13 @@ class DelayedLinkSimTest {
     assertThat(roundTrips("MULTI on two shards", multi)).isLessThan(4 + TOLERANCE);
     assertThat(roundTrips("script on two shards", List.of(transfer(0)))).isLessThan(4 + TOLERANCE);
 
-    roundTrips(
-        "command on one shard", List.of(List.of("RPUSH", "a:large{a}", "x".repeat(100_000))));
+    client.call(List.of(List.of("RPUSH", "{a}large", "x".repeat(100_000))), TIMEOUT_MS);
+    assertThat(roundTrips("command on one shard", List.of(List.of("INCR", "a"))))
+        .isLessThan(2 + TOLERANCE);
     String push = "redis.call('incr',KEYS[1]) return redis.call('rpush',KEYS[2],1)";
     assertThat(
             roundTrips(
-                "script with a large value",
-                List.of(List.of("EVAL", push, "2", "b", "a:large{a}"))))
+                "script with a large value", List.of(List.of("EVAL", push, "2", "b", "{a}large"))))
         .isLessThan(4 + TOLERANCE);
   }
 
