@@ -200,7 +200,14 @@ final class CommandRouter implements CommandDispatch {
   private boolean mayFollowTransaction(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, Route route) {
     if (!session.crossShard.hasOpenGroup()) {
-      boolean needsAppliedWrites = route == Route.WAIT || session.reads() != null;
+      if (session.crossShard.awaitsNewScripts() && !session.transaction.isOpen()) {
+        if (session.hasUnanswered()) {
+          return false;
+        }
+        session.crossShard.onNewScriptsAnswered();
+      }
+      boolean needsAppliedWrites =
+          session.crossShard.hasUnapplied() && (route == Route.WAIT || session.reads() != null);
       if (needsAppliedWrites) {
         scatter.awaitAppliedCommits(session);
       }
@@ -245,6 +252,9 @@ final class CommandRouter implements CommandDispatch {
     }
     if (session.crossShard.hasOpenGroup() || core.crossShardScripts().has(batch, command)) {
       return across(session, batch, command, spec);
+    }
+    if (core.routing().shards() > 1) {
+      session.crossShard.noteScript(core.crossShardScripts(), batch, command);
     }
     sendWithAclRules(session, batch, command, spec, shard);
     scripts.broadcastIfNeeded(batch, command, spec, shard, session);

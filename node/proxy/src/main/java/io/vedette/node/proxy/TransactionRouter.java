@@ -152,7 +152,8 @@ final class TransactionRouter {
     } else {
       transaction.queue(judged, 0, shard, writes);
     }
-    if (spec.runsScript()) {
+    if (spec.runsScript() && core.routing().shards() > 1) {
+      session.crossShard.noteScript(core.crossShardScripts(), batch, command);
       scripts.broadcastIfNeeded(batch, command, spec, shard, session);
     }
   }

@@ -17,6 +17,7 @@ class ScriptBroadcastTest {
   @BeforeEach
   void twoShards() {
     proxy.topology(topology(2, 1, 1));
+    proxy.markLocal("EVAL s", "EVALSHA d");
   }
 
   @Test

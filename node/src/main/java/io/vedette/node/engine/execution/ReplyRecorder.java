@@ -14,6 +14,7 @@ import io.vedette.store.reply.RecordedReply;
 import io.vedette.store.reply.ReplyRecords;
 import io.vedette.store.reply.ReplyTable;
 import io.vedette.store.reply.WriteSequence;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -167,25 +168,37 @@ public final class ReplyRecorder {
   }
 
   /**
-   * Records a provisional reply for a cross-shard transaction that commits. Call it inside the
-   * MULTI block that holds the commit in the replication stream.
+   * Records the results of cross-shard transactions that commit together. Call it inside the MULTI
+   * block that holds the commit in the replication stream.
+   *
+   * @param commands of one connection
    */
-  public void recordCommit(Deferred command, byte[] reply) {
-    command.source().keep(command.number(), RecordedReply.UNSENT, reply, 0, reply.length);
-    log(command.source());
+  public void recordCommit(List<Deferred> commands, byte[][] results) {
+    NumberedCommands source = commands.getFirst().source();
+    for (int i = 0; i < results.length; i++) {
+      source.keep(commands.get(i).number(), RecordedReply.UNSENT, results[i], 0, results[i].length);
+    }
+    log(source);
   }
 
   /**
-   * Replaces the record of {@link #recordCommit} with the result.
+   * Records that the results of {@link #recordCommit} are being sent, so that the proxy's
+   * acknowledgments cover them.
    *
    * @param mayWrite whether the stream is writable; if not, the replicas keep the earlier record
    */
-  public void recordResult(long id, RecordedReply result, boolean mayWrite) {
+  public void recordSent(List<Deferred> commands, byte[][] results, boolean mayWrite) {
+    NumberedCommands source = commands.getFirst().source();
+    List<RecordedReply> replies = new ArrayList<>(results.length);
+    for (int i = 0; i < results.length; i++) {
+      replies.add(
+          new RecordedReply(commands.get(i).number(), source.deferredPosition(), results[i]));
+    }
     if (mayWrite) {
-      append(ReplyRecords.executed(id, NumberedCommands.NONE, List.of(result)));
+      append(ReplyRecords.executed(source.sequenceId(), NumberedCommands.NONE, replies));
     }
     if (!stream.isReplica()) {
-      table.add(id, result);
+      replies.forEach(reply -> table.add(source.sequenceId(), reply));
     }
   }
 

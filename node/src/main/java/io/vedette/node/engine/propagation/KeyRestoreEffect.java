@@ -1,9 +1,6 @@
 package io.vedette.node.engine.propagation;
 
 import io.vedette.store.keyspace.Entry;
-import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.transaction.DatabaseKey;
-import io.vedette.store.transaction.KeyValue;
 import io.vedette.store.type.Types;
 import io.vedette.store.type.dump.DumpCommands;
 import java.nio.charset.StandardCharsets;
@@ -28,15 +25,6 @@ public final class KeyRestoreEffect {
     // RESTORE takes 0 for a key without expiry.
     long untilMs = Math.max(0, Entry.expiresAtMs(entry));
     stream.appendCommand(database, words(key, untilMs, DumpCommands.payload(entry, Types::value)));
-  }
-
-  public static KeyValue read(Keyspace keyspace, DatabaseKey key) {
-    byte[] name = key.bytes();
-    Object entry = keyspace.database(key.database()).peek(name, 0, name.length);
-    return entry == null
-        ? KeyValue.absent(key)
-        : new KeyValue(
-            key, Math.max(0, Entry.expiresAtMs(entry)), DumpCommands.payload(entry, Types::value));
   }
 
   private static byte[][] words(byte[] key, long untilMs, byte[] payload) {

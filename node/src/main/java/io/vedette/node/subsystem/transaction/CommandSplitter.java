@@ -3,10 +3,10 @@ package io.vedette.node.subsystem.transaction;
 import io.vedette.node.subsystem.transaction.message.Call;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.Decimal;
-import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.Execution;
 import io.vedette.store.type.stream.ReadOptions;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -106,12 +106,14 @@ final class CommandSplitter {
     for (byte[] part : parts) {
       sum += Decimal.parse(part, 1, lineEnd(part) - 1);
     }
-    ReplyBuffer out = new ReplyBuffer();
-    out.line((char) first[0], RespArrayBuilder.bytes(Long.toString(sum)));
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    out.write(first[0]);
+    out.writeBytes(RespArrayBuilder.bytes(sum + "\r\n"));
     for (byte[] part : parts) {
       int elements = lineEnd(part) + 2;
-      out.raw(part, elements, part.length - elements);
+      out.write(part, elements, part.length - elements);
     }
+
     return out.toByteArray();
   }
 

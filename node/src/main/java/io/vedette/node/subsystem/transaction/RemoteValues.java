@@ -27,7 +27,7 @@ final class RemoteValues {
   private final Map<DatabaseKey, Fetched> stubs = new HashMap<>();
   private final Set<DatabaseKey> requested = new HashSet<>();
   private final BitSet databases = new BitSet();
-  private long fetchedStubBytes;
+  private long largestBytes;
 
   /**
    * @param workspace the coordinator's, which also holds the copies
@@ -51,7 +51,7 @@ final class RemoteValues {
     requested.remove(key);
     if (result.isStub()) {
       stubs.put(key, result);
-      fetchedStubBytes = Math.max(fetchedStubBytes, result.omittedBytes());
+      largestBytes = Math.max(largestBytes, result.omittedBytes());
     } else {
       executor.install(workspace, result.value());
       copies.add(key);
@@ -73,7 +73,7 @@ final class RemoteValues {
 
   /** Returns the size of the largest value that a stub has stood for. */
   long largestBytes() {
-    return fetchedStubBytes;
+    return largestBytes;
   }
 
   /** Forgets a key in all databases, because another shard is about to change it. */

@@ -4,8 +4,8 @@ import io.vedette.node.subsystem.transaction.message.Failure;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.UndeclaredKeys;
-import io.vedette.store.reply.NumberedCommands;
-import io.vedette.store.reply.RecordedReply;
+import io.vedette.store.reply.NumberedCommands.Deferred;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -31,8 +31,8 @@ final class TransactionBatch {
   /** The index of each member's first step, followed by the number of all steps. */
   private final int[] firstSteps;
 
-  /** The result that was recorded with the commit, by member; null if none was. */
-  private final byte[][] recorded;
+  /** The results that were recorded with the commit, by member; null if none were. */
+  private byte[][] recorded;
 
   TransactionBatch(TransactionContext context, ProxyResults results, List<Member> members) {
     this.context = context;
@@ -42,7 +42,7 @@ final class TransactionBatch {
         members.size() == 1
             ? members.getFirst().steps
             : new TransactionSteps(members.stream().map(Member::steps).toList());
-    this.recorded = new byte[members.size()][];
+
     this.firstSteps = new int[members.size() + 1];
     for (int i = 0; i < members.size(); i++) {
       firstSteps[i + 1] = firstSteps[i] + members.get(i).steps.all().size();
@@ -68,72 +68,68 @@ final class TransactionBatch {
 
   /** Lets a later master tell the proxy that these transactions have committed. */
   void recordCommit(Outcome outcome) {
-    for (int i = 0; i < members.size(); i++) {
-      recorded[i] = result(i, outcome);
-      context.commands.replyRecorder().recordCommit(members.get(i).call.number(), recorded[i]);
-    }
+    recorded = results(outcome);
+    context.commands.replyRecorder().recordCommit(numbers(), recorded);
+  }
+
+  private List<Deferred> numbers() {
+    return members.stream().map(member -> member.call.number()).toList();
   }
 
   /** Sends each member its result. */
   void answer(Outcome outcome) {
-    for (int i = 0; i < members.size(); i++) {
-      send(i, recorded[i] != null ? recorded[i] : result(i, outcome));
-    }
+    send(recorded != null ? recorded : results(outcome));
   }
 
   void fail(Outcome outcome, Failure failure) {
-    ReplyBuffer out;
+    ReplyBuffer out = new ReplyBuffer();
     if (failure instanceof Failure.WatchBroken) {
-      out = head(outcome);
+      writeHead(outcome, out);
       out.nullArray();
     } else {
-      out = new ReplyBuffer();
       out.error(
           failure instanceof Failure.Rejected(String error)
               ? error
               : TransactionErrors.retry("a key is locked"));
     }
-    for (int i = 0; i < members.size(); i++) {
-      send(i, out.toByteArray());
-    }
+    send(Collections.nCopies(members.size(), out.toByteArray()).toArray(byte[][]::new));
   }
 
-  private byte[] result(int index, Outcome outcome) {
-    ReplyBuffer out = head(outcome);
-    if (members.get(index).call.request().isMulti()) {
-      out.array(firstSteps[index + 1] - firstSteps[index]);
+  private byte[][] results(Outcome outcome) {
+    byte[][] all = new byte[members.size()][];
+    ReplyBuffer out = new ReplyBuffer();
+    for (int member = 0; member < all.length; member++) {
+      writeHead(outcome, out);
+      if (members.get(member).call.request().isMulti()) {
+        out.array(firstSteps[member + 1] - firstSteps[member]);
+      }
+      for (int i = firstSteps[member]; i < firstSteps[member + 1]; i++) {
+        out.raw(outcome.replies[i]);
+      }
+      all[member] = out.toByteArray();
+      out.clear();
     }
-    for (int i = firstSteps[index]; i < firstSteps[index + 1]; i++) {
-      out.raw(outcome.replies[i]);
-    }
-    return out.toByteArray();
+    return all;
   }
 
   /** Writes the head of a result; the client's reply follows. */
-  private ReplyBuffer head(Outcome outcome) {
-    ReplyBuffer out = new ReplyBuffer();
+  private void writeHead(Outcome outcome, ReplyBuffer out) {
     out.protocol(call().protocol());
     out.array(3);
     boolean isUnsure =
         outcome.undeclaredKeys == UndeclaredKeys.NONE && isShared() && steps.runsScript();
     out.integer((isUnsure ? UndeclaredKeys.POSSIBLE : outcome.undeclaredKeys).ordinal());
-
     out.array(outcome.writtenShards.size());
     outcome.writtenShards.forEach(out::bulk);
-    return out;
   }
 
-  private void send(int index, byte[] result) {
-    ClientCall call = members.get(index).call;
-    if (recorded[index] != null) {
-      NumberedCommands source = call.number().source();
-      RecordedReply reply =
-          new RecordedReply(call.number().number(), source.deferredPosition(), recorded[index]);
-      context
-          .commands
-          .replyRecorder()
-          .recordResult(source.sequenceId(), reply, context.commands.mayWrite());
+  private void send(byte[][] all) {
+    if (recorded != null) {
+      context.commands.replyRecorder().recordSent(numbers(), recorded, context.commands.mayWrite());
     }
-    results.send(call.proxy(), call.waitId(), result);
+    for (int i = 0; i < all.length; i++) {
+      ClientCall call = members.get(i).call;
+      results.send(call.proxy(), call.waitId(), all[i]);
+    }
   }
 }

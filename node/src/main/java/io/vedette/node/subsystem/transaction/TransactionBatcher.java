@@ -6,6 +6,7 @@ import io.vedette.node.subsystem.transaction.workspace.MemoryReservation;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.TransactionRequest;
 import io.vedette.store.command.Session;
+import io.vedette.store.reply.NumberedCommands;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -43,7 +44,7 @@ final class TransactionBatcher {
   /** What the members of a batch have in common. */
   private record Group(
       Session proxy,
-      boolean isNumbered,
+      NumberedCommands numbering,
       boolean mayAnswerEarly,
       int protocol,
       ConfirmPolicy policy,
@@ -99,7 +100,7 @@ final class TransactionBatcher {
     Group group =
         new Group(
             call.proxy(),
-            call.number() != null,
+            call.number() == null ? null : call.number().source(),
             request.mayAnswerEarly(),
             call.protocol(),
             call.policy(),

@@ -257,4 +257,27 @@ class RemoteCallsTest {
     rig.deaf.clear();
     assertThat(replyOf(client)).isEqualTo(alone);
   }
+
+  @Test
+  void theFirstCallOfAScriptIsNotOvertaken() {
+    String script = "EVAL return(redis.call('set','c','script')) 1 b";
+    assertThat(rig.call(client, script, "SET c later", "GET c")).isEqualTo("+OK|+OK|$5|later");
+    assertThat(rig.call(client, "MULTI", script.replace("'c'", "'a'"), "EXEC", "GET a"))
+        .endsWith("$6|script");
+    assertThat(rig.call(client, "GET c")).isEqualTo("$5|later");
+  }
+
+  @Test
+  void commandsBehindASlowScriptDoNotTimeOut() {
+    String script = "EVAL if(ARGV[1])then(redis.call)('get','a')end 1 b";
+    for (int i = 0; i < 10; i++) {
+      rig.call(client, script);
+    }
+    rig.deaf.add(2);
+    client.send(script + " remote", "INCR b");
+    rig.runUntil(() -> rig.peerBytes > 0);
+    rig.proxies.getFirst().advance(11_000);
+    rig.deaf.clear();
+    assertThat(replyOf(client)).isEqualTo("$-1|:1");
+  }
 }

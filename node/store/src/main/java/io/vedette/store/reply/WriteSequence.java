@@ -57,11 +57,6 @@ public final class WriteSequence {
     return all;
   }
 
-  /** Returns the replies of the cross-shard transactions whose results have not been sent. */
-  public List<RecordedReply> unsent() {
-    return List.copyOf(unsent.values());
-  }
-
   /** Returns the number of the newest sent reply that is kept; 0 if there is none. */
   public long newestNumber() {
     return sent.newestNumber();

@@ -9,6 +9,7 @@ import java.util.Arrays;
 /**
  * Remembers the scripts and functions that have accessed undeclared keys on other shards, so that
  * later calls go directly to a transaction coordinator. A false positive only makes a call slower.
+ * It also counts the first calls of each script, which may still turn out to be such a script.
  * Confined to one event loop.
  */
 public final class CrossShardScripts {
@@ -21,6 +22,11 @@ public final class CrossShardScripts {
   /** A script is forgotten after this many consecutive calls without undeclared keys. */
   private static final byte MAX_LOCAL_CALLS = 100;
 
+  /**
+   * A script is new for this many calls. The first may only return NOSCRIPT, or find nothing to do.
+   */
+  private static final byte NEW_CALLS = 8;
+
   private static final byte[] CARRIER = ProxyCommands.VEDETTE.getBytes(StandardCharsets.US_ASCII);
 
   /** The argument index of the command wrapped in {@link ProxyCommands#FOR}. */
@@ -28,6 +34,26 @@ public final class CrossShardScripts {
 
   private final long[] names = new long[REMEMBERED];
   private final byte[] callsLeft = new byte[REMEMBERED];
+
+  private final long[] seenNames = new long[REMEMBERED];
+  private final byte[] seenCalls = new byte[REMEMBERED];
+
+  /** Whether the command calls a script that has not yet shown that it stays on its shard. */
+  public boolean isNew(CommandBatch batch, int command) {
+    long name = name(batch, command);
+    return seenNames[place(name)] != name || seenCalls[place(name)] < NEW_CALLS;
+  }
+
+  /** Returns the action that counts a call, to be run when it is answered. */
+  public Runnable counter(CommandBatch batch, int command) {
+    long name = name(batch, command);
+    return () -> {
+      int place = place(name);
+      seenCalls[place] =
+          (byte) (seenNames[place] == name ? Math.min(NEW_CALLS, seenCalls[place] + 1) : 1);
+      seenNames[place] = name;
+    };
+  }
 
   /** Whether the command calls a script that is known to need keys on other shards. */
   public boolean has(CommandBatch batch, int command) {

@@ -1,5 +1,8 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.protocol.resp.CommandBatch;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -23,9 +26,37 @@ public final class CrossShardState {
 
   private boolean needsAppliedCommits;
 
+  /** Counts each call of a new script that may be unanswered; null if there is none. */
+  private List<Runnable> newScripts;
+
   /** Whether the next command needs a closer look. */
   public boolean isActive() {
-    return openGroup != null || unappliedShards != null;
+    return openGroup != null || unappliedShards != null || newScripts != null;
+  }
+
+  /**
+   * Makes the client's next command wait for a call of a new script. If the script turns out to
+   * need other shards, later commands must not have reached them first.
+   */
+  public void noteScript(CrossShardScripts scripts, CommandBatch batch, int command) {
+    if (scripts.isNew(batch, command)) {
+      newScripts = newScripts == null ? new ArrayList<>() : newScripts;
+      newScripts.add(scripts.counter(batch, command));
+    }
+  }
+
+  public boolean awaitsNewScripts() {
+    return newScripts != null;
+  }
+
+  /** Called when the calls of {@link #noteScript} are answered. */
+  public void onNewScriptsAnswered() {
+    newScripts.forEach(Runnable::run);
+    newScripts = null;
+  }
+
+  public boolean hasUnapplied() {
+    return unappliedShards != null;
   }
 
   public boolean hasOpenGroup() {

@@ -121,8 +121,9 @@ final class TransactionGroup implements CrossShardState.Group {
   private void distribute(byte[] replies) {
     ReplyScanner scanner = new ReplyScanner();
     int at = ReplyBytes.afterLine(replies, 0);
+    ReplyBuffer out = new ReplyBuffer();
     for (Member member : members) {
-      ReplyBuffer out = new ReplyBuffer();
+      out.clear();
       if (member.commands.isTransaction()) {
         out.array(member.commands.groupableCount());
       }

@@ -145,7 +145,12 @@ final class MisroutedCommands {
       } else if (pending.lacked != null || becomesTransaction(pending)) {
         List<PendingCommand> later = new ArrayList<>();
         behind.put(pending.client, later);
-        pending.behind = () -> send(later);
+        pending.behind =
+            () -> {
+              // Waiting for the client's own command does not count toward their timeout.
+              later.forEach(each -> each.sinceMs = core.nowMs());
+              send(later);
+            };
         lacking.add(pending);
       } else if (pending.isOwn()
           || !isVoid && core.isRoutedCorrectly(upstream, pending.commands())) {
