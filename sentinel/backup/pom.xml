@@ -24,6 +24,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.vedette</groupId>
+      <artifactId>vedette-transport</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <!-- The smallest of the SDK's HTTP clients. The others are excluded below. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>url-connection-client</artifactId>

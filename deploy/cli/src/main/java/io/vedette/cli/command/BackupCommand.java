@@ -68,17 +68,16 @@ final class BackupCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      BackupStorage storage = BackupStorage.at(location);
-      BackupStorage source = storage.withLongRetries(System.err::println);
+      BackupStorage storage = BackupStorage.at(location).withLongRetries(System.err::println);
       if (lists) {
         if (verify || from != null) {
           throw new ClusterException("--list cannot be combined with --verify or --from");
         }
-        ArchiveListing.lines(source).forEach(System.out::println);
+        ArchiveListing.lines(storage).forEach(System.out::println);
         return 0;
       }
       if (verify) {
-        verify(StoredBackup.open(source));
+        verify(StoredBackup.open(storage));
         return 0;
       }
       BackupWriter writer = new BackupWriter(storage, BackupCommand::print);

@@ -65,7 +65,8 @@ public record ClientIdentity(
     return keys.getKeyManagers();
   }
 
-  private TrustManager[] trust() throws IOException, GeneralSecurityException {
+  /** Reads the trusted CA certificates. */
+  public TrustManager[] trust() throws IOException, GeneralSecurityException {
     KeyStore store = null;
     if (authorities.isPresent()) {
       store = store();

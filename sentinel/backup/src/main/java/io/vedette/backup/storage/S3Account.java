@@ -1,14 +1,18 @@
 package io.vedette.backup.storage;
 
+import io.vedette.transport.tls.ClientIdentity;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -49,6 +53,21 @@ final class S3Account {
   /** Returns the KMS key for server-side encryption; empty for the bucket's default encryption. */
   Optional<String> kmsKeyId() {
     return variable("VEDETTE_S3_KMS_KEY_ID");
+  }
+
+  /** Returns the CAs of {@code AWS_CA_BUNDLE}; null for the JVM's default trust store. */
+  TrustManager[] trustedAuthorities() throws IOException {
+    Optional<Path> bundle = variable("AWS_CA_BUNDLE").map(Path::of);
+    try {
+      return bundle.isEmpty()
+          ? null
+          : new ClientIdentity(bundle, Optional.empty(), Optional.empty(), "").trust();
+    } catch (NoSuchFileException e) {
+      throw new IOException("AWS_CA_BUNDLE: file not found: " + e.getFile(), e);
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+      throw new IOException(
+          "AWS_CA_BUNDLE must be a PEM file of certificates: " + e.getMessage(), e);
+    }
   }
 
   /** Returns a client that makes one attempt per request. Sends no request. */

@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.UnknownHostException;
 import java.nio.file.NoSuchFileException;
+import java.security.cert.CertificateException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -66,7 +67,7 @@ final class S3Bucket {
 
   private synchronized S3Client client() throws IOException {
     if (client == null) {
-      client = account.client(new S3Transport(timeoutMs));
+      client = account.client(new S3Transport(timeoutMs, account.trustedAuthorities()));
     }
     return client;
   }
@@ -77,6 +78,15 @@ final class S3Bucket {
    * @throws NoSuchFileException if the object or the multipart upload does not exist
    */
   <T> T send(String key, Request<T> request) throws IOException {
+    return send(key, request, maxAttempts);
+  }
+
+  /** Like {@link #send}, with long retries, for a request whose failure would waste much work. */
+  <T> T sendPatiently(String key, Request<T> request) throws IOException {
+    return send(key, request, LONG_ATTEMPTS);
+  }
+
+  private <T> T send(String key, Request<T> request, int attempts) throws IOException {
     S3Client s3 = client();
     for (int attempt = 1; ; attempt++) {
       try {
@@ -86,7 +96,7 @@ final class S3Bucket {
       } catch (IOException | UncheckedIOException | SdkException | IllegalStateException e) {
         hasAnswered |= e instanceof AwsServiceException;
         IOException failure = explain(location(key), e);
-        if (!isTransient(e) || attempt >= (hasAnswered ? maxAttempts : SHORT_ATTEMPTS)) {
+        if (!isTransient(e) || attempt >= (hasAnswered ? attempts : SHORT_ATTEMPTS)) {
           throw failure;
         }
         backOff(attempt, failure);
@@ -114,6 +124,10 @@ final class S3Bucket {
     return failure instanceof IOException || failure != null && isTransient(failure.getCause());
   }
 
+  private static boolean isCausedBy(Throwable failure, Class<? extends Throwable> type) {
+    return failure != null && (type.isInstance(failure) || isCausedBy(failure.getCause(), type));
+  }
+
   private static String codeOf(AwsServiceException reply) {
     return reply.awsErrorDetails() == null
         ? ""
@@ -127,7 +141,10 @@ final class S3Bucket {
           failure.getCause() instanceof UnknownHostException host
               ? "unknown host " + host.getMessage()
               : failure.getMessage();
-      String advice = isTransient(failure) ? " (check the network and AWS_ENDPOINT_URL)" : "";
+      String advice =
+          isCausedBy(failure, CertificateException.class)
+              ? " (check AWS_CA_BUNDLE and the server's certificate)"
+              : isTransient(failure) ? " (check the network and AWS_ENDPOINT_URL)" : "";
       return new IOException(location + ": the request failed: " + reason + advice, failure);
     }
     String code = codeOf(reply);

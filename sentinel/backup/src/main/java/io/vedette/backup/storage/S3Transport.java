@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.HttpExecuteResponse;
@@ -28,11 +29,19 @@ final class S3Transport implements SdkHttpClient {
   private final SdkHttpClient http;
   private final int timeoutMs;
 
-  /** Fails an exchange that makes no progress for this long. */
-  S3Transport(int timeoutMs) {
+  /**
+   * Fails an exchange that makes no progress for this long.
+   *
+   * @param trust null for the JVM's default trust store
+   */
+  S3Transport(int timeoutMs, TrustManager[] trust) {
     Duration timeout = Duration.ofMillis(timeoutMs);
     this.http =
-        UrlConnectionHttpClient.builder().connectionTimeout(timeout).socketTimeout(timeout).build();
+        UrlConnectionHttpClient.builder()
+            .connectionTimeout(timeout)
+            .socketTimeout(timeout)
+            .tlsTrustManagersProvider(trust == null ? null : () -> trust)
+            .build();
     this.timeoutMs = timeoutMs;
   }
 

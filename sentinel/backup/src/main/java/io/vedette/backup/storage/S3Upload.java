@@ -5,12 +5,14 @@ import java.io.InterruptedIOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
@@ -49,6 +51,7 @@ final class S3Upload extends BackupStorage.Upload {
   private long partBytes = MIN_PART_BYTES;
   private S3Part filling;
   private int startedParts;
+  private long startedBytes;
 
   /** Null if no part is being sent. */
   private Transfer transfer;
@@ -93,7 +96,7 @@ final class S3Upload extends BackupStorage.Upload {
     if (uploadId == null) {
       uploadId =
           bucket
-              .send(
+              .sendPatiently(
                   key,
                   s3 ->
                       s3.createMultipartUpload(
@@ -110,6 +113,7 @@ final class S3Upload extends BackupStorage.Upload {
     String id = uploadId;
     S3Part part = filling;
     String md5 = part.finish();
+    startedBytes += part.bytes();
     S3Bucket.Request<String> request =
         s3 ->
             s3.uploadPart(
@@ -127,7 +131,7 @@ final class S3Upload extends BackupStorage.Upload {
             new FutureTask<>(
                 () ->
                     ScopedValue.where(S3Transport.PROGRESS, part::onSent)
-                        .call(() -> bucket.send(key, request))));
+                        .call(() -> bucket.sendPatiently(key, request))));
     Thread.startVirtualThread(transfer.etag());
     filling = new S3Part();
   }
@@ -170,18 +174,42 @@ final class S3Upload extends BackupStorage.Upload {
     }
     sendPart();
     awaitSent(Long.MAX_VALUE);
-    bucket.send(
-        key,
-        s3 ->
-            s3.completeMultipartUpload(
+    complete();
+
+    OPEN.remove(uploadId);
+    uploadId = null;
+  }
+
+  private void complete() throws IOException {
+    AtomicInteger attempts = new AtomicInteger();
+    try {
+      bucket.sendPatiently(
+          key,
+          s3 -> {
+            attempts.incrementAndGet();
+            return s3.completeMultipartUpload(
                 complete ->
                     complete
                         .bucket(bucket.name)
                         .key(key)
                         .uploadId(uploadId)
-                        .multipartUpload(upload -> upload.parts(sentParts))));
-    OPEN.remove(uploadId);
-    uploadId = null;
+                        .multipartUpload(upload -> upload.parts(sentParts)));
+          });
+    } catch (NoSuchFileException e) {
+      // An attempt whose reply was lost may have completed the upload, which then no longer exists.
+      if (attempts.get() == 1 || !isStored()) {
+        throw e;
+      }
+    }
+  }
+
+  private boolean isStored() throws IOException {
+    return bucket
+        .sendPatiently(key, s3 -> s3.listObjectsV2(list -> list.bucket(bucket.name).prefix(key)))
+        .contents()
+        .stream()
+        .anyMatch(
+            object -> object.key().equals(key) && Objects.equals(object.size(), startedBytes));
   }
 
   @Override

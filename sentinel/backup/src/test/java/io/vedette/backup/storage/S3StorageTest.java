@@ -2,15 +2,20 @@ package io.vedette.backup.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.KeyStore;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +23,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the failures that a real server does not produce on demand. */
 class S3StorageTest {
+  private static final String STORE_PASSWORD = "password";
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private HttpServer server;
 
@@ -240,5 +251,95 @@ class S3StorageTest {
           exchange.close();
         });
     assertThat(storageAt(server.getAddress().getPort(), 400).list()).isEmpty();
+  }
+
+  @Test
+  void aMultipartUploadWaitsOutAnOutage() throws IOException {
+    BackupStorage storage =
+        storage(
+            exchange -> {
+              boolean isBusy =
+                  requests.size() > 1 && requests.size() <= 1 + S3Bucket.SHORT_ATTEMPTS;
+              reply(
+                  exchange,
+                  isBusy ? 503 : 200,
+                  isBusy
+                      ? "<Error><Code>SlowDown</Code></Error>"
+                      : "<R><UploadId>1</UploadId></R>");
+            });
+    storage.write("file", new byte[(int) S3Upload.MIN_PART_BYTES + 1]);
+    assertThat(requests).filteredOn("PUT 5242880"::equals).hasSize(S3Bucket.SHORT_ATTEMPTS + 1);
+    assertThat(requests).doesNotContain("DELETE 0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void afterALostReplyToTheCompletionTheStoredObjectDecides(boolean isStored) throws IOException {
+    int bytes = (int) S3Upload.MIN_PART_BYTES + 1;
+    String listing =
+        "<R><Contents><Key>db/file</Key><Size>" + (isStored ? bytes : 1) + "</Size></Contents></R>";
+    BackupStorage storage =
+        storage(
+            exchange -> {
+              switch (requests.size()) {
+                case 1, 2, 3 -> reply(exchange, 200, "<R><UploadId>1</UploadId></R>");
+                case 4 -> throw new IOException("closes the connection");
+                case 5 -> reply(exchange, 404, "<Error><Code>NoSuchUpload</Code></Error>");
+                default -> reply(exchange, 200, listing);
+              }
+            });
+    Throwable failure = catchThrowable(() -> storage.write("file", new byte[bytes]));
+    assertThat(failure == null).as("the upload succeeds: %s", failure).isEqualTo(isStored);
+  }
+
+  @Test
+  void aPrivateCertificateIsTrustedOnlyWithItsBundle(@TempDir Path directory) throws Exception {
+    Path store = directory.resolve("server.p12");
+    Path bundle = directory.resolve("ca.pem");
+    keytool(store, "-genkeypair", "-keyalg", "EC", "-dname", "CN=s3", "-ext", "san=ip:127.0.0.1");
+    keytool(store, "-exportcert", "-rfc", "-file", bundle.toString());
+    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+    keys.init(
+        KeyStore.getInstance(store.toFile(), STORE_PASSWORD.toCharArray()),
+        STORE_PASSWORD.toCharArray());
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(keys.getKeyManagers(), null, null);
+    HttpsServer https =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server = https;
+    https.setHttpsConfigurator(new HttpsConfigurator(tls));
+    https.createContext("/", exchange -> reply(exchange, 200, "data"));
+    https.start();
+
+    assertThat(storageWithBundle(bundle.toString()).read("file"))
+        .asString(StandardCharsets.US_ASCII)
+        .isEqualTo("data");
+    assertThatThrownBy(() -> storageWithBundle("").read("file"))
+        .hasMessageContaining("check AWS_CA_BUNDLE");
+    assertThatThrownBy(() -> storageWithBundle(store.toString()).read("file"))
+        .hasMessageContaining("AWS_CA_BUNDLE must be a PEM file");
+  }
+
+  private BackupStorage storageWithBundle(String file) {
+    return S3Storage.at(
+        "s3://bucket/db",
+        Map.of(
+            "AWS_ENDPOINT_URL",
+            "https://127.0.0.1:" + server.getAddress().getPort(),
+            "AWS_CA_BUNDLE",
+            file,
+            "AWS_ACCESS_KEY_ID",
+            "key",
+            "AWS_SECRET_ACCESS_KEY",
+            "secret"));
+  }
+
+  private static void keytool(Path store, String... arguments) throws Exception {
+    List<String> command =
+        new ArrayList<>(
+            List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+    command.addAll(List.of(arguments));
+    command.addAll(List.of("-keystore", store.toString(), "-storepass", STORE_PASSWORD));
+    assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
   }
 }
