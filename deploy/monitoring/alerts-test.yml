@@ -187,3 +187,29 @@ tests:
             exp_annotations:
               summary: 'The archive has a new gap'
               description: 'Times within the gap cannot be restored. Check the destination, and consider a larger repl-backlog-size.'
+  - name: databases do not hide each other
+    interval: 1m
+    input_series:
+      - {series: 'up{job="vedette", database="healthy", instance="a"}', values: '1x10'}
+      - {series: 'vedette_accepts_writes{job="vedette", database="healthy", shard="shard-0", instance="a"}', values: '1x10'}
+      - {series: 'up{job="vedette", database="full", instance="b"}', values: '1x10'}
+      - {series: 'vedette_accepts_writes{job="vedette", database="full", shard="shard-0", instance="b"}', values: '1 0x9'}
+      - {series: 'up{job="vedette", database="down", instance="c"}', values: '1 0x9'}
+      - {series: 'up{job="vedette", database="only-a-proxy", instance="d"}', values: '1x10'}
+      - {series: 'vedette_accepts_writes{job="vedette", database="only-a-proxy", shard="shard-0", instance="e"}', values: '1 stale'}
+    promql_expr_test:
+      - expr: count by (alertname, database) (ALERTS{severity="critical", alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="VedetteWritesRefused", database="full"}', value: 1}
+          - {labels: '{alertname="VedetteDatabaseDown", database="down"}', value: 1}
+          - {labels: '{alertname="VedetteShardDown", database="only-a-proxy"}', value: 1}
+  - name: all targets are gone
+    interval: 1m
+    input_series:
+      - {series: 'up{job="vedette", instance="a"}', values: '1 1 stale'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{severity="critical", alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="VedetteDatabaseDown"}', value: 1}

@@ -1,4 +1,5 @@
-# Prometheus alerting rules. They assume that the scrape job for Vedette is named "vedette".
+# Prometheus alerting rules. They assume that the scrape job for Vedette is named "vedette". If the job has several
+# databases, the targets of each need their own value of the label "database".
 groups:
   - name: vedette
     rules:
@@ -9,36 +10,50 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} is down'
           description: 'Prometheus cannot scrape the process. Check its log, and restart it with "vedette up" or "systemctl start".'
+      - alert: VedetteDatabaseDown
+        expr: max by (database) (up{job="vedette"}) == 0 or absent(up{job="vedette"})
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: 'No process of the database responds'
+          description: 'All processes are down or gone, or Prometheus cannot reach them. The other alerts have no data.'
+      - alert: VedetteShardDown
+        expr: max by (database, shard) (max_over_time(vedette_accepts_writes{job="vedette"}[1d])) and on (database) (count by (database) (up{job="vedette"}) unless on (database) vedette_accepts_writes{job="vedette"})
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: 'No node reports a copy of {{ $labels.shard }}'
+          description: 'All nodes are down or hang. Restart them.'
       - alert: VedetteProcessHangs
-        expr: max by (role, name) (vedette_process_hangs) == 1
+        expr: max by (database, role, name) (vedette_process_hangs) == 1
         for: 10s
         labels: {severity: warning}
         annotations:
           summary: 'A thread of {{ $labels.role }} {{ $labels.name }} is stuck'
           description: 'The process log shows where the thread is stuck. Restart the process if no supervisor does.'
       - alert: VedetteShardWithoutMaster
-        expr: max by (master_name) (redis_sentinel_master_status) == 0
+        expr: max by (database, master_name) (redis_sentinel_master_status) == 0
         for: 10s
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.master_name }} has no master'
           description: 'The shard cannot accept writes, and the sentinels have not promoted a replica yet. Run SENTINEL CKQUORUM and check the sentinel logs.'
       - alert: VedetteWritesRefused
-        expr: max by (shard) (vedette_accepts_writes{job="vedette"}) == 0
+        expr: max by (database, shard) (vedette_accepts_writes{job="vedette"}) == 0
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: 'No copy of {{ $labels.shard }} accepts writes'
-          description: 'The error reply to a write gives the reason: an expired lease, a disk failure, or too few replicas.'
+          description: 'The error reply to a write gives the reason: an expired lease, a disk failure, too few replicas, or maxmemory.'
       - alert: VedetteNoQuorum
-        expr: max by (master_name) (redis_sentinel_master_ckquorum_status) == 0
+        expr: max by (database, master_name) (redis_sentinel_master_ckquorum_status) == 0
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: 'Too few sentinels to fail over {{ $labels.master_name }}'
           description: 'Restart the sentinels that are down. Until then, a master failure makes the shard unavailable for writes.'
       - alert: VedetteReplicaMissing
-        expr: max by (master_name) (redis_sentinel_master_ok_slaves) < max by (master_name) (redis_sentinel_master_slaves)
+        expr: max by (database, master_name) (redis_sentinel_master_ok_slaves) < max by (database, master_name) (redis_sentinel_master_slaves)
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -90,48 +105,48 @@ groups:
           summary: 'Writes on {{ $labels.instance }} waited for the disk'
           description: 'An fsync took longer than two seconds.'
       - alert: VedetteZoneHoldsData
-        expr: max by (job, availability_zone) (vedette_zone_shards_at_risk) > 0
+        expr: max by (job, database, availability_zone) (vedette_zone_shards_at_risk) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: 'The loss of zone {{ $labels.availability_zone }} could lose data of {{ $value }} shards'
           description: 'Fewer than half of their copies run in other zones. Restore stopped nodes, or add nodes until three zones have some.'
       - alert: VedetteZoneHoldsQuorum
-        expr: max by (job, availability_zone) (vedette_zone_quorum_at_risk) > 0
+        expr: max by (job, database, availability_zone) (vedette_zone_quorum_at_risk) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: 'The loss of zone {{ $labels.availability_zone }} would stop all writes'
           description: 'Too few sentinels run in other zones for a quorum. Restore stopped sentinels, or spread them over three zones.'
       - alert: VedetteBackupFailing
-        expr: max by (job) (vedette_backup_failing) == 1
+        expr: max by (job, database) (vedette_backup_failing) == 1
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: 'Scheduled backups or archiving are failing'
           description: 'Run "vedette status" to see the error.'
       - alert: VedetteBackupOverdue
-        expr: max by (job) (vedette_backup_age_seconds) > 2 * max by (job) (vedette_backup_interval_seconds > 0) or (max by (job) (vedette_backup_age_seconds) == -1 and max by (job) (vedette_backup_enabled) == 1)
+        expr: max by (job, database) (vedette_backup_age_seconds) > 2 * max by (job, database) (vedette_backup_interval_seconds > 0) or (max by (job, database) (vedette_backup_age_seconds) == -1 and max by (job, database) (vedette_backup_enabled) == 1)
         for: 1h
         labels: {severity: critical}
         annotations:
           summary: 'There is no good backup from the last two intervals'
           description: 'Run "vedette status". If it shows no error, the destination hangs or a backup takes longer than backup-interval.'
       - alert: VedetteRetentionShortened
-        expr: max by (job) (vedette_backup_retention_pending) == 1
+        expr: max by (job, database) (vedette_backup_retention_pending) == 1
         labels: {severity: warning}
         annotations:
           summary: 'A shortened backup-retention or a clock jump is about to delete backups'
           description: 'Run "vedette status" to see what will be deleted and when. If it is a mistake, raise backup-retention or correct the clock.'
       - alert: VedetteArchiveLags
-        expr: max by (job) (vedette_backup_archive_lag_seconds) > 60 or (max by (job) (vedette_backup_archive_lag_seconds) == -1 and max by (job) (vedette_backup_archive_enabled) == 1)
+        expr: max by (job, database) (vedette_backup_archive_lag_seconds) > 60 or (max by (job, database) (vedette_backup_archive_lag_seconds) == -1 and max by (job, database) (vedette_backup_archive_enabled) == 1)
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: 'The archive is more than a minute behind'
           description: 'Recent writes cannot be restored. Check the speed of the destination and the log of the sentinel that runs the backups.'
       - alert: VedetteArchiveGap
-        expr: max by (job) (increase(vedette_backup_archive_gaps_total[1h])) > 0
+        expr: max by (job, database) (increase(vedette_backup_archive_gaps_total[1h])) > 0
         labels: {severity: warning}
         annotations:
           summary: 'The archive has a new gap'
@@ -143,7 +158,7 @@ groups:
           summary: 'The TLS certificate or CA of {{ $labels.instance }} has {{ $value | printf "%.0f" }} days left'
           description: 'Clients and replicas cannot connect after it expires. See "Renewing certificates" in docs/SECURITY.md.'
       - alert: VedetteMastersChange
-        expr: sum(increase(vedette_sentinel_failovers_led_total[10m])) > 3
+        expr: sum by (database) (increase(vedette_sentinel_failovers_led_total[10m])) > 3
         labels: {severity: warning}
         annotations:
           summary: 'More than three failovers in ten minutes'

@@ -34,7 +34,8 @@ public final class InfoCommand {
       reportSection(copy, section, out);
     }
     CopyState state = copy.state();
-    boolean isRefusing = state.diskRefusal() != null || state.writeRefusal(null) != null;
+    boolean isRefusing =
+        state.diskRefusal() != null || state.writeRefusal(null) != null || state.lacksMemory();
     out.flag("accepts_reads", !state.isLoading() && state.readRefusal(null) == null)
         .flag("accepts_writes", !state.isLoading() && !isRefusing)
         .flag("has_lease", state.mayAcknowledge());
