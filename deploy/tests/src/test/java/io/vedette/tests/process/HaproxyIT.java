@@ -62,6 +62,7 @@ class HaproxyIT {
           Files.readString(Launcher.checkout().resolve("deploy/package/haproxy/haproxy.cfg"))
               .replace("bind :6380", "bind 127.0.0.1:" + port)
               .replace("maxconn 10000", "maxconn 100")
+              .replaceAll("(?m)^ +(user|group|log) .*$", "")
               .replace("db1:6379", cluster.proxy() + " port " + first.member().httpPort())
               .replace("db2:6379", "127.0.0.1:" + (port + 1) + " port " + (port + 2))
               .replace("server db3 db3:6379", ""));
