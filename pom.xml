@@ -43,15 +43,15 @@
     <akka.version>2.8.5</akka.version>
     <scala.binary>2.13</scala.binary>
     <!-- 4.2.19 and 4.2.20 were published without their native jars. -->
-    <netty.version>4.2.18.Final</netty.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.21</logback.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.10</logback.version>
+    <aws-sdk.version>2.61.5</aws-sdk.version>
     <hash4j.version>0.31.0</hash4j.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <junit.version>6.0.1</junit.version>
-    <assertj.version>3.27.6</assertj.version>
+    <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.4.1</archunit.version>
@@ -304,6 +304,28 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.5.0</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireProperty>
+                  <property>akka.version</property>
+                  <regex>2\.8\.5</regex>
+                  <regexMessage>Keep Akka at 2.8.5: later releases are not yet under the Apache License 2.0.</regexMessage>
+                </requireProperty>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+        <inherited>false</inherited>
+      </plugin>
       <plugin>
         <!-- Maven itself may run on JDK 17. This plugin finds an installed JDK 25 for the compiler and the tests. -->
         <groupId>org.apache.maven.plugins</groupId>
