@@ -60,7 +60,7 @@ find_memory_limit() {
   memory_limit=0
   for word in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${VEDETTE_JVM_OPTS:-}; do
     case $word in
-      -XX:MaxRAM=*) memory_limit=${word#*=} ;;
+      -Dvedette.max-ram=* | -XX:MaxRAM=*) memory_limit=${word#*=} ;;
       -Xmx* | -XX:MaxHeapSize=* | -XX:MaxRAMPercentage=*) memory_limit=0 && return ;;
     esac
   done

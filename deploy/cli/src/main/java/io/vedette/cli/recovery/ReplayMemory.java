@@ -29,12 +29,7 @@ record ReplayMemory(long totalBytes, long availableBytes) {
   static ReplayMemory ofThisMachine() {
     long totalBytes =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-    VMOption maxRam =
-        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class).getVMOption("MaxRAM");
-    if (maxRam.getOrigin() != VMOption.Origin.DEFAULT
-        && maxRam.getOrigin() != VMOption.Origin.ERGONOMIC) {
-      totalBytes = Math.min(totalBytes, Long.parseLong(maxRam.getValue()));
-    }
+    totalBytes = Math.min(totalBytes, maxRamFlag());
 
     Matcher available = Pattern.compile("MemAvailable: *(\\d+) kB").matcher(readMeminfo());
     return new ReplayMemory(
@@ -42,6 +37,20 @@ record ReplayMemory(long totalBytes, long availableBytes) {
         available.find()
             ? Math.min(totalBytes, Long.parseLong(available.group(1)) << 10)
             : totalBytes);
+  }
+
+  /** Returns the value of {@code -XX:MaxRAM}, or no limit if it is not set or the JVM lacks it. */
+  private static long maxRamFlag() {
+    try {
+      VMOption flag =
+          ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class).getVMOption("MaxRAM");
+      boolean isSet =
+          flag.getOrigin() != VMOption.Origin.DEFAULT
+              && flag.getOrigin() != VMOption.Origin.ERGONOMIC;
+      return isSet ? Long.parseLong(flag.getValue()) : Long.MAX_VALUE;
+    } catch (IllegalArgumentException _) {
+      return Long.MAX_VALUE;
+    }
   }
 
   private static String readMeminfo() {
@@ -76,6 +85,6 @@ record ReplayMemory(long totalBytes, long availableBytes) {
 
   /** The launcher sizes the heap for this memory. The JVM's default would be a quarter of it. */
   String jvmOptions() {
-    return "-XX:MaxRAM=" + totalBytes + " -XX:+ExitOnOutOfMemoryError";
+    return "-Dvedette.max-ram=" + totalBytes + " -XX:+ExitOnOutOfMemoryError";
   }
 }

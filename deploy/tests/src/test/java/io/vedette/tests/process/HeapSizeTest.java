@@ -62,7 +62,8 @@ class HeapSizeTest {
     "0::/, memory.max, 536870912, VEDETTE_JVM_OPTS=-Xmx100m, 0",
     "0::/, memory.max, 536870912, JAVA_TOOL_OPTIONS=-XX:MaxRAMPercentage=50, 0",
     "0::/, memory.max, 536870912, JDK_JAVA_OPTIONS=-Xmx100m, 0",
-    "0::/, memory.max, 536870912, VEDETTE_JVM_OPTS=-XX:MaxRAM=1g, 1g"
+    "0::/, memory.max, 536870912, VEDETTE_JVM_OPTS=-XX:MaxRAM=1g, 1g",
+    "0::/, memory.max, 536870912, VEDETTE_JVM_OPTS=-Dvedette.max-ram=1g, 1g"
   })
   void theLimitIsThatOfTheOwnCgroup(
       String cgroups, String file, String value, String environment, String limit)
