@@ -46,7 +46,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
-    <aws-sdk.version>2.61.5</aws-sdk.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <hash4j.version>0.31.0</hash4j.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
