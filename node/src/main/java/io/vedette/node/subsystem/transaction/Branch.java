@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.subsystem.transaction.message.Effect;
+import io.vedette.node.subsystem.transaction.message.CommitEffect;
 import io.vedette.node.subsystem.transaction.workspace.MemoryReservation;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
@@ -100,7 +100,7 @@ abstract sealed class Branch permits OwnBranch, RemoteBranch {
   }
 
   /** Counts an operation of a command, and returns the memory that the commit needs for it. */
-  long count(Effect effect, CommandSpec spec) {
+  long count(CommitEffect effect, CommandSpec spec) {
     long bytes =
         Math.max(
             weigh(effect.operation().commands().length, spec),

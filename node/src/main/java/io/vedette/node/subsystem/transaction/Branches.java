@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.subsystem.transaction.message.ActionResult.Executed;
-import io.vedette.node.subsystem.transaction.message.Effect;
+import io.vedette.node.subsystem.transaction.message.CommitEffect;
 import io.vedette.node.subsystem.transaction.workspace.MemoryReservation;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.store.transaction.Operation;
@@ -140,7 +140,7 @@ final class Branches {
    */
   void record(Branch branch, List<Operation> operations, Executed result, CommandSpec spec) {
     hasChanges |= result.hasChanges();
-    for (Effect effect : result.effects()) {
+    for (CommitEffect effect : result.effects()) {
       operations.add(effect.operation());
       effectBytes += branch.count(effect, spec);
     }
@@ -148,7 +148,7 @@ final class Branches {
   }
 
   /** Records one effect of a command that was issued last. */
-  void record(Branch branch, Effect effect, boolean isChange, CommandSpec spec) {
+  void record(Branch branch, CommitEffect effect, boolean isChange, CommandSpec spec) {
     record(
         branch,
         branch.nextOperations(),

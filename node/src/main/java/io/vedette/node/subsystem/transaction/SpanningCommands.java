@@ -5,7 +5,7 @@ import io.vedette.node.subsystem.transaction.message.Action.Fetch;
 import io.vedette.node.subsystem.transaction.message.ActionResult.Executed;
 import io.vedette.node.subsystem.transaction.message.ActionResult.Fetched;
 import io.vedette.node.subsystem.transaction.message.Call;
-import io.vedette.node.subsystem.transaction.message.Effect;
+import io.vedette.node.subsystem.transaction.message.CommitEffect;
 import io.vedette.node.subsystem.transaction.message.Failure;
 import io.vedette.node.subsystem.transaction.message.TransactionAbort;
 import io.vedette.protocol.command.KeySpec;
@@ -203,7 +203,7 @@ final class SpanningCommands {
           dispatcher.executor.execute(
               dispatcher.workspace, command.call(), inputs, spansShards, branches.timeMs());
     }
-    for (Effect effect : result.effects()) {
+    for (CommitEffect effect : result.effects()) {
       Branch owner =
           effect.key() == null ? shard : branches.of(dispatcher.steps.ownerOf(effect.key()));
       branches.record(owner, effect, result.hasChanges(), command.spec());
@@ -246,7 +246,7 @@ final class SpanningCommands {
   }
 
   /** Brings an effect to the private versions of a shard that has not executed the command. */
-  private void forward(Effect effect, Branch owner) {
+  private void forward(CommitEffect effect, Branch owner) {
     if (owner instanceof RemoteBranch remote) {
       remote.addUnapplied(effect.operation());
     } else {

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.engine.dispatch.InternalCommands;
-import io.vedette.node.subsystem.transaction.message.Effect;
+import io.vedette.node.subsystem.transaction.message.CommitEffect;
 import io.vedette.node.subsystem.transaction.message.Failure;
 import io.vedette.node.subsystem.transaction.message.TransactionAbort;
 import io.vedette.node.subsystem.transaction.workspace.MemoryReservation;
@@ -195,8 +195,8 @@ final class TransactionExecution implements ScriptHost {
 
   private void sendToOtherShards(TransactionCommand step) {
     branches.markChanged();
-    Effect effect =
-        new Effect(null, new Operation(false, step.call().database(), step.call().toResp()));
+    CommitEffect effect =
+        new CommitEffect(null, new Operation(false, step.call().database(), step.call().toResp()));
     for (String shard : allShardsFor(step)) {
       if (branches.of(shard) instanceof RemoteBranch branch) {
         branches.record(branch, effect, true, step.spec());

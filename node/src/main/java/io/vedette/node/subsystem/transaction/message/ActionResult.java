@@ -16,7 +16,8 @@ public sealed interface ActionResult {
    *     only expired keys and keyspace events.
    * @param missing the keys that it needs and does not have. If there are any, the reply is void.
    */
-  record Executed(byte[] reply, List<Effect> effects, boolean hasChanges, List<DatabaseKey> missing)
+  record Executed(
+      byte[] reply, List<CommitEffect> effects, boolean hasChanges, List<DatabaseKey> missing)
       implements ActionResult {
 
     /** Returns the result of a command that has no effect. */
@@ -59,7 +60,7 @@ public sealed interface ActionResult {
     return switch (this) {
       case Executed result -> {
         long bytes = result.reply.length;
-        for (Effect effect : result.effects) {
+        for (CommitEffect effect : result.effects) {
           bytes += effect.operation().commands().length;
         }
         yield bytes;
@@ -74,9 +75,9 @@ public sealed interface ActionResult {
     return switch (in.text()) {
       case "x" -> {
         byte[] reply = in.word();
-        List<Effect> effects = new ArrayList<>();
+        List<CommitEffect> effects = new ArrayList<>();
         for (int count = in.integer(); count > 0; count--) {
-          effects.add(Effect.read(in));
+          effects.add(CommitEffect.read(in));
         }
         Executed result = new Executed(reply, effects, in.flag(), new ArrayList<>());
         for (int count = in.integer(); count > 0; count--) {

@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.transaction.workspace;
 import io.vedette.node.engine.dispatch.InternalCommands;
 import io.vedette.node.subsystem.transaction.message.ActionResult.Executed;
 import io.vedette.node.subsystem.transaction.message.Call;
-import io.vedette.node.subsystem.transaction.message.Effect;
+import io.vedette.node.subsystem.transaction.message.CommitEffect;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.Commands;
@@ -28,7 +28,7 @@ final class EffectRecorder implements ExpiryListener, KeyspaceEvents.Filter, Acc
   private final Keyspace committed;
   private final Commands commands;
   private final KeyspaceEvents events;
-  private List<Effect> effects = new ArrayList<>();
+  private List<CommitEffect> effects = new ArrayList<>();
 
   /** The running command if it has keys of other shards; otherwise null. */
   private Execution spanning;
@@ -67,13 +67,15 @@ final class EffectRecorder implements ExpiryListener, KeyspaceEvents.Filter, Acc
 
   private void add(byte[] key, int database, RespArrayBuilder words) {
     effects.add(
-        new Effect(RespArrayBuilder.text(key), new Operation(true, database, words.toBytes())));
+        new CommitEffect(
+            RespArrayBuilder.text(key), new Operation(true, database, words.toBytes())));
   }
 
   private void addEvent(EventClass ofClass, String event, int database, byte[] key) {
     if (events.wants(ofClass)) {
       effects.add(
-          new Effect(RespArrayBuilder.text(key), CommitAnnotations.event(event, database, key)));
+          new CommitEffect(
+              RespArrayBuilder.text(key), CommitAnnotations.event(event, database, key)));
     }
   }
 
@@ -102,16 +104,17 @@ final class EffectRecorder implements ExpiryListener, KeyspaceEvents.Filter, Acc
    *
    * @param restore returns the effect that sets each written key to its new value
    */
-  Executed finish(Execution x, Call call, byte[] reply, Supplier<List<Effect>> restore) {
+  Executed finish(Execution x, Call call, byte[] reply, Supplier<List<CommitEffect>> restore) {
     boolean hasChanges = x.changes() > 0 || x.isReplicated() || hasSilentChange;
     if (x.isReplicated() || hasSilentChange) {
       // The replication stream has no effect for a message or for the delivery counts of a consumer
       // group. These commands are deterministic, so the commit executes them again.
-      effects = List.of(new Effect(null, new Operation(false, call.database(), call.toResp())));
+      effects =
+          List.of(new CommitEffect(null, new Operation(false, call.database(), call.toResp())));
     } else if (hasChanges && spanning == null) {
-      effects.add(new Effect(null, new Operation(true, call.database(), effectOf(x, call))));
+      effects.add(new CommitEffect(null, new Operation(true, call.database(), effectOf(x, call))));
     } else if (hasChanges) {
-      List<Effect> perKey = x.hasOwnEffects() ? perKey(x, call) : null;
+      List<CommitEffect> perKey = x.hasOwnEffects() ? perKey(x, call) : null;
       effects.addAll(perKey == null ? restore.get() : perKey);
     }
     return new Executed(reply, effects, hasChanges, List.of());
@@ -132,9 +135,9 @@ final class EffectRecorder implements ExpiryListener, KeyspaceEvents.Filter, Acc
   }
 
   /** Splits a command's effects by key; returns null if one of them has several keys. */
-  private List<Effect> perKey(Execution x, Call call) {
+  private List<CommitEffect> perKey(Execution x, Call call) {
     CommandBatch all = InternalCommands.parse(effectOf(x, call));
-    List<Effect> split = new ArrayList<>();
+    List<CommitEffect> split = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       int[] keys = commands.resolve(all, i).keysIn(all, i, 0);
       if (keys.length != 1) {
@@ -142,7 +145,7 @@ final class EffectRecorder implements ExpiryListener, KeyspaceEvents.Filter, Acc
       }
       byte[] effect = Arrays.copyOfRange(all.bytes(), all.rawStart(i), all.rawEnd(i));
       split.add(
-          new Effect(
+          new CommitEffect(
               RespArrayBuilder.text(all.bytes(), all.offset(i, keys[0]), all.length(i, keys[0])),
               new Operation(
                   true,

@@ -15,7 +15,7 @@ import io.vedette.node.subsystem.transaction.message.ActionResult.Executed;
 import io.vedette.node.subsystem.transaction.message.ActionResult.Fetched;
 import io.vedette.node.subsystem.transaction.message.ActionResult.None;
 import io.vedette.node.subsystem.transaction.message.Call;
-import io.vedette.node.subsystem.transaction.message.Effect;
+import io.vedette.node.subsystem.transaction.message.CommitEffect;
 import io.vedette.node.subsystem.transaction.message.Failure;
 import io.vedette.node.subsystem.transaction.message.TransactionAbort;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
@@ -241,14 +241,15 @@ public final class PrivateExecutor {
     }
   }
 
-  private List<Effect> newValues(Workspace workspace) {
-    List<Effect> effects = new ArrayList<>();
+  private List<CommitEffect> newValues(Workspace workspace) {
+    List<CommitEffect> effects = new ArrayList<>();
     for (DatabaseKey key : versions.written()) {
       Object entry =
           ScratchKeyspace.storedEntry(scratch.keyspace().database(key.database()), key.bytes());
       Operation restore =
           new Operation(true, key.database(), dump(workspace, key, entry).toCommand());
-      effects.add(new Effect(key.name(), restore, entry == null ? 0 : Entry.memoryBytes(entry)));
+      effects.add(
+          new CommitEffect(key.name(), restore, entry == null ? 0 : Entry.memoryBytes(entry)));
     }
     return effects;
   }

@@ -9,9 +9,9 @@ import io.vedette.store.transaction.Operation;
  * @param key a key of the shard that performs it; null for the shard that executed the command
  * @param decodedBytes the memory that a value in the operation takes once it is decoded, or 0
  */
-public record Effect(String key, Operation operation, long decodedBytes) {
+public record CommitEffect(String key, Operation operation, long decodedBytes) {
 
-  public Effect(String key, Operation operation) {
+  public CommitEffect(String key, Operation operation) {
     this(key, operation, 0);
   }
 
@@ -20,9 +20,9 @@ public record Effect(String key, Operation operation, long decodedBytes) {
     out.add(decodedBytes);
   }
 
-  static Effect read(RespArrayBuilder.Reader in) {
+  static CommitEffect read(RespArrayBuilder.Reader in) {
     boolean hasKey = in.flag();
     String key = in.text();
-    return new Effect(hasKey ? key : null, Operation.read(in), in.number());
+    return new CommitEffect(hasKey ? key : null, Operation.read(in), in.number());
   }
 }
